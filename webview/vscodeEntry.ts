@@ -6,8 +6,8 @@ import { unpackNumbers } from '../src/protocol/jsonNumbers.ts';
 import type { LiveSource } from '../src/protocol/liveSource.ts';
 import { setLocale, type Translations, t } from '../src/text/translate.ts';
 import { addDebugView, type ShowDebugState } from './debug/debugView.ts';
-import { button, element, replaceChildren } from './dom/element.ts';
-import { progressState } from './panels/states.ts';
+import { button, replaceChildren } from './dom/element.ts';
+import { errorState, progressState } from './panels/states.ts';
 import { followAppearance } from './theme/appearance.ts';
 import type { ViewHost } from './view/host.ts';
 import { type PersistedState, readStoredView } from './view/savedView.ts';
@@ -114,8 +114,7 @@ async function show({ id, target, step }: EditorMessage & { kind: 'show' }): Pro
 function showError({ title, message, advice, retryLabel }: Omit<EditorMessage & { kind: 'error' }, 'kind'>): void {
   channels.clear();
   const retry = button({ class: 'retry' }, () => post({ kind: 'reopen' }), retryLabel);
-  const box = element('div', { class: 'box' }, element('h1', {}, title), element('p', {}, message), element('p', {}, advice), retry);
-  replaceChildren(root, element('div', { class: 'state', role: 'alert', 'data-state': 'unreadable' }, box));
+  replaceChildren(root, errorState(title, message, advice, retry));
 }
 
 function showProgress(): void {

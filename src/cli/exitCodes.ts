@@ -27,6 +27,14 @@ const hostExitCodes: Readonly<Record<HostCode, number>> = {
   TRACER_MISSING: exitCodes.cannotStart,
 };
 
+const advice: Readonly<Partial<Record<HostCode | TraceFormatError['code'], string>>> = {
+  NODE_NOT_USABLE: '; choose another one with --node PATH',
+  NODE_MISSING: `; install Node.js ${nodeRange}`,
+  TRACER_MISSING: '; reinstall trace-concurrency',
+  TRACE_VERSION_NEWER: '; open it with a newer trace-concurrency',
+  TRACE_TOO_MANY_THREADS: '; record fewer workers and processes, or only the end of the run with --keep',
+};
+
 export interface Failure {
   readonly code: number;
   /** The error message on one line, without a line break. */
@@ -40,27 +48,11 @@ export function failureOf(error: unknown, subcommand: string | null): Failure {
     const help = `${name}${subcommand === null ? '' : ` ${subcommand}`} --help`;
     return { code: exitCodes.wrongUsage, line: `${name}: ${subcommand === null ? '' : `${subcommand}: `}${error.message} (see "${help}")` };
   }
-  if (error instanceof HostError) return { code: hostExitCodes[error.code], line: `${name}: ${oneLine(error.message)}${adviceOf(error)}` };
+  if (error instanceof HostError)
+    return { code: hostExitCodes[error.code], line: `${name}: ${oneLine(error.message)}${advice[error.code] ?? ''}` };
   if (error instanceof TraceFormatError)
-    return { code: exitCodes.invalidTrace, line: `${name}: ${oneLine(error.message)}${adviceOf(error)}` };
+    return { code: exitCodes.invalidTrace, line: `${name}: ${oneLine(error.message)}${advice[error.code] ?? ''}` };
   throw error;
-}
-
-function adviceOf({ code }: HostError | TraceFormatError): string {
-  switch (code) {
-    case 'NODE_NOT_USABLE':
-      return '; choose another one with --node PATH';
-    case 'NODE_MISSING':
-      return `; install Node.js ${nodeRange}`;
-    case 'TRACER_MISSING':
-      return '; reinstall trace-concurrency';
-    case 'TRACE_VERSION_NEWER':
-      return '; open it with a newer trace-concurrency';
-    case 'TRACE_TOO_MANY_THREADS':
-      return '; record fewer workers and processes, or only the end of the run with --keep';
-    default:
-      return '';
-  }
 }
 
 function oneLine(text: string): string {

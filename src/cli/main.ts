@@ -13,18 +13,16 @@ import { continueWithSupportedNode, takeOverFromOldNode } from './nodes/switchNo
 import type { Subcommand } from './subcommand.ts';
 import { attachSubcommand } from './subcommands/attach.ts';
 import { checkSubcommand } from './subcommands/check.ts';
+import { lookSubcommand, pauseSubcommand, resumeSubcommand, saveSubcommand } from './subcommands/controlRun.ts';
 import { diffSubcommand } from './subcommands/diff.ts';
 import { explainSubcommand } from './subcommands/explain.ts';
 import { exploreSubcommand } from './subcommands/explore.ts';
 import { exportSubcommand } from './subcommands/export.ts';
 import { findSubcommand } from './subcommands/find.ts';
 import { infoSubcommand } from './subcommands/info.ts';
-import { lookSubcommand } from './subcommands/look.ts';
 import { newSubcommand, templatesSubcommand } from './subcommands/new.ts';
-import { pauseSubcommand, resumeSubcommand } from './subcommands/pauseAndResume.ts';
 import { replaySubcommand } from './subcommands/replay.ts';
 import { runSubcommand } from './subcommands/run.ts';
-import { saveSubcommand } from './subcommands/save.ts';
 import { mcpSubcommand, toolSubcommand } from './subcommands/tool.ts';
 import { printable } from './terminal/printable.ts';
 
@@ -63,7 +61,7 @@ async function main([first, ...rest]: readonly string[]): Promise<void> {
 }
 
 async function runSubcommandWith(subcommand: Subcommand, args: readonly string[]): Promise<void> {
-  const parsed = parseOptions(args, { ...subcommand.options, help: 'flag' }, subcommand.stopsAtPositional);
+  const parsed = parseOptions(args, { ...subcommand.options, help: 'flag' }, subcommand.stopsAtPositional ?? false);
   const installation = installationIn(__dirname);
   if (parsed.flags.has('help')) process.stdout.write(subcommand.help);
   else if (canBeTraced(process.versions.node)) await subcommand.run(takeOverFromOldNode(parsed, subcommand.options), installation);
@@ -71,23 +69,13 @@ async function runSubcommandWith(subcommand: Subcommand, args: readonly string[]
 }
 
 function runWithoutSubcommand(first: string | undefined): void {
-  switch (first) {
-    case '--help':
-    case '-h':
-    case 'help':
-      process.stdout.write(overview);
-      return;
-    case '--version':
-      process.stdout.write(`${installationIn(__dirname).version()}\n`);
-      return;
-    case undefined:
-      throw new UsageError(`expected a command: ${[...subcommands.keys()].join(', ')}`);
-    default: {
-      const similar = suggest(first, [...subcommands.keys()]);
-      throw new UsageError(
-        `unknown ${first.startsWith('-') ? 'option' : 'command'} "${first}"${similar === null ? '' : `; did you mean ${similar}?`}`,
-      );
-    }
+  if (first === undefined) throw new UsageError(`expected a command: ${[...subcommands.keys()].join(', ')}`);
+  if (['--help', '-h', 'help'].includes(first)) process.stdout.write(overview);
+  else if (first === '--version') process.stdout.write(`${installationIn(__dirname).version()}\n`);
+  else {
+    const similar = suggest(first, [...subcommands.keys()]);
+    const hint = similar === null ? '' : `; did you mean ${similar}?`;
+    throw new UsageError(`unknown ${first.startsWith('-') ? 'option' : 'command'} "${first}"${hint}`);
   }
 }
 

@@ -8,7 +8,7 @@ export interface Subcommand {
   /** In addition to `--help`, which every subcommand has. */
   readonly options: OptionKinds;
   /** Whether everything after the first positional argument belongs to another program. */
-  readonly stopsAtPositional: boolean;
+  readonly stopsAtPositional?: true;
   /** @throws the errors that exitCodes.ts maps to exit codes */
   run(parsed: ParsedOptions, installation: Installation): void | Promise<void>;
 }

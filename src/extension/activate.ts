@@ -8,7 +8,7 @@ import { commandHandlers } from './commands.ts';
 import { DebugRuns } from './debug/debugRuns.ts';
 import { debugCommands, registerDebugging } from './debug/registerDebugging.ts';
 import { displayLanguage } from './displayLanguage.ts';
-import { OpenedTraces } from './editor/openedTraces.ts';
+import { OpenedTraces } from './editor/openedTrace.ts';
 import { TimelineEditor, timelineViewType } from './editor/timelineEditor.ts';
 import { Timelines } from './editor/timelines.ts';
 import { Problems } from './findings/problems.ts';

@@ -12,7 +12,7 @@ import { chooseNode } from './programs/chooseNode.ts';
 import { newFromTemplate } from './programs/newFromTemplate.ts';
 import { pickNpmScript } from './programs/npmScripts.ts';
 import { pickProcess } from './programs/pickProcess.ts';
-import { currentFile, programOfFile } from './programs/program.ts';
+import { currentFile, type Program, programOfFile } from './programs/program.ts';
 import { openSample } from './programs/sample.ts';
 import { exportTrace, openInBrowser } from './runs/exportTrace.ts';
 import { columnBesideEditor, openWideTimeline } from './runs/openRunTimeline.ts';
@@ -29,6 +29,7 @@ export function commandHandlers(
 ): Readonly<Record<string, CommandHandler>> {
   const { activeRuns, context } = dependencies;
   const dist = join(context.extensionPath, 'dist');
+  const startChosen = async (program: Program | undefined): Promise<void> => program && startRun(program, dependencies);
 
   return {
     ...findingCommands(dependencies, timelines, view, () => showNoRuns(dependencies)),
@@ -37,22 +38,10 @@ export function commandHandlers(
     ...runCommands(dependencies, view),
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),
     runSample: async (origin) => startRun(await openSample(context, origin === 'walkthrough'), dependencies),
-    async runNpmScript(uri) {
-      const program = await pickNpmScript(uri instanceof vscode.Uri ? uri : undefined);
-      if (program !== undefined) await startRun(program, dependencies);
-    },
-    async attachToProcess() {
-      const program = await pickProcess();
-      if (program !== undefined) await startRun(program, dependencies);
-    },
-    async runTestAtCursor() {
-      const program = await testAtCursor(dist);
-      if (program !== undefined) await startRun(program, dependencies);
-    },
-    async newFromTemplate(id) {
-      const program = await newFromTemplate(dist, id);
-      if (program !== undefined) await startRun(program, dependencies);
-    },
+    runNpmScript: async (uri) => startChosen(await pickNpmScript(uri instanceof vscode.Uri ? uri : undefined)),
+    attachToProcess: async () => startChosen(await pickProcess()),
+    runTestAtCursor: async () => startChosen(await testAtCursor(dist)),
+    newFromTemplate: async (id) => startChosen(await newFromTemplate(dist, id)),
     openTrace,
     exportTrace: forTrace((trace) => exportTrace(trace, dist)),
     openInBrowser: forTrace((trace) => openInBrowser(trace, dist, context.globalStorageUri.fsPath)),

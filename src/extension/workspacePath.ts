@@ -1,7 +1,8 @@
 // Decides whether a file belongs to the workspace. A trace is untrusted, and may name any file.
 
 import { realpathSync } from 'node:fs';
-import { isAbsolute, join, relative, sep } from 'node:path';
+import { dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { valueOrNull } from '../host/valueOrNull.ts';
 
 export interface WorkspacePath {
   /** Index of the workspace folder. */
@@ -34,9 +35,11 @@ function findInFolders(folders: readonly string[], path: string): WorkspacePath 
 
 /** Returns `path` itself if it does not exist. */
 export function realPath(path: string): string {
-  try {
-    return realpathSync.native(path);
-  } catch {
-    return path;
-  }
+  return valueOrNull(() => realpathSync.native(path)) ?? path;
+}
+
+/** The nearest folder comes first. */
+export function foldersAbove(path: string): readonly string[] {
+  const parent = dirname(path);
+  return parent === path ? [] : [parent, ...foldersAbove(parent)];
 }

@@ -58,6 +58,13 @@ export interface TileRequest {
   readonly nsPerPixel: number;
 }
 
+export interface Bars {
+  readonly from: Float32Array;
+  readonly to: Float32Array;
+  readonly row: Uint32Array;
+  readonly hue: Uint8Array;
+}
+
 /**
  * Everything to draw in a window. Times are Float32 offsets from `originNs`, clamped to one window width on each side. Row
  * indexes refer to the whole row list. All arrays of a table have the same length. Rectangles are ordered by hue, then row,
@@ -66,11 +73,7 @@ export interface TileRequest {
 export interface Tile {
   readonly request: TileRequest;
   readonly originNs: Nanoseconds;
-  readonly slices: {
-    readonly from: Float32Array;
-    readonly to: Float32Array;
-    readonly row: Uint32Array;
-    readonly hue: Uint8Array;
+  readonly slices: Bars & {
     /** Index into the trace's slices. */
     readonly slice: Uint32Array;
   };
@@ -78,11 +81,7 @@ export interface Tile {
    * Merged slices, each narrower than a pixel. `busy`, 1–255, is the fraction of [from, to) in which something ran. Strips are
    * about a pixel wide and aligned to trace time, so that panning doesn't change them.
    */
-  readonly strips: {
-    readonly from: Float32Array;
-    readonly to: Float32Array;
-    readonly row: Uint32Array;
-    readonly hue: Uint8Array;
+  readonly strips: Bars & {
     readonly busy: Uint8Array;
     /** The longest slice in the strip, which a click selects. */
     readonly slice: Uint32Array;
@@ -92,11 +91,7 @@ export interface Tile {
    * `ready` 0: blocked; 1: ready but not running, drawn hatched. Waits narrower than a pixel are merged, as
    * ready if they were ready for most of the time; `wait` is the longest of them.
    */
-  readonly waits: {
-    readonly from: Float32Array;
-    readonly to: Float32Array;
-    readonly row: Uint32Array;
-    readonly hue: Uint8Array;
+  readonly waits: Bars & {
     readonly ready: Uint8Array;
     /** Index into the trace's waits. */
     readonly wait: Uint32Array;
@@ -143,7 +138,7 @@ export interface Tile {
     readonly high: Float32Array;
   };
   /** The parts of `slices` in which a task that they called was running. */
-  readonly calls: Pick<Tile['slices'], 'from' | 'to' | 'row' | 'hue'>;
+  readonly calls: Bars;
   /** Where tasks were rejected. Each pixel of a function with a rejection has at least one. */
   readonly failures: { readonly at: Float32Array; readonly row: Uint32Array; readonly task: Uint32Array };
   readonly waitLabels?: readonly WaitLabel[];

@@ -1,18 +1,22 @@
 // Answers the requests of one timeline view.
 
+import { compareTraces } from '../analysis/diff/compareTraces.ts';
+import type { Comparison } from '../analysis/diff/difference.ts';
 import { keepRows } from '../layout/rows/keepRows.ts';
 import type { RowLayout, RowOptions } from '../layout/rows.ts';
 import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
 import { layoutTile } from '../layout/tile.ts';
+import { readRun } from '../model/stored/recordedRun.ts';
+import { divideRun, excerptOf, maxLoadedRecords } from '../model/trace/excerpt.ts';
 import type { Area } from '../protocol/statistics.ts';
 import type { Selection, TimelineSource } from '../protocol/timelineSource.ts';
+import { replay } from '../replay/replay.ts';
 import { bookmarkOf, bookmarkRows, findBookmark, findRows } from './bookmarks.ts';
 import { breakpointOffers } from './breakpointOffers.ts';
 import { causesOf } from './causes/causesOf.ts';
 import { orderOfPair } from './causes/orderOfPair.ts';
 import { outlineOf } from './causes/outline.ts';
 import { checkSelection } from './checkSelection.ts';
-import { compareWithFile } from './compareWithFile.ts';
 import { asyncStackOf, findTask, findThread, latestStepOf } from './debugTasks.ts';
 import { describe } from './detail/describe.ts';
 import { findBySource } from './findBySource.ts';
@@ -84,4 +88,14 @@ function filterRows(open: OpenTrace, layout: RowLayout): RowLayout {
 /** The first part of a trace doesn't show how busy its threads were. */
 function withKnownFacts({ origin }: OpenTrace, { rows }: RowLayout): RowLayout['rows'] {
   return origin.isPartial ? rows.map((row) => (row.kind === 'thread' ? { ...row, facts: '…' } : row)) : rows;
+}
+
+/**
+ * Compares an open trace with another trace file, for a page without an editor.
+ * The open trace is A. Of a long run B, loads only the first part. @throws TraceFormatError if no part of the file is readable
+ */
+function compareWithFile({ index, origin }: OpenTrace, bytes: ArrayBuffer): Comparison {
+  const run = readRun(new Uint8Array(bytes));
+  const { manifest, threads } = excerptOf(run, divideRun(run, maxLoadedRecords / 2)[0]);
+  return compareTraces({ trace: index.trace, damage: origin.damage }, { trace: replay(manifest, threads), damage: run.damage });
 }

@@ -1,16 +1,19 @@
 // Adds the debugger to a view: its bar, the line at the time of the stop, and the controls of the stopped threads.
 
+import { shortLocation } from '../../src/model/trace/sourceLocation.ts';
 import { traceTime } from '../../src/model/trace/standstills.ts';
 import type { DebugState } from '../../src/protocol/debugMessages.ts';
 import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
-import type { Overview } from '../../src/protocol/timelineSource.ts';
+import type { AsyncFrame, Overview, Phrase } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
-import { element } from '../dom/element.ts';
+import { button, element } from '../dom/element.ts';
+import { icon } from '../dom/icons.ts';
 import { listenToKeys } from '../input/keyboard.ts';
+import { type LinkActions, phraseNodes } from '../panels/phrases.ts';
 import { fractionAt, type TimeWindow } from '../state/timeWindow.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import type { ViewContext } from '../view/viewContext.ts';
-import { createDebugBar } from './debugBar.ts';
+import type { FocusedTask } from './followFocus.ts';
 import { followFocus } from './followFocus.ts';
 import { ThreadControls } from './threadControls.ts';
 
@@ -66,4 +69,35 @@ async function offerBreakpoints({ source, store, announcer }: ViewContext, post:
   const offers = selection === null ? [] : await source.breakpoints(selection);
   if (offers.length > 0) post({ kind: 'addBreakpoint', offers });
   else announcer.showToast(t('Select an async function, one of its calls or a message first'));
+}
+
+interface DebugBar {
+  readonly element: HTMLElement;
+  showText(text: string): void;
+  showStack(found: FocusedTask): void;
+}
+
+/** The bar above a debugged timeline: the stopped task with its call stack beyond `await`, and the button that adds a breakpoint. */
+function createDebugBar(links: LinkActions, addBreakpoint: () => void): DebugBar {
+  const stack = element('ol', { 'aria-label': t('Async call stack') });
+  const attributes = { title: t('Add a breakpoint for the selection (B)'), 'aria-keyshortcuts': 'B' };
+  const add = button(attributes, addBreakpoint, icon('breakpoint'), t('Breakpoint…'));
+  const show = (items: readonly Phrase[][]): void =>
+    stack.replaceChildren(...items.map((phrases) => element('li', {}, ...phraseNodes(phrases, links))));
+  return {
+    element: element('section', { class: 'debug-bar', 'aria-label': t('Debugger'), hidden: true }, stack, add),
+    showText: (text) => show([[{ text }]]),
+    showStack: ({ task, title, callers }) =>
+      show([
+        [{ text: `${task.kind === 'task' ? t('Paused in') : t('Paused after')} ` }, { text: title, select: task }],
+        ...callers.flatMap(describeCaller),
+      ]),
+  };
+}
+
+/** Omits tasks outside of user code. */
+function describeCaller({ relation, name, source, select }: AsyncFrame): Phrase[][] {
+  if (source === null) return [];
+  const verb = relation === 'awaiter' ? t('awaited by') : t('created by');
+  return [[{ text: `${verb} ` }, { text: name, select }, { text: ` ${shortLocation(source)}`, source }]];
 }

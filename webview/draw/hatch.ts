@@ -7,11 +7,8 @@ const step = 5;
 const pixelsPerUnit = 2;
 
 export function hatchOf(ctx: CanvasRenderingContext2D, theme: Theme, hue: number): CanvasPattern | string {
-  let patterns = patternsByTheme.get(theme);
-  if (patterns === undefined) {
-    patterns = new Map();
-    patternsByTheme.set(theme, patterns);
-  }
+  const patterns = patternsByTheme.get(theme) ?? new Map<number, CanvasPattern>();
+  patternsByTheme.set(theme, patterns);
   const known = patterns.get(hue);
   if (known !== undefined) return known;
   const pattern = makePattern(ctx, theme.hues[hue].fill);

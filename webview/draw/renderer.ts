@@ -36,7 +36,7 @@ interface Scene {
 
 export interface Renderer {
   /** @param width - in CSS pixels, as `height` */
-  resize(width: number, height: number, devicePixelRatio: number): void;
+  resize(width: number, height: number): void;
   drawScene(scene: Scene, scale: Scale, theme: Theme): void;
   /** Draws the top layer, which changes with every pointer move, unlike the scene. */
   drawFocus(focus: Focus, scale: Scale, theme: Theme): void;
@@ -46,9 +46,9 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
   const sceneContext = context2d(scene, { alpha: false });
   const focusContext = context2d(focus, {});
   return {
-    resize(width, height, devicePixelRatio) {
-      resizeCanvas(scene, sceneContext, width, height, devicePixelRatio);
-      resizeCanvas(focus, focusContext, width, height, devicePixelRatio);
+    resize(width, height) {
+      resizeCanvas(sceneContext, width, height);
+      resizeCanvas(focusContext, width, height);
     },
     drawScene(scene, scale, theme) {
       const { background, tile, selectedMessages } = scene;
@@ -87,13 +87,8 @@ export function context2d(canvas: HTMLCanvasElement, settings: CanvasRenderingCo
 }
 
 /** Sizes the bitmap in device pixels and scales the context so that drawing uses CSS pixels. */
-export function resizeCanvas(
-  canvas: HTMLCanvasElement,
-  context: CanvasRenderingContext2D,
-  width: number,
-  height: number,
-  devicePixelRatio: number,
-): void {
+export function resizeCanvas(context: CanvasRenderingContext2D, width: number, height: number): void {
+  const { canvas } = context;
   canvas.width = Math.max(1, Math.round(width * devicePixelRatio));
   canvas.height = Math.max(1, Math.round(height * devicePixelRatio));
   context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);

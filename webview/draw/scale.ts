@@ -75,3 +75,8 @@ export function visibleRowRange({ stuck: _, ...scale }: Scale): { readonly first
 export function isSlim(row: RowBox | undefined): boolean {
   return row?.kind === 'thread' && row.height < 28;
 }
+
+export interface Point {
+  readonly x: CssPixels;
+  readonly y: CssPixels;
+}

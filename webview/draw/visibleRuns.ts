@@ -1,10 +1,8 @@
 // Finds the intervals of a tile that are on screen, which are a small part of all.
 
-import type { Tile } from '../../src/layout/geometry.ts';
+import type { Bars } from '../../src/layout/geometry.ts';
 import { countBefore } from '../../src/model/columns/binarySearch.ts';
 import { isRowVisible, type Scale } from './scale.ts';
-
-type Bars = Tile['calls'];
 
 /** Consecutive intervals [first, end) with the same row and hue, in order of their starts and of their ends. */
 interface BarRun {

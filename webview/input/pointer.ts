@@ -1,9 +1,6 @@
 // Pointer gestures on the timeline: click selects, drag selects an area, Shift+drag pans, wheel scrolls, Ctrl+wheel and pinch zoom.
 
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import type { Point } from '../draw/scale.ts';
 
 export interface PointerActions {
   hover(x: number, y: number): void;
@@ -29,9 +26,9 @@ type Gesture =
   | { readonly kind: 'pinch'; distance: number };
 
 export function listenToPointer(surface: HTMLElement, actions: PointerActions): void {
-  const down = new Map<number, { x: number; y: number }>();
+  const down = new Map<number, Point>();
   let gesture: Gesture | null = null;
-  const at = (event: MouseEvent): { x: number; y: number } => {
+  const at = (event: MouseEvent): Point => {
     const box = surface.getBoundingClientRect();
     return { x: event.clientX - box.left, y: event.clientY - box.top };
   };
@@ -107,12 +104,12 @@ function onWheel(event: WheelEvent, x: number, surface: HTMLElement, actions: Po
   }
 }
 
-function spread(points: ReadonlyMap<number, { x: number; y: number }>): number {
+function spread(points: ReadonlyMap<number, Point>): number {
   const [one, other] = [...points.values()];
   return Math.abs(one.x - other.x) + Math.abs(one.y - other.y);
 }
 
-function middle(points: ReadonlyMap<number, { x: number; y: number }>): number {
+function middle(points: ReadonlyMap<number, Point>): number {
   const [one, other] = [...points.values()];
   return (one.x + other.x) / 2;
 }

@@ -1,12 +1,15 @@
 // Measures the time between two points, each of which is at the pointer or at a selected item.
 
+import type { Nanoseconds } from '../../src/model/units.ts';
+import { formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
+import { timeAt } from '../draw/scale.ts';
+import { pickAt } from '../input/pick.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
+import { fractionAt, spanOf } from '../state/timeWindow.ts';
 import type { TimelineArea } from '../view/lanes/timelineArea.ts';
 import type { ViewContext } from '../view/viewContext.ts';
-import { createRuler, lengthText } from './ruler.ts';
-import { snappedTime } from './snap.ts';
 
 export class Measuring {
   readonly #context: ViewContext;
@@ -94,4 +97,52 @@ export class Measuring {
 function extend(measured: TimeWindow, target: TimeWindow | null): TimeWindow {
   if (target === null) return measured;
   return { fromNs: measured.fromNs, toNs: target.fromNs === measured.fromNs ? target.toNs : target.fromNs };
+}
+
+interface Ruler {
+  readonly element: HTMLElement;
+  /** @param measured - its ends may be in either order; null hides the ruler */
+  show(measured: TimeWindow | null, window: TimeWindow): void;
+}
+
+/** The ruler on the timeline: two lines, and the time between them. */
+function lengthText(measured: TimeWindow): string {
+  return formatDuration(Math.abs(spanOf(measured)));
+}
+
+function createRuler(): Ruler {
+  const label = element('span');
+  const ruler = element('div', { class: 'ruler', hidden: true }, label);
+  return {
+    element: ruler,
+    show(measured, window) {
+      ruler.hidden = measured === null;
+      if (measured === null) return;
+      const [from, to] = [measured.fromNs, measured.toNs].map((timeNs) => fractionAt(window, timeNs)).sort((a, b) => a - b);
+      // An end that is out of view stays just outside, so that the label is in the middle of the visible part.
+      const [left, right] = [Math.max(from, -0.01), Math.min(to, 1.01)];
+      ruler.hidden = left > right;
+      ruler.style.setProperty('--left', `${left * 100}cqw`);
+      ruler.style.setProperty('--width', `${(right - left) * 100}cqw`);
+      label.textContent = lengthText(measured);
+    },
+  };
+}
+
+const reachPixels = 8;
+
+/**
+ * Moves a point of a measurement to the start or end of an item near the pointer.
+ * Asks the source for the times of the item, because those in a tile are only as exact as a pixel.
+ */
+async function snappedTime({ source, store }: ViewContext, { lanes, tiles }: TimelineArea, pointer: MouseEvent): Promise<Nanoseconds> {
+  const { left, top } = lanes.timeline.getBoundingClientRect();
+  const scale = lanes.scale();
+  const timeNs = timeAt(scale, pointer.clientX - left);
+  const tile = tiles.tileFor(store.get().generation);
+  const pick = tile === null ? null : pickAt(tile, scale, pointer.clientX - left, pointer.clientY - top);
+  if (pick === null) return timeNs;
+  const { fromNs, toNs } = await source.locate(pick);
+  const edgeNs = timeNs < (fromNs + toNs) / 2 ? fromNs : toNs;
+  return Math.abs(edgeNs - timeNs) <= reachPixels * scale.nsPerPixel ? edgeNs : timeNs;
 }

@@ -14,11 +14,8 @@ const flipAt = 0.85;
 export function createNoteFlags(notebook: Notebook, store: Store<ViewState>, goTo: (note: Note) => void): HTMLElement {
   const layer = element('div', { class: 'note-flags', 'aria-hidden': 'true' });
   let flags: readonly HTMLElement[] = [];
-  const place = (): void =>
-    placeFlags(
-      flags,
-      notebook.get().notes.map(({ timeNs }) => fractionAt(store.get().window, timeNs)),
-    );
+  const fractionOf = ({ timeNs }: Note): number => fractionAt(store.get().window, timeNs);
+  const place = (): void => placeFlags(flags, notebook.get().notes.map(fractionOf));
   const flagOf = (note: Note): HTMLElement =>
     element(
       'div',

@@ -15,25 +15,15 @@ export function showShareDialog({ host: { sharing }, copy }: ViewContext, view: 
     };
     return button({ class: kind, autofocus: kind === 'primary' }, choose, label);
   };
+  const content = t('The HTML file has the whole trace. It opens in any browser with your time range, selection, rows, filter and notes.');
+  const warning = element('strong', {}, t('The file contains commands, paths, console output and errors.'));
+  const copyLink = link === null ? null : action('outlined', t('Copy link'), () => copy(link));
+  const save = action('primary', t('Save HTML file'), () => sharing.saveFile(view));
   const dialog = showDialog(
     t('Share this view'),
-    element(
-      'p',
-      {},
-      t('The HTML file has the whole trace. It opens in any browser with your time range, selection, rows, filter and notes.'),
-    ),
+    element('p', {}, content),
     link === null ? null : element('p', {}, t('A link does the same for anyone who can open this page at its current address.')),
-    element(
-      'p',
-      {},
-      element('strong', {}, t('The file contains commands, paths, console output and errors.')),
-      ` ${t('Known forms of passwords and tokens are masked, but check it first.')}`,
-    ),
-    element(
-      'div',
-      { class: 'actions' },
-      link === null ? null : action('outlined', t('Copy link'), () => copy(link)),
-      action('primary', t('Save HTML file'), () => sharing.saveFile(view)),
-    ),
+    element('p', {}, warning, ` ${t('Known forms of passwords and tokens are masked, but check it first.')}`),
+    element('div', { class: 'actions' }, copyLink, save),
   );
 }

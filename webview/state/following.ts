@@ -12,34 +12,25 @@ export interface FollowedRun {
   readonly minimap: Pick<Minimap, 'workStartNs'>;
 }
 
-export interface Following {
-  readonly isActive: boolean;
-  /** Keeps the length of `window`, or continues to show the whole run if `window` does. */
-  start(window: TimeWindow, bounds: TimeWindow): void;
-  stop(): void;
-  /** The time range to show. Unless the user has chosen a length, a run that has ended is shown as a whole, from the start of its work. */
-  windowFor(run: FollowedRun): TimeWindow;
-}
-
-export function createFollowing(isActive: boolean): Following {
-  let following = isActive;
+export class Following {
+  isActive: boolean;
   /** Length of the visible range; null shows the whole run up to {@link maxFullRunNs}. */
-  let spanNs: Nanoseconds | null = null;
-  return {
-    get isActive() {
-      return following;
-    },
-    start(window, bounds) {
-      following = true;
-      spanNs = spanOf(window) >= spanOf(bounds) * 0.99 ? null : spanOf(window);
-    },
-    stop() {
-      following = false;
-    },
-    windowFor({ overview: { durationNs, ended }, minimap: { workStartNs } }) {
-      const whole = windowFrom(workStartNs, wholeRun(durationNs));
-      const span = spanNs ?? (ended === null ? maxFullRunNs : Infinity);
-      return span >= spanOf(whole) ? whole : { fromNs: whole.toNs - span, toNs: whole.toNs };
-    },
-  };
+  #spanNs: Nanoseconds | null = null;
+
+  constructor(isActive: boolean) {
+    this.isActive = isActive;
+  }
+
+  /** Keeps the length of `window`, or continues to show the whole run if `window` does. */
+  start(window: TimeWindow, bounds: TimeWindow): void {
+    this.isActive = true;
+    this.#spanNs = spanOf(window) >= spanOf(bounds) * 0.99 ? null : spanOf(window);
+  }
+
+  /** The time range to show. Unless the user has chosen a length, a run that has ended is shown as a whole, from the start of its work. */
+  windowFor({ overview: { durationNs, ended }, minimap: { workStartNs } }: FollowedRun): TimeWindow {
+    const whole = windowFrom(workStartNs, wholeRun(durationNs));
+    const span = this.#spanNs ?? (ended === null ? maxFullRunNs : Infinity);
+    return span >= spanOf(whole) ? whole : { fromNs: whole.toNs - span, toNs: whole.toNs };
+  }
 }

@@ -1,55 +1,44 @@
 // Undo and redo history, used for navigation.
 
-export interface History<Step> {
-  /** Adds the current state before it changes. Changes less than `mergeMs` apart become one step. */
-  record(step: Step, nowMs: number): void;
-  /** Makes the next change a step of its own. */
-  endStep(): void;
-  /** Returns the previous state; null if there is none. `present` becomes available to {@link redo}. */
-  undo(present: Step): Step | null;
-  redo(present: Step): Step | null;
-  readonly canUndo: boolean;
-  readonly canRedo: boolean;
-}
-
 const maxSteps = 200;
 
-export function createHistory<Step>(mergeMs: number): History<Step> {
-  const past: Step[] = [];
-  const future: Step[] = [];
-  let lastMs = Number.NEGATIVE_INFINITY;
+type Direction = 'undo' | 'redo';
 
-  return {
-    record(step, nowMs) {
-      const merges = nowMs - lastMs < mergeMs;
-      lastMs = nowMs;
-      future.length = 0;
-      if (merges && past.length > 0) return;
-      past.push(step);
-      if (past.length > maxSteps) past.shift();
-    },
-    endStep() {
-      lastMs = Number.NEGATIVE_INFINITY;
-    },
-    undo(present) {
-      const step = past.pop();
-      if (step === undefined) return null;
-      future.push(present);
-      lastMs = Number.NEGATIVE_INFINITY;
-      return step;
-    },
-    redo(present) {
-      const step = future.pop();
-      if (step === undefined) return null;
-      past.push(present);
-      lastMs = Number.NEGATIVE_INFINITY;
-      return step;
-    },
-    get canUndo() {
-      return past.length > 0;
-    },
-    get canRedo() {
-      return future.length > 0;
-    },
-  };
+export class UndoHistory<Step> {
+  readonly #steps: Record<Direction, Step[]> = { undo: [], redo: [] };
+  readonly #mergeMs: number;
+  #lastMs = Number.NEGATIVE_INFINITY;
+
+  constructor(mergeMs: number) {
+    this.#mergeMs = mergeMs;
+  }
+
+  /** Adds the current state before it changes. Changes less than `mergeMs` apart become one step. */
+  record(step: Step, nowMs: number): void {
+    const { undo, redo } = this.#steps;
+    const merges = nowMs - this.#lastMs < this.#mergeMs;
+    this.#lastMs = nowMs;
+    redo.length = 0;
+    if (merges && undo.length > 0) return;
+    undo.push(step);
+    if (undo.length > maxSteps) undo.shift();
+  }
+
+  /** Makes the next change a step of its own. */
+  endStep(): void {
+    this.#lastMs = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Returns the previous or next state; null if there is none. `present` becomes available in the other direction. */
+  restore(direction: Direction, present: Step): Step | null {
+    const step = this.#steps[direction].pop();
+    if (step === undefined) return null;
+    this.#steps[direction === 'undo' ? 'redo' : 'undo'].push(present);
+    this.endStep();
+    return step;
+  }
+
+  canRestore(direction: Direction): boolean {
+    return this.#steps[direction].length > 0;
+  }
 }

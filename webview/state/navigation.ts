@@ -4,10 +4,9 @@ import type { Nanoseconds } from '../../src/model/units.ts';
 import { rowAt } from '../draw/scale.ts';
 import { stickRows } from '../draw/stickyRows.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
-import { clampWindow, fitInterval, panBy, spanOf, type TimeWindow, wholeRun, zoomAround } from './timeWindow.ts';
+import { blendWindows, clampWindow, fitInterval, panBy, spanOf, type TimeWindow, wholeRun, zoomAround } from './timeWindow.ts';
 import { createUndoSteps, type UndoStep } from './undoSteps.ts';
 import type { Store, ViewState } from './viewState.ts';
-import { createWindowAnimation } from './windowAnimation.ts';
 
 export interface Navigation {
   /** The time range that can be shown. */
@@ -32,8 +31,7 @@ export interface Navigation {
   /** Returns null if there is nothing to undo. The caller loads the details of the restored selection. */
   undo(): UndoStep | null;
   redo(): UndoStep | null;
-  readonly canUndo: boolean;
-  readonly canRedo: boolean;
+  canRestore(direction: 'undo' | 'redo'): boolean;
 }
 
 export function createNavigation(
@@ -82,12 +80,7 @@ export function createNavigation(
     forgetSelections: steps.forgetSelections,
     undo: () => restore(steps.restore('undo')),
     redo: () => restore(steps.restore('redo')),
-    get canUndo() {
-      return steps.canRestore('undo');
-    },
-    get canRedo() {
-      return steps.canRestore('redo');
-    },
+    canRestore: steps.canRestore,
   };
 }
 
@@ -99,4 +92,39 @@ function scrollToRow(store: Store<ViewState>, row: number, height: number): void
   const isCovered = rowAt({ rows, scrollTop, stuck }, top - scrollTop + rowHeight / 2) !== row;
   if (stuck?.has(row) || (top >= scrollTop && top + rowHeight <= scrollTop + height && !isCovered)) return;
   store.update({ scrollTop: Math.max(0, top - height / 2 + rowHeight) });
+}
+
+interface WindowAnimation {
+  /** The time range that is visible once the current animation, if any, has ended. */
+  target(): TimeWindow;
+  jumpTo(window: TimeWindow): void;
+  /** Jumps if the user prefers reduced motion. */
+  animateTo(window: TimeWindow): void;
+}
+
+const animationMs = 150;
+
+/** Changes the visible time range, immediately or with a short animation. */
+function createWindowAnimation(store: Store<ViewState>, frames: FrameScheduler): WindowAnimation {
+  let animation: { readonly from: TimeWindow; readonly to: TimeWindow; readonly startMs: number } | null = null;
+  const advanceAnimation = (nowMs: number): void => {
+    if (animation === null) return;
+    const progress = Math.min(1, Math.max(0, (nowMs - animation.startMs) / animationMs));
+    store.update({ window: progress === 1 ? animation.to : blendWindows(animation.from, animation.to, 1 - (1 - progress) ** 3) });
+    if (progress === 1) animation = null;
+    else frames.request(advanceAnimation);
+  };
+  const jumpTo = (window: TimeWindow): void => {
+    animation = null;
+    store.update({ window });
+  };
+  return {
+    target: () => animation?.to ?? store.get().window,
+    jumpTo,
+    animateTo(to) {
+      if (matchMedia('(prefers-reduced-motion: reduce)').matches) return jumpTo(to);
+      animation = { from: store.get().window, to, startMs: performance.now() };
+      frames.request(advanceAnimation);
+    },
+  };
 }

@@ -1,6 +1,6 @@
 // The steps that undo and redo go through: each movement of the view, and each change of what is selected.
 
-import { createHistory } from './history.ts';
+import { UndoHistory } from './history.ts';
 import type { TimeWindow } from './timeWindow.ts';
 import { noIndexes, nothingSelected, type Store, snapshotOf, type ViewSnapshot, type ViewState } from './viewState.ts';
 
@@ -22,7 +22,7 @@ const mergeMs = 600;
 
 /** @param target - returns the window at the end of the current animation */
 export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindow): UndoSteps {
-  const history = createHistory<UndoStep>(mergeMs);
+  const history = new UndoHistory<UndoStep>(mergeMs);
   let numbering = 0;
   let isRestoring = false;
   const stepOf = (state: ViewState): UndoStep => ({ ...snapshotOf(state), window: target(), numbering });
@@ -37,7 +37,7 @@ export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindo
   return {
     record: () => history.record(stepOf(store.get()), performance.now()),
     restore(direction) {
-      const found = history[direction](stepOf(store.get()));
+      const found = history.restore(direction, stepOf(store.get()));
       if (found === null) return null;
       const step = found.numbering === numbering ? found : { ...found, ...noIndexes };
       const { window: _, ...snapshot } = snapshotOf(step);
@@ -46,7 +46,7 @@ export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindo
       isRestoring = false;
       return step;
     },
-    canRestore: (direction) => (direction === 'undo' ? history.canUndo : history.canRedo),
+    canRestore: (direction) => history.canRestore(direction),
     forgetSelections: () => void numbering++,
   };
 }

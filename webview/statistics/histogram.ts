@@ -29,12 +29,8 @@ export function histogramSection({ count, buckets, medianNs, p99Ns, maxNs }: Dis
     name,
     value: formatDuration(ns),
   }));
-  return section(
-    options.title,
-    options.hint,
-    figureList(figures),
-    element('div', { class: 'histogram' }, canvas, barButtons(buckets, options)),
-  );
+  const histogram = element('div', { class: 'histogram' }, canvas, barButtons(buckets, options));
+  return section(options.title, options.hint, figureList(figures), histogram);
 }
 
 /** Draws all histograms in `container`. Loads Chart.js for the first one. */
@@ -49,16 +45,8 @@ export async function paintHistograms(container: HTMLElement, theme: Theme): Pro
 function barButtons(buckets: readonly Bucket[], { title, choose }: HistogramOptions): HTMLElement {
   const buttons = buckets.map((bucket, at) => {
     const label = t('{0} to {1}: {2}', formatLimit(bucket.fromNs), formatLimit(bucket.toNs), formatCount(bucket.count));
-    return button(
-      {
-        'aria-label': label,
-        title: label,
-        'data-key': `${title} ${bucket.fromNs}`,
-        disabled: bucket.count === 0,
-        tabindex: at === 0 ? 0 : -1,
-      },
-      () => choose(bucket),
-    );
+    const state = { disabled: bucket.count === 0, tabindex: at === 0 ? 0 : -1 };
+    return button({ 'aria-label': label, title: label, 'data-key': `${title} ${bucket.fromNs}`, ...state }, () => choose(bucket));
   });
   const enabled = buttons.filter(({ disabled }) => !disabled);
   const toolbar = element('div', { role: 'toolbar', 'aria-label': title }, ...buttons);

@@ -26,12 +26,8 @@ export function rankingSection({ title, aside, state, entries, restNs }: Ranking
     fraction: ns / entries[0].ns,
     color: cssHue(hue, state === 'running' ? 'fill' : 'calling'),
   }));
-  const created = section(
-    title,
-    aside,
-    barList(bars),
-    restNs > 0 ? element('p', {}, t('and {0} elsewhere', formatDuration(restNs))) : null,
-  );
+  const rest = restNs > 0 ? element('p', {}, t('and {0} elsewhere', formatDuration(restNs))) : null;
+  const created = section(title, aside, barList(bars), rest);
   created.querySelectorAll('.bar').forEach((bar, at) => {
     if (entries[at].note.length > 0) bar.before(element('small', {}, ...phraseNodes(entries[at].note, links)));
   });

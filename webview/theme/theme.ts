@@ -52,8 +52,7 @@ export function readTheme(root: HTMLElement): Theme {
   };
   const color = (name: string): string => resolve(`var(--tc-${name})`);
   const outlined = getComputedStyle(root).getPropertyValue('--tc-outlined').trim() === '1';
-  const background = color('background');
-  const foreground = color('foreground');
+
   const hues = Array.from({ length: hueCount }, (_, hue): HueColors => {
     const [fill, calling, waiting, idle] = (['fill', 'calling', 'waiting', 'idle'] as const).map((strength) =>
       resolve(cssHue(hue, strength)),
@@ -61,8 +60,8 @@ export function readTheme(root: HTMLElement): Theme {
     return { fill, calling, waiting, idle, text: readableOn(fill) };
   });
   const theme: Theme = {
-    background,
-    foreground,
+    background: color('background'),
+    foreground: color('foreground'),
     dim: color('dim'),
     gridLine: color('grid'),
     rowLine: color('line'),

@@ -3,32 +3,21 @@
 import type { Minimap, Overview } from '../../src/protocol/timelineSource.ts';
 import { emptyView } from './openedView.ts';
 
-export interface CurrentTrace {
+export class CurrentTrace {
   /** False until the trace has been opened. */
-  readonly isOpen: boolean;
-  readonly overview: Overview;
-  readonly minimap: Minimap;
-  show(overview: Overview, minimap: Minimap): void;
-}
+  isOpen = false;
+  overview: Overview = emptyView.overview;
+  minimap: Minimap = emptyView.minimap;
+  readonly #onShow: (overview: Overview) => void;
 
-export function createCurrentTrace(onShow: (overview: Overview) => void): CurrentTrace {
-  let isOpen = false;
-  let { overview, minimap } = emptyView;
-  return {
-    get isOpen() {
-      return isOpen;
-    },
-    get overview() {
-      return overview;
-    },
-    get minimap() {
-      return minimap;
-    },
-    show(newOverview, newMinimap) {
-      isOpen = true;
-      overview = newOverview;
-      minimap = newMinimap;
-      onShow(overview);
-    },
-  };
+  constructor(onShow: (overview: Overview) => void) {
+    this.#onShow = onShow;
+  }
+
+  show(overview: Overview, minimap: Minimap): void {
+    this.isOpen = true;
+    this.overview = overview;
+    this.minimap = minimap;
+    this.#onShow(overview);
+  }
 }

@@ -48,17 +48,15 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
     minimap.show(window);
     toolbar.show({
       hideIdle: rowOptions.hideIdle,
-      canUndo: navigation.canUndo,
-      canRedo: navigation.canRedo,
+      canUndo: navigation.canRestore('undo'),
+      canRedo: navigation.canRestore('redo'),
       canFitSelection: selection !== null || range !== null,
     });
   };
   const paintMinimap = (): void => minimap.paint({ ...store.get(), map: trace.minimap }, theme.colors);
   return {
     paintScene,
-    paintPointerLayer() {
-      lanes.paintFocus(theme.colors);
-    },
+    paintPointerLayer: () => lanes.paintFocus(theme.colors),
     paintMinimap,
     paintAll() {
       lanes.measure();

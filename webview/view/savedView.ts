@@ -3,7 +3,7 @@
 import { defaultRowOptions, type RowOptions } from '../../src/layout/rows.ts';
 import { isOfLaterVersion, storedVersions } from '../../src/protocol/storedVersions.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
-import { createFollowing, type Following } from '../state/following.ts';
+import { Following } from '../state/following.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
 import { noIndexes, snapshotOf, type ViewSnapshot, type ViewState } from '../state/viewState.ts';
 
@@ -55,7 +55,7 @@ export function restoreView(saved: SavedView, { startedAt, numbering }: Overview
 
 /** A new view of a live trace follows the latest events; a restored one does so only if it did before. */
 export function restoreFollowing(savedView: SavedView | null, live: boolean, bounds: TimeWindow): Following {
-  const following = createFollowing(live && savedView?.following !== false);
+  const following = new Following(live && savedView?.following !== false);
   // A time range that starts with the run showed the whole run, and should do so again.
   if (following.isActive && savedView !== null) following.start(savedView.window, savedView.window.fromNs <= 0 ? savedView.window : bounds);
   return following;

@@ -7,8 +7,7 @@ import { createOutline } from '../panels/selection/outline.ts';
 import { createSerialQueue } from '../state/serialQueue.ts';
 import { followTheme } from '../theme/currentTheme.ts';
 import type { ViewTools } from './commands/runCommand.ts';
-import { createCurrentTrace } from './currentTrace.ts';
-import { createExcerptLoader } from './excerptLoader.ts';
+import { CurrentTrace } from './currentTrace.ts';
 import { hostCommandsOf, type ViewHost } from './host.ts';
 import { createTimelineArea } from './lanes/timelineArea.ts';
 import { createLiveMode } from './live/liveMode.ts';
@@ -18,7 +17,7 @@ import { createPainter } from './painter.ts';
 import { captureView } from './savedView.ts';
 import { showSelectionDetails } from './selectionDetails.ts';
 import { showStory } from './showStory.ts';
-import { showOpenedTrace, type ViewParts } from './showTrace.ts';
+import { showExcerpt, showOpenedTrace, type ViewParts } from './showTrace.ts';
 import { createTimings } from './timings.ts';
 import { createViewContext } from './viewContext.ts';
 import { followViewHeight } from './viewHeight.ts';
@@ -60,7 +59,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     toggleFollow: () => live.toggleFollowing(navigation, store.get().window, trace),
     togglePause: () => live.updates?.togglePause(),
   });
-  const trace = createCurrentTrace((overview) => {
+  const trace = new CurrentTrace((overview) => {
     panels.status.show(overview);
     area.lanes.setStandstills(overview.standstills ?? []);
   });
@@ -105,4 +104,26 @@ function showLiveState(parts: ViewParts): void {
   panels.toolbar.showHostCommands(hostCommandsOf(context.host, live.updates?.state.live ?? false));
   // An update in progress repaints the lanes itself.
   if (!live.updates?.isUpdating) context.frames.request(painter.paintScene);
+}
+
+/** Waits until the visible range has stopped moving. */
+const settleMs = 200;
+
+/**
+ * Loads another part of a long run when the user has moved to a time that is not loaded.
+ * Returns a function to call after each change of the visible time range.
+ */
+function createExcerptLoader(parts: ViewParts): () => void {
+  const { context, excerptLoads } = parts;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  async function loadVisiblePart(): Promise<void> {
+    const { excerpt } = parts.trace.overview;
+    const { fromNs, toNs } = context.store.get().window;
+    if (excerpt !== null && (fromNs >= excerpt.toNs || toNs <= excerpt.fromNs)) await showExcerpt(parts, (fromNs + toNs) / 2);
+  }
+  return () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => void excerptLoads.enqueue(loadVisiblePart).catch(context.onError), settleMs);
+  };
 }

@@ -11,8 +11,8 @@ import { createSelectControl, type SelectControl } from '../state/selecting.ts';
 import { wholeRun } from '../state/timeWindow.ts';
 import { createStore, type Store, type ViewState } from '../state/viewState.ts';
 import type { ViewHost } from './host.ts';
+import type { LiveUpdates } from './live/followLiveTrace.ts';
 import type { LiveMode } from './live/liveMode.ts';
-import { queueRowControl, queueSelecting } from './live/queuedActions.ts';
 import { emptyView, initialState } from './openedView.ts';
 import { createPacedLoader } from './pacedLoader.ts';
 import { createShowTargets, type ShowTargets } from './showTargets.ts';
@@ -67,5 +67,34 @@ export function createViewContext(source: TimelineSource, host: ViewHost, live: 
     },
     copy: (text) => void host.copy(text).then(() => announcer.showToast(t('Copied')), onError),
     onError,
+  };
+}
+
+/**
+ * Selecting items and collapsing lanes in a live trace: queues each action between updates, which replace the row list.
+ * @param liveUpdates - returns null if the trace is not live; actions then run immediately
+ */
+function queueSelecting(selecting: SelectControl, liveUpdates: () => LiveUpdates | null): SelectControl {
+  return {
+    clear: selecting.clear,
+    select: (selection, options) =>
+      liveUpdates()?.enqueue(() => selecting.select(selection, options)) ?? selecting.select(selection, options),
+    step: (direction) => liveUpdates()?.enqueue(() => selecting.step(direction)) ?? selecting.step(direction),
+  };
+}
+
+function queueRowControl(rowControl: RowControl, liveUpdates: () => LiveUpdates | null): RowControl {
+  const enqueue = (action: () => Promise<void>): Promise<void> => liveUpdates()?.enqueue(action) ?? action();
+  return {
+    toggleCollapsed: (key) => enqueue(() => rowControl.toggleCollapsed(key)),
+    togglePinned: (key) => enqueue(() => rowControl.togglePinned(key)),
+    expandCalls: (row) => enqueue(() => rowControl.expandCalls(row)),
+    toggleIdle: () => enqueue(rowControl.toggleIdle),
+    setViewHeight: (height) => enqueue(() => rowControl.setViewHeight(height)),
+    setFilter: (change, prepare) => enqueue(() => rowControl.setFilter(change, prepare)),
+    expand: rowControl.expand,
+    get pending() {
+      return rowControl.pending;
+    },
   };
 }

@@ -9,10 +9,8 @@ import { UsageError } from './usageError.ts';
 export function ruleNamed(name: string): Rule {
   const rule = rules.find((each) => each.name === name);
   if (rule !== undefined) return rule;
-  const near = suggest(
-    name,
-    rules.map((each) => each.name),
-  );
+  const names = rules.map((each) => each.name);
+  const near = suggest(name, names);
   throw new UsageError(
     `unknown rule ${JSON.stringify(name)}; ${near === null ? '"trace-concurrency explain" lists the rules' : `did you mean ${near}?`}`,
   );

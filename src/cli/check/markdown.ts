@@ -51,18 +51,14 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
 }
 
 function failedList({ failedRequests }: CheckReport): string {
-  return section(
-    'Failed requests',
-    fitList(failedRequests, limits.failed, (each) => `- ${markdownText(failedRequestsText(each), limits.command)}`),
-  );
+  const list = fitList(failedRequests, limits.failed, (each) => `- ${markdownText(failedRequestsText(each), limits.command)}`);
+  return section('Failed requests', list);
 }
 
 function waitingList({ waiting = [] }: CheckReport): string {
   const unusual = waiting.filter(({ mayBeIdle }) => !mayBeIdle);
-  return section(
-    'Waiting now',
-    fitList(unusual, limits.waiting, ({ message }) => `- ${markdownText(message, limits.name)}`),
-  );
+  const list = fitList(unusual, limits.waiting, ({ message }) => `- ${markdownText(message, limits.name)}`);
+  return section('Waiting now', list);
 }
 
 export function missingList(missing: readonly string[]): string {

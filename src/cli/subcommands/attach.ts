@@ -16,7 +16,6 @@ import { printable } from '../terminal/printable.ts';
 export const attachSubcommand: Subcommand = {
   help: attachHelp,
   options: { out: 'value', 'live-edit': 'flag', ...recordingOptions },
-  stopsAtPositional: false,
   run: attach,
 };
 

@@ -39,7 +39,6 @@ const formats: Readonly<Record<string, Format>> = {
 export const checkSubcommand: Subcommand = {
   help: checkHelp,
   options: { json: 'flag', sarif: 'flag', markdown: 'flag', ignore: 'value', 'what-if': 'value', ...timeRangeOptions },
-  stopsAtPositional: false,
   run: check,
 };
 
@@ -49,11 +48,8 @@ function check(parsed: ParsedOptions, installation: Installation): void {
   const path = isProcessId(traceArgument(positionals)) ? runArgument(positionals).folder : traceArgument(positionals);
   const [format, ...more] = flags;
   if (more.length > 0) throw new UsageError(`expected one format, found ${[...flags].map((flag) => `--${flag}`).join(' ')}`);
-  const ignored =
-    parsed.values
-      .get('ignore')
-      ?.split(',')
-      .map((name) => ruleNamed(name.trim()).name) ?? [];
+  const names = parsed.values.get('ignore')?.split(',') ?? [];
+  const ignored = names.map((name) => ruleNamed(name.trim()).name);
   const run = excerptOf(readRunUntilNow(path), range);
   const { report: whole, trace } = checkRun(run, maxLoadedRecords, (part) => replayRun(path, part));
   const line = parsed.values.get('what-if');

@@ -10,12 +10,7 @@ import type { Subcommand } from '../subcommand.ts';
 import { printableJson } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
 
-export const diffSubcommand: Subcommand = {
-  help: diffHelp,
-  options: { json: 'flag', markdown: 'flag' },
-  stopsAtPositional: false,
-  run: diff,
-};
+export const diffSubcommand: Subcommand = { help: diffHelp, options: { json: 'flag', markdown: 'flag' }, run: diff };
 
 function diff({ positionals, flags }: ParsedOptions): void {
   if (positionals.length !== 2) throw new UsageError(`expected two traces, found ${positionals.length}`);

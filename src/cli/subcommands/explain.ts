@@ -11,7 +11,6 @@ import { styleFor, wrap } from '../terminal/style.ts';
 export const explainSubcommand: Subcommand = {
   help: explainHelp,
   options: {},
-  stopsAtPositional: false,
   run({ positionals }) {
     process.stdout.write(`${positionals.length === 0 ? listRules() : positionals.map(ruleNamed).map(describeRule).join('\n\n')}\n`);
   },

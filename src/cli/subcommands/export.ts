@@ -24,7 +24,6 @@ import { warnOfDamage, warnOfUnreadRecords } from '../terminal/warnings.ts';
 export const exportSubcommand: Subcommand = {
   help: exportHelp,
   options: { format: 'value', out: 'value', ...timeRangeOptions },
-  stopsAtPositional: false,
   run: exportTrace,
 };
 

@@ -19,7 +19,7 @@ import type { Subcommand } from '../subcommand.ts';
 import { printable } from '../terminal/printable.ts';
 import { showPath } from '../terminal/style.ts';
 
-export const findSubcommand: Subcommand = { help: findHelp, options: {}, stopsAtPositional: false, run: find };
+export const findSubcommand: Subcommand = { help: findHelp, options: {}, run: find };
 
 function find({ positionals: [given, ...places] }: ParsedOptions): void {
   const id = given?.toLowerCase();

@@ -19,7 +19,7 @@ import { printable } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
 import { warnOfDamage } from '../terminal/warnings.ts';
 
-export const infoSubcommand: Subcommand = { help: infoHelp, options: { json: 'flag' }, stopsAtPositional: false, run: info };
+export const infoSubcommand: Subcommand = { help: infoHelp, options: { json: 'flag' }, run: info };
 
 function info(parsed: ParsedOptions): void {
   const path = traceArgument(parsed.positionals);

@@ -17,7 +17,6 @@ import { showPath } from '../terminal/style.ts';
 export const templatesSubcommand: Subcommand = {
   help: templatesHelp,
   options: {},
-  stopsAtPositional: false,
   run(_parsed, installation) {
     const templates = readCatalog(installation.templates);
     const width = Math.max(...templates.map(({ id }) => id.length));
@@ -25,12 +24,7 @@ export const templatesSubcommand: Subcommand = {
   },
 };
 
-export const newSubcommand: Subcommand = {
-  help: newHelp,
-  options: { name: 'value', 'no-install': 'flag' },
-  stopsAtPositional: false,
-  run: createFromTemplate,
-};
+export const newSubcommand: Subcommand = { help: newHelp, options: { name: 'value', 'no-install': 'flag' }, run: createFromTemplate };
 
 const nameProblems: Readonly<Record<NameProblem, string>> = {
   empty: 'is empty',

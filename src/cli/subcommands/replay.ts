@@ -23,7 +23,6 @@ import { printable } from '../terminal/printable.ts';
 export const replaySubcommand: Subcommand = {
   help: replayHelp,
   options: { times: 'value', debug: 'flag', trace: 'value', 'in-place': 'flag', timeout: 'value', node: 'value' },
-  stopsAtPositional: false,
   run: replay,
 };
 

@@ -8,7 +8,10 @@ import { createFolders } from '../../host/files/createFolders.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
 import { exitLike } from '../../host/launch/signals.ts';
+import { RecordCount } from '../../host/runFolder/countRecords.ts';
+import type { RunPaths } from '../../host/runFolder/runFolder.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { readProgram } from '../arguments/readProgram.ts';
 import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
@@ -22,19 +25,10 @@ import type { Subcommand } from '../subcommand.ts';
 import { hasTrace, type RunWithTrace, reportRun } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
 import { printable } from '../terminal/printable.ts';
-import { showProgress } from '../terminal/progress.ts';
 
 export const runSubcommand: Subcommand = {
   help: runHelp,
-  options: {
-    out: 'value',
-    html: 'value',
-    json: 'flag',
-    quiet: 'flag',
-    progress: 'flag',
-    node: 'value',
-    ...recordingOptions,
-  },
+  options: { out: 'value', html: 'value', json: 'flag', quiet: 'flag', progress: 'flag', node: 'value', ...recordingOptions },
   stopsAtPositional: true,
   run,
 };
@@ -105,4 +99,33 @@ function describe(error: unknown): string {
   } catch {
     return describeSystemError(error);
   }
+}
+
+const intervalMs = 500;
+
+interface Progress {
+  readonly started: (place: RunPaths) => void;
+  readonly stop: () => void;
+}
+
+/** Prints the progress of a recording. Updates one line on a terminal; otherwise prints a new line each time. */
+function showProgress(stream: NodeJS.WriteStream): Progress {
+  let timer: NodeJS.Timeout | undefined;
+  const [begin, end] = stream.isTTY ? ['\r', '\u001b[K'] : ['', '\n'];
+  return {
+    started({ folder }) {
+      const startedAt = performance.now();
+      const recorded = new RecordCount(folder);
+      timer = setInterval(() => stream.write(`${begin}${progressLine(recorded, (performance.now() - startedAt) * 1e6)}${end}`), intervalMs);
+    },
+    stop() {
+      clearInterval(timer);
+      if (stream.isTTY) stream.write(`${begin}${end}`);
+    },
+  };
+}
+
+function progressLine(recorded: RecordCount, elapsedNs: number): string {
+  const { threads, bytes } = recorded.readSize();
+  return `recording ${formatDuration(elapsedNs)}: ${formatQuantity(threads, 'thread')}, ${formatBytes(bytes)}`;
 }

@@ -15,8 +15,8 @@ import { runTool } from '../tools/runTool.ts';
 
 const options: OptionKinds = { traces: 'value', ignore: 'value', ...recordingOptions };
 
-export const toolSubcommand: Subcommand = { help: toolHelp, options, stopsAtPositional: false, run: printAnswer };
-export const mcpSubcommand: Subcommand = { help: mcpHelp, options, stopsAtPositional: false, run: serve };
+export const toolSubcommand: Subcommand = { help: toolHelp, options, run: printAnswer };
+export const mcpSubcommand: Subcommand = { help: mcpHelp, options, run: serve };
 
 async function printAnswer(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const [name, json = '{}', ...more] = parsed.positionals;

@@ -4,10 +4,14 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadTrace, replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
 import { TraceIndex } from '../../layout/traceIndex.ts';
+import { defaultRuns, type ExplorationReport } from '../../model/schedule/report.ts';
+import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { ToolInputs, ToolName } from '../../protocol/agentTools.ts';
+import { defaultExploreSeconds } from '../../protocol/agentTools.ts';
 import { describeEmptyRun, missingFromAnalysis } from '../../report/missing.ts';
 import { formatDuration } from '../../text/format.ts';
 import { UsageError } from '../arguments/usageError.ts';
@@ -16,12 +20,14 @@ import { checkRun } from '../check/checkRun.ts';
 import { checkMarkdown, missingList } from '../check/markdown.ts';
 import { createDiffReport } from '../diff/diffReport.ts';
 import { diffMarkdown } from '../diff/diffText.ts';
+import { watchCancelation } from '../explore/cancelation.ts';
+import { explorationMarkdown } from '../explore/explorationText.ts';
+import { exploreCommand } from '../explore/exploreCommand.ts';
 import { joinBlocks, markdownCode, section } from '../output/markdownText.ts';
 import { showPath } from '../terminal/style.ts';
 import { explainWait, listOpenWaits } from './explainWait.ts';
-import { exploreProgram } from './exploreProgram.ts';
 import { findConcurrent } from './findConcurrent.ts';
-import { recordProgram, type ToolOptions } from './recordProgram.ts';
+import { commandOf, outputBlock, recordProgram, type ToolOptions } from './recordProgram.ts';
 import { parseToolInput } from './toolInput.ts';
 
 const answers: { readonly [Name in ToolName]: (input: ToolInputs[Name], options: ToolOptions) => string | Promise<string> } = {
@@ -83,4 +89,38 @@ function latestTrace({ tracesFolder }: ToolOptions): string {
   const modifiedMs = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (paths.length === 0) throw new UsageError(`found no trace in ${tracesFolder}; record a program, or pass "trace"`);
   return paths.reduce((latest, path) => (modifiedMs(path) > modifiedMs(latest) ? path : latest));
+}
+
+/**
+ * Explores a program for a coding agent, with a time limit for the whole call.
+ * Returns Markdown. @throws HostError if the program can't be started
+ */
+async function exploreProgram(input: ToolInputs['explore'], { tracesFolder, installation }: ToolOptions): Promise<string> {
+  const { runs = defaultRuns, seed = 0, jobs = null, timeoutSeconds = defaultExploreSeconds } = input;
+  const command = commandOf(input);
+  makeTracesFolder(tracesFolder);
+  // With the process id, because several calls can start in the same second.
+  const out = join(tracesFolder, `${traceNameOf(input.command[0], new Date())}-${process.pid}${scheduleExtension}`);
+  const timeLimit = AbortSignal.timeout(timeoutSeconds * 1000);
+  const signal = AbortSignal.any([await watchCancelation(), timeLimit]);
+  const limits = { maxRuns: runs, searchMs: null, limitMs: null, signal };
+  const report = await exploreCommand(
+    { ...command, ...limits, seed, jobs, out, isInPlace: false, recordsTimelines: true, onProgress: () => undefined },
+    installation,
+  );
+  return joinBlocks(
+    report.isCanceled && timeLimit.aborted ? timeLimitText(report, seed) : '',
+    explorationMarkdown(report),
+    section('End of the output', outputBlock(outputOf(report))),
+  );
+}
+
+function timeLimitText({ kind, runs }: ExplorationReport, seed: number): string {
+  const canContinue = kind === 'noFailure' && runs > 1;
+  return `The search was stopped at the time limit. ${canContinue ? `To continue it, pass seed ${seed + runs}.` : 'For a complete answer, increase timeoutSeconds.'}`;
+}
+
+function outputOf(report: ExplorationReport): string {
+  if (report.kind === 'noFailure') return '';
+  return report.kind === 'failure' ? report.failure.output : report.output;
 }

@@ -1,10 +1,14 @@
 // Registers the tools for coding agents as language model tools and as an MCP server.
 
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import * as vscode from 'vscode';
+import type { ToolLaunch } from '../../host/callTool.ts';
 import { callTool } from '../../host/callTool.ts';
 import { agentTools, type ToolInputs, type ToolName, toolNames } from '../../protocol/agentTools.ts';
-import { toolFolder, toolLaunch } from './toolLaunch.ts';
+import { signalOf } from '../cancelableProgress.ts';
+import { findNode } from '../programs/findNode.ts';
+import { recordingOf } from '../runs/recordingSettings.ts';
+import { readSettings, tracesFolderOf } from '../settings.ts';
 
 type Input = Partial<ToolInputs['record']>;
 
@@ -19,9 +23,7 @@ function createTool(name: ToolName, extensionPath: string): vscode.LanguageModel
   return {
     prepareInvocation: ({ input }) => (agentTools[name].isReadOnly ? {} : { confirmationMessages: confirmationOf(name, input) }),
     async invoke({ input }, token) {
-      const controller = new AbortController();
-      token.onCancellationRequested(() => controller.abort());
-      const { text, isError } = await callTool(await toolLaunch(extensionPath), name, input, controller.signal);
+      const { text, isError } = await callTool(await toolLaunch(extensionPath), name, input, signalOf(token));
       if (token.isCancellationRequested) throw new vscode.CancellationError();
       if (isError) throw new Error(text);
       return new vscode.LanguageModelToolResult([new vscode.LanguageModelTextPart(text)]);
@@ -49,5 +51,37 @@ function createServerProvider({ extension, extensionPath }: vscode.ExtensionCont
       const { node, commandLine, options, cwd, environment } = await toolLaunch(extensionPath);
       return Object.assign(define(node, [commandLine, 'mcp', ...options], environment), { cwd: vscode.Uri.file(cwd) });
     },
+  };
+}
+
+/**
+ * Determines from the settings how the tools for coding agents start the command line.
+ * The folder in which the tools run; undefined if they must not run.
+ */
+function toolFolder(): vscode.WorkspaceFolder | undefined {
+  return vscode.workspace.isTrusted ? vscode.workspace.workspaceFolders?.find(({ uri }) => uri.scheme === 'file') : undefined;
+}
+
+/** @throws Error without a trusted folder or a supported Node.js */
+async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
+  const folder = toolFolder();
+  if (folder === undefined) throw new Error(vscode.l10n.t('Open a trusted folder to use this tool.'));
+  const settings = readSettings(folder.uri);
+  const { node: configured, environment, ignoredRules } = settings;
+  const node = await findNode(configured, folder.uri.fsPath);
+  if ('tried' in node)
+    throw new Error(vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', node.wanted, node.tried.join(', ')));
+  return {
+    node: node.path,
+    commandLine: join(extensionPath, 'dist', 'cli.cjs'),
+    options: [
+      '--traces',
+      tracesFolderOf(folder),
+      // An agent can't resume a recording.
+      ...recordingOf({ ...settings, startPaused: false }).args,
+      ...(ignoredRules.length === 0 ? [] : ['--ignore', ignoredRules.join(',')]),
+    ],
+    cwd: folder.uri.fsPath,
+    environment,
   };
 }

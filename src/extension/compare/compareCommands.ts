@@ -3,14 +3,14 @@
 import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
 import { translateText } from '../../text/translate.ts';
+import { withCancelableProgress } from '../cancelableProgress.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { revealSource } from '../editor/revealSource.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import type { RunNode, RunsView } from '../runs/runsView.ts';
 import { readSettings } from '../settings.ts';
-import { ComparisonRow, comparisonRows } from './comparisonTree.ts';
-import { ComparisonView } from './comparisonView.ts';
+import { ComparisonRow, ComparisonView, comparisonRows } from './comparisonTree.ts';
 import { pickRuns } from './pickRuns.ts';
 import type { ComparedFiles, CompareMessage, CompareRequest, ShownComparison } from './shownComparison.ts';
 
@@ -56,11 +56,10 @@ async function showEvidence(timelines: Timelines, row: unknown): Promise<void> {
 
 /** Resolves to null if the user cancels. Rejects if a trace can't be read. */
 async function compareInWorker(script: string, files: ComparedFiles): Promise<ShownComparison | null> {
-  const options = { location: vscode.ProgressLocation.Notification, title: vscode.l10n.t('Comparing traces'), cancellable: true };
-  return vscode.window.withProgress(options, (progress, token) => {
+  return withCancelableProgress(vscode.l10n.t('Comparing traces'), (signal, progress) => {
     const { ignoredRules } = readSettings(vscode.Uri.file(files.B));
     const worker = new Worker(script, { name: 'compare', workerData: { files, ignoredRules } satisfies CompareRequest });
-    token.onCancellationRequested(() => void worker.terminate());
+    signal.addEventListener('abort', () => void worker.terminate());
     return new Promise<ShownComparison | null>((resolve, reject) => {
       worker.on('message', (message: CompareMessage) => {
         if (message.kind === 'done') resolve(message.comparison);

@@ -1,14 +1,19 @@
 // One thread of a recorded program in the debugger: follows the messages of its session, and finds out where it has stopped.
 
-import { dirname, isAbsolute } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, isAbsolute, join } from 'node:path';
 import * as vscode from 'vscode';
-import { type DebugPosition, positionExpression } from '../../model/contract/debugging.ts';
+import { valueOrNull } from '../../host/valueOrNull.ts';
+import { columnEditsExpression, type DebugPosition, positionExpression } from '../../model/contract/debugging.ts';
+import { type ColumnEdits, columnEditsOf } from '../../model/source/columnEdits.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import type { DebugFocus, DebugStop, StepAction } from '../../protocol/debugMessages.ts';
+import type * as Transformer from '../../transform/transform.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { realPath } from '../workspacePath.ts';
 import type { AdapterMessage, Body, StackFrame } from './adapterMessages.ts';
-import { FileEdits } from './fileEdits.ts';
 import { ProbeFilter } from './probeFilter.ts';
 
 export class DebuggedThread implements vscode.DebugAdapterTracker {
@@ -18,7 +23,7 @@ export class DebuggedThread implements vscode.DebugAdapterTracker {
   readonly #onChange: (focus: DebugFocus | null) => void;
   /** The event of the current stop. Results that were requested for an earlier one are dropped. */
   #stopped: Body | null = null;
-  #stop: DebugStop | null = null;
+  stop: DebugStop | null = null;
   #topFrameId = -1;
 
   /** @param onChange - called with the frame to show, or with null if only {@link stop} has changed */
@@ -33,9 +38,6 @@ export class DebuggedThread implements vscode.DebugAdapterTracker {
   }
 
   /** Null while the thread runs, and if it is not recorded. */
-  get stop(): DebugStop | null {
-    return this.#stop;
-  }
 
   onWillReceiveMessage(message: AdapterMessage): void {
     this.#filter.toAdapter(message);
@@ -48,17 +50,17 @@ export class DebuggedThread implements vscode.DebugAdapterTracker {
     else if (message.event === 'stopped') void this.#locateStop(message.body);
     else if (message.event === 'continued') {
       this.#stopped = null;
-      this.#stop = null;
+      this.stop = null;
       this.#onChange(null);
     }
   }
 
   async focusFrame(frameId: number): Promise<void> {
-    const stop = this.#stop;
+    const stop = this.stop;
     const frame = this.#filter.frames.get(frameId);
     if (stop === null || frame === undefined) return;
     const position = frameId === this.#topFrameId ? stop.position : await this.#evaluate<DebugPosition>(positionExpression, frameId);
-    if (this.#stop !== stop) return;
+    if (this.stop !== stop) return;
     const location = locationOf(frame);
     if (position !== null) this.#onChange({ position, asyncFrame: null });
     else if (location !== null) this.#onChange({ position: stop.position, asyncFrame: { name: frame.name, location } });
@@ -85,7 +87,7 @@ export class DebuggedThread implements vscode.DebugAdapterTracker {
     const position = { ...reported, taskId: 0 };
     this.#topFrameId = frame.id;
     const location = locationOf({ ...this.#filter.frames.get(frame.id), column: frame.column ?? 1 });
-    this.#stop = { sessionId: this.#session.id, position, location };
+    this.stop = { sessionId: this.#session.id, position, location };
     // VS Code stays with a stopped thread when another one hits a breakpoint.
     const hasFocus = stopped.reason === 'step' || vscode.debug.activeStackItem?.session.id === this.#session.id;
     this.#onChange(hasFocus ? { position, asyncFrame: null } : null);
@@ -105,4 +107,49 @@ export class DebuggedThread implements vscode.DebugAdapterTracker {
 
 function locationOf({ source, line = 1, column = 1 }: Partial<StackFrame>): SourceLocation | null {
   return source?.path !== undefined && isAbsolute(source.path) ? { file: realPath(source.path), line, column } : null;
+}
+
+/** The column edits of the files of one debugged thread. Trackers can't delay a message, so lookups have to be synchronous. */
+class FileEdits {
+  readonly #dist: string;
+  readonly #byPath = new Map<string, ColumnEdits>();
+  /** The files that the thread has loaded since the last {@link load}. */
+  readonly #loaded: string[] = [];
+
+  constructor(dist: string) {
+    this.#dist = dist;
+  }
+
+  addLoaded(path: string): void {
+    if (this.#isUserCode(path)) this.#loaded.push(path);
+  }
+
+  /** Asks the stopped thread for the edits that it has applied. */
+  async load(evaluate: (expression: string) => Promise<readonly (ColumnEdits | null)[] | null>): Promise<void> {
+    const paths = this.#loaded.splice(0);
+    if (paths.length === 0) return;
+    const edits = await evaluate(`'[' + [${paths.map((path) => columnEditsExpression(realPath(path))).join()}] + ']'`);
+    if (edits === null) this.#loaded.push(...paths);
+    else for (const [index, path] of paths.entries()) this.#byPath.set(path, edits[index] ?? {});
+  }
+
+  get(path: string): ColumnEdits {
+    if (!this.#isUserCode(path)) return {};
+    const edits = this.#byPath.get(path) ?? valueOrNull(() => this.#predict(path)) ?? {};
+    this.#byPath.set(path, edits);
+    return edits;
+  }
+
+  #isUserCode(path: string): boolean {
+    return isAbsolute(path) && !isInPackage(path) && !path.startsWith(this.#dist);
+  }
+
+  /** Breakpoints are set before their file is loaded. The real site ids may be longer, but V8 moves a breakpoint forward. */
+  #predict(fileName: string): ColumnEdits {
+    const bundle = join(this.#dist, 'transform.cjs');
+    const { transform } = createRequire(bundle)(bundle) as typeof Transformer;
+    const source = readFileSync(fileName, 'utf8');
+    const transformed = transform({ source, fileName, format: 'unambiguous', typescript: /\.[cm]?ts$/.test(fileName), isDebugged: true });
+    return columnEditsOf(source, transformed?.edits ?? [], 1);
+  }
 }

@@ -2,16 +2,13 @@
 
 import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
-import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { displayLanguage } from '../displayLanguage.ts';
-import type { FromWorker, ReaderData, ToWorker } from './workerMessages.ts';
+import type { FromWorker, ToWorker } from './workerMessages.ts';
 
 /** Receives the state of a trace and the answers to a view's requests. */
-export interface TraceListener {
-  read(live: boolean): void;
-  unreadable(code: string, message: string): void;
-  answer(channel: number, message: unknown): void;
-}
+export type TraceListener = (message: FromWorker) => void;
+
+type TraceState = Exclude<FromWorker, { kind: 'response' }>;
 
 /** Finds the run of a trace, if this window has started it. `visible` resolves when the trace can be opened. */
 export type FindStartedRun = (
@@ -30,7 +27,7 @@ export class OpenedTrace implements vscode.CustomDocument {
   #worker: Worker | null = null;
   #lastView = 0;
   /** The last reading state from the worker; null until the first one. */
-  #state: Exclude<FromWorker, { kind: 'response' }> | null = null;
+  #state: TraceState | null = null;
 
   /** @param onRelease - called when the last reference is released */
   constructor(uri: vscode.Uri, script: string, log: vscode.LogOutputChannel, findStartedRun: FindStartedRun, onRelease: () => void) {
@@ -57,7 +54,7 @@ export class OpenedTrace implements vscode.CustomDocument {
     const view = ++this.#lastView;
     this.#views.set(view, listener);
     if (this.#state === null) this.#start();
-    else notifyListener(listener, this.#state);
+    else listener(this.#state);
     return view;
   }
 
@@ -90,7 +87,7 @@ export class OpenedTrace implements vscode.CustomDocument {
 
   #start(): void {
     if (this.#worker !== null) return;
-    const worker = new Worker(this.#script, { name: 'timeline', workerData: displayLanguage() satisfies ReaderData });
+    const worker = new Worker(this.#script, { name: 'timeline', workerData: displayLanguage() });
     this.#worker = worker;
     worker.on('message', (message: FromWorker) => this.#handleMessage(message));
     const onExit = (why: string): void => {
@@ -128,7 +125,7 @@ export class OpenedTrace implements vscode.CustomDocument {
 
   #handleMessage(message: FromWorker): void {
     if (message.kind === 'response') {
-      this.#views.get(message.view)?.answer(message.channel, message.message);
+      this.#views.get(message.view)?.(message);
       return;
     }
     if (message.kind === 'unreadable' && message.code === 'INPUT_MISSING' && this.#findStartedRun(this.uri) !== undefined) {
@@ -147,20 +144,33 @@ export class OpenedTrace implements vscode.CustomDocument {
     this.#setState(ended?.trace === false ? noTrace : missing);
   }
 
-  #setState(message: Exclude<FromWorker, { kind: 'response' }>): void {
+  #setState(message: TraceState): void {
     if (message.kind === 'unreadable') this.#log.error(`${this.uri.fsPath}: ${message.message} (${message.code})`);
     this.#state = message;
-    for (const listener of this.#views.values()) notifyListener(listener, message);
+    for (const listener of this.#views.values()) listener(message);
   }
 }
 
-function notifyListener(listener: TraceListener, state: Exclude<FromWorker, { kind: 'response' }>): void {
-  switch (state.kind) {
-    case 'read':
-      return listener.read(state.live);
-    case 'unreadable':
-      return listener.unreadable(state.code, state.message);
-    default:
-      return assertUnreachable(state);
+/** The open traces. All users of a trace share one worker. */
+export class OpenedTraces {
+  readonly #open = new Map<string, OpenedTrace>();
+  readonly #script: string;
+  readonly #log: () => vscode.LogOutputChannel;
+  readonly #findStartedRun: FindStartedRun;
+
+  /** @param extension - the folder of the extension */
+  constructor(extension: vscode.Uri, log: () => vscode.LogOutputChannel, findStartedRun: FindStartedRun) {
+    this.#script = vscode.Uri.joinPath(extension, 'dist', 'timelineWorker.cjs').fsPath;
+    this.#log = log;
+    this.#findStartedRun = findStartedRun;
+  }
+
+  /** Returns the trace at `uri` with a reference for the caller, who has to dispose it. */
+  acquire(uri: vscode.Uri): OpenedTrace {
+    const key = uri.toString();
+    const trace =
+      this.#open.get(key) ?? new OpenedTrace(uri, this.#script, this.#log(), this.#findStartedRun, () => this.#open.delete(key));
+    this.#open.set(key, trace);
+    return trace.acquire();
   }
 }

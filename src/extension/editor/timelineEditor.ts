@@ -9,8 +9,7 @@ import { shareView } from '../runs/exportTrace.ts';
 import { lookCloserAt } from '../runs/lookCloserAt.ts';
 import { completeStep } from '../walkthrough.ts';
 import { describeOpenError } from './openErrors.ts';
-import type { OpenedTrace } from './openedTrace.ts';
-import type { OpenedTraces } from './openedTraces.ts';
+import type { OpenedTrace, OpenedTraces } from './openedTrace.ts';
 import { timelinePage, webviewFolder } from './page.ts';
 import { revealSource } from './revealSource.ts';
 import { Timeline, type Timelines } from './timelines.ts';
@@ -113,19 +112,18 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
 
     const attach = (): void => {
       if (view !== null) trace.removeView(view);
-      view = trace.addView({
-        read(live) {
-          post({ kind: 'opened', live, canStop: trace.isStartedHere, notes: storedNotes(globalState.get(notesKey)) });
+      view = trace.addView((event) => {
+        if (event.kind === 'response') post({ kind: 'response', channel: event.channel, message: event.message });
+        else if (event.kind === 'read') {
+          post({ kind: 'opened', live: event.live, canStop: trace.isStartedHere, notes: storedNotes(globalState.get(notesKey)) });
           postDebugState();
           timeline.opened();
           panel.title = timelineTitle(trace.uri);
           completeStep('read');
-        },
-        unreadable(code, message) {
-          post({ kind: 'error', ...describeOpenError(code, message) });
+        } else {
+          post({ kind: 'error', ...describeOpenError(event.code, event.message) });
           timeline.failed();
-        },
-        answer: (channel, message) => post({ kind: 'response', channel, message }),
+        }
       });
     };
     const handleMessage = (message: ViewMessage): void => {

@@ -9,10 +9,11 @@ import type { TimelineSource } from '../../protocol/timelineSource.ts';
 import { setLocale } from '../../text/translate.ts';
 import { openBytes } from '../../viewmodel/openBytes.ts';
 import { serve } from '../../viewmodel/serve.ts';
+import type { displayLanguage } from '../displayLanguage.ts';
 import { type CreateSource, followTrace } from './followTrace.ts';
-import type { FromWorker, ReaderData, ToWorker } from './workerMessages.ts';
+import type { FromWorker, ToWorker } from './workerMessages.ts';
 
-const { texts, language } = workerData as ReaderData;
+const { texts, language } = workerData as ReturnType<typeof displayLanguage>;
 setLocale(texts, language);
 const port = parentPort!;
 const pause = (): Promise<void> => new Promise((resume) => setImmediate(resume));
@@ -85,14 +86,11 @@ function closeChannels(view: number, channel: number | null): void {
 port.on('message', (message: ToWorker) => {
   switch (message.kind) {
     case 'read':
-      read(message.from).catch(postError);
-      return;
+      return void read(message.from).catch(postError);
     case 'request':
-      channelServer(message.view, message.channel).receive(message.message);
-      return;
+      return channelServer(message.view, message.channel).receive(message.message);
     case 'forget':
-      closeChannels(message.view, message.channel);
-      return;
+      return closeChannels(message.view, message.channel);
     default:
       assertUnreachable(message);
   }

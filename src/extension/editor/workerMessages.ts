@@ -1,15 +1,5 @@
 // Messages between the extension and the worker that reads a trace.
 
-import type { Translations } from '../../text/translate.ts';
-
-/** The `workerData` of the worker. */
-export interface ReaderData {
-  /** Translations for `language`. */
-  readonly texts: Translations;
-  /** Language tag, as in `vscode.env.language`. */
-  readonly language: string;
-}
-
 /** Messages to the worker. */
 export type ToWorker =
   /** Reads the trace again, from a local path or from the content of a file that is not local. */

@@ -2,8 +2,9 @@
 
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { runNpm } from '../../host/nodes/runNpm.ts';
+import { foldersAbove } from '../workspacePath.ts';
 
 const archiveFolder = 'vendor';
 
@@ -17,7 +18,7 @@ const managers: readonly (readonly [lockFile: string, command: readonly [string,
 
 /** The nearest folder with a package.json, from `start` up to `root`; else `root`. */
 export function findPackageFolder(start: string, root: string): string {
-  return listAncestors(start).find((folder) => folder.startsWith(root) && existsSync(join(folder, 'package.json'))) ?? root;
+  return [start, ...foldersAbove(start)].find((folder) => folder.startsWith(root) && existsSync(join(folder, 'package.json'))) ?? root;
 }
 
 /**
@@ -45,11 +46,7 @@ export async function packCommandLine(extension: string, project: string, signal
 
 /** The command that adds the archive to the dev dependencies, for the package manager of the nearest lock file. */
 export function findAddCommand(project: string, archive: string): readonly [string, ...string[]] {
-  const [found = managers[0]!] = listAncestors(project).flatMap((folder) => managers.filter(([file]) => existsSync(join(folder, file))));
+  const folders = [project, ...foldersAbove(project)];
+  const [found = managers[0]!] = folders.flatMap((folder) => managers.filter(([file]) => existsSync(join(folder, file))));
   return [...found[1], `trace-concurrency@file:${archive}`];
-}
-
-/** Starts with the folder itself. */
-function listAncestors(folder: string): readonly string[] {
-  return dirname(folder) === folder ? [folder] : [folder, ...listAncestors(dirname(folder))];
 }

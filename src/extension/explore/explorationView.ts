@@ -8,7 +8,7 @@ import { resultCommands, resultPage } from './resultPage.ts';
 const viewId = 'traceConcurrency.exploration';
 
 export class ExplorationView implements vscode.Disposable {
-  #shown: Exploration | null = null;
+  shown: Exploration | null = null;
   #webview: vscode.Webview | undefined;
   readonly #registration = vscode.window.registerWebviewViewProvider(viewId, {
     resolveWebviewView: (view) => {
@@ -20,10 +20,6 @@ export class ExplorationView implements vscode.Disposable {
       this.#render();
     },
   });
-
-  get shown(): Exploration | null {
-    return this.#shown;
-  }
 
   async show(exploration: Exploration): Promise<void> {
     await this.#set(exploration);
@@ -39,13 +35,13 @@ export class ExplorationView implements vscode.Disposable {
   }
 
   async #set(exploration: Exploration | null): Promise<void> {
-    this.#shown = exploration;
+    this.shown = exploration;
     this.#render();
     await vscode.commands.executeCommand('setContext', 'traceConcurrency.exploration', exploration?.report.kind);
   }
 
   #render(): void {
-    if (this.#webview === undefined || this.#shown === null) return;
-    this.#webview.html = resultPage(this.#shown.program.name, this.#shown.report, displayLanguage().language);
+    if (this.#webview === undefined || this.shown === null) return;
+    this.#webview.html = resultPage(this.shown.program.name, this.shown.report, displayLanguage().language);
   }
 }

@@ -5,8 +5,10 @@ import { orderMarks } from '../../model/schedule/report.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { revealSource } from '../editor/revealSource.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { currentFile, type Program, programOfFile } from '../programs/program.ts';
 import { openWideTimeline } from '../runs/openRunTimeline.ts';
-import { chooseFile, chooseTest } from './chooseProgram.ts';
+import { findTestLines } from '../tests/findTestLines.ts';
+import { cursorLineIn, testAt } from '../tests/testAtCursor.ts';
 import { type ExploredProgram, type FailedExploration, moreRuns } from './exploration.ts';
 import { ExplorationView } from './explorationView.ts';
 import { debugFailure, replayFailure } from './repeatFailure.ts';
@@ -91,4 +93,34 @@ async function showOrder(timelines: Timelines, file: string | null | undefined, 
   const trace = vscode.Uri.file(file);
   await openWideTimeline(trace, { viewColumn, preserveFocus: viewColumn !== vscode.ViewColumn.One });
   await timelines.find(trace)?.show({ kind: 'marks', prefixes: orderMarks }, 1);
+}
+
+/**
+ * Determines what to explore from the arguments of a command: a test, a test file or a program.
+ * Both functions show a message and resolve to undefined if nothing can be run.
+ * @param target - a file, or an item of any test controller; else the cursor applies
+ * @param line - in that file, from 0
+ */
+async function chooseTest(dist: string, target: unknown, line: unknown): Promise<ExploredProgram | undefined> {
+  const item = target instanceof vscode.Uri ? undefined : (target as Partial<vscode.TestItem> | undefined);
+  const file = await currentFile(target instanceof vscode.Uri ? target : item?.uri);
+  if (file === null) return undefined;
+  // The item of a file has no range.
+  const chosenLine = item?.uri === undefined ? (typeof line === 'number' ? line : cursorLineIn(file)) : (item.range?.start.line ?? null);
+  const program = await testAt(dist, file, chosenLine);
+  return program && toExplored(program, file);
+}
+
+async function chooseFile(dist: string, target: unknown): Promise<ExploredProgram | undefined> {
+  const file = await currentFile(target instanceof vscode.Uri ? target : undefined);
+  if (file === null) return undefined;
+  const hasTests = findTestLines((await vscode.workspace.openTextDocument(file)).getText()).length > 0;
+  const program = hasTests ? await testAt(dist, file, null) : programOfFile(file);
+  return program && toExplored(program, file);
+}
+
+/** A file of node:test also runs without `--test`. That saves a process in each run, and one that no debugger can attach to. */
+function toExplored(program: Program, { fsPath }: vscode.Uri): ExploredProgram {
+  const args = program.kind === 'command' ? program.args.filter((argument) => argument !== '--test') : program.args;
+  return { ...program, args, file: fsPath };
 }

@@ -5,7 +5,6 @@ import type { DecidingEvent, ExplorationReport, FailureExplanation, FoundFailure
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount, translateText } from '../../text/translate.ts';
 import { moreRuns } from './exploration.ts';
-import { resultStyle } from './resultStyle.ts';
 
 /** The page can run no other commands. */
 export const resultCommands = [
@@ -127,3 +126,25 @@ function text(tag: string, content: string, style = ''): string {
 function escapeHtml(content: string): string {
   return content.replaceAll(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
+
+/** The style sheet for the result of an exploration. Its colors come from the theme of VS Code. */
+const resultStyle = `
+body { padding: 4px 16px 12px; line-height: 1.4; overflow-wrap: anywhere; }
+h1, h2 { font-size: 1em; font-weight: 600; margin: 10px 0 4px; }
+h1 { font-size: 1.1em; margin-top: 4px; }
+p { margin: 6px 0; }
+ol, ul { margin: 4px 0 12px; padding-left: 20px; }
+li { margin: 2px 0; }
+pre { margin: 6px 0; padding: 6px 8px; white-space: pre-wrap; font: 0.92em var(--vscode-editor-font-family);
+  background: var(--vscode-textCodeBlock-background); }
+a { text-decoration: var(--text-link-decoration, none); }
+summary { cursor: pointer; }
+.good { color: var(--vscode-testing-iconPassed); }
+.bad { color: var(--vscode-errorForeground); }
+.button, .button:hover { display: block; box-sizing: border-box; max-width: 300px; margin: 6px 0; padding: 3px 8px; text-align: center;
+  text-decoration: none; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px;
+  color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); }
+.button:hover { background: var(--vscode-button-secondaryHoverBackground); }
+.button.primary { color: var(--vscode-button-foreground); background: var(--vscode-button-background); }
+.button.primary:hover { background: var(--vscode-button-hoverBackground); }
+`;

@@ -1,14 +1,19 @@
 // Explores a test or program with the user's settings, with a notification that shows the progress and can cancel it.
 
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
 import * as vscode from 'vscode';
-import type { ExplorationProgress } from '../../model/schedule/report.ts';
+import { lifelineVariable } from '../../host/launch/lifeline.ts';
+import { valueOrNull } from '../../host/valueOrNull.ts';
+import type { ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { formatCount } from '../../text/format.ts';
+import { withCancelableProgress } from '../cancelableProgress.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import { chooseTracePath } from '../runs/startRun.ts';
 import { readSettings } from '../settings.ts';
 import type { Exploration, ExploreOptions } from './exploration.ts';
-import { runExplore } from './runExplore.ts';
 
 export type ExploreRequest = Pick<ExploreOptions, 'program'> & Partial<Pick<ExploreOptions, 'runs' | 'seed'>>;
 
@@ -23,9 +28,7 @@ export async function startExploration(request: ExploreRequest, context: vscode.
   const out = chooseTracePath(program, context).replace(/\.ctrace$/, scheduleExtension);
   // A notification would turn `[text](command:id)` in the name of a test into a link.
   const title = program.name.replaceAll('](', '] (');
-  return vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, async (shown, token) => {
-    const controller = new AbortController();
-    token.onCancellationRequested(() => controller.abort());
+  return withCancelableProgress(title, async (signal, shown) => {
     let shownRuns = 0;
     const onProgress = (progress: ExplorationProgress): void => {
       const runs = progress.phase === 'exploring' ? progress.runs : shownRuns;
@@ -34,7 +37,7 @@ export async function startExploration(request: ExploreRequest, context: vscode.
     };
     shown.report({ message: vscode.l10n.t('running it without delays') });
     const commandLine = context.asAbsolutePath('dist/cli.cjs');
-    return { ...options, report: await runExplore(options, { commandLine, out, signal: controller.signal, onProgress }) };
+    return { ...options, report: await runExplore(options, { commandLine, out, signal, onProgress }) };
   });
 }
 
@@ -47,4 +50,55 @@ function progressText({ phase, runs }: ExplorationProgress, maxRuns: number): st
     case 'recording':
       return vscode.l10n.t('recording the timelines');
   }
+}
+
+interface Launch {
+  /** Path of the built command line. */
+  readonly commandLine: string;
+  /** Path for the schedule of a failure. */
+  readonly out: string;
+  /** Ends the search. The report then has what is known so far. */
+  readonly signal: AbortSignal;
+  readonly onProgress: (progress: ExplorationProgress) => void;
+}
+
+const lifelineDescriptor = 3;
+const maxErrorLength = 1000;
+
+/**
+ * Runs `trace-concurrency explore` in a child process, and reads its progress and its report.
+ * @throws Error with the message of the command line if it prints no report
+ */
+async function runExplore(options: ExploreOptions, { commandLine, out, signal, onProgress }: Launch): Promise<ExplorationReport> {
+  const child = spawn(options.node, [commandLine, 'explore', '--json', '--progress', '--out', out, ...argumentsOf(options)], {
+    cwd: options.program.cwd,
+    env: { ...process.env, ...options.environment, [lifelineVariable]: String(lifelineDescriptor) },
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+    windowsHide: true,
+  });
+  const lifeline = child.stdio[lifelineDescriptor]!.on('error', () => undefined);
+  signal.addEventListener('abort', () => lifeline.destroy());
+  let error = '';
+  createInterface(child.stderr!).on('line', (line) => {
+    const progress = parse<ExplorationProgress>(line);
+    if (progress === null) error = `${error} ${line}`.slice(-maxErrorLength);
+    else onProgress(progress);
+  });
+  const [output, [code, killedBy]] = await Promise.all([child.stdout!.setEncoding('utf8').toArray(), once(child, 'close')]);
+  const report = parse<ExplorationReport>(output.join(''));
+  if (report === null) throw new Error(error.trim().replace(/^trace-concurrency: /, '') || `explore ended with ${killedBy ?? code}`);
+  return report;
+}
+
+function argumentsOf({ program, runs, seed, isInPlace, node }: ExploreOptions): readonly string[] {
+  return [
+    ...['--node', node, '--runs', String(runs), '--seed', String(seed)],
+    ...(isInPlace ? ['--in-place'] : []),
+    ...(program.kind === 'command' ? ['--'] : []),
+    ...program.args,
+  ];
+}
+
+function parse<Value>(text: string): Value | null {
+  return text.startsWith('{') ? valueOrNull(() => JSON.parse(text) as Value) : null;
 }

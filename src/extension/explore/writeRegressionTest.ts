@@ -3,13 +3,15 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
 import { readFailure } from '../../host/explore/savedFailure.ts';
+import { runNpm } from '../../host/nodes/runNpm.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
+import { withCancelableProgress } from '../cancelableProgress.ts';
 import { describeProject } from '../tests/testCommand.ts';
+import { findAddCommand, findPackageFolder, packCommandLine } from './commandLinePackage.ts';
 import type { ExploredProgram, FailedExploration } from './exploration.ts';
-import { installPackage } from './installPackage.ts';
 import { regressionTest } from './regressionTest.ts';
 
 const runs = 30;
@@ -37,4 +39,37 @@ async function offerToInstall(message: string, program: ExploredProgram, extensi
   const install = vscode.l10n.t('Install');
   const offer = vscode.l10n.t('It needs trace-concurrency as a dev dependency, which the extension can install from a file in vendor/.');
   if ((await vscode.window.showWarningMessage(`${message} ${offer}`, install)) === install) await installPackage(program, extension);
+}
+
+/**
+ * Adds the command line to the dev dependencies of a project, from the files of the extension.
+ * Another package manager than npm gets its command in a terminal. Shows the result. @param extension - the folder of the extension
+ */
+async function installPackage({ file, folder, cwd }: ExploredProgram, extension: string): Promise<void> {
+  const project = findPackageFolder(dirname(file), folder?.uri.fsPath ?? cwd);
+  await withCancelableProgress(vscode.l10n.t('Installing trace-concurrency'), async (signal) => {
+    try {
+      await install(project, extension, signal);
+    } catch (error) {
+      if (!signal.aborted)
+        void vscode.window.showErrorMessage(vscode.l10n.t('Could not install trace-concurrency: {0}', (error as Error).message));
+    }
+  });
+}
+
+async function install(project: string, extension: string, signal: AbortSignal): Promise<void> {
+  const archive = await packCommandLine(extension, project, signal);
+  const [manager, ...args] = findAddCommand(project, archive);
+  if (manager !== 'npm') {
+    const terminal = vscode.window.createTerminal({ name: manager, cwd: project });
+    terminal.sendText([manager, ...args].join(' '));
+    terminal.show(true);
+    void vscode.window.showInformationMessage(
+      vscode.l10n.t('{0} installs trace-concurrency in the terminal. Commit {1} too.', manager, archive),
+    );
+    return;
+  }
+  const failure = await runNpm(args, { cwd: project, environment: process.env, signal });
+  if (failure !== null) throw new Error(failure);
+  void vscode.window.showInformationMessage(vscode.l10n.t('trace-concurrency was installed. Commit {0} too.', archive));
 }

@@ -1,7 +1,10 @@
 // Commands that connect source code, findings and the timeline.
 
+import { once } from 'node:events';
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
+import type { SourceRange } from '../../protocol/timelineSource.ts';
+import { withCancelableProgress } from '../cancelableProgress.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
@@ -11,8 +14,8 @@ import { newestTrace } from '../runs/runCommands.ts';
 import { nameOf, type RunNode, type RunsView } from '../runs/runsView.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { readRepeatedly } from './followFindings.ts';
-import { sourceRangeAt } from './sourceRange.ts';
 import { keyOf } from './watchFindings.ts';
+import { namesOf } from './workspaceFile.ts';
 
 /** @param showNoRuns - shows a message that there are no runs yet */
 export function findingCommands(
@@ -99,23 +102,55 @@ async function showProgress(analysis: Promise<void>, stop: () => void): Promise<
   const done = analysis.then((): 'done' => 'done');
   const first = await Promise.race([done, new Promise<'late'>((resolve) => setTimeout(() => resolve('late'), progressDelayMs))]);
   if (first === 'done') return first;
-  return vscode.window.withProgress(
-    { location: vscode.ProgressLocation.Notification, title: vscode.l10n.t('Analyzing the trace'), cancellable: true },
-    (_progress, cancelled) =>
-      Promise.race([
-        done,
-        new Promise<'cancelled'>((leave) =>
-          cancelled.onCancellationRequested(() => {
-            stop();
-            leave('cancelled');
-          }),
-        ),
-      ]),
-  );
+  return withCancelableProgress(vscode.l10n.t('Analyzing the trace'), (signal) => {
+    signal.addEventListener('abort', stop);
+    return Promise.race([done, once(signal, 'abort').then(() => 'cancelled' as const)]);
+  });
 }
 
 /** The display name of the run. */
 function nameOfTrace(trace: vscode.Uri): string {
   const run = trace.scheme === 'file' ? readRunAt(trace.fsPath) : null;
   return run === null ? basename(trace.path, '.ctrace') : nameOf(run);
+}
+
+/** Time limit for document symbols, because the language server may still be starting. */
+const timeoutMs = 2000;
+
+/** Symbol kinds that can be functions. `const load = async () => …` is a variable. */
+const functionKinds: ReadonlySet<vscode.SymbolKind> = new Set([
+  vscode.SymbolKind.Function,
+  vscode.SymbolKind.Method,
+  vscode.SymbolKind.Constructor,
+  vscode.SymbolKind.Variable,
+  vscode.SymbolKind.Constant,
+  vscode.SymbolKind.Property,
+  vscode.SymbolKind.Field,
+]);
+
+/** Converts a line in an editor to a source range for queries on a trace. @param line - from 0 */
+async function sourceRangeAt(document: vscode.TextDocument, line: number): Promise<SourceRange> {
+  const body = await functionAround(document, line);
+  return {
+    files: namesOf(document.uri),
+    line: line + 1,
+    body: body === null ? null : { firstLine: body.start.line + 1, lastLine: body.end.line + 1 },
+  };
+}
+
+async function functionAround(document: vscode.TextDocument, line: number): Promise<vscode.Range | null> {
+  const request = vscode.commands.executeCommand<(vscode.DocumentSymbol | vscode.SymbolInformation)[] | undefined>(
+    'vscode.executeDocumentSymbolProvider',
+    document.uri,
+  );
+  const symbols = await Promise.race([request, new Promise<undefined>((resolve) => setTimeout(() => resolve(undefined), timeoutMs))]);
+  let found: vscode.Range | null = null;
+  const visit = (symbol: vscode.DocumentSymbol | vscode.SymbolInformation): void => {
+    const range = 'range' in symbol ? symbol.range : symbol.location.range;
+    if (range.start.line > line || range.end.line < line) return;
+    if (functionKinds.has(symbol.kind) && (found === null || found.contains(range))) found = range;
+    if ('children' in symbol) symbol.children.forEach(visit);
+  };
+  symbols?.forEach(visit);
+  return found;
 }

@@ -62,11 +62,11 @@ export function readRepeatedly(trace: OpenedTrace, read: Read): FollowedFindings
       },
     );
   };
-  const view = trace.addView({
+  const view = trace.addView((event) => {
     // Deferred, because the first call can happen before `addView` has returned.
-    read: (live) => queueMicrotask(() => stopped || start(live)),
-    unreadable: (_code, message) => queueMicrotask(() => fail(new Error(message))),
-    answer: (_channel, message) => reading?.receive(unpackNumbers(message)),
+    if (event.kind === 'read') queueMicrotask(() => stopped || start(event.live));
+    else if (event.kind === 'unreadable') queueMicrotask(() => fail(new Error(event.message)));
+    else reading?.receive(unpackNumbers(event.message));
   });
   return { done, stop };
 }

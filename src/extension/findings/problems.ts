@@ -2,10 +2,9 @@
 
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
-import type { Finding } from '../../analysis/findings/finding.ts';
+import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import { createIgnoreCheck, findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import { readSettings, settingsSection } from '../settings.ts';
-import { showHeadline } from './headlineItem.ts';
 import { type Problem, problemOf } from './problem.ts';
 
 /** A run whose findings are shown. */
@@ -133,4 +132,22 @@ function followEdits(diagnostic: vscode.Diagnostic, changes: readonly vscode.Tex
     const moved = diagnostic.range.start.translate(text.split('\n').length - 1 - (range.end.line - range.start.line));
     diagnostic.range = diagnostic.range.with(moved, moved);
   }
+}
+
+const icons: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', information: 'lightbulb' };
+const maxLength = 70;
+
+/** Shows the most important finding of the last run in the status bar. */
+function showHeadline(item: vscode.StatusBarItem, problem: Problem | undefined): void {
+  if (problem === undefined) {
+    item.hide();
+    return;
+  }
+  const { message } = problem.diagnostic;
+  const short = message.length > maxLength ? `${message.slice(0, maxLength - 1)}…` : message;
+  item.name = vscode.l10n.t('Most Important Finding');
+  item.text = `$(${icons[problem.finding.severity]}) ${short.replaceAll(/\s+/g, ' ').replaceAll('$(', '\\$(')}`;
+  item.tooltip = message;
+  item.command = problem.show;
+  item.show();
 }

@@ -5,14 +5,14 @@ import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
-import type { OpenedTraces } from '../editor/openedTraces.ts';
+import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import type { Settings } from '../parseSettings.ts';
 import type { Program } from '../programs/program.ts';
 import type { ActiveRun } from '../runs/activeRun.ts';
 import type { RunFindings } from '../runs/runFindings.ts';
 import { followFindings } from './followFindings.ts';
-import type { AnalyzedRun, Problems } from './problems.ts';
+import type { Problems } from './problems.ts';
 
 interface FindingsDependencies {
   readonly traces: OpenedTraces;
@@ -26,7 +26,7 @@ export async function watchFindings(
   when: Settings['findings'],
   { traces, problems, runFindings }: FindingsDependencies,
 ): Promise<readonly Finding[]> {
-  const run = analyzedRunOf(activeRun);
+  const run = { program: keyOf(activeRun.program), trace: vscode.Uri.file(activeRun.file) };
   // The findings of the previous run may be outdated, because the source has probably changed.
   problems.clear(run.program);
   if (when === 'never') return [];
@@ -47,10 +47,6 @@ export async function watchFindings(
 
 function traceExists(file: string): boolean {
   return existsSync(file) || existsSync(`${runFolderOf(file)}/${manifestFileName}`);
-}
-
-function analyzedRunOf({ program, file }: ActiveRun): AnalyzedRun {
-  return { program: keyOf(program), trace: vscode.Uri.file(file) };
 }
 
 /** Identifies a program by its working directory and its command, which traces contain without secrets. */

@@ -3,6 +3,7 @@
 import { isAbsolute, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as vscode from 'vscode';
+import { valueOrNull } from '../../host/valueOrNull.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { findInWorkspace, realPath } from '../workspacePath.ts';
 
@@ -21,10 +22,8 @@ export function findWorkspaceFile(file: string): vscode.Uri | null {
     ...(vscode.workspace.workspaceFolders ?? []).map(({ uri }) => uri).filter(({ scheme }) => scheme === 'file'),
     ...Array.from(createdFolders, (folder) => vscode.Uri.file(folder)),
   ];
-  const found = findInWorkspace(
-    folders.map(({ fsPath }) => fsPath),
-    path,
-  );
+  const paths = folders.map(({ fsPath }) => fsPath);
+  const found = findInWorkspace(paths, path);
   return found === null ? null : vscode.Uri.joinPath(folders[found.folder]!, found.relativePath.replaceAll(sep, '/'));
 }
 
@@ -41,10 +40,6 @@ export function namesOf(file: vscode.Uri): readonly string[] {
 
 /** Returns null for other names, such as `node:fs`. */
 export function pathOf(file: string): string | null {
-  try {
-    const path = file.startsWith('file:') ? fileURLToPath(file) : file;
-    return isAbsolute(path) ? path : null;
-  } catch {
-    return null;
-  }
+  const path = file.startsWith('file:') ? valueOrNull(() => fileURLToPath(file)) : file;
+  return path !== null && isAbsolute(path) ? path : null;
 }

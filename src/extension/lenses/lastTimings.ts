@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import type { SiteTiming } from '../../protocol/siteTiming.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
-import type { OpenedTraces } from '../editor/openedTraces.ts';
+import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { readRepeatedly } from '../findings/followFindings.ts';
 import { namesOf, pathOf } from '../findings/workspaceFile.ts';
 import type { ActiveRuns } from '../runs/activeRuns.ts';

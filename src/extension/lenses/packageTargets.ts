@@ -2,6 +2,7 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { valueOrNull } from '../../host/valueOrNull.ts';
 
 interface KnownPackage {
   readonly changedMs: number;
@@ -32,12 +33,8 @@ function targetsOf(path: string): ReadonlySet<string> {
 
 /** Returns an empty object if the file can't be read. */
 function readPackage(path: string): Readonly<Record<string, unknown>> {
-  try {
-    const content: unknown = JSON.parse(readFileSync(path, 'utf8'));
-    return typeof content === 'object' && content !== null ? { ...content } : {};
-  } catch {
-    return {};
-  }
+  const content: unknown = valueOrNull(() => JSON.parse(readFileSync(path, 'utf8')));
+  return typeof content === 'object' ? { ...content } : {};
 }
 
 function sourceFilesIn({ main, bin, scripts }: Readonly<Record<string, unknown>>): readonly string[] {

@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import { downloadNode, isDownloadForbidden } from '../../host/nodes/downloadNode.ts';
 import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';
 import type { NodeInUse } from '../../host/nodes/nodeVersion.ts';
+import { withCancelableProgress } from '../cancelableProgress.ts';
 import { settingsSection } from '../settings.ts';
 import { findNode, type NoNode } from './findNode.ts';
 
@@ -28,9 +29,8 @@ export async function findNodeToRun(configured: string, project: string): Promis
 
 /** Asks for an executable and saves it in the settings if its version is supported. */
 export async function chooseNode(): Promise<void> {
-  const [picked] =
-    (await vscode.window.showOpenDialog({ title: vscode.l10n.t('Select the Node.js that runs traced programs'), canSelectMany: false })) ??
-    [];
+  const title = vscode.l10n.t('Select the Node.js that runs traced programs');
+  const [picked] = (await vscode.window.showOpenDialog({ title, canSelectMany: false })) ?? [];
   if (picked === undefined) return;
   const found = await findNode(picked.fsPath);
   const node = 'tried' in found ? await offerNode(found, null) : found;
@@ -57,17 +57,12 @@ async function offerNode({ wanted, tried }: NoNode, project: string | null): Pro
 
 /** Resolves to null if it is canceled, or after showing why it has failed. */
 async function downloadWithProgress(build: NodeBuild, cwd: string): Promise<NodeInUse | null> {
-  const title = vscode.l10n.t('Downloading Node.js {0} from npm', build.version);
-  const abort = new AbortController();
-  try {
-    return await vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, (_, token) => {
-      token.onCancellationRequested(() => abort.abort());
-      return downloadNode(build, { cwd, environment: process.env, signal: abort.signal });
-    });
-  } catch (error) {
-    if (!abort.signal.aborted) void showDownloadFailure(error as Error);
-    return null;
-  }
+  return withCancelableProgress(vscode.l10n.t('Downloading Node.js {0} from npm', build.version), (signal) =>
+    downloadNode(build, { cwd, environment: process.env, signal }).catch((error: Error) => {
+      if (!signal.aborted) void showDownloadFailure(error);
+      return null;
+    }),
+  );
 }
 
 async function showDownloadFailure({ message }: Error): Promise<void> {

@@ -7,6 +7,8 @@ import { readCatalog, type Template } from '../../scaffold/catalog.ts';
 import { createProject } from '../../scaffold/createProject.ts';
 import { installDependencies } from '../../scaffold/installDependencies.ts';
 import { type NameProblem, nameProblem } from '../../scaffold/projectName.ts';
+import { translatable } from '../../text/translate.ts';
+import { withCancelableProgress } from '../cancelableProgress.ts';
 import { includeFolder } from '../findings/workspaceFile.ts';
 import { completeStep } from '../walkthrough.ts';
 import type { Program } from './program.ts';
@@ -50,35 +52,24 @@ async function askName({ id }: Template, parent: vscode.Uri): Promise<string | u
     ...(value === undefined ? {} : { value }),
     validateInput(name) {
       const problem = nameProblem(name);
-      if (problem !== null) return nameProblemText(problem);
+      if (problem !== null) return vscode.l10n.t(nameProblems[problem]);
       return isFree(name) ? null : vscode.l10n.t('{0} already exists in this folder.', name);
     },
   });
 }
 
-function nameProblemText(problem: NameProblem): string {
-  switch (problem) {
-    case 'empty':
-      return vscode.l10n.t('Enter a name.');
-    case 'tooLong':
-      return vscode.l10n.t('The name must not exceed 214 characters.');
-    case 'reserved':
-      return vscode.l10n.t('This name is reserved.');
-    case 'characters':
-      return vscode.l10n.t('Use lowercase letters, digits, hyphens, dots and underscores.');
-  }
-}
+const nameProblems: Readonly<Record<NameProblem, string>> = {
+  empty: translatable('Enter a name.'),
+  tooLong: translatable('The name must not exceed 214 characters.'),
+  reserved: translatable('This name is reserved.'),
+  characters: translatable('Use lowercase letters, digits, hyphens, dots and underscores.'),
+};
 
 /** Returns whether the dependencies are installed. A failure is shown and leaves the project usable. */
 async function installWithProgress(project: string, name: string): Promise<boolean> {
   const title = vscode.l10n.t('Installing the dependencies of {0}', name);
-  const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
   try {
-    return await vscode.window.withProgress(options, (_progress, token) => {
-      const abort = new AbortController();
-      token.onCancellationRequested(() => abort.abort());
-      return installDependencies(project, abort.signal, () => {});
-    });
+    return await withCancelableProgress(title, (signal) => installDependencies(project, signal, () => {}));
   } catch (error) {
     void vscode.window.showWarningMessage(
       vscode.l10n.t('{0} Run npm install in the project when the cause is resolved.', (error as Error).message),

@@ -1,34 +1,25 @@
 // Exports a trace with the bundled command line, showing progress.
 
-import { type ChildProcess, execFile } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { appendFileSync, existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
 import { createFolders } from '../../host/files/createFolders.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { viewElement } from '../../protocol/pageElements.ts';
+import { withCancelableProgress } from '../cancelableProgress.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
-
-interface FormatItem extends vscode.QuickPickItem {
-  readonly format: string;
-  readonly extension: string;
-}
 
 /** Asks for a format and a file, then exports the trace. */
 export async function exportTrace(trace: vscode.Uri, dist: string): Promise<void> {
-  const formats: readonly FormatItem[] = exportFormats.map(({ name, label, extension, description }) => ({
-    format: name,
-    label,
-    extension,
-    detail: vscode.l10n.t(description),
-  }));
-  const chosen = await vscode.window.showQuickPick<FormatItem | vscode.QuickPickItem>([...formats, ...contentNotice()], {
+  const formats = exportFormats.map(({ description, ...format }) => ({ ...format, detail: vscode.l10n.t(description) }));
+  const chosen = await vscode.window.showQuickPick<(typeof formats)[number] | vscode.QuickPickItem>([...formats, ...contentNotice()], {
     placeHolder: vscode.l10n.t('Select the export format for {0}', basename(trace.fsPath)),
   });
-  if (chosen === undefined || !('format' in chosen)) return;
-  const { format, extension } = chosen;
-  const out = await askForFile(trace, chosen.label, extension);
-  if (out !== undefined && (await writeExport(trace, format, out, dist))) await showExported(out);
+  if (chosen === undefined || !('extension' in chosen)) return;
+  const { name, label, extension } = chosen;
+  const out = await askForFile(trace, label, extension);
+  if (out !== undefined && (await writeExport(trace, name, out, dist))) await showExported(out);
 }
 
 /** Asks for a file, then exports a page that opens with `view`, which is JSON. */
@@ -56,12 +47,8 @@ export async function openInBrowser(trace: vscode.Uri, dist: string, storage: st
 /** Returns false if the user cancels, or after showing an error. */
 async function writeExport(trace: vscode.Uri, format: string, out: vscode.Uri, dist: string): Promise<boolean> {
   const input = existsSync(trace.fsPath) ? trace.fsPath : runFolderOf(trace.fsPath);
-  const error = await vscode.window.withProgress(
-    { location: vscode.ProgressLocation.Notification, title: vscode.l10n.t('Exporting {0}', basename(trace.fsPath)), cancellable: true },
-    (_progress, cancelled) =>
-      runCommandLine(dist, ['export', input, '--format', format, '-o', out.fsPath], (child) =>
-        cancelled.onCancellationRequested(() => child.kill()),
-      ),
+  const error = await withCancelableProgress(vscode.l10n.t('Exporting {0}', basename(trace.fsPath)), (signal) =>
+    runCommandLine(dist, ['export', input, '--format', format, '-o', out.fsPath], signal),
   );
   if (error !== null && error !== 'cancelled') void vscode.window.showErrorMessage(error);
   return error === null;
@@ -89,7 +76,7 @@ async function showExported(out: vscode.Uri): Promise<void> {
 }
 
 /** Runs the bundled command line. Resolves to null on success, `cancelled` if it was killed, or else the error message. */
-function runCommandLine(dist: string, args: readonly string[], started: (child: ChildProcess) => void): Promise<string | null> {
+function runCommandLine(dist: string, args: readonly string[], signal: AbortSignal): Promise<string | null> {
   return new Promise((done) => {
     // In the desktop version of VS Code, `process.execPath` is Electron, which needs this variable to run as Node.js.
     const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' };
@@ -98,6 +85,6 @@ function runCommandLine(dist: string, args: readonly string[], started: (child: 
       else if (error.signal != null) done('cancelled');
       else done(stderr.trim() || error.message);
     });
-    started(child);
+    signal.addEventListener('abort', () => child.kill());
   });
 }

@@ -8,6 +8,7 @@ import type { NodeInUse } from '../../host/nodes/nodeVersion.ts';
 import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
 import { isRunning } from '../../host/runFolder/writers.ts';
 import { signalProcess } from '../../host/system/processes.ts';
+import { valueOrNull } from '../../host/valueOrNull.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { keyOf } from '../findings/watchFindings.ts';
@@ -42,7 +43,7 @@ export class LaunchedRun implements ActiveRun {
   readonly ended: Promise<RunEnd>;
   readonly visible: Promise<boolean>;
   readonly endsWithWindow = true;
-  #isPaused: boolean;
+  isPaused: boolean;
   #isShown = false;
   #isStopped = false;
   readonly #terminal: vscode.Terminal;
@@ -52,7 +53,7 @@ export class LaunchedRun implements ActiveRun {
     const { program, file } = options;
     this.program = program;
     this.file = file;
-    this.#isPaused = options.recording.options.startPaused;
+    this.isPaused = options.recording.options.startPaused;
     // Only the owner can write to this folder, because the report determines which process `stop` signals.
     this.#report = join(mkdtempSync(join(tmpdir(), 'trace-concurrency-')), 'report.json');
     this.#terminal = vscode.window.createTerminal(terminalOptions(options, this.#report));
@@ -63,14 +64,10 @@ export class LaunchedRun implements ActiveRun {
     this.visible = Promise.race([this.ended.then(({ trace }) => trace), waitForFile(join(runFolderOf(file), manifestFileName))]);
   }
 
-  get isPaused(): boolean {
-    return this.#isPaused;
-  }
-
   setPaused(isPaused: boolean): void {
     if (isPaused) pauseRecording(runFolderOf(this.file));
     else resumeRecording(runFolderOf(this.file));
-    this.#isPaused = isPaused;
+    this.isPaused = isPaused;
   }
 
   /** Keeps the focus where it is. */
@@ -119,13 +116,9 @@ export class LaunchedRun implements ActiveRun {
     }
   }
 
+  /** Null if it is not written yet. */
   #readReport(): RunReport | null {
-    try {
-      return JSON.parse(readFileSync(this.#report, 'utf8')) as RunReport;
-    } catch {
-      // Not written yet.
-      return null;
-    }
+    return valueOrNull(() => JSON.parse(readFileSync(this.#report, 'utf8')) as RunReport);
   }
 }
 

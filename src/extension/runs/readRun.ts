@@ -3,6 +3,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readManifest, readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { valueOrNull } from '../../host/valueOrNull.ts';
 import { manifestFileName, type RunManifest } from '../../model/contract/launch.ts';
 import { countRecords } from '../../model/stored/recordedRun.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
@@ -25,25 +26,14 @@ const finished = new Map<string, ListedRun>();
 
 /** The runs in a traces folder, newest first. Returns an empty list if the folder doesn't exist. */
 export function listRuns(folder: string): readonly ListedRun[] {
-  const names = readNames(folder);
-  const runs = names.flatMap((name): ListedRun[] => {
-    const run = name.endsWith('.ctrace') ? readFile(join(folder, name)) : readFolder(join(folder, name));
-    return run === null ? [] : [run];
-  });
+  const names = valueOrNull(() => readdirSync(folder)) ?? [];
+  const runs = names.flatMap((name) => (name.endsWith('.ctrace') ? readFile : readFolder)(join(folder, name)) ?? []);
   const files = new Set(runs.filter(({ kind }) => kind === 'finished').map(({ file }) => file));
   return runs.filter(({ kind, file }) => kind === 'finished' || !files.has(file)).sort(newestFirst);
 }
 
 export function newestFirst(one: ListedRun, other: ListedRun): number {
   return startOf(other) - startOf(one);
-}
-
-function readNames(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch {
-    return [];
-  }
 }
 
 function startOf({ manifest, changedMs }: ListedRun): number {
@@ -60,6 +50,7 @@ function readFile(file: string): ListedRun | null {
   if (stat === undefined || !stat.isFile()) return null;
   const before = finished.get(file);
   if (before?.bytes === stat.size && before.changedMs === stat.mtimeMs) return before;
+  // The list also shows traces that can't be read.
   const recorded = valueOrNull(() => readRecordedRun(file));
   const run: ListedRun = {
     file,
@@ -78,13 +69,4 @@ function readFolder(folder: string): ListedRun | null {
   if (stat === undefined || !stat.isFile()) return null;
   const manifest = valueOrNull(() => readManifest(folder));
   return { file: `${folder}.ctrace`, manifest, kind: 'unfinished', bytes: 0, records: 0, changedMs: stat.mtimeMs };
-}
-
-/** Returns null on errors, because the list also shows traces that can't be read. */
-function valueOrNull<Value>(read: () => Value): Value | null {
-  try {
-    return read();
-  } catch {
-    return null;
-  }
 }

@@ -1,18 +1,20 @@
 // Commands that act on one run: stop, pause, look closer, open, repeat, rename and delete.
 
-import { basename } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { openTimeline } from '../editor/timelineEditor.ts';
+import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { completeStep } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
-import { deleteRun, renameRun } from './changeRun.ts';
 import { lookCloserAt } from './lookCloserAt.ts';
+import type { ListedRun } from './readRun.ts';
 import { readRunAt } from './readRun.ts';
 import { programToRepeat, showNoCommand } from './runAgain.ts';
 import type { RunNode, RunsView } from './runsView.ts';
+import { nameOf } from './runsView.ts';
 import { type RunDependencies, startRun } from './startRun.ts';
 
 type RunAction = (node: RunNode & { kind: 'run' }) => Promise<void>;
@@ -40,8 +42,8 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
       const program = await programToRepeat(run);
       if (program !== null) await startRun(program, dependencies);
     }),
-    runAgainFromTrace: forTrace((trace) => runAgainFromTrace(trace, dependencies)),
-    stopRunOfTrace: forTrace(async (trace) => stopRunOfTrace(trace, activeRuns)),
+    runAgainFromTrace: async (trace) => (trace instanceof vscode.Uri ? runAgainFromTrace(trace, dependencies) : undefined),
+    stopRunOfTrace: async (trace) => (trace instanceof vscode.Uri ? stopRunOfTrace(trace, activeRuns) : undefined),
     renameRun: thenRefresh(({ run }) => renameRun(run)),
     deleteRun: thenRefresh(({ run }) => deleteRun(run)),
     revealRun: forRun(async ({ run }) => void (await vscode.commands.executeCommand('revealInExplorer', vscode.Uri.file(run.file)))),
@@ -58,12 +60,6 @@ function forRun(act: RunAction): CommandHandler {
   return async (target) => {
     const node = target as RunNode | undefined;
     if (node?.kind === 'run') await act(node);
-  };
-}
-
-function forTrace(act: (trace: vscode.Uri) => Promise<void>): CommandHandler {
-  return async (trace) => {
-    if (trace instanceof vscode.Uri) await act(trace);
   };
 }
 
@@ -127,5 +123,42 @@ async function setPaused(activeRuns: ActiveRuns, isPaused: boolean, node?: RunNo
         ? vscode.l10n.t('Could not pause the recording of {0}: {1}.', name, describeSystemError(error))
         : vscode.l10n.t('Could not resume the recording of {0}: {1}.', name, describeSystemError(error)),
     );
+  }
+}
+
+/** Commands for a listed run: rename and delete. Asks for a new name and renames the trace file. Never overwrites an existing file. */
+async function renameRun(run: ListedRun): Promise<void> {
+  const name = await vscode.window.showInputBox({
+    title: vscode.l10n.t('Rename {0}', nameOf(run)),
+    prompt: vscode.l10n.t('Renamed runs are not deleted automatically.'),
+    value: basename(run.file, '.ctrace'),
+    validateInput: (value) =>
+      /^[^/\\:*?"<>|]*[^/\\:*?"<>|. ][^/\\:*?"<>|]*$/.test(value)
+        ? null
+        : vscode.l10n.t('This is not a valid file name. Choose a different name.'),
+  });
+  if (name === undefined || name === basename(run.file, '.ctrace')) return;
+  const target = vscode.Uri.file(join(dirname(run.file), `${name}.ctrace`));
+  const edit = new vscode.WorkspaceEdit();
+  edit.renameFile(vscode.Uri.file(run.file), target, { overwrite: false });
+  if (!(await vscode.workspace.applyEdit(edit)))
+    void vscode.window.showErrorMessage(
+      vscode.l10n.t('Could not rename {0}. A file with this name already exists, or the folder is not writable.', nameOf(run)),
+    );
+}
+
+/** After confirmation, moves the trace, or the folder of an unfinished run, to the trash. */
+async function deleteRun(run: ListedRun): Promise<void> {
+  const remove = vscode.l10n.t('Delete');
+  const path = run.kind === 'unfinished' ? runFolderOf(run.file) : run.file;
+  const message = vscode.l10n.t('Delete the trace of {0}?', nameOf(run));
+  // The name comes from the trace, so the path is shown too.
+  if ((await vscode.window.showWarningMessage(message, { modal: true, detail: path }, remove)) !== remove) return;
+  const uri = vscode.Uri.file(path);
+  try {
+    await vscode.workspace.fs.delete(uri, { recursive: true, useTrash: true });
+  } catch {
+    // There may be no trash, for example on a remote machine.
+    await vscode.workspace.fs.delete(uri, { recursive: true });
   }
 }

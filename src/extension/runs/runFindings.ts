@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
-import type { OpenedTraces } from '../editor/openedTraces.ts';
+import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { followFindings } from '../findings/followFindings.ts';
 import { readSettings } from '../settings.ts';
 import { type ListedRun, readRunAt } from './readRun.ts';

@@ -8,6 +8,7 @@ import { cleanText } from '../../model/texts/cleanText.ts';
 import { describeStatus, endingOf } from '../../report/ending.ts';
 import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
+import { translatable } from '../../text/translate.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
 import type { ActiveRuns } from './activeRuns.ts';
@@ -25,6 +26,16 @@ export type RunNode =
 
 /** `elsewhere`: being recorded by another window or by the command line. */
 type RunState = 'recording' | 'paused' | 'elsewhere' | 'ended' | 'stopped' | 'failed' | 'unfinished';
+
+const runStates: Readonly<Record<RunState, { readonly text: string; readonly icon: string; readonly color?: string }>> = {
+  recording: { text: translatable('recording'), icon: 'record', color: 'charts.red' },
+  elsewhere: { text: translatable('recording'), icon: 'record', color: 'charts.red' },
+  paused: { text: translatable('paused'), icon: 'debug-pause', color: 'charts.yellow' },
+  ended: { text: translatable('ended normally'), icon: 'pass', color: 'testing.iconPassed' },
+  stopped: { text: translatable('stopped'), icon: 'stop-circle' },
+  failed: { text: translatable('failed'), icon: 'error', color: 'testing.iconFailed' },
+  unfinished: { text: translatable('unfinished'), icon: 'warning', color: 'problemsWarningIcon.foreground' },
+};
 
 export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Disposable {
   readonly #activeRuns: ActiveRuns;
@@ -121,12 +132,8 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
   /** Called when the view is first shown, because the watchers are not needed before. */
   #watch(folders: readonly vscode.WorkspaceFolder[]): void {
     for (const folder of folders.filter(({ uri }) => uri.scheme === 'file')) {
-      const watcher = vscode.workspace.createFileSystemWatcher(
-        new vscode.RelativePattern(vscode.Uri.file(tracesFolderOf(folder)), '*.ctrace'),
-        false,
-        true,
-        false,
-      );
+      const traces = new vscode.RelativePattern(vscode.Uri.file(tracesFolderOf(folder)), '*.ctrace');
+      const watcher = vscode.workspace.createFileSystemWatcher(traces, false, true, false);
       this.#watching.push(
         watcher,
         watcher.onDidCreate(() => this.refresh()),
@@ -187,39 +194,12 @@ function countText(findings: number): readonly string[] {
 }
 
 function iconOf(state: RunState): vscode.ThemeIcon {
-  switch (state) {
-    case 'recording':
-    case 'elsewhere':
-      return new vscode.ThemeIcon('record', new vscode.ThemeColor('charts.red'));
-    case 'paused':
-      return new vscode.ThemeIcon('debug-pause', new vscode.ThemeColor('charts.yellow'));
-    case 'ended':
-      return new vscode.ThemeIcon('pass', new vscode.ThemeColor('testing.iconPassed'));
-    case 'stopped':
-      return new vscode.ThemeIcon('stop-circle');
-    case 'failed':
-      return new vscode.ThemeIcon('error', new vscode.ThemeColor('testing.iconFailed'));
-    case 'unfinished':
-      return new vscode.ThemeIcon('warning', new vscode.ThemeColor('problemsWarningIcon.foreground'));
-  }
+  const { icon, color } = runStates[state];
+  return new vscode.ThemeIcon(icon, color === undefined ? undefined : new vscode.ThemeColor(color));
 }
 
 function stateText(state: RunState): string {
-  switch (state) {
-    case 'recording':
-    case 'elsewhere':
-      return vscode.l10n.t('recording');
-    case 'paused':
-      return vscode.l10n.t('paused');
-    case 'ended':
-      return vscode.l10n.t('ended normally');
-    case 'stopped':
-      return vscode.l10n.t('stopped');
-    case 'failed':
-      return vscode.l10n.t('failed');
-    case 'unfinished':
-      return vscode.l10n.t('unfinished');
-  }
+  return vscode.l10n.t(runStates[state].text);
 }
 
 function describe({ manifest }: ListedRun, state: RunState, durationNs: number | undefined): string {

@@ -1,12 +1,14 @@
 // Runs a program with tracing: starts it in a terminal, and shows its timeline and findings.
 
+import { accessSync, constants, existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { describeSystemError } from '../../host/errors.ts';
+import { hasGeneratedName, makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
-import type { OpenedTraces } from '../editor/openedTraces.ts';
+import type { OpenedTraces } from '../editor/openedTrace.ts';
 import type { Problems } from '../findings/problems.ts';
 import { watchFindings } from '../findings/watchFindings.ts';
 import type { Settings } from '../parseSettings.ts';
@@ -19,7 +21,6 @@ import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { findingsText } from './findingsText.ts';
 import { LaunchedRun } from './launchedRun.ts';
-import { deleteOldTraces, newTracePath } from './newTracePath.ts';
 import { openRunTimeline } from './openRunTimeline.ts';
 import { recordingOf } from './recordingSettings.ts';
 import type { RunFindings } from './runFindings.ts';
@@ -120,4 +121,28 @@ async function finishRun(activeRun: LaunchedRun, settings: Settings): Promise<vo
     return;
   }
   if (settings.openTimeline === 'afterwards') await openRunTimeline(activeRun);
+}
+
+/**
+ * Chooses the file name of a new trace, and deletes old traces.
+ * Returns an unused path in `folder`, such as `2026-11-21T09-15-30-crawler.ctrace`, in local time. Creates the folder if necessary.
+ * @throws the Node.js system error if the folder can't be written
+ */
+function newTracePath(folder: string, program: string, now: Date): string {
+  makeTracesFolder(folder);
+  accessSync(folder, constants.W_OK);
+  const stem = traceNameOf(program, now);
+  for (let attempt = 1; ; attempt++) {
+    const path = join(folder, attempt === 1 ? stem : `${stem}-${attempt}`);
+    if (!existsSync(path) && !existsSync(`${path}.ctrace`)) return `${path}.ctrace`;
+  }
+}
+
+/** Deletes all but the newest `keep` traces, except renamed ones; 0 keeps all. */
+function deleteOldTraces(folder: string, keep: number): void {
+  if (keep === 0) return;
+  const oldestFirst = readdirSync(folder)
+    .filter((name) => hasGeneratedName(name) && statSync(join(folder, name)).isFile())
+    .sort();
+  for (const name of oldestFirst.slice(0, Math.max(0, oldestFirst.length - keep))) rmSync(join(folder, name), { force: true });
 }

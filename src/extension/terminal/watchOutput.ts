@@ -1,6 +1,7 @@
 // Detects the first output to a terminal without reading it, so that the program keeps the terminal as its standard output.
 
 import { fstatSync, futimesSync, writeSync } from 'node:fs';
+import { valueOrNull } from '../../host/valueOrNull.ts';
 
 const resetColors = '\u001b[0m';
 
@@ -18,12 +19,6 @@ export function watchOutput(descriptor: number): () => boolean {
   } catch {
     return () => true;
   }
-  return () => {
-    try {
-      return hasOutput();
-    } catch {
-      // The terminal was closed.
-      return false;
-    }
-  };
+  // It throws once the terminal is closed.
+  return () => valueOrNull(hasOutput) ?? false;
 }

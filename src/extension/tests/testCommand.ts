@@ -6,6 +6,7 @@ import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { TestLocation } from '../../model/source/testLocation.ts';
 import type { RunnerName, TestRunner } from '../../model/testRunners.ts';
 import { testRunners } from '../../model/testRunners.ts';
+import { foldersAbove } from '../workspacePath.ts';
 
 export interface TestCommand {
   readonly args: readonly string[];
@@ -58,11 +59,6 @@ function runnerOf({ scripts, dependencies, devDependencies }: Manifest): TestRun
   return (
     testRunners.find(({ name }) => words.includes(name)) ?? testRunners.find(({ name }) => name in { ...dependencies, ...devDependencies })
   );
-}
-
-function foldersAbove(path: string): readonly string[] {
-  const parent = dirname(path);
-  return parent === path ? [] : [parent, ...foldersAbove(parent)];
 }
 
 /** `file`: relative, with forward slashes. `test`: null for all tests of the file. */

@@ -19,19 +19,13 @@ export function addFullHeapRows(builder: RowBuilder, index: TraceIndex): void {
 }
 
 function fullHeapLanes({ trace }: TraceIndex): ReadonlySet<LaneIndex> {
-  return new Set(
-    findFullHeaps(trace)
-      .slice(-maxFullHeaps)
-      .map(({ lane }) => lane),
-  );
+  const last = findFullHeaps(trace).slice(-maxFullHeaps);
+  return new Set(last.map(({ lane }) => lane));
 }
 
 export function addCounterRows(builder: RowBuilder, index: TraceIndex): void {
-  const {
-    trace: { lanes, laneOrder },
-    children,
-    counters,
-  } = index;
+  const { trace, children, counters } = index;
+  const { lanes, laneOrder } = trace;
   const namesOf = (list: readonly LaneIndex[]): string[] => list.map((lane) => lanes[lane].name);
   for (const machine of laneOrder.filter((lane) => lanes[lane].kind === 'machine')) {
     const processes = children[machine].filter((lane) => lanes[lane].kind === 'process');

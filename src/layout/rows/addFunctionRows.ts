@@ -55,13 +55,8 @@ function addFunctions(builder: RowBuilder, index: TraceIndex, { thread, function
   const callers = findCallers(index, functions, earlier?.callers);
   const chosen = functions.length > limit + 1 ? chooseFunctions(index, callers, limit, earlier?.chosen) : new Set(functions);
   builder.choices.trees.set(threads[thread].lane, { callers, chosen });
-  addTree(
-    builder,
-    index,
-    functions.filter((lane) => chosen.has(lane)),
-    callers,
-    level,
-  );
+  const listed = functions.filter((lane) => chosen.has(lane));
+  addTree(builder, index, listed, callers, level);
   const rest = functions.filter((lane) => !chosen.has(lane));
   if (rest.length === 0) return;
   const label = t('{0} more functions', formatCount(rest.length));

@@ -54,16 +54,11 @@ export function planFirstScreen({ trace }: TraceIndex, threads: readonly ThreadF
   const fitsAll = total <= maxFunctionRows && withFunctions.length <= maxListedThreads;
   const expanded =
     total === 0 ? threads.slice(0, 1) : fitsAll ? withFunctions : firsts.slice(0, firsts.length > maxExpandedThreads ? 1 : undefined);
+  const sizes = expanded.map(({ functions }) => functions.length);
   return {
     listed: new Set(ranked.length > maxListedThreads + 1 ? ranked.slice(0, maxListedThreads) : ranked),
     expanded: new Set(expanded),
-    maxFunctions: Math.min(
-      maxFunctionRows,
-      fairLimit(
-        expanded.map(({ functions }) => functions.length),
-        maxFunctionRows,
-      ),
-    ),
+    maxFunctions: Math.min(maxFunctionRows, fairLimit(sizes, maxFunctionRows)),
   };
 }
 

@@ -1,28 +1,34 @@
 // Answers why an item happened when it did, what it led to, and which events have no order with it.
 
+import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
 import { type CauseChain, type ChainEnd, findCauses } from '../../analysis/causes/findCauses.ts';
 import { momentOfEvent } from '../../analysis/causes/step.ts';
+import type { ClockIndex } from '../../analysis/clocks/clocks.ts';
 import { runHas } from '../../analysis/coverage.ts';
 import { isUnanswered, lastHandlerOf, openWaitOfRequest } from '../../analysis/requests/unanswered.ts';
+import { threadName } from '../../analysis/threadNames.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
+import { hueOfThread } from '../../layout/hue.ts';
+import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, SpanIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import type { Causes } from '../../protocol/causes.ts';
+import type { Causes, ThreadOrder } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import { displayName } from '../../text/displayName.ts';
-import { formatCount, formatDuration } from '../../text/format.ts';
+import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translatable, translateCount } from '../../text/translate.ts';
 import { unmatchedText } from '../detail/describeMessage.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import type { OpenTrace } from '../openTrace.ts';
+import { caveatOf } from '../statistics/scope.ts';
 import { type Anchor, anchorOf } from './anchor.ts';
-import { describeOrder } from './describeOrder.ts';
 import { describeStep } from './describeStep.ts';
 import { effectsOf } from './effectsOf.ts';
 import { eventOfItem } from './eventOfItem.ts';
-import { lanePoint } from './lanePoint.ts';
+import { lanePoint, lanesOfThreads } from './lanePoint.ts';
 
 const maxCauses = 6;
 const maxEffects = 4;
@@ -116,5 +122,42 @@ function describeEffects(index: TraceIndex, selection: Selection, anchor: Anchor
   return {
     steps,
     end: reason === '' ? t('No message or user code was found that follows from it.') : t('No receive was recorded: {0}.', reason),
+  };
+}
+
+const maxThreads = 256;
+
+/** Counts the events of each thread that are before an event, after it, or have no order with it. */
+function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'order' | 'orderSummary'> {
+  const { trace } = clocks;
+  const own = threadOfEvent(trace, event);
+  const all = concurrentRanges(clocks, event).map((range, index): ThreadOrder => {
+    const thread = trace.threads[index];
+    const timeAt = (sequence: number): number => trace.events.timeNs.at(eventAt(thread, sequence));
+    return {
+      ...range,
+      ...lanesOfThreads(trace)[index],
+      thread: threadName(trace, index),
+      hue: hueOfThread(trace, index),
+      isOwn: index === own,
+      fromNs: range.before > 0 ? timeAt(range.before) : thread.startNs,
+      toNs: range.after > 0 ? timeAt(thread.eventCount - range.after + 1) : thread.endNs || trace.header.durationNs,
+    };
+  });
+  const shown = new Set(all.toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn) || b.concurrent - a.concurrent).slice(0, maxThreads));
+  const total = all.reduce((sum, { concurrent }) => sum + concurrent, 0);
+  const sentences = [
+    total === 0
+      ? t('Every event of the other threads is before or after it.')
+      : t('It is concurrent with {0}: no recorded message fixes which comes first.', translateCount(total, 'event', 'events')),
+    shown.size < all.length ? t('Threads not listed: {0}.', formatCount(all.length - shown.size)) : '',
+    trace.header.ended === null ? t('Counted up to {0}.', formatInstant(trace.header.durationNs)) : '',
+    caveatOf(trace),
+  ];
+  return {
+    order: foldThreads(trace)
+      .flatMap((band) => band.map((thread) => all[thread]))
+      .filter((row) => shown.has(row)),
+    orderSummary: sentences.filter(Boolean).join(' '),
   };
 }

@@ -18,12 +18,13 @@ import { describeMessage } from './describeMessage.ts';
 import { activityLead, describeSpan } from './describeSpan.ts';
 import { describeSlice, describeTask, describeWait } from './describeTask.ts';
 import type { Description } from './description.ts';
+import { fact } from './description.ts';
 import { waitSentence } from './waitTarget.ts';
 
 export function describe(context: OpenTrace, selection: Selection): Detail {
   const { facts, ...rest } = descriptionOf(context.index, selection);
   const finding = context.findings.of(selection);
-  const findingFacts = finding === null ? [] : [{ name: t('finding'), value: [{ text: translateText(finding.message) }] }];
+  const findingFacts = finding === null ? [] : [fact(t('finding'), translateText(finding.message))];
   const description = { ...rest, facts: [...findingFacts, ...facts] };
   const clockEvent = eventOfItem(context.index, selection);
   const vectorClock = clockEvent < 0 ? [] : clockRows(context, clockEvent);

@@ -11,7 +11,7 @@ import type { CounterKind } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant, formatPercent } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
-import { type Description, noHistory } from './description.ts';
+import { type Description, fact, noHistory } from './description.ts';
 
 const layerLabels: Readonly<Record<CounterKind, string>> = {
   running: translatable('on CPU'),
@@ -46,7 +46,6 @@ function ownerOf(index: TraceIndex, lane: LaneIndex): string {
 }
 
 function factsOf(index: TraceIndex, lane: LaneIndex, track: CounterTrack, atNs: Nanoseconds): Detail['facts'] {
-  const fact = (name: string, text: string): Detail['facts'][number] => ({ name, value: [{ text }] });
   const { layers, unit } = track;
   const { steps } = layers[0];
   const step = steps.stepAt(atNs);
@@ -58,15 +57,8 @@ function factsOf(index: TraceIndex, lane: LaneIndex, track: CounterTrack, atNs: 
     ...(unit === 'part' && layers[0].kind === 'running' ? [fact(t('idle'), formatPercent(1 - sumAt(layers, atNs)))] : []),
     ...(layers[0].kind === 'poolBusy' ? requestFacts(index, lane, atNs).map(([name, text]) => fact(name, text)) : []),
     fact(t('duration'), t('{0}, starting at {1}', formatDuration(to - from), formatInstant(from))),
-    ...(track.isPartial
-      ? []
-      : [
-          fact(
-            t('average'),
-            wholeRun(track, ({ mean }) => mean),
-          ),
-        ]),
-    fact(t('maximum'), `${track.isPartial ? '≥ ' : ''}${wholeRun(track, ({ high }) => high)}`),
+    ...(track.isPartial ? [] : [fact(t('average'), wholeRun(track, 'mean'))]),
+    fact(t('maximum'), `${track.isPartial ? '≥ ' : ''}${wholeRun(track, 'high')}`),
   ];
 }
 
@@ -77,17 +69,15 @@ function valueAt({ unit }: CounterTrack, { steps }: CounterLayer, atNs: Nanoseco
 }
 
 function sumAt(layers: readonly CounterLayer[], atNs: Nanoseconds): number {
-  return Math.min(
-    1,
-    layers.reduce((sum, { steps }) => sum + (steps.value[steps.stepAt(atNs)] ?? 0), 0),
-  );
+  const total = layers.reduce((sum, { steps }) => sum + (steps.value[steps.stepAt(atNs)] ?? 0), 0);
+  return Math.min(1, total);
 }
 
 /** A statistic of each layer over the whole run: `44% on CPU, 13% waited for CPU`. */
-function wholeRun({ layers, unit }: CounterTrack, pick: (range: Range) => number): string {
+function wholeRun({ layers, unit }: CounterTrack, measure: keyof Range): string {
   const parts = layers.flatMap(({ kind, steps }) => {
     const all = steps.range(steps.startNs, steps.endNs);
-    const value = all === null ? null : formatCounter(unit, pick(all));
+    const value = all === null ? null : formatCounter(unit, all[measure]);
     return value === null ? [] : [layers.length === 1 ? value : `${value} ${t(layerLabels[kind])}`];
   });
   return parts.join(', ');

@@ -8,7 +8,7 @@ import { formatCount, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { eventKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
-import { type Description, noHistory, sourceOfEvent } from './description.ts';
+import { type Description, fact, noHistory, sourceOfEvent } from './description.ts';
 import { eventPhrases, historyOfTask } from './history.ts';
 
 export function describeEvent(index: TraceIndex, event: EventIndex): Description {
@@ -30,7 +30,7 @@ function factsOf(index: TraceIndex, event: EventIndex): Detail['facts'] {
   const cause = trace.events.cause[event];
   const source = sourcePhrases(trace, trace.events.source[event], '');
   return [
-    { name: t('time'), value: [{ text: formatInstant(trace.events.timeNs.at(event)) }] },
+    fact(t('time'), formatInstant(trace.events.timeNs.at(event))),
     {
       name: t('thread'),
       value: [

@@ -14,7 +14,7 @@ import { formatCount, formatDuration, formatInstant, formatPercent } from '../..
 import { t, translatable } from '../../text/translate.ts';
 import { sourcePhrases, threadPhrase } from '../labels.ts';
 import { describeSpan } from './describeSpan.ts';
-import { type Description, noHistory } from './description.ts';
+import { type Description, fact, noHistory } from './description.ts';
 import { machineFacts, osThreadFacts, processFacts } from './machineFacts.ts';
 
 export function describeLane(index: TraceIndex, lane: LaneIndex): Description {
@@ -39,11 +39,8 @@ function factsOf(index: TraceIndex, at: number): Detail['facts'] {
   if (lane.kind === 'thread') return threadFacts(index, lane.thread);
   if (lane.kind === 'process')
     return [
-      { name: 'pid', value: [{ text: String(lane.pid) }] },
-      {
-        name: t('threads'),
-        value: [{ text: formatCount(index.children[at].filter((child) => trace.lanes[child].kind === 'thread').length) }],
-      },
+      fact('pid', String(lane.pid)),
+      fact(t('threads'), formatCount(index.children[at].filter((child) => trace.lanes[child].kind === 'thread').length)),
       ...processFacts(index, at),
     ];
   return lane.kind === 'machine' ? machineFacts(index) : [];
@@ -63,15 +60,15 @@ function threadFacts(index: TraceIndex, thread: ThreadIndex): Detail['facts'] {
   const { startNs, endNs, pid, threadId, exitCode, lost, complete, eventCount } = trace.threads[thread];
   const alive = (Number.isNaN(endNs) ? trace.header.durationNs : endNs) - startNs;
   return [
-    { name: 'pid', value: [{ text: `${pid} · ${t('thread {0}', String(threadId))}` }] },
-    { name: t('lifetime'), value: [{ text: t('{0}, starting at {1}', formatDuration(alive), formatInstant(startNs)) }] },
-    { name: t('ran'), value: [{ text: describeBusyTime(index, thread, alive) }] },
+    fact('pid', `${pid} · ${t('thread {0}', String(threadId))}`),
+    fact(t('lifetime'), t('{0}, starting at {1}', formatDuration(alive), formatInstant(startNs))),
+    fact(t('ran'), describeBusyTime(index, thread, alive)),
     ...osThreadFacts(index, thread),
     ...levelFacts(index, thread),
-    { name: t('events'), value: [{ text: formatCount(eventCount) }] },
-    ...(exitCode === null ? [] : [{ name: t('exit code'), value: [{ text: String(exitCode) }] }]),
-    ...(lost > 0 ? [{ name: t('lost records'), value: [{ text: formatCount(lost) }] }] : []),
-    ...(complete ? [] : [{ name: t('end'), value: [{ text: t('not recorded') }] }]),
+    fact(t('events'), formatCount(eventCount)),
+    ...(exitCode === null ? [] : [fact(t('exit code'), String(exitCode))]),
+    ...(lost > 0 ? [fact(t('lost records'), formatCount(lost))] : []),
+    ...(complete ? [] : [fact(t('end'), t('not recorded'))]),
   ];
 }
 
@@ -92,7 +89,5 @@ function levelFacts({ trace, spans }: TraceIndex, thread: ThreadIndex): Detail['
   const texts = levels
     .slice(-maxLevels)
     .map((span) => t('{0}, starting at {1}', spanName(trace, span), formatInstant(trace.spans.startNs.at(span))));
-  return texts.length === 0
-    ? []
-    : [{ name: t('level'), value: [{ text: [...(levels.length > maxLevels ? ['…'] : []), ...texts].join('; ') }] }];
+  return texts.length === 0 ? [] : [fact(t('level'), [...(levels.length > maxLevels ? ['…'] : []), ...texts].join('; '))];
 }

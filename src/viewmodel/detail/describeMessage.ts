@@ -11,7 +11,7 @@ import { t, translatable } from '../../text/translate.ts';
 import { messageTitle, plainText, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
 import { sliceAt } from '../neighbor.ts';
 import { translatePhrases } from '../translatePhrases.ts';
-import { type Description, noHistory, sourceOfEvent } from './description.ts';
+import { type Description, fact, noHistory, sourceOfEvent } from './description.ts';
 import { eventPhrases } from './history.ts';
 
 const unmatchedReasonTexts: Readonly<Record<UnmatchedReason, string>> = {
@@ -51,10 +51,10 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   return [
     { name: t('sent'), value: endpointPhrases(index, messages.send[message], latency) },
     { name: t('received'), value: endpointPhrases(index, messages.receive[message], latency) },
-    ...(Number.isNaN(latency) ? [] : [{ name: t('latency'), value: [{ text: formatDuration(latency) }] }]),
-    ...(messages.bytes[message] >= 0 ? [{ name: t('size'), value: [{ text: formatBytes(messages.bytes[message]) }] }] : []),
-    ...(peer === '' ? [] : [{ name: t('peer'), value: [{ text: peer }] }]),
-    ...(reason === '' ? [] : [{ name: t('unmatched'), value: [{ text: reason }] }]),
+    ...(Number.isNaN(latency) ? [] : [fact(t('latency'), formatDuration(latency))]),
+    ...(messages.bytes[message] >= 0 ? [fact(t('size'), formatBytes(messages.bytes[message]))] : []),
+    ...(peer === '' ? [] : [fact(t('peer'), peer)]),
+    ...(reason === '' ? [] : [fact(t('unmatched'), reason)]),
   ];
 }
 

@@ -7,7 +7,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { taskPhrase, threadPhrase } from '../labels.ts';
-import { type Description, noHistory, sourceOrTask } from './description.ts';
+import { type Description, fact, noHistory, sourceOrTask } from './description.ts';
 import { historyOfTask } from './history.ts';
 
 /** `task`: −1 if none was on the stack. */
@@ -25,7 +25,7 @@ export function describePause(
     kind: t('not counted in durations'),
     source: sourceOrTask(trace, 0, task),
     facts: [
-      { name: t('from'), value: [{ text: formatInstant(fromNs) }] },
+      fact(t('from'), formatInstant(fromNs)),
       { name: t('thread'), value: [threadPhrase(trace, thread)] },
       ...(task >= 0 ? [{ name: t('task'), value: [taskPhrase(index, task)] }] : []),
     ],

@@ -14,7 +14,7 @@ import { t } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { describePause } from './describePause.ts';
-import { type Description, noHistory, sourceOrTask } from './description.ts';
+import { type Description, fact, noHistory, sourceOrTask } from './description.ts';
 import { historyOfTask } from './history.ts';
 import { cpuFacts } from './machineFacts.ts';
 
@@ -31,14 +31,7 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
     facts: [
       ...activityFacts(index, span),
       ...levelFacts(index, span),
-      {
-        name: t('duration'),
-        value: [
-          {
-            text: t('{0}, starting at {1}', formatDuration(unheldTime(index.trace, thread, fromNs, toNs)), formatInstant(fromNs)),
-          },
-        ],
-      },
+      fact(t('duration'), t('{0}, starting at {1}', formatDuration(unheldTime(index.trace, thread, fromNs, toNs)), formatInstant(fromNs))),
       ...cpuFacts(index, thread, fromNs, toNs),
       { name: t('thread'), value: [threadPhrase(index.trace, thread)] },
       ...(task >= 0 ? [{ name: t('task'), value: [taskPhrase(index, task)] }] : []),
@@ -60,7 +53,7 @@ function outcomePhrases({ trace: { spans, strings } }: TraceIndex, span: SpanInd
 }
 
 function levelFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {
-  return isLevel(index.trace.spans.kind[span]) ? [{ name: t('recorded'), value: [{ text: describeDetail(index, span) }] }] : [];
+  return isLevel(index.trace.spans.kind[span]) ? [fact(t('recorded'), describeDetail(index, span))] : [];
 }
 
 function describeDetail({ trace }: TraceIndex, level: SpanIndex): string {
@@ -78,7 +71,7 @@ function activityFacts(index: TraceIndex, span: SpanIndex): Description['facts']
   const location = sourcePhrases(index.trace, source[span], '');
   return [
     { name: t('outcome'), value: outcomePhrases(index, span) },
-    ...(traceId[span] === 0 ? [] : [{ name: t('trace id'), value: [{ text: index.trace.strings[traceId[span]] }] }]),
+    ...(traceId[span] === 0 ? [] : [fact(t('trace id'), index.trace.strings[traceId[span]])]),
     ...(location.length > 0 ? [{ name: t('source'), value: location }] : []),
   ];
 }

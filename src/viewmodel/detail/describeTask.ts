@@ -1,12 +1,15 @@
 // Describes a task, a slice or a wait.
 
 import { waitBefore } from '../../analysis/path/blocks.ts';
+import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../analysis/path/whatIf.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
 import type { EventIndex, MessageIndex, SliceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { outcomes, waitReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
@@ -15,12 +18,11 @@ import { taskKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, taskTitle, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { describePause } from './describePause.ts';
-import { type Description, sourceOrTask } from './description.ts';
+import { type Description, fact, sourceOrTask } from './description.ts';
 import { historyOfTask, historyOfWait } from './history.ts';
 import { cpuFacts } from './machineFacts.ts';
 import { eventsOfSlice, messagesOfTask, type SliceEvents } from './sliceEvents.ts';
 import { describeWaitTarget } from './waitTarget.ts';
-import { whatIfFacts } from './whatIfFacts.ts';
 
 type Facts = Detail['facts'][number][];
 
@@ -40,6 +42,7 @@ export function describeTask(index: TraceIndex, task: TaskIndex): Description {
 export function describeSlice(index: TraceIndex, slice: SliceIndex): Description {
   const { slices, tasks, waits } = index.trace;
   const task = slices.task[slice];
+  const parts = slicesOf(index.trace, task);
   const sliceEvents = eventsOfSlice(index, slice);
   const before = waitBefore(index.trace, slice);
   const facts: Facts = [
@@ -56,11 +59,7 @@ export function describeSlice(index: TraceIndex, slice: SliceIndex): Description
   ];
   return {
     title: taskTitle(index, task),
-    kind: t(
-      'running, part {0} of {1}',
-      formatCount(slicesOf(index.trace, task).indexOf(slice) + 1),
-      formatCount(slicesOf(index.trace, task).length),
-    ),
+    kind: t('running, part {0} of {1}', formatCount(parts.indexOf(slice) + 1), formatCount(parts.length)),
     // The slice continues after the `await` that precedes it.
     source: sourceOrTask(index.trace, before < 0 ? 0 : waits.source[before], task),
     facts,
@@ -82,10 +81,10 @@ export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
   const duration = formatDuration(durationNs);
   const facts: Facts = [
     { name: open ? t('waiting') : t('waited'), value: describeWaitTarget(index, wait) },
-    { name: t('from'), value: [{ text: formatInstant(waits.startNs.at(wait), durationNs) }] },
-    { name: t('until'), value: [{ text: open ? t('the end of the trace') : formatInstant(waits.endNs.at(wait), durationNs) }] },
+    fact(t('from'), formatInstant(waits.startNs.at(wait), durationNs)),
+    fact(t('until'), open ? t('the end of the trace') : formatInstant(waits.endNs.at(wait), durationNs)),
   ];
-  if (ready > 0) facts.push({ name: t('ready'), value: [{ text: t('{0}, while its thread was busy', formatDuration(ready)) }] });
+  if (ready > 0) facts.push(fact(t('ready'), t('{0}, while its thread was busy', formatDuration(ready))));
   facts.push(...whatIfFacts(index.trace, wait), ...taskFacts(index, task));
   const woken = waits.wokenBy[wait];
   return {
@@ -105,14 +104,8 @@ function taskFacts(index: TraceIndex, task: TaskIndex): Facts {
   const source = sourcePhrases(trace, tasks.source[task], '');
   if (source.length > 0) facts.push({ name: t('source'), value: source });
   facts.push({ name: t('thread'), value: [threadPhrase(trace, tasks.thread[task])] });
-  facts.push(
-    { name: t('ran'), value: [{ text: ranText(index, task) }] },
-    { name: t('all waits'), value: [{ text: waitedText(index, task) }] },
-  );
-  facts.push(
-    { name: t('lifetime'), value: [{ text: livedText(index, task) }] },
-    { name: t('outcome'), value: [{ text: t(outcomes[tasks.outcome[task]]) }] },
-  );
+  facts.push(fact(t('ran'), ranText(index, task)), fact(t('all waits'), waitedText(index, task)));
+  facts.push(fact(t('lifetime'), livedText(index, task)), fact(t('outcome'), t(outcomes[tasks.outcome[task]])));
   if (tasks.parent[task] >= 0) facts.push({ name: t('created by'), value: [taskPhrase(index, tasks.parent[task])] });
   const open = openWaitOf(trace, task);
   if (open >= 0) facts.push({ name: t('waiting'), value: describeWaitTarget(index, open) });
@@ -137,19 +130,12 @@ function waitedText(index: TraceIndex, task: TaskIndex): string {
 
 function livedText(index: TraceIndex, task: TaskIndex): string {
   const start = index.trace.tasks.createdNs.at(task);
-  const end = index.trace.tasks.outcome[task] === pending ? endOfPending(index) : taskEnd(index.trace, task);
-  return t(
-    '{0}, starting at {1}',
-    formatDuration(unheldTime(index.trace, index.trace.tasks.thread[task], start, end)),
-    formatInstant(start),
-  );
+  const end = index.trace.tasks.outcome[task] === pending ? index.trace.header.durationNs : taskEnd(index.trace, task);
+  const livedNs = unheldTime(index.trace, index.trace.tasks.thread[task], start, end);
+  return t('{0}, starting at {1}', formatDuration(livedNs), formatInstant(start));
 }
 
 const pending = outcomes.indexOf('pending');
-
-function endOfPending(index: TraceIndex): number {
-  return index.trace.header.durationNs;
-}
 
 function messageFacts(index: TraceIndex, sliceEvents: SliceEvents): Facts {
   const list = (name: string, messages: readonly MessageIndex[], phrases: (message: MessageIndex) => Phrase[]): Facts =>
@@ -170,3 +156,24 @@ function messageFacts(index: TraceIndex, sliceEvents: SliceEvents): Facts {
 
 /** Maximum number of sent and of received messages to list. */
 const maxListed = 5;
+
+/** Predictions are not more exact than this. */
+const minNs = 1e6;
+
+/**
+ * Says in the details of a wait what shortening it would gain.
+ * Empty for a short or open wait, and if the trace allows no quick prediction.
+ */
+function whatIfFacts(trace: Trace, wait: WaitIndex): Detail['facts'] {
+  const { waits } = trace;
+  if (!(waits.endNs.at(wait) - waits.startNs.at(wait) >= 2 * minNs) || !canPredictQuickly(trace)) return [];
+  const location = sourceLocation(trace, waits.source[wait]);
+  const atLine = location === null ? [] : waitsAtLine(trace, location);
+  const effectOf = (halved: readonly WaitIndex[]): string => {
+    const savedNs = savingIfHalved(trace, halved);
+    return savedNs < minNs ? t('the run would end no earlier') : t('the run would end {0} earlier', formatDuration(savedNs));
+  };
+  const own = effectOf([wait]);
+  const text = atLine.length < 2 ? own : t('{0}; with all {1} waits at this line, {2}', own, formatCount(atLine.length), effectOf(atLine));
+  return [fact(t('if half as long'), text)];
+}

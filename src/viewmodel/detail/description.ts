@@ -1,18 +1,11 @@
 // The details of a selected item without its vector clock.
 
-import type { EventIndex, MessageIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 
-export interface Description {
-  readonly title: string;
-  readonly kind: string;
-  readonly source: Detail['source'];
-  readonly facts: Detail['facts'];
-  readonly history: Detail['history'];
-  readonly messages: readonly MessageIndex[];
-}
+export type Description = Omit<Detail, 'lead' | 'vectorClock' | 'plain'>;
 
 export const noHistory: Detail['history'] = { title: '', lines: [] };
 
@@ -24,4 +17,8 @@ export function sourceOrTask(trace: Trace, source: SourceIndex, task: TaskIndex)
 /** The location of an event; if it is unknown, that of its task. `event`: −1 if there is none. */
 export function sourceOfEvent(trace: Trace, event: EventIndex): SourceLocation | null {
   return event < 0 ? null : sourceOrTask(trace, trace.events.source[event], trace.events.task[event]);
+}
+
+export function fact(name: string, text: string): Detail['facts'][number] {
+  return { name, value: [{ text }] };
 }

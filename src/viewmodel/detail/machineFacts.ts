@@ -8,6 +8,7 @@ import { type CounterKind, counterKinds } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { formatBytes, formatPercent } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
+import { fact } from './description.ts';
 
 type Facts = Detail['facts'];
 
@@ -83,8 +84,4 @@ function cpuSharesIn(
 
 function cpuSharesText(running: number, runnable: number): string {
   return t('{0} on CPU, {1} waiting for CPU', formatPercent(running), formatPercent(runnable));
-}
-
-function fact(name: string, text: string): Facts[number] {
-  return { name, value: [{ text }] };
 }

@@ -6,6 +6,8 @@ import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import { totalTime } from '../../analysis/path/pathParts.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
+import { threadName } from '../../analysis/threadNames.ts';
+import { findSeries, integralOf } from '../../analysis/time/counterTimes.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { runDuration, type TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex } from '../../model/trace/indexes.ts';
@@ -15,10 +17,9 @@ import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
 import { countActivities, describeFailedRequests } from '../../report/activityCounts.ts';
 import { gotStuck, hasFailed, headlineOf } from '../../report/headline.ts';
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
-import { formatInstant } from '../../text/format.ts';
+import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { allTime } from '../statistics/laneTimes.ts';
-import { describeCpuWait } from './cpuWait.ts';
 import { criticalSteps } from './criticalSteps.ts';
 import { isOnLanes, numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
@@ -105,4 +106,18 @@ function lastOutputOf({ threads }: TraceIndex): RunStory['lastOutput'] {
     last = { text: name[at].trim(), select: { kind: 'event', index: events[at] } };
   }
   return last;
+}
+
+const minShareOfRun = 1 / 3;
+
+/** Says when a busy machine explains much of a run's duration. Names the JavaScript thread that waited longest for a CPU. O(samples). */
+function describeCpuWait(trace: Trace): string | undefined {
+  // An endless loop would not end on an idle machine either.
+  if (trace.header.endlessStalls?.length) return undefined;
+  const { series } = trace.counters;
+  const [longest] = findSeries(trace, [...series.keys()], 'runnable', (_, thread) => thread >= 0)
+    .map((index) => ({ thread: series[index].thread, ns: integralOf(trace, index) }))
+    .sort((a, b) => b.ns - a.ns);
+  if (longest === undefined || longest.ns <= trace.header.durationNs * minShareOfRun) return undefined;
+  return t('The machine was busy: {0} waited {1} for a CPU.', threadName(trace, longest.thread), formatDuration(longest.ns));
 }

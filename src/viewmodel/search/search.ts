@@ -1,16 +1,21 @@
 // The result of one query, from which the list of matches and the filter of the timeline are made.
 
 import type { RowLayout } from '../../layout/rows.ts';
-import type { Highlights } from '../../layout/tiles/highlights.ts';
+import { rowOfLane, rowOfSpan, rowOfTask, rowOfThread } from '../../layout/rows.ts';
+import { Highlights } from '../../layout/tiles/highlights.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { LaneIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, LaneIndex, SliceIndex } from '../../model/trace/indexes.ts';
+import { taskEnd } from '../../model/trace/taskHistory.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import type { Selection } from '../../protocol/selection.ts';
 import type { SearchResult } from '../../protocol/timelineSource.ts';
 import { t } from '../../text/translate.ts';
+import { rowAnchorOf, timeOf } from '../locate.ts';
 import { findMatches, type MatchList } from './findMatches.ts';
 import { listMatches } from './listMatches.ts';
 import { nearestLocation } from './matchNames.ts';
 import { parseQuery } from './parseQuery.ts';
-import { lanesOfMatches, placeMatches } from './placeMatches.ts';
 
 /** In a live trace, it is also used with the indexes of the next few snapshots. */
 export class Search {
@@ -50,4 +55,55 @@ export class Search {
     if (this.#placed?.rows !== rows) this.#placed = { rows, highlights: placeMatches(index, layout, this.#lists, this.#untilNs) };
     return this.#placed.highlights;
   }
+}
+
+/**
+ * Finds the lanes and rows on which the matches of a query are drawn.
+ * Without the threads of messages, which are always visible. O(matches).
+ */
+function lanesOfMatches(index: TraceIndex, lists: readonly MatchList[]): ReadonlySet<LaneIndex> {
+  const lanes = new Set<LaneIndex>();
+  for (const { kind, items } of lists)
+    if (kind !== 'message') for (const item of items) lanes.add(rowAnchorOf(index, { kind, index: item }).lane);
+  return lanes;
+}
+
+/** Running code is also highlighted on the strip of its thread, and a message at both ends. O(matches + slices). */
+function placeMatches(index: TraceIndex, layout: RowLayout, lists: readonly MatchList[], untilNs: Nanoseconds): Highlights {
+  const { tasks, slices, waits, events, messages } = index.trace;
+  const highlights = new Highlights(untilNs, messages.count);
+  const isMatch = new Uint8Array(tasks.count);
+  const onRow = (row: number, item: Selection): void => highlights.add(row, ...timeOf(index, item));
+  const onStrip = (slice: SliceIndex): void =>
+    highlights.add(rowOfThread(index, layout, tasks.thread[slices.task[slice]]), slices.startNs.at(slice), slices.endNs.at(slice));
+  const atEvent = (event: EventIndex): void => {
+    if (event >= 0)
+      highlights.add(rowOfThread(index, layout, threadOfEvent(index.trace, event)), events.timeNs.at(event), events.timeNs.at(event));
+  };
+  const place: Readonly<Record<MatchList['kind'], (item: number) => void>> = {
+    task(task) {
+      highlights.add(rowOfTask(index, layout, task), tasks.createdNs.at(task), taskEnd(index.trace, task));
+      isMatch[task] = 1;
+    },
+    slice(slice) {
+      onRow(rowOfTask(index, layout, slices.task[slice]), { kind: 'slice', index: slice });
+      onStrip(slice);
+    },
+    wait: (wait) => onRow(rowOfTask(index, layout, waits.task[wait]), { kind: 'wait', index: wait }),
+    span: (span) => onRow(rowOfSpan(index, layout, span), { kind: 'span', index: span }),
+    event: atEvent,
+    message(message) {
+      highlights.messages[message] = 1;
+      atEvent(messages.send[message]);
+      atEvent(messages.receive[message]);
+    },
+    lane(lane) {
+      // Tasks and activities have the name of their lane, and match themselves.
+      const hasItems = lists.length > 1 && (index.groups.has(lane) || index.activities.lanes.has(lane));
+      if (!hasItems) onRow(rowOfLane(layout, lane), { kind: 'lane', index: lane });
+    },
+  };
+  for (const { kind, items } of lists) items.forEach(place[kind]);
+  for (let slice = 0; slice < slices.count; slice++) if (isMatch[slices.task[slice]] === 1) onStrip(slice);
+  return highlights;
 }

@@ -1,16 +1,21 @@
 // Summarizes the calls of a function, the activities with one name, or the work of a thread.
 
 import { hasFailed } from '../../layout/activityRows.ts';
+import { maxOverlap } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { activityOutcomes, outcomes } from '../../model/vocabulary.ts';
-import type { Figure, LaneSummary } from '../../protocol/statistics.ts';
-import { formatCount, formatDuration } from '../../text/format.ts';
+import type { Figure, LaneSummary, Ranking } from '../../protocol/statistics.ts';
+import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { taskTitle } from '../labels.ts';
+import { timeOf } from '../locate.ts';
+import { BoundedHeap } from '../search/boundedHeap.ts';
+import { laneTerm } from '../search/matchNames.ts';
+import { distributionOf } from './distribution.ts';
 import type { LaneTimes } from './laneTimes.ts';
-import { measureItems } from './measureItems.ts';
-import { rankRunning, rankWaiting, sumOf } from './rankings.ts';
+import { maxEntries, rankRunning, rankWaiting, sumOf } from './rankings.ts';
+import { caveatOf } from './scope.ts';
 
 /** Null for other lanes. O(n log n) for the n items of the lane. @param spent - of the whole trace */
 export function summarizeLane(index: TraceIndex, spent: LaneTimes, lane: LaneIndex): LaneSummary | null {
@@ -84,4 +89,45 @@ function countOutcomes<Outcome extends string>(
     const count = sumOf(items, (item) => Number(outcomeOf(item) === outcome));
     return count === 0 ? [] : [{ name: t(outcome), value: formatCount(count) }];
   });
+}
+
+interface Measured extends Pick<LaneSummary, 'caveat' | 'hue' | 'durations' | 'query'> {
+  readonly slowest: Ranking;
+  peak(): Figure;
+}
+
+/**
+ * The durations of a lane's items: their distribution, the slowest ones, and how many overlap.
+ * An item that has not ended lasts until the end of the trace.
+ */
+function measureItems(
+  index: TraceIndex,
+  lane: LaneIndex,
+  kind: 'task' | 'span' | 'slice',
+  items: ArrayLike<number>,
+  nameOf: (item: number) => string,
+): Measured {
+  const [starts, ends, durations] = [0, 1, 2].map(() => new Float64Array(items.length));
+  const select = (at: number) => ({ kind, index: items[at] });
+  const longest = new BoundedHeap<number>(maxEntries);
+  for (let at = 0; at < items.length; at++) {
+    [starts[at], ends[at]] = timeOf(index, select(at));
+    durations[at] = Math.max(0, ends[at] - starts[at]) || 0;
+    longest.offer(-durations[at], () => at);
+  }
+  const hue = index.hueOfLane[lane];
+  const entries = longest.take().map((at) => {
+    const label = [{ text: nameOf(items[at]), select: select(at) }, { text: ` ${t('at {0}', formatInstant(starts[at]))}` }];
+    return { label, note: [], ns: durations[at], hue };
+  });
+  const slowest: Ranking = { title: items.length > 1 ? t('Slowest') : t('Duration'), aside: '', state: 'waiting', entries, restNs: 0 };
+  const peak = (): Figure => ({ name: t('peak concurrency'), value: formatCount(maxOverlap(starts, ends)) });
+  return {
+    caveat: caveatOf(index.trace),
+    hue,
+    slowest,
+    peak,
+    durations: distributionOf(durations, select),
+    query: laneTerm(index.trace.lanes, lane),
+  };
 }

@@ -4,14 +4,10 @@ import type { CauseStep, LanePoint, ThreadOrder } from '../../../src/protocol/ca
 import { t, translateCount } from '../../../src/text/translate.ts';
 import { movesBack, stripOf } from '../../state/causeTrail.ts';
 import type { ViewState } from '../../state/viewState.ts';
+import type { Point } from '../scale.ts';
 import { barHeightOf, barTopOf, type Scale, xOf } from '../scale.ts';
 
-export interface Spot {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Box extends Spot {
+export interface Box extends Point {
   readonly width: number;
   readonly height: number;
 }
@@ -20,8 +16,8 @@ export interface CauseShapes {
   /** `texts` are the versions of a label, the longest first. */
   readonly boxes: readonly (Box & { readonly texts: readonly string[] })[];
   /** In order of time. */
-  readonly segments: readonly { readonly from: Spot; readonly to: Spot; readonly texts: readonly string[] }[];
-  readonly markers: readonly (Spot & { readonly name: string })[];
+  readonly segments: readonly { readonly from: Point; readonly to: Point; readonly texts: readonly string[] }[];
+  readonly markers: readonly (Point & { readonly name: string })[];
 }
 
 type Shown = Pick<ViewState, 'causes' | 'trail' | 'pair' | 'reference' | 'rows'>;
@@ -31,7 +27,7 @@ export function causeShapes(shown: Shown, scale: Scale): CauseShapes {
   const { causes, pair, reference, rows } = shown;
   const isShown = (point: LanePoint): boolean => stripOf(rows, point) >= 0;
   // The line runs along the lower edge of a strip, where it hides nothing.
-  const spotOf = (point: LanePoint): Spot => {
+  const spotOf = (point: LanePoint): Point => {
     const row = stripOf(rows, point);
     return { x: xOf(scale, point.atNs), y: barTopOf(scale, row) + barHeightOf(scale, row) };
   };

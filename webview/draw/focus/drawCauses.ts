@@ -1,9 +1,10 @@
 // Draws the chain of causes as one thick line with labels, and dashed boxes around the events that have no order with the selection.
 
 import type { Theme } from '../../theme/theme.ts';
+import type { Point } from '../scale.ts';
 import { isSlim, rowAt, type Scale } from '../scale.ts';
 import { setFont, textWidth } from '../text.ts';
-import type { Box, CauseShapes, Spot } from './causeShapes.ts';
+import type { Box, CauseShapes } from './causeShapes.ts';
 
 const labelHeight = 18;
 const labelPadding = 6;
@@ -36,7 +37,7 @@ export function drawCauses(ctx: CanvasRenderingContext2D, { boxes, segments, mar
 }
 
 /** Moves an end of a segment to the edge of the canvas, which doesn't draw lines with huge coordinates. */
-function clip(end: Spot, other: Spot, { width }: Scale): Spot {
+function clip(end: Point, other: Point, { width }: Scale): Point {
   const x = Math.max(0, Math.min(width, end.x));
   return x === end.x ? end : { x, y: end.y + ((other.y - end.y) * (x - end.x)) / (other.x - end.x) };
 }
@@ -71,7 +72,7 @@ function drawLine(ctx: CanvasRenderingContext2D, segments: CauseShapes['segments
 }
 
 interface Label {
-  readonly center: Spot;
+  readonly center: Point;
   readonly texts: readonly string[];
   readonly maxWidth: number;
 }

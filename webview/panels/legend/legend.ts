@@ -30,7 +30,7 @@ function createSample(entry: LegendEntry, theme: Theme): HTMLCanvasElement {
   const canvas = element('canvas', { 'aria-hidden': 'true' });
   const scale = { fromNs: 0, nsPerPixel: 1, width: sampleWidth, height, scrollTop: 0, rows: entry.rows ?? oneRow };
   const renderer = createCanvasRenderer(canvas, element('canvas'));
-  renderer.resize(sampleWidth, height, devicePixelRatio);
+  renderer.resize(sampleWidth, height);
   renderer.drawScene({ background: { rows: [], grid: [] }, tile: { ...emptyTile, ...entry }, selectedMessages: new Set() }, scale, theme);
   drawCauses(context2d(canvas, {}), { boxes: [], segments: [], markers: [], ...entry.causes }, scale, theme);
   return canvas;

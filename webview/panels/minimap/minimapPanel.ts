@@ -46,13 +46,8 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
     box.style.transform = `translateX(${from}px)`;
     box.style.width = `${minimapX(scale(), window.toNs) - from}px`;
     box.setAttribute('aria-valuenow', String(Math.round((((window.fromNs + window.toNs) / 2 - bounds.fromNs) / spanOf(bounds)) * 100)));
-    box.setAttribute(
-      'aria-valuetext',
-      t(
-        '{0} to {1}',
-        ...[Math.max(0, window.fromNs), Math.min(durationNs, window.toNs)].map((ns) => formatInstant(ns, spanOf(window) / 10)),
-      ),
-    );
+    const ends = [Math.max(0, window.fromNs), Math.min(durationNs, window.toNs)];
+    box.setAttribute('aria-valuetext', t('{0} to {1}', ...ends.map((ns) => formatInstant(ns, spanOf(window) / 10))));
   };
 
   const control: WindowControl & StepControl = { bounds: () => bounds, shown: () => shown, story: () => story, moveTo, select };
@@ -69,7 +64,7 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
       card.hidden = true;
       pathLength.textContent =
         story?.timeSpent.knownFromNs === null && story.path.length > 0 ? formatDuration(story.timeSpent.totalNs) : '';
-      resizeCanvas(canvas, context, size.width, size.height, devicePixelRatio);
+      resizeCanvas(context, size.width, size.height);
       drawMinimap(context, data, scale(), theme);
     },
     setBounds(newBounds, overview) {
@@ -110,17 +105,7 @@ function createCaption(pathLength: HTMLElement): HTMLElement {
 }
 
 function createWindowBox(): HTMLElement {
-  return element(
-    'div',
-    {
-      class: 'window',
-      role: 'slider',
-      tabindex: 0,
-      'aria-label': t('Visible time range'),
-      'aria-valuemin': 0,
-      'aria-valuemax': 100,
-    },
-    element('span', { class: 'edge from' }),
-    element('span', { class: 'edge to' }),
-  );
+  const slider = { role: 'slider', tabindex: 0, 'aria-label': t('Visible time range'), 'aria-valuemin': 0, 'aria-valuemax': 100 };
+  const edges = [element('span', { class: 'edge from' }), element('span', { class: 'edge to' })];
+  return element('div', { class: 'window', ...slider }, ...edges);
 }

@@ -27,11 +27,8 @@ export function createFlags(showFinding: (finding: NumberedFinding) => void): Fl
         flags = findings.map((finding) => createFlag(finding, showFinding));
         layer.replaceChildren(...flags);
       }
-      const places = placeFlags(
-        findings.map(({ flag }) => flag),
-        rows,
-        scale,
-      );
+      const wanted = findings.map(({ flag }) => flag);
+      const places = placeFlags(wanted, rows, scale);
       for (const [at, place] of places.entries()) {
         flags[at].hidden = place === null;
         if (place === null) continue;

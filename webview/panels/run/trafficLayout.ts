@@ -1,11 +1,7 @@
 // Places the nodes and links of the graph of messages: a hub beside its peers, or else a ring.
 
 import type { Traffic } from '../../../src/protocol/runStory.ts';
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import type { Point } from '../../draw/scale.ts';
 
 export const graphWidth = 320;
 export const nodeSize = { width: 104, height: 24 } as const;

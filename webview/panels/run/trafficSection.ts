@@ -7,8 +7,9 @@ import { t, translateCount } from '../../../src/text/translate.ts';
 import { disclosure } from '../../dom/disclosure.ts';
 import { element } from '../../dom/element.ts';
 import { section } from '../../dom/sections.ts';
+import type { Point } from '../../draw/scale.ts';
 import { cssHue } from '../../theme/theme.ts';
-import { graphWidth, labelPoint, layoutTraffic, nodeSize, type Point, type TrafficLayout } from './trafficLayout.ts';
+import { graphWidth, labelPoint, layoutTraffic, nodeSize, type TrafficLayout } from './trafficLayout.ts';
 
 /** More counts would overlap. The other links are faint, and the list has their counts. */
 const maxLabeledLinks = 7;

@@ -43,17 +43,8 @@ export class SearchBox {
       actions.leave();
     });
     const key = element('kbd', { 'aria-hidden': 'true' }, '/');
-    this.element = element(
-      'div',
-      { class: 'search', role: 'search' },
-      icon('search'),
-      input,
-      key,
-      results.count,
-      this.#rowsButton,
-      clear,
-      results.list,
-    );
+    const parts = [icon('search'), input, key, results.count, this.#rowsButton, clear, results.list];
+    this.element = element('div', { class: 'search', role: 'search' }, ...parts);
     input.addEventListener('input', () => {
       clearTimeout(this.#typingTimer);
       this.#typingTimer = setTimeout(() => void this.#searchNow().catch(actions.onError), typingDelayMs);

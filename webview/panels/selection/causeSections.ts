@@ -1,14 +1,16 @@
 // The sections about the causes of the selection, its effects, and its order with other events.
 
-import type { Causes, PairOrder, ThreadOrder } from '../../../src/protocol/causes.ts';
+import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
+import type { CauseStep, Causes, PairOrder, ThreadOrder } from '../../../src/protocol/causes.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { type Child, element } from '../../dom/element.ts';
 import { keyHint, pageHeading, section } from '../../dom/sections.ts';
 import type { CommandId } from '../../input/commands.ts';
 import { type Move, movesBack, movesOn, noTrail, type Trail } from '../../state/causeTrail.ts';
+import { cssHue } from '../../theme/theme.ts';
 import type { LinkActions } from '../phrases.ts';
-import { type StepItem, stepList, threadDot } from './stepList.ts';
+import { sourceLink } from '../phrases.ts';
 
 export interface SelectionActions extends LinkActions {
   move(move: Move): void;
@@ -38,25 +40,13 @@ export function causeSections(causes: Causes, trail: Trail, actions: SelectionAc
 
 function orderTable(order: readonly ThreadOrder[]): HTMLElement {
   const titles = [t('thread'), t('before'), t('no order'), t('after')].map((title) => element('th', { scope: 'col' }, title));
-  const rows = order.map((row) =>
-    element(
-      'tr',
-      {},
-      element('th', { scope: 'row' }, threadDot(row), row.thread),
-      element('td', {}, formatCount(row.before)),
-      element(
-        'td',
-        {},
-        element('span', { class: row.concurrent > 0 ? 'concurrent' : null }, row.isOwn ? '–' : formatCount(row.concurrent)),
-      ),
-      element('td', {}, formatCount(row.after)),
-    ),
-  );
-  return element(
-    'div',
-    { class: 'order' },
-    element('table', {}, element('thead', {}, element('tr', {}, ...titles)), element('tbody', {}, ...rows)),
-  );
+  const rows = order.map((row) => {
+    const concurrent = element('span', { class: row.concurrent > 0 ? 'concurrent' : null }, row.isOwn ? '–' : formatCount(row.concurrent));
+    const cells = [formatCount(row.before), concurrent, formatCount(row.after)].map((content) => element('td', {}, content));
+    return element('tr', {}, element('th', { scope: 'row' }, threadDot(row), row.thread), ...cells);
+  });
+  const table = element('table', {}, element('thead', {}, element('tr', {}, ...titles)), element('tbody', {}, ...rows));
+  return element('div', { class: 'order' }, table);
 }
 
 export function pairSections({ verdict, explanation, items, steps, omitted }: PairOrder, actions: SelectionActions): Child[] {
@@ -66,4 +56,48 @@ export function pairSections({ verdict, explanation, items, steps, omitted }: Pa
   if (omitted > 0) list?.lastChild?.before(element('li', { class: 'dim' }, element('span'), t('… {0} more', formatCount(omitted))));
   const title = steps === null ? t('The two events') : t('From {0} to {1}', items[0].name, items[1].name);
   return [pageHeading(verdict, explanation), section(title, null, list)];
+}
+
+interface StepItem {
+  readonly step: CauseStep;
+  /** Null for the selected step. */
+  readonly go: (() => void) | null;
+  /** A letter in place of the dot. */
+  readonly name?: string;
+}
+
+/**
+ * A list of steps, each with the color of its thread, its source location and its time.
+ * @param isChain - whether each step leads to its neighbor
+ */
+function stepList(items: readonly StepItem[], isChain: boolean, links: LinkActions): HTMLElement | null {
+  return items.length === 0
+    ? null
+    : element('ol', { class: isChain ? 'steps chain' : 'steps' }, ...items.map((item) => stepItem(item, links)));
+}
+
+function threadDot({ hue, thread }: Pick<CauseStep, 'hue' | 'thread'>): HTMLElement {
+  const dot = element('span', { class: 'thread-dot', title: thread, 'aria-hidden': 'true' });
+  dot.style.background = cssHue(hue);
+  return dot;
+}
+
+function stepItem({ step, go, name }: StepItem, links: LinkActions): HTMLElement {
+  const source = step.source && sourceLink(step.source, links.reveal, shortLocation(step.source));
+  const thread = name === undefined ? null : element('span', { class: 'dim' }, `(${step.thread}) `);
+  return element(
+    'li',
+    { 'aria-current': go === null ? 'step' : null },
+    name === undefined ? threadDot(step) : element('span', { class: 'letter' }, name),
+    element('span', {}, go === null ? element('b', {}, step.text) : stepLink(step.text, go), ' ', thread, source),
+    element('span', { class: 'time' }, step.time),
+  );
+}
+
+/** Not a button, because the source location could not continue its last line. */
+function stepLink(text: string, go: () => void): HTMLElement {
+  const link = element('a', { class: 'step', role: 'link', tabindex: 0 }, text);
+  link.addEventListener('click', go);
+  link.addEventListener('keydown', ({ key }) => key === 'Enter' && go());
+  return link;
 }

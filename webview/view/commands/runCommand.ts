@@ -1,16 +1,18 @@
 // Runs a command, no matter if it came from a key or a button.
 
+import type { Row } from '../../../src/layout/geometry.ts';
 import type { Area } from '../../../src/protocol/statistics.ts';
 import { t, translatable } from '../../../src/text/translate.ts';
 import type { CommandId } from '../../input/commands.ts';
 import { initialArea, moveAreaBottom, moveAreaEnd } from '../../state/area.ts';
 import type { Navigation } from '../../state/navigation.ts';
 import type { ViewState } from '../../state/viewState.ts';
+import { selectedRowOf } from '../../state/viewState.ts';
 import { type Appearance, themeChoices } from '../../theme/appearance.ts';
+import { revealSelection } from '../lanes/doubleClick.ts';
 import type { TimelineContext } from '../lanes/timelineArea.ts';
 import type { ViewContext } from '../viewContext.ts';
-import { rowCommands } from './rowCommands.ts';
-import { selectionCommands } from './selectionCommands.ts';
+import { copyDetails, selectInAdjacentRow, stepSelection, stepToFinding, toggleReference } from './selectionCommands.ts';
 
 export interface ViewTools {
   measure(): void;
@@ -58,7 +60,17 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     fitSelection: () => fitSelection(store.get(), navigation),
     undo: () => tools().restoreNote() || restore(dependencies, navigation.undo()),
     redo: () => restore(dependencies, navigation.redo()),
-    ...selectionCommands(dependencies),
+    previous: () => stepSelection(dependencies, 'previous'),
+    next: () => stepSelection(dependencies, 'next'),
+    cause: () => stepSelection(dependencies, 'cause'),
+    effect: () => stepSelection(dependencies, 'effect'),
+    nextFinding: () => stepToFinding(dependencies, 1),
+    previousFinding: () => stepToFinding(dependencies, -1),
+    order: () => toggleReference(dependencies),
+    above: () => selectInAdjacentRow(dependencies, -1),
+    below: () => selectInAdjacentRow(dependencies, 1),
+    reveal: () => revealSelection(dependencies),
+    copy: () => copyDetails(dependencies),
     ...areaCommands(dependencies),
     clear: () => tools().clearRuler() || (store.get().selection || store.get().range ? selecting.clear() : dependencies.clearFilter()),
     ...rowCommands(dependencies),
@@ -114,4 +126,33 @@ function areaCommands({ store, selecting }: ViewContext): Record<Extract<Command
     areaUp: () => select(moveAreaBottom(store.get(), -1)),
     areaDown: () => select(moveAreaBottom(store.get(), 1)),
   };
+}
+
+type RowCommand = 'toggleCollapsed' | 'oneTaskPerRow' | 'pin' | 'hideIdle';
+
+/** The commands that collapse, pin and hide rows. */
+function rowCommands(context: TimelineContext): Record<RowCommand, () => void> {
+  const { store, rowControl, announcer, onError } = context;
+  return {
+    toggleCollapsed: () => withRow(context, ({ key }) => rowControl.toggleCollapsed(key)),
+    oneTaskPerRow: () => withRow(context, (row) => rowControl.expandCalls(row)),
+    pin: () => withRow(context, (row) => togglePinned(context, row)),
+    hideIdle: () =>
+      void rowControl
+        .toggleIdle()
+        .then(() => announcer.announce(store.get().rowOptions.hideIdle ? t('Idle lanes hidden') : t('All lanes visible')), onError),
+  };
+}
+
+/** Acts on the row whose label has the focus, or else on that of the selection. */
+function withRow({ store, lanes, announcer, onError }: TimelineContext, act: (row: Row) => Promise<void>): void {
+  const { rows } = store.get();
+  const at = Number(lanes.element.querySelector<HTMLElement>('.row:focus-within')?.dataset.row ?? selectedRowOf(store.get()));
+  if (at in rows) act(rows[at - rows[at].rowInGroup]).catch(onError);
+  else announcer.showToast(t('Select a lane first'));
+}
+
+async function togglePinned({ store, rowControl, announcer }: TimelineContext, { key, label }: Row): Promise<void> {
+  await rowControl.togglePinned(key);
+  announcer.announce(store.get().rowOptions.pinned.includes(key) ? t('Pinned {0}', label) : t('Unpinned {0}', label));
 }

@@ -6,66 +6,38 @@ import { nearestInRow } from '../../input/pick.ts';
 import { createStoryActions } from '../../panels/run/storyActions.ts';
 import { clipboardText } from '../../panels/selection/selectionText.ts';
 import { adjacentFinding } from '../../state/currentFinding.ts';
-import { revealSelection } from '../lanes/doubleClick.ts';
 import type { TimelineContext } from '../lanes/timelineArea.ts';
 import type { ViewContext } from '../viewContext.ts';
 
-type SelectionCommand =
-  | 'previous'
-  | 'next'
-  | 'cause'
-  | 'effect'
-  | 'nextFinding'
-  | 'previousFinding'
-  | 'order'
-  | 'above'
-  | 'below'
-  | 'reveal'
-  | 'copy';
-
-export function selectionCommands(context: TimelineContext): Record<SelectionCommand, () => void> {
-  return {
-    previous: () => step(context, 'previous'),
-    next: () => step(context, 'next'),
-    cause: () => step(context, 'cause'),
-    effect: () => step(context, 'effect'),
-    nextFinding: () => stepToFinding(context, 1),
-    previousFinding: () => stepToFinding(context, -1),
-    order: () => toggleReference(context),
-    above: () => selectInAdjacentRow(context, -1),
-    below: () => selectInAdjacentRow(context, 1),
-    reveal: () => revealSelection(context),
-    copy: () => copyDetails(context),
-  };
-}
-
-function stepToFinding(context: ViewContext, by: 1 | -1): void {
+export function stepToFinding(context: ViewContext, by: 1 | -1): void {
   const state = context.store.get();
   const finding = adjacentFinding(state, by);
   if (finding === null) context.announcer.showToast(state.story?.noFindings ?? t('Analyzing the trace'));
   else createStoryActions(context).showFinding(finding);
 }
 
-function copyDetails({ store, announcer, copy }: TimelineContext): void {
+export function copyDetails({ store, announcer, copy }: TimelineContext): void {
   const { detail, causes, pair } = store.get();
   if (detail === null) announcer.showToast(t('Select an item to copy its details'));
   else copy(clipboardText(detail, causes, pair));
 }
 
-function toggleReference({ store, announcer }: TimelineContext): void {
+export function toggleReference({ store, announcer }: TimelineContext): void {
   const { reference, selection, causes } = store.get();
   store.update({ reference: reference === null && causes !== null ? selection : null, pair: null });
   if (reference === null) announcer.showToast(causes === null ? t('Select an event first') : t('This is A. Select a second item.'));
 }
 
-const noNeighborTexts = {
+type Step = 'next' | 'previous' | 'cause' | 'effect';
+
+const noNeighborTexts: Readonly<Record<Step, string>> = {
   next: translatable('No next item in this task'),
   previous: translatable('No previous item in this task'),
   cause: translatable('No known cause'),
   effect: translatable('No known effect'),
-} as const;
+};
 
-function step(context: TimelineContext, direction: keyof typeof noNeighborTexts): void {
+export function stepSelection(context: TimelineContext, direction: Step): void {
   if (context.store.get().selection === null) {
     selectInAdjacentRow(context, 1);
     return;
@@ -77,7 +49,7 @@ function step(context: TimelineContext, direction: keyof typeof noNeighborTexts)
 }
 
 /** Selects the nearest slice in the next row that has a visible one, starting at the selection or the first visible row. */
-function selectInAdjacentRow({ store, lanes, tiles, selecting, onError, announcer }: TimelineContext, by: 1 | -1): void {
+export function selectInAdjacentRow({ store, lanes, tiles, selecting, onError, announcer }: TimelineContext, by: 1 | -1): void {
   const { position, window, rows, generation } = store.get();
   const tile = tiles.tileFor(generation);
   if (tile === null) return;

@@ -44,7 +44,7 @@ export function createAxisView(): AxisView {
     element: axis,
     measure() {
       height = axis.clientHeight;
-      resizeCanvas(canvas, context, axis.clientWidth, height, devicePixelRatio);
+      resizeCanvas(context, axis.clientWidth, height);
     },
     setStandstills(next) {
       standstills = next;

@@ -5,22 +5,14 @@ import { currentFinding } from '../../state/currentFinding.ts';
 import type { ViewContext } from '../viewContext.ts';
 
 /** The returned function acts on the selection, which the clicks of the double click have made. */
-export function createDoubleClick({
-  store,
-  host,
-  navigation,
-  links,
-  announcer,
-}: Pick<ViewContext, 'store' | 'host' | 'navigation' | 'links' | 'announcer'>): () => void {
-  return () => {
-    const { position } = store.get();
-    if (host.doubleClick === 'source') revealSelection({ store, links, announcer });
-    else if (position !== null) navigation.fit(position);
-  };
+export function doubleClick(context: ViewContext): void {
+  const { position } = context.store.get();
+  if (context.host.doubleClick === 'source') revealSelection(context);
+  else if (position !== null) context.navigation.fit(position);
 }
 
 /** Opens the source location of the finding that the panel shows, or else of the selection. */
-export function revealSelection({ store, links, announcer }: Pick<ViewContext, 'store' | 'links' | 'announcer'>): void {
+export function revealSelection({ store, links, announcer }: ViewContext): void {
   const source = currentFinding(store.get())?.finding.location ?? store.get().detail?.source ?? null;
   if (source === null) announcer.showToast(t('No known source location'));
   else links.reveal(source);

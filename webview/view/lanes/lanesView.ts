@@ -68,24 +68,17 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
     measure() {
       width = Math.max(1, timeline.clientWidth);
       height = Math.max(1, timeline.clientHeight);
-      renderer.resize(width, height, devicePixelRatio);
+      renderer.resize(width, height);
       axis.measure();
       focusedFor = null;
     },
     paintScene(tile, theme) {
       const { rows, detail, window, causes } = store.get();
       const now = scale();
-      renderer.drawScene(
-        {
-          background: { rows, grid: ticksOf(window, width).map(({ at }) => at) },
-          tile,
-          selectedMessages: new Set(detail?.messages),
-          hasChain: causes !== null,
-          boxedRows: new Set(causes?.order.filter(({ concurrent }) => concurrent > 0).map((thread) => stripOf(rows, thread))),
-        },
-        now,
-        theme,
-      );
+      const background = { rows, grid: ticksOf(window, width).map(({ at }) => at) };
+      const selectedMessages = new Set(detail?.messages);
+      const boxedRows = new Set(causes?.order.filter(({ concurrent }) => concurrent > 0).map((thread) => stripOf(rows, thread)));
+      renderer.drawScene({ background, tile, selectedMessages, hasChain: causes !== null, boxedRows }, now, theme);
       labels.show(store.get(), now, tile);
     },
     paintFocus(theme) {
@@ -101,18 +94,9 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
 }
 
 function createTimelineElement(scene: HTMLCanvasElement, focus: HTMLCanvasElement): HTMLElement {
-  return element(
-    'div',
-    {
-      class: 'timeline',
-      tabindex: 0,
-      role: 'application',
-      'aria-label': t('Timeline. Use the arrow keys to move, question mark for keyboard shortcuts'),
-      'aria-describedby': 'selection-text',
-    },
-    scene,
-    focus,
-  );
+  const label = t('Timeline. Use the arrow keys to move, question mark for keyboard shortcuts');
+  const attributes = { class: 'timeline', tabindex: 0, role: 'application', 'aria-label': label, 'aria-describedby': 'selection-text' };
+  return element('div', attributes, scene, focus);
 }
 
 function viewportOf({ window, rows, generation }: ViewState, scale: Scale): Viewport {

@@ -1,13 +1,16 @@
 // The timeline area: the lanes with their tiles, the hover card and the pointer gestures.
 
+import { rowAt, timeAt } from '../../draw/scale.ts';
+import { pickAt } from '../../input/pick.ts';
+import { listenToPointer } from '../../input/pointer.ts';
 import { createFlags, type Flags } from '../../panels/run/flags.ts';
 import { createStoryActions } from '../../panels/run/storyActions.ts';
+import { keysBetween } from '../../state/area.ts';
 import { createTileStore, type TileStore } from '../../state/tileStore.ts';
+import type { ViewState } from '../../state/viewState.ts';
 import type { ViewContext } from '../viewContext.ts';
-import { connectPointer } from './connectPointer.ts';
-import { createDoubleClick } from './doubleClick.ts';
-import { createHoverCard } from './hoverCard.ts';
-import { createHovering, type Hovering } from './hovering.ts';
+import { doubleClick } from './doubleClick.ts';
+import { createHoverCard, createHovering, type Hovering } from './hovering.ts';
 import { createLanesView, type LanesView } from './lanesView.ts';
 
 export interface TimelineArea {
@@ -34,6 +37,80 @@ export function createTimelineArea(context: ViewContext, onChange: () => void): 
   const hovering = createHovering(source, card);
   const flags = createFlags(createStoryActions(context).showFinding);
   lanes.timeline.append(flags.element, card.element);
-  connectPointer({ store, navigation, selecting, lanes, tiles, hovering, onError, doubleClick: createDoubleClick(context) });
+  connectPointer(context, { lanes, tiles, hovering });
   return { lanes, flags, tiles, hovering };
+}
+
+/** Connects pointer gestures on the timeline to their actions: hover, select, select a range, pan and zoom. */
+export function connectPointer(context: ViewContext, { lanes, tiles, hovering }: Omit<TimelineArea, 'flags'>): void {
+  const { store, navigation, selecting, onError } = context;
+  /** Resolves when the clicked item is selected. Null if the last click hit no item. */
+  let selected: Promise<void> | null = null;
+
+  const pickNow = (x: number, y: number) => {
+    const tile = tiles.tileFor(store.get().generation);
+    return tile === null ? null : pickAt(tile, lanes.scale(), x, y);
+  };
+
+  let pointerX = 0;
+  const followPointer = (): void => {
+    if (store.get().cursorNs !== null) store.update({ cursorNs: timeAt(lanes.scale(), pointerX) });
+  };
+
+  // Another item and another time are under the pointer when the view has moved.
+  store.subscribe((now, before) => {
+    if (now.window !== before.window || now.scrollTop !== before.scrollTop || now.rows !== before.rows) hovering.leave();
+    if (now.window !== before.window) queueMicrotask(followPointer);
+  });
+  listenToPointer(lanes.timeline, {
+    hover(x, y) {
+      pointerX = x;
+      const pick = pickNow(x, y);
+      lanes.timeline.classList.toggle('over', pick !== null);
+      store.update({ cursorNs: timeAt(lanes.scale(), x) });
+      hovering.over(pick, x, y);
+    },
+    leave() {
+      hovering.leave();
+      store.update({ cursorNs: null });
+    },
+    click(x, y, withShift) {
+      hovering.leave();
+      const pick = pickNow(x, y);
+      selected = null;
+      if (pick === null && !withShift) selecting.clear();
+      else if (pick !== null) {
+        // An arrow spans several rows; everything else belongs to the row that was clicked.
+        const row = pick.kind === 'message' ? {} : { row: rowAt(lanes.scale(), y) };
+        selected = selecting.select(pick, { reveal: 'no', ...row, reference: referenceOfClick(store.get(), withShift) });
+        selected.catch(onError);
+      }
+    },
+    // Doesn't look for the item again: since the click, a new tile may show another one at this point.
+    doubleClick: () =>
+      void selected?.then(
+        () => doubleClick(context),
+        () => undefined,
+      ),
+    selectRange(from, to, done) {
+      pointerX = to.x;
+      const scale = lanes.scale();
+      const [fromNs, toNs] = [Math.min(from.x, to.x), Math.max(from.x, to.x)].map((x) => Math.max(0, timeAt(scale, x)));
+      const rows = keysBetween(store.get().rows, rowAt(scale, from.y), rowAt(scale, to.y));
+      if (store.get().selection !== null) selecting.clear();
+      store.update({ range: { fromNs, toNs, rows }, cursorNs: done ? timeAt(scale, to.x) : null });
+    },
+    pan(byX, byY) {
+      if (byX !== 0) navigation.panByTime(byX * lanes.scale().nsPerPixel);
+      if (byY !== 0) lanes.scrollBy(byY);
+    },
+    zoom: (x, factor) => navigation.zoom(factor, timeAt(lanes.scale(), x)),
+    scroll: (byY) => lanes.scrollBy(byY),
+  });
+}
+
+/** A click without Shift ends a comparison, unless that still lacks its second item. */
+function referenceOfClick({ reference, selection, causes, pair }: ViewState, withShift: boolean): ViewState['reference'] {
+  if (withShift) return reference ?? (causes === null ? null : selection);
+  return pair === null ? reference : null;
 }

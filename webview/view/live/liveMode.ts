@@ -1,7 +1,7 @@
 // Live mode of a view: receives updates while the program runs, and follows the latest events until the user navigates elsewhere.
 
 import type { LiveSource } from '../../../src/protocol/liveSource.ts';
-import { createFollowing, type FollowedRun, type Following } from '../../state/following.ts';
+import { type FollowedRun, Following } from '../../state/following.ts';
 import type { Navigation } from '../../state/navigation.ts';
 import type { TimeWindow } from '../../state/timeWindow.ts';
 import type { CurrentTrace } from '../currentTrace.ts';
@@ -27,12 +27,12 @@ export interface LiveMode {
 /** @param onStateChange - called after each change of following or of `updates.state` */
 export function createLiveMode(onStateChange: () => void): LiveMode {
   let updates: LiveUpdates | null = null;
-  let following = createFollowing(false);
+  let following = new Following(false);
   let openedGeneration = 0;
 
   const stopFollowing = (): void => {
     if (!following.isActive) return;
-    following.stop();
+    following.isActive = false;
     onStateChange();
   };
   return {

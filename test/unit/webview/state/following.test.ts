@@ -1,11 +1,11 @@
 // The time range that a view shows while it follows a live trace.
 
 import { expect, it } from 'vitest';
-import { createFollowing } from '../../../../webview/state/following.ts';
+import { Following } from '../../../../webview/state/following.ts';
 import { spanOf, wholeRun, windowFrom } from '../../../../webview/state/timeWindow.ts';
 
 const windowFor = (durationNs: number, workStartNs: number, ended: string | null) =>
-  createFollowing(true).windowFor({ overview: { durationNs, ended }, minimap: { workStartNs } });
+  new Following(true).windowFor({ overview: { durationNs, ended }, minimap: { workStartNs } });
 
 it('skips a long startup, as the view of a trace file does', () => {
   expect(windowFor(1e9, 0, null)).toEqual(wholeRun(1e9));

@@ -1,7 +1,7 @@
 // What the user does while requests are on their way is not undone by the answers.
 
 import { expect, it, vi } from 'vitest';
-import { createFollowing } from '../../../../webview/state/following.ts';
+import { Following } from '../../../../webview/state/following.ts';
 import { createFrameScheduler } from '../../../../webview/state/frameScheduler.ts';
 import { createNavigation } from '../../../../webview/state/navigation.ts';
 import { createRowControl } from '../../../../webview/state/rowControl.ts';
@@ -43,7 +43,7 @@ it('a selection that is cleared during a live update stays cleared', async () =>
     followLiveTrace({ ...source, advance: async () => 1, onChange }, first, {
       store,
       navigation,
-      following: createFollowing(false),
+      following: new Following(false),
       tiles: createTileStore((request) => source.tile(request).finally(selecting.clear), vi.fn(), onError),
       viewport: ({ generation }) => ({ window, nsPerPixel: 1e7, firstRow: 0, endRow: 1, rowCount: 1, generation }),
       onStateChange: vi.fn(),
