@@ -123,12 +123,8 @@ export class TraceIndex implements TaskIntervals {
     for (let event = first; event < events.count; event++) {
       if (events.kind[event] === settle) this.#addRejection(event);
       if (!isPointEvent(events.kind[event])) continue;
-      this.threads[threadOfEvent(this.trace, event)].marks.add(
-        event,
-        events.timeNs.at(event),
-        events.detail[event],
-        strings[events.name[event]],
-      );
+      const { marks } = this.threads[threadOfEvent(this.trace, event)];
+      marks.add(event, events.timeNs.at(event), events.detail[event], strings[events.name[event]]);
     }
   }
 

@@ -2,8 +2,8 @@
 //
 // Every request gets exactly one response, `ok` or `err`. Closing the client rejects all pending requests.
 
-import { isChangeMessage } from './checkChange.ts';
 import type { ParameterChecks } from './checks.ts';
+import { type Check, isBoolean, isIndex, isNumber, shape } from './checks.ts';
 import { forwardMethods } from './forward.ts';
 import { type LiveSource, liveSourceMethods, type TraceChange } from './liveSource.ts';
 
@@ -109,3 +109,12 @@ function isResponse(message: unknown): message is ServiceResponse {
   if (typeof message !== 'object' || message === null || !('id' in message) || typeof message.id !== 'number') return false;
   return 'ok' in message || ('err' in message && typeof message.err === 'string');
 }
+
+export interface ChangeMessage {
+  readonly changed: TraceChange;
+}
+
+/** Validates the messages that notify a view of changes to a live trace. */
+const isChangeMessage: Check<ChangeMessage> = shape({
+  changed: shape({ generation: isIndex, durationNs: isNumber, events: isIndex, live: isBoolean }),
+});

@@ -4,8 +4,10 @@ import { busyTimeBetween } from '../layout/threads/busyTime.ts';
 import { lifeOf } from '../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { runDuration } from '../model/trace/excerpt.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import type { Nanoseconds } from '../model/units.ts';
+import { isUserCall } from '../model/userCode.ts';
 import type { Minimap } from '../protocol/timelineSource.ts';
-import { workStartOf } from './run/workStart.ts';
 
 /** O(columns × threads × log slices). */
 export function minimapOf(index: TraceIndex, columns: number): Minimap {
@@ -29,4 +31,21 @@ function busyByProcess(index: TraceIndex, columns: number): Minimap['series'] {
   return laneOrder
     .filter((lane) => lanes[lane].kind === 'process')
     .map((lane) => ({ name: lanes[lane].name, hue: index.hueOfLane[lane], values: busy.get(lane) ?? idle }));
+}
+
+/** The first frame waits for this search. */
+const maxTasks = 50_000;
+/** Of the run. After the maximum, the work was probably synchronous top-level code, which looks like loading. */
+const [minLoading, maxLoading] = [0.15, 0.97];
+
+/**
+ * Where the program's own work begins, after Node.js has started and loaded the modules.
+ * The creation of the first task of user code, if loading takes much of the run so far; otherwise 0.
+ */
+export function workStartOf(trace: Trace): Nanoseconds {
+  const { durationNs } = trace.header;
+  let startNs = Infinity;
+  for (let task = 0; task < Math.min(trace.tasks.count, maxTasks); task++)
+    if (isUserCall(trace, task)) startNs = Math.min(startNs, trace.tasks.createdNs.at(task));
+  return startNs >= durationNs * minLoading && startNs <= durationNs * maxLoading ? startNs : 0;
 }

@@ -1,7 +1,6 @@
 // The server of the timeline protocol: exactly one response per request, even after errors.
 
-import type { MessageTransport, ServiceMethod, ServiceRequest, ServiceResponse } from '../protocol/channel.ts';
-import type { ChangeMessage } from '../protocol/checkChange.ts';
+import type { ChangeMessage, MessageTransport, ServiceMethod, ServiceRequest, ServiceResponse } from '../protocol/channel.ts';
 import { checkRequest, requestId } from '../protocol/checkRequest.ts';
 import type { LiveSource } from '../protocol/liveSource.ts';
 import type { TimelineSource } from '../protocol/timelineSource.ts';

@@ -1,5 +1,6 @@
 // The buttons beside the name of each stopped thread: continue, step, and go to its line.
 
+import type { TaskAddress } from '../../src/model/contract/debugging.ts';
 import { shortLocation } from '../../src/model/trace/sourceLocation.ts';
 import { type DebugStop, type StepAction, stepActions } from '../../src/protocol/debugMessages.ts';
 import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
@@ -9,7 +10,6 @@ import { iconButton } from '../dom/icons.ts';
 import { isSlim } from '../draw/scale.ts';
 import { sourceLink } from '../panels/phrases.ts';
 import type { ViewContext } from '../view/viewContext.ts';
-import { revealThread } from './revealThread.ts';
 
 const titles: Readonly<Record<StepAction, string>> = {
   continue: translatable('Continue'),
@@ -77,4 +77,19 @@ export class ThreadControls {
     };
     this.#finding = this.#finding.then(find).catch(this.#context.onError);
   }
+}
+
+/**
+ * Gives a stopped thread a row of its own, on which its controls have room.
+ * Expands the band of the thread. Returns its lane; null if the thread is not in the trace yet. Calls must not overlap.
+ */
+export async function revealThread(
+  { source, rowControl }: Pick<ViewContext, 'source' | 'rowControl'>,
+  address: Omit<TaskAddress, 'taskId'>,
+): Promise<number | null> {
+  const lane = await source.findThread(address);
+  if (lane === null) return null;
+  const { lanes } = await source.locate({ kind: 'lane', index: lane });
+  for (const key of lanes) await rowControl.toggleCollapsed(key);
+  return lane;
 }

@@ -5,14 +5,13 @@ import type { Theme } from '../theme/theme.ts';
 import { drawCharts } from './drawCharts.ts';
 import { drawCounterScales, drawCounters } from './drawCounters.ts';
 import { drawMatches } from './drawMatches.ts';
-import { drawPinned } from './drawPinned.ts';
 import { drawRows, type RowBackground } from './drawRows.ts';
-import { drawSlices } from './drawSlices.ts';
+import { drawSlices, drawStrips } from './drawSlices.ts';
 import { drawSpans } from './drawSpans.ts';
-import { drawStrips } from './drawStrips.ts';
 import { drawWaits } from './drawWaits.ts';
 import { drawFocus, type Focus } from './focus/drawFocus.ts';
 import type { Scale } from './scale.ts';
+import { heightOf, yOf } from './scale.ts';
 import { drawLabels } from './threads/drawLabels.ts';
 import { drawMarks } from './threads/drawMarks.ts';
 import { drawMessageLabels } from './threads/drawMessageLabels.ts';
@@ -92,4 +91,25 @@ export function resizeCanvas(context: CanvasRenderingContext2D, width: number, h
   canvas.width = Math.max(1, Math.round(width * devicePixelRatio));
   canvas.height = Math.max(1, Math.round(height * devicePixelRatio));
   context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
+}
+
+/**
+ * Draws the pinned rows that stick to an edge, over the rows that scroll behind them.
+ * @param draw - draws a whole scene, which is clipped to the row
+ */
+function drawPinned(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme, draw: (tile: Tile, scale: Scale) => void): void {
+  for (const pinned of tile.pinned ?? []) {
+    const { firstRow, endRow } = pinned.request;
+    const top = scale.stuck?.get(firstRow);
+    if (top === undefined) continue;
+    const bottom = yOf(scale, endRow - 1) + heightOf(scale, endRow - 1);
+    ctx.save();
+    ctx.beginPath();
+    ctx.rect(0, top, scale.width, bottom - top);
+    ctx.clip();
+    draw(pinned, { ...scale, stuck: undefined, scrollTop: scale.rows[firstRow].y - top });
+    ctx.restore();
+    ctx.fillStyle = theme.dim;
+    for (const y of [top - 1, bottom]) ctx.fillRect(0, y, scale.width, 1);
+  }
 }

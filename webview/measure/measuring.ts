@@ -105,11 +105,11 @@ interface Ruler {
   show(measured: TimeWindow | null, window: TimeWindow): void;
 }
 
-/** The ruler on the timeline: two lines, and the time between them. */
 function lengthText(measured: TimeWindow): string {
   return formatDuration(Math.abs(spanOf(measured)));
 }
 
+/** The ruler on the timeline: two lines, and the time between them. */
 function createRuler(): Ruler {
   const label = element('span');
   const ruler = element('div', { class: 'ruler', hidden: true }, label);

@@ -8,7 +8,7 @@ import { downloadFolderOf, downloadNode, isDownloadForbidden, noDownloadVariable
 import { findInstalledNode } from '../../host/nodes/installedNodes.ts';
 import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';
 import { chooseNode, type NodeInUse } from '../../host/nodes/nodeVersion.ts';
-import { printable } from '../terminal/printable.ts';
+import { printNotice } from '../terminal/warnings.ts';
 
 const tooOld = `Node.js ${process.versions.node} is not supported`;
 const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
@@ -18,7 +18,7 @@ const pollMs = 50;
 export async function obtainNode(chosen: string | undefined, isQuiet: boolean): Promise<NodeInUse> {
   const found = chosen === undefined ? await findInstalledNode(process.cwd(), process.env) : chooseNode(chosen);
   if (found === null) return downloadWithConsent();
-  if (!isQuiet) say(`${tooOld}. Using Node.js ${found.version} (${found.path}).`);
+  if (!isQuiet) printNotice(`${tooOld}. Using Node.js ${found.version} (${found.path}).`);
   return found;
 }
 
@@ -29,10 +29,10 @@ async function downloadWithConsent(): Promise<NodeInUse> {
   const what = `Node.js ${nodeBuild.version} from npm into ${downloadFolderOf(nodeBuild, process.env)}`;
   // A CI job may have a terminal, but no user.
   if (isatty(0) && isatty(2) && !process.env.CI) {
-    say(`${tooOld}. Download ${what} and use it? Your "node" stays as it is. [Y/n]`, ' ');
+    printNotice(`${tooOld}. Download ${what} and use it? Your "node" stays as it is. [Y/n]`, ' ');
     if (!/^\s*(y(es)?)?\s*\n/i.test(await readAnswer())) throw missing('the download was declined');
-    say(`Downloading Node.js ${nodeBuild.version}…`);
-  } else say(`${tooOld}. Downloading ${what}, once, and using it. ${noDownloadVariable}=1 forbids this.`);
+    printNotice(`Downloading Node.js ${nodeBuild.version}…`);
+  } else printNotice(`${tooOld}. Downloading ${what}, once, and using it. ${noDownloadVariable}=1 forbids this.`);
   return downloadUntilSignal(nodeBuild);
 }
 
@@ -60,8 +60,4 @@ async function readAnswer(): Promise<string> {
       await new Promise((resume) => setTimeout(resume, pollMs));
     }
   }
-}
-
-function say(text: string, end = '\n'): void {
-  process.stderr.write(`trace-concurrency: ${printable(text)}${end}`);
 }

@@ -11,7 +11,7 @@ import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { hasTrace, reportRun } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
-import { printable } from '../terminal/printable.ts';
+import { printNotice } from '../terminal/warnings.ts';
 
 export const attachSubcommand: Subcommand = {
   help: attachHelp,
@@ -35,7 +35,7 @@ async function attach(parsed: ParsedOptions, { preload }: Installation): Promise
     detach: watchInterrupts((await takeLifeline(process.env))?.cut),
     onStart: () => process.stderr.write(`Recording process ${pid}. Press Ctrl+C to detach; the process keeps running.\n`),
   });
-  if (result.failure !== null) process.stderr.write(`trace-concurrency: ${printable(result.failure)}\n`);
+  if (result.failure !== null) printNotice(result.failure);
   if (hasTrace(result)) reportRun(result, null, false, process.stderr);
   else process.exitCode = exitCodes.wrongUsage;
 }

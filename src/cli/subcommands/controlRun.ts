@@ -25,7 +25,7 @@ export const resumeSubcommand: Subcommand = {
   run: ({ positionals }) => changeRun(positionals, (folder, manifest) => resumeRecording(folder, pauseFileOf(manifest))),
 };
 
-/** `trace-concurrency look`: records a running program in full detail for a while. */
+/** Records a running program in full detail for a while. */
 export const lookSubcommand: Subcommand = { help: lookHelp, options: { for: 'value' }, run: look };
 
 function look({ positionals, values }: ParsedOptions): void {
@@ -39,7 +39,7 @@ function look({ positionals, values }: ParsedOptions): void {
   });
 }
 
-/** `trace-concurrency save`: writes what a run has kept so far as a trace, while the program continues. */
+/** Writes what a run has kept so far as a trace, while the program continues. */
 export const saveSubcommand: Subcommand = { help: saveHelp, options: { out: 'value' }, run: save };
 
 function save({ positionals, values }: ParsedOptions): void {

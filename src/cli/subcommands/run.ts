@@ -24,7 +24,7 @@ import { writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { hasTrace, type RunWithTrace, reportRun } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
-import { printable } from '../terminal/printable.ts';
+import { printNotice } from '../terminal/warnings.ts';
 
 export const runSubcommand: Subcommand = {
   help: runHelp,
@@ -42,7 +42,7 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
   const result = await runTraced({ ...request, lifeline, onStart: stopProgress?.started });
   stopProgress?.stop();
   // Later errors are printed, but do not change the exit code.
-  if (result.failure !== null) printError(result.failure);
+  if (result.failure !== null) printNotice(result.failure);
   if (hasTrace(result)) {
     const page = html === undefined ? null : await tryExportPage(html, result, installation);
     if (!parsed.flags.has('quiet')) tryReport(result, page, parsed);
@@ -76,7 +76,7 @@ async function tryExportPage(html: string, result: RunWithTrace, installation: I
     await writeOutput(html, timelinePage(installation.timelinePage, readRecordedRun(result.trace)), 0o600);
     return html;
   } catch (error) {
-    printError(describe(error));
+    printNotice(describe(error));
     return null;
   }
 }
@@ -85,12 +85,8 @@ function tryReport(result: RunWithTrace, page: string | null, { flags, values }:
   try {
     reportRun(result, page, flags.has('json'), process.stderr, values.get('level'));
   } catch (error) {
-    printError(`cannot print the summary: ${describe(error)}; the trace is ${result.trace}`);
+    printNotice(`cannot print the summary: ${describe(error)}; the trace is ${result.trace}`);
   }
-}
-
-function printError(text: string): void {
-  process.stderr.write(`trace-concurrency: ${printable(text)}\n`);
 }
 
 function describe(error: unknown): string {

@@ -2,10 +2,12 @@
 
 import type { SaveListener } from '../../host/flight/flightRecorder.ts';
 import { describeTrigger } from '../../text/describeTrigger.ts';
-import { printable } from '../terminal/printable.ts';
 import { showPath } from '../terminal/style.ts';
+import { printNotice } from '../terminal/warnings.ts';
 
 export function printSaves(isQuiet: boolean): SaveListener {
-  const print = (text: string): void => void process.stderr.write(`trace-concurrency: ${printable(text)}\n`);
-  return { onFailure: print, onSaved: (trace, trigger) => void (isQuiet || print(`${describeTrigger(trigger)}: ${showPath(trace)}`)) };
+  return {
+    onFailure: printNotice,
+    onSaved: (trace, trigger) => void (isQuiet || printNotice(`${describeTrigger(trigger)}: ${showPath(trace)}`)),
+  };
 }

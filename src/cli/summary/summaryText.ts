@@ -19,17 +19,13 @@ const maxPending = 8;
 
 /** Lines without line breaks. Each section starts with an empty line; empty sections are omitted. */
 export function summaryLines(summary: Summary, style: TextStyle): readonly string[] {
+  const callbacks = summary.functions.filter((row) => !isFunction(row));
   return [
     ...overviewLines(summary, style),
     ...threadSection(summary, style),
     ...machineSection(summary.machine, style),
     ...functionSection('Tasks by function', summary.functions.filter(isFunction), maxFunctions, style),
-    ...functionSection(
-      'Runtime callbacks',
-      summary.functions.filter((row) => !isFunction(row)),
-      maxCallbacks,
-      style,
-    ),
+    ...functionSection('Runtime callbacks', callbacks, maxCallbacks, style),
     ...messageSection(summary.transports, style),
     ...stallSection(summary.stalls, style),
     ...pendingSection(summary.neverSettled, style),

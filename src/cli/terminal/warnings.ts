@@ -6,14 +6,12 @@ import { printable } from './printable.ts';
 
 export function warnOfDamage(path: string, damage: string | null): void {
   if (damage === null) return;
-  const text = `trace-concurrency: warning: ${path} is damaged; only the part before the damage was read: ${damage}`;
-  process.stderr.write(`${printable(text)}\n`);
+  printNotice(`warning: ${path} is damaged; only the part before the damage was read: ${damage}`);
 }
 
 export function warnOfUnreadRecords(path: string, { hasUnreadRecords }: TraceHeader): void {
   if (!hasUnreadRecords) return;
-  const text = `trace-concurrency: warning: ${path}: only a part of the records was read; "trace-concurrency info" says which, and why`;
-  process.stderr.write(`${printable(text)}\n`);
+  printNotice(`warning: ${path}: only a part of the records was read; "trace-concurrency info" says which, and why`);
 }
 
 export function warnOfExcerpt(path: string, { excerpt }: TraceHeader): void {
@@ -22,4 +20,9 @@ export function warnOfExcerpt(path: string, { excerpt }: TraceHeader): void {
   process.stderr.write(
     `trace-concurrency: ${path}: the critical path covers only the part ${range}; choose another one with --from and --to\n`,
   );
+}
+
+/** Prints a line of the command line itself to stderr. */
+export function printNotice(text: string, end = '\n'): void {
+  process.stderr.write(`trace-concurrency: ${printable(text)}${end}`);
 }

@@ -71,11 +71,8 @@ function listFindings(path: string, offset: number, { ignoredRules }: ToolOption
 function ask(path: string, answer: (index: TraceIndex) => string): string {
   const { trace, damage } = loadTrace(path, (run) => endOfRun(run, maxLoadedRecords));
   const { excerpt } = trace.header;
-  const missing = missingFromAnalysis(
-    trace,
-    damage,
-    excerpt === null ? [] : [`The first ${formatDuration(excerpt.fromNs)} were not loaded.`],
-  );
+  const unloaded = excerpt === null ? [] : [`The first ${formatDuration(excerpt.fromNs)} were not loaded.`];
+  const missing = missingFromAnalysis(trace, damage, unloaded);
   return joinBlocks(traceLine(path), answer(new TraceIndex(trace)), missingList(missing));
 }
 

@@ -1,11 +1,12 @@
 // Checks the input of a tool against its schema, with messages from which a model can correct its call.
 
+import { valueOrNull } from '../../host/valueOrNull.ts';
 import { agentTools, type Parameter, type ToolInputs, type ToolName } from '../../protocol/agentTools.ts';
 import { UsageError } from '../arguments/usageError.ts';
 
 /** @throws UsageError */
 export function parseToolInput<Name extends ToolName>(name: Name, json: string): ToolInputs[Name] {
-  const input = parseJson(json);
+  const input: unknown = valueOrNull(() => JSON.parse(json));
   if (!isObject(input)) throw new UsageError('expected the input as a JSON object');
   const parameters = new Map(Object.entries<Parameter>(agentTools[name].properties));
   for (const key of [...Object.keys(input), ...agentTools[name].required.map(String)]) {
@@ -34,15 +35,6 @@ function unmetExpectation(parameter: Parameter, value: unknown): string | null {
 /** Paths and arguments can't contain null characters. */
 function isText(value: unknown): value is string {
   return typeof value === 'string' && !value.includes('\0');
-}
-
-/** Undefined if `text` is not JSON. */
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

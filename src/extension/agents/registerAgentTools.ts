@@ -54,15 +54,12 @@ function createServerProvider({ extension, extensionPath }: vscode.ExtensionCont
   };
 }
 
-/**
- * Determines from the settings how the tools for coding agents start the command line.
- * The folder in which the tools run; undefined if they must not run.
- */
+/** The folder in which the tools run; undefined if they must not run. */
 function toolFolder(): vscode.WorkspaceFolder | undefined {
   return vscode.workspace.isTrusted ? vscode.workspace.workspaceFolders?.find(({ uri }) => uri.scheme === 'file') : undefined;
 }
 
-/** @throws Error without a trusted folder or a supported Node.js */
+/** How the tools start the command line, from the settings. @throws Error without a trusted folder or a supported Node.js */
 async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
   const folder = toolFolder();
   if (folder === undefined) throw new Error(vscode.l10n.t('Open a trusted folder to use this tool.'));

@@ -1,4 +1,4 @@
-// The rows of the Comparison view: the two runs, and each difference with its places in both.
+// The Comparison view and its rows: the two runs, and each difference with its places in both.
 
 import * as vscode from 'vscode';
 import type { RunName } from '../../analysis/diff/difference.ts';

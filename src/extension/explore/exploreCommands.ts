@@ -97,7 +97,7 @@ async function showOrder(timelines: Timelines, file: string | null | undefined, 
 
 /**
  * Determines what to explore from the arguments of a command: a test, a test file or a program.
- * Both functions show a message and resolve to undefined if nothing can be run.
+ * Like `chooseFile`, shows a message and resolves to undefined if nothing can be run.
  * @param target - a file, or an item of any test controller; else the cursor applies
  * @param line - in that file, from 0
  */

@@ -1,4 +1,4 @@
-// The command Write a Regression Test: saves the generated files under unused names, and opens the test.
+// The command Write a Regression Test: saves the generated files, opens the test, and offers to install the package that it needs.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -126,7 +126,7 @@ async function setPaused(activeRuns: ActiveRuns, isPaused: boolean, node?: RunNo
   }
 }
 
-/** Commands for a listed run: rename and delete. Asks for a new name and renames the trace file. Never overwrites an existing file. */
+/** Asks for a new name and renames the trace file. Never overwrites an existing file. */
 async function renameRun(run: ListedRun): Promise<void> {
   const name = await vscode.window.showInputBox({
     title: vscode.l10n.t('Rename {0}', nameOf(run)),

@@ -124,7 +124,6 @@ async function finishRun(activeRun: LaunchedRun, settings: Settings): Promise<vo
 }
 
 /**
- * Chooses the file name of a new trace, and deletes old traces.
  * Returns an unused path in `folder`, such as `2026-11-21T09-15-30-crawler.ctrace`, in local time. Creates the folder if necessary.
  * @throws the Node.js system error if the folder can't be written
  */

@@ -9,29 +9,20 @@ import { offsetIn, type TileWindow } from '../tiles/tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { type CounterLayer, type CounterTrack, isInHole } from './counterTracks.ts';
 
-interface CounterColumns {
-  readonly from: FloatColumn;
-  readonly to: FloatColumn;
-  readonly row: IntegerColumn;
-  readonly lane: IntegerColumn;
-  readonly layer: IntegerColumn;
-  readonly base: FloatColumn;
-  readonly mean: FloatColumn;
-  readonly high: FloatColumn;
+class CounterColumns {
+  readonly from = new FloatColumn();
+  readonly to = new FloatColumn();
+  readonly row = new IntegerColumn();
+  readonly lane = new IntegerColumn();
+  readonly layer = new IntegerColumn();
+  readonly base = new FloatColumn();
+  readonly mean = new FloatColumn();
+  readonly high = new FloatColumn();
 }
 
 /** O(rows × pixels × log samples), or less if there are fewer samples than pixels. */
 export function gatherCounters(index: TraceIndex, layout: RowLayout, window: TileWindow): Tile['counters'] {
-  const columns: CounterColumns = {
-    from: new FloatColumn(),
-    to: new FloatColumn(),
-    row: new IntegerColumn(),
-    lane: new IntegerColumn(),
-    layer: new IntegerColumn(),
-    base: new FloatColumn(),
-    mean: new FloatColumn(),
-    high: new FloatColumn(),
-  };
+  const columns = new CounterColumns();
   for (let row = window.firstRow; row < window.endRow; row++) {
     const { lane } = layout.rows[row];
     const track = layout.contents[row] === 'counter' ? index.counters.of(lane) : undefined;

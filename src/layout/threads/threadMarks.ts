@@ -1,5 +1,6 @@
 // A thread's marks and aborts in order of time, alarms separately, for binary search.
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf, eventKinds, isAlarm } from '../../model/vocabulary.ts';
@@ -23,13 +24,7 @@ export class MarkList {
 
   /** Position of the first mark at or after `at`, searching from position `low`. O(log marks). */
   firstAtOrAfter(at: Nanoseconds, low = 0): number {
-    let high = this.events.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.timeNs[middle] < at) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return low + countBefore(this.events.length - low, (position) => this.timeNs[low + position] < at);
   }
 }
 

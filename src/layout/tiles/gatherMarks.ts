@@ -14,25 +14,18 @@ const namedKind = codeOf(markKinds, 'performance.mark');
 /** Closer marks get no names, which limits the number of strings in a tile. */
 const minPixelsForName = 20;
 
-interface MarkColumns {
-  readonly at: FloatColumn;
-  readonly row: IntegerColumn;
-  readonly kind: IntegerColumn;
-  readonly count: IntegerColumn;
-  readonly event: IntegerColumn;
-  readonly name: IntegerColumn;
+class MarkColumns {
+  readonly at = new FloatColumn();
+  readonly row = new IntegerColumn();
+  readonly kind = new IntegerColumn();
+  readonly count = new IntegerColumn();
+  readonly event = new IntegerColumn();
+  readonly name = new IntegerColumn();
 }
 
 /** Places marks on the row of their thread. O(rows × pixels × log marks). */
 export function gatherMarks(index: TraceIndex, layout: RowLayout, window: TileWindow, names: TileNames): Tile['marks'] {
-  const columns: MarkColumns = {
-    at: new FloatColumn(),
-    row: new IntegerColumn(),
-    kind: new IntegerColumn(),
-    count: new IntegerColumn(),
-    event: new IntegerColumn(),
-    name: new IntegerColumn(),
-  };
+  const columns = new MarkColumns();
   for (const [thread, { marks }] of index.threads.entries()) {
     const row = rowOfThread(index, layout, thread);
     if (row < window.firstRow || row >= window.endRow) continue;

@@ -30,10 +30,8 @@ export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWi
     name: new IntegerColumn(),
   };
   const rows = spansByRow(index, layout, window);
-  const limit = fairLimit(
-    [...rows.values()].map((list) => list.length),
-    maxSpans,
-  );
+  const sizes = Array.from(rows.values(), (list) => list.length);
+  const limit = fairLimit(sizes, maxSpans);
   for (const [row, list] of rows) {
     for (const span of keepLongest(index, list, limit)) {
       columns.from.push(offsetIn(window, spans.startNs.at(span)));

@@ -4,7 +4,7 @@ import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { FloatColumn, orderByKey } from '../columns.ts';
-import type { Tile } from '../geometry.ts';
+import type { Bars, Tile } from '../geometry.ts';
 import { hueCount } from '../hue.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
 
@@ -31,13 +31,8 @@ class Rectangles {
   }
 
   /** The columns that all rectangles share, in this order. */
-  protected takeShared(order: Uint32Array): Pick<Tile['waits'], 'from' | 'to' | 'row' | 'hue'> {
-    return {
-      from: this.from.take(order),
-      to: this.to.take(order),
-      row: this.row.take(order),
-      hue: this.hue.takeBytes(order),
-    };
+  protected takeShared(order: Uint32Array): Bars {
+    return { from: this.from.take(order), to: this.to.take(order), row: this.row.take(order), hue: this.hue.takeBytes(order) };
   }
 }
 
@@ -51,10 +46,7 @@ export class SliceColumns extends Rectangles {
 
   take(): Tile['slices'] {
     const order = this.order();
-    return {
-      ...this.takeShared(order),
-      slice: this.#slice.take(order),
-    };
+    return { ...this.takeShared(order), slice: this.#slice.take(order) };
   }
 }
 
@@ -73,12 +65,7 @@ export class StripColumns extends Rectangles {
 
   take(): Tile['strips'] {
     const order = this.order();
-    return {
-      ...this.takeShared(order),
-      busy: this.#busy.takeBytes(order),
-      slice: this.#slice.take(order),
-      count: this.#count.take(order),
-    };
+    return { ...this.takeShared(order), busy: this.#busy.takeBytes(order), slice: this.#slice.take(order), count: this.#count.take(order) };
   }
 }
 
@@ -94,11 +81,7 @@ export class WaitColumns extends Rectangles {
 
   take(): Tile['waits'] {
     const order = this.order();
-    return {
-      ...this.takeShared(order),
-      ready: this.#ready.takeBytes(order),
-      wait: this.#wait.take(order),
-    };
+    return { ...this.takeShared(order), ready: this.#ready.takeBytes(order), wait: this.#wait.take(order) };
   }
 }
 

@@ -58,7 +58,7 @@ export class Search {
 }
 
 /**
- * Finds the lanes and rows on which the matches of a query are drawn.
+ * Finds the lanes on which the matches of a query are drawn.
  * Without the threads of messages, which are always visible. O(matches).
  */
 function lanesOfMatches(index: TraceIndex, lists: readonly MatchList[]): ReadonlySet<LaneIndex> {

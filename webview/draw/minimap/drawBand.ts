@@ -5,7 +5,6 @@ import type { BandSegment } from '../../../src/protocol/runStory.ts';
 import { formatDuration } from '../../../src/text/format.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { setFont, textWidth } from '../text.ts';
-import { joinRepeats, type LabeledSegment } from './joinRepeats.ts';
 
 export interface BandScale {
   readonly top: CssPixels;
@@ -82,4 +81,40 @@ function fittingLabel(ctx: CanvasRenderingContext2D, { largest: { action, ns }, 
     ...[14, 10, 7, 5].map((length) => `${word.slice(0, length)}…`),
   ];
   return labels.find((label) => textWidth(ctx, label) <= width) ?? '';
+}
+
+/** A wider segment has room for its own label. */
+const maxWidth = 80;
+/** Narrower segments between two repeats don't end the loop, if they take less than `maxGapShare` of a repeat. */
+const minWidth = 8;
+const maxGapShare = 1 / 4;
+
+type LabeledSegment = BandSegment & { readonly repeats: number };
+
+/**
+ * Joins the repeated steps of a loop, which are too narrow for a label each.
+ * The segments to label. The duration of a joined one is the sum of its repeats.
+ */
+export function joinRepeats(segments: readonly BandSegment[], xOf: (timeNs: Nanoseconds) => CssPixels): LabeledSegment[] {
+  const joined: LabeledSegment[] = [];
+  for (const segment of segments) {
+    const { fromNs, toNs, largest } = segment;
+    const width = xOf(toNs) - xOf(fromNs);
+    if (width < minWidth) continue;
+    const last = joined.at(-1);
+    if (last?.largest.action.id === largest.action.id && width < maxWidth && fromNs - last.toNs < (toNs - fromNs) * maxGapShare)
+      joined[joined.length - 1] = {
+        ...last,
+        toNs,
+        repeats: last.repeats + Number(isRepeat(last, segment)),
+        largest: { ...largest, ns: last.largest.ns + largest.ns },
+      };
+    else joined.push({ ...segment, repeats: 1 });
+  }
+  return joined;
+}
+
+/** Code that runs or loads can be split into several steps, and so can one wait. */
+function isRepeat({ largest: { select } }: BandSegment, { largest: next }: BandSegment): boolean {
+  return next.action.state === 'waiting' && (next.select.kind !== select.kind || next.select.index !== select.index);
 }

@@ -99,7 +99,6 @@ function details(overview: Overview): Child[] {
 }
 
 /**
- * What the header and the footer say about a run: its recording state, its counts, and what the timeline lacks.
  * For example `recording 4.2 s · 81,204 events`. The numbers also change while live updates are paused.
  * @param durationNs - replaces that of the change, which includes the stops in a debugger
  */

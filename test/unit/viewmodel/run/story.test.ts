@@ -19,9 +19,9 @@ import {
 } from '../../../../src/model/vocabulary.ts';
 import { replay } from '../../../../src/replay/replay.ts';
 import { headlineOf } from '../../../../src/report/headline.ts';
+import { workStartOf } from '../../../../src/viewmodel/minimap.ts';
 import { createActions } from '../../../../src/viewmodel/run/actions.ts';
 import { createStory, type Story } from '../../../../src/viewmodel/run/createStory.ts';
-import { workStartOf } from '../../../../src/viewmodel/run/workStart.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 import { segmentsFromText, traceFromText } from '../../../support/traceFromText.ts';
 

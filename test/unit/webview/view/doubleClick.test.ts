@@ -6,8 +6,9 @@ import { defaultRowOptions } from '../../../../src/layout/rows.ts';
 import type { Scale } from '../../../../webview/draw/scale.ts';
 import type { SelectControl } from '../../../../webview/state/selecting.ts';
 import { createStore, type ViewState } from '../../../../webview/state/viewState.ts';
-import { connectPointer } from '../../../../webview/view/lanes/timelineArea.ts';
+import { connectPointer, type TimelineArea } from '../../../../webview/view/lanes/timelineArea.ts';
 import { emptyView, initialState } from '../../../../webview/view/openedView.ts';
+import type { ViewContext } from '../../../../webview/view/viewContext.ts';
 import { sourceOfTrace } from '../../../support/sourceOfTrace.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
 
@@ -43,13 +44,11 @@ it('a double click opens the line of the item that its clicks selected, even if 
   const surface = new Surface();
   const opened = new Promise<number>((resolve) => {
     const links = { reveal: ({ line }: { line: number }) => resolve(line) };
-    const doubleClick = createDoubleClick({ store, host: { doubleClick: 'source' }, links } as unknown as Parameters<
-      typeof createDoubleClick
-    >[0]);
+    const context = { store, host: { doubleClick: 'source' }, links, selecting: { select } };
     const lanes = { timeline: surface, scale: () => scale };
     const hovering = { leave: () => undefined };
-    const dependencies = { store, lanes, hovering, doubleClick, selecting: { select }, tiles: { tileFor: () => tile } };
-    connectPointer(dependencies as unknown as PointerDependencies);
+    const area = { lanes, hovering, tiles: { tileFor: () => tile } };
+    connectPointer(context as unknown as ViewContext, area as unknown as TimelineArea);
   });
   const row = rows.findIndex(({ label }) => label === 'f');
   surface.click(15, row * 28 + 14);

@@ -1,7 +1,7 @@
 // A thread that the debugger holds gets a row for its controls.
 
 import { expect, it } from 'vitest';
-import { revealThread } from '../../../../webview/debug/revealThread.ts';
+import { revealThread } from '../../../../webview/debug/threadControls.ts';
 import { createRowControl } from '../../../../webview/state/rowControl.ts';
 import { wholeRun } from '../../../../webview/state/timeWindow.ts';
 import { createStore } from '../../../../webview/state/viewState.ts';
