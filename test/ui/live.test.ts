@@ -17,6 +17,7 @@ import { createUiFixture, type UiFixture, waitForPaint, windowText } from './sup
 
 /** Runs two async functions for two seconds and until the file `enough` exists, and starts a worker after one second. */
 const program = `
+import { existsSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 const sleep = (ms) => new Promise((resume) => setTimeout(resume, ms));
 async function fetchPage(n) { await sleep(8); for (let i = 0; i < 2e5; i++); await sleep(4); return n; }
