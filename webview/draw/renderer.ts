@@ -5,14 +5,13 @@ import type { Theme } from '../theme/theme.ts';
 import { drawCharts } from './drawCharts.ts';
 import { drawCounterScales, drawCounters } from './drawCounters.ts';
 import { drawMatches } from './drawMatches.ts';
-import { drawPinned } from './drawPinned.ts';
 import { drawRows, type RowBackground } from './drawRows.ts';
-import { drawSlices } from './drawSlices.ts';
+import { drawSlices, drawStrips } from './drawSlices.ts';
 import { drawSpans } from './drawSpans.ts';
-import { drawStrips } from './drawStrips.ts';
 import { drawWaits } from './drawWaits.ts';
 import { drawFocus, type Focus } from './focus/drawFocus.ts';
 import type { Scale } from './scale.ts';
+import { heightOf, yOf } from './scale.ts';
 import { drawLabels } from './threads/drawLabels.ts';
 import { drawMarks } from './threads/drawMarks.ts';
 import { drawMessageLabels } from './threads/drawMessageLabels.ts';
@@ -36,7 +35,7 @@ interface Scene {
 
 export interface Renderer {
   /** @param width - in CSS pixels, as `height` */
-  resize(width: number, height: number, devicePixelRatio: number): void;
+  resize(width: number, height: number): void;
   drawScene(scene: Scene, scale: Scale, theme: Theme): void;
   /** Draws the top layer, which changes with every pointer move, unlike the scene. */
   drawFocus(focus: Focus, scale: Scale, theme: Theme): void;
@@ -46,9 +45,9 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
   const sceneContext = context2d(scene, { alpha: false });
   const focusContext = context2d(focus, {});
   return {
-    resize(width, height, devicePixelRatio) {
-      resizeCanvas(scene, sceneContext, width, height, devicePixelRatio);
-      resizeCanvas(focus, focusContext, width, height, devicePixelRatio);
+    resize(width, height) {
+      resizeCanvas(sceneContext, width, height);
+      resizeCanvas(focusContext, width, height);
     },
     drawScene(scene, scale, theme) {
       const { background, tile, selectedMessages } = scene;
@@ -87,14 +86,30 @@ export function context2d(canvas: HTMLCanvasElement, settings: CanvasRenderingCo
 }
 
 /** Sizes the bitmap in device pixels and scales the context so that drawing uses CSS pixels. */
-export function resizeCanvas(
-  canvas: HTMLCanvasElement,
-  context: CanvasRenderingContext2D,
-  width: number,
-  height: number,
-  devicePixelRatio: number,
-): void {
+export function resizeCanvas(context: CanvasRenderingContext2D, width: number, height: number): void {
+  const { canvas } = context;
   canvas.width = Math.max(1, Math.round(width * devicePixelRatio));
   canvas.height = Math.max(1, Math.round(height * devicePixelRatio));
   context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
+}
+
+/**
+ * Draws the pinned rows that stick to an edge, over the rows that scroll behind them.
+ * @param draw - draws a whole scene, which is clipped to the row
+ */
+function drawPinned(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme, draw: (tile: Tile, scale: Scale) => void): void {
+  for (const pinned of tile.pinned ?? []) {
+    const { firstRow, endRow } = pinned.request;
+    const top = scale.stuck?.get(firstRow);
+    if (top === undefined) continue;
+    const bottom = yOf(scale, endRow - 1) + heightOf(scale, endRow - 1);
+    ctx.save();
+    ctx.beginPath();
+    ctx.rect(0, top, scale.width, bottom - top);
+    ctx.clip();
+    draw(pinned, { ...scale, stuck: undefined, scrollTop: scale.rows[firstRow].y - top });
+    ctx.restore();
+    ctx.fillStyle = theme.dim;
+    for (const y of [top - 1, bottom]) ctx.fillRect(0, y, scale.width, 1);
+  }
 }

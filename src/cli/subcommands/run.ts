@@ -8,7 +8,10 @@ import { createFolders } from '../../host/files/createFolders.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
 import { exitLike } from '../../host/launch/signals.ts';
+import { RecordCount } from '../../host/runFolder/countRecords.ts';
+import type { RunPaths } from '../../host/runFolder/runFolder.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { readProgram } from '../arguments/readProgram.ts';
 import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
@@ -21,20 +24,11 @@ import { writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { hasTrace, type RunWithTrace, reportRun } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
-import { printable } from '../terminal/printable.ts';
-import { showProgress } from '../terminal/progress.ts';
+import { printNotice } from '../terminal/warnings.ts';
 
 export const runSubcommand: Subcommand = {
   help: runHelp,
-  options: {
-    out: 'value',
-    html: 'value',
-    json: 'flag',
-    quiet: 'flag',
-    progress: 'flag',
-    node: 'value',
-    ...recordingOptions,
-  },
+  options: { out: 'value', html: 'value', json: 'flag', quiet: 'flag', progress: 'flag', node: 'value', ...recordingOptions },
   stopsAtPositional: true,
   run,
 };
@@ -48,7 +42,7 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
   const result = await runTraced({ ...request, lifeline, onStart: stopProgress?.started });
   stopProgress?.stop();
   // Later errors are printed, but do not change the exit code.
-  if (result.failure !== null) printError(result.failure);
+  if (result.failure !== null) printNotice(result.failure);
   if (hasTrace(result)) {
     const page = html === undefined ? null : await tryExportPage(html, result, installation);
     if (!parsed.flags.has('quiet')) tryReport(result, page, parsed);
@@ -82,7 +76,7 @@ async function tryExportPage(html: string, result: RunWithTrace, installation: I
     await writeOutput(html, timelinePage(installation.timelinePage, readRecordedRun(result.trace)), 0o600);
     return html;
   } catch (error) {
-    printError(describe(error));
+    printNotice(describe(error));
     return null;
   }
 }
@@ -91,12 +85,8 @@ function tryReport(result: RunWithTrace, page: string | null, { flags, values }:
   try {
     reportRun(result, page, flags.has('json'), process.stderr, values.get('level'));
   } catch (error) {
-    printError(`cannot print the summary: ${describe(error)}; the trace is ${result.trace}`);
+    printNotice(`cannot print the summary: ${describe(error)}; the trace is ${result.trace}`);
   }
-}
-
-function printError(text: string): void {
-  process.stderr.write(`trace-concurrency: ${printable(text)}\n`);
 }
 
 function describe(error: unknown): string {
@@ -105,4 +95,33 @@ function describe(error: unknown): string {
   } catch {
     return describeSystemError(error);
   }
+}
+
+const intervalMs = 500;
+
+interface Progress {
+  readonly started: (place: RunPaths) => void;
+  readonly stop: () => void;
+}
+
+/** Prints the progress of a recording. Updates one line on a terminal; otherwise prints a new line each time. */
+function showProgress(stream: NodeJS.WriteStream): Progress {
+  let timer: NodeJS.Timeout | undefined;
+  const [begin, end] = stream.isTTY ? ['\r', '\u001b[K'] : ['', '\n'];
+  return {
+    started({ folder }) {
+      const startedAt = performance.now();
+      const recorded = new RecordCount(folder);
+      timer = setInterval(() => stream.write(`${begin}${progressLine(recorded, (performance.now() - startedAt) * 1e6)}${end}`), intervalMs);
+    },
+    stop() {
+      clearInterval(timer);
+      if (stream.isTTY) stream.write(`${begin}${end}`);
+    },
+  };
+}
+
+function progressLine(recorded: RecordCount, elapsedNs: number): string {
+  const { threads, bytes } = recorded.readSize();
+  return `recording ${formatDuration(elapsedNs)}: ${formatQuantity(threads, 'thread')}, ${formatBytes(bytes)}`;
 }

@@ -1,4 +1,4 @@
-// The rows of the Comparison view: the two runs, and each difference with its places in both.
+// The Comparison view and its rows: the two runs, and each difference with its places in both.
 
 import * as vscode from 'vscode';
 import type { RunName } from '../../analysis/diff/difference.ts';
@@ -63,4 +63,36 @@ function placeRow(place: ShownPlace, file: string): ComparisonRow {
   row.contextValue = place.location === null ? 'place' : 'place source';
   row.command = { command: 'traceConcurrency.showDifference', title: '', arguments: [row] };
   return row;
+}
+
+const viewId = 'traceConcurrency.comparison';
+
+/** The view in the panel that shows the last comparison. */
+export class ComparisonView implements vscode.Disposable {
+  #rows: ComparisonRow[] = [];
+  readonly #changed = new vscode.EventEmitter<undefined>();
+  readonly #tree = vscode.window.createTreeView<ComparisonRow>(viewId, {
+    treeDataProvider: {
+      onDidChangeTreeData: this.#changed.event,
+      getChildren: (row) => row?.children ?? this.#rows,
+      getTreeItem: (row) => row,
+    },
+  });
+
+  async show(headline: string, rows: ComparisonRow[]): Promise<void> {
+    this.#rows = rows;
+    this.#tree.message = headline;
+    this.#changed.fire(undefined);
+    await vscode.commands.executeCommand('setContext', 'traceConcurrency.hasComparison', true);
+    await vscode.commands.executeCommand(`${viewId}.focus`);
+  }
+
+  async close(): Promise<void> {
+    await vscode.commands.executeCommand('setContext', 'traceConcurrency.hasComparison', false);
+  }
+
+  dispose(): void {
+    this.#tree.dispose();
+    this.#changed.dispose();
+  }
 }
