@@ -1,5 +1,6 @@
 // Shares a result between the rules that need it.
 
+import { entryOf } from '../model/entryOf.ts';
 import type { Trace } from '../model/trace/trace.ts';
 
 /** Each snapshot of a live trace is another trace. */
@@ -7,9 +8,5 @@ export function oncePerTrace<Result extends object, Tables extends object = Trac
   compute: (trace: Tables) => Result,
 ): (trace: Tables) => Result {
   const results = new WeakMap<Tables, Result>();
-  return (trace) => {
-    const result = results.get(trace) ?? compute(trace);
-    results.set(trace, result);
-    return result;
-  };
+  return (trace) => entryOf(results, trace, () => compute(trace));
 }

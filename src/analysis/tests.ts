@@ -1,12 +1,11 @@
 // Relates the tests of a trace to what else happened on their threads.
 
-import { spanCode } from '../model/codes.ts';
+import { functionCodes, spanCode } from '../model/codes.ts';
 import { countBefore } from '../model/columns/binarySearch.ts';
 import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { taskCodesOf } from '../model/vocabulary.ts';
 
 export interface OpenWait {
   /** Of the function that waits. */
@@ -14,7 +13,6 @@ export interface OpenWait {
   readonly location: SourceLocation;
 }
 
-const functionCodes = taskCodesOf('function');
 const maxWaitsPerTest = 5;
 
 /** By start. O(spans + tests log tests). */

@@ -1,10 +1,8 @@
 // Recognizes functions that are meant to wait until the program ends, such as the consumer of a queue.
 
-import { codeOf, taskKinds, waitReasons } from './vocabulary.ts';
-
-const root = codeOf(taskKinds, 'root');
-const forAwait = codeOf(waitReasons, 'for await');
-const yielded = codeOf(waitReasons, 'yield');
+import { reasonCode, taskCode } from './codes.ts';
+import type { TaskIndex, WaitIndex } from './trace/indexes.ts';
+import type { Trace } from './trace/trace.ts';
 
 /** A loop is recognized if it has at most this number of waits per round. */
 export const maxWaitsPerRound = 2;
@@ -27,7 +25,17 @@ export interface PendingFacts {
 
 /** Whether a pending task is a generator whose values are no longer requested, or waits for the next round of a loop while no code waits for it. */
 export function isBackgroundTask({ kind, isAwaited, hasTimer, reason, source, earlier }: PendingFacts): boolean {
-  if (reason === yielded) return true;
-  if (kind === root || isAwaited) return false;
-  return hasTimer || reason === forAwait || (source !== 0 && earlier.includes(source));
+  if (reason === reasonCode.yield) return true;
+  if (kind === taskCode.root || isAwaited) return false;
+  return hasTimer || reason === reasonCode['for await'] || (source !== 0 && earlier.includes(source));
+}
+
+/** Like {@link isBackgroundTask}, for a task of a trace. `wait`: its open wait; −1 if unknown. */
+export function isBackgroundIn({ tasks, waits }: Trace, task: TaskIndex, wait: WaitIndex, isAwaited: boolean, hasTimer: boolean): boolean {
+  const kind = tasks.kind[task]!;
+  if (wait < 0) return isBackgroundTask({ kind, isAwaited, hasTimer, reason: -1, source: 0, earlier: [] });
+  const earlier: number[] = [];
+  for (let at = waits.previous[wait]!; at >= 0 && earlier.length < maxWaitsPerRound; at = waits.previous[at]!)
+    earlier.push(waits.source[at]!);
+  return isBackgroundTask({ kind, isAwaited, hasTimer, reason: waits.reason[wait]!, source: waits.source[wait]!, earlier });
 }

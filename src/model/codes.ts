@@ -18,3 +18,7 @@ export const markCode: Codes<names.MarkKind> = codes(names.markKinds);
 export const activityCode: Codes<names.ActivityOutcome> = codes(names.activityOutcomes);
 export const transportCode: Codes<names.Transport> = codes(names.transports);
 export const siteCode: Codes<SiteKind> = codes(siteKinds);
+
+export const functionCodes: ReadonlySet<number> = names.taskCodesOf('function');
+export const callbackCodes: ReadonlySet<number> = names.taskCodesOf('callback');
+export const timerCodes: ReadonlySet<number> = new Set([taskCode.timer, taskCode.interval]);

@@ -1,11 +1,10 @@
-// Finds the `await` in user code that waits for the work of a library or a timer.
+// Finds the user code behind work that is recorded without a line, such as that of a library, a timer or the thread pool.
 
+import { functionCodes } from '../../model/codes.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { taskCodesOf } from '../../model/vocabulary.ts';
 
-const functionCodes = taskCodesOf('function');
 const maxAncestors = 64;
 const maxLaterWaits = 10_000;
 

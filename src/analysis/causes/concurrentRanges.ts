@@ -1,6 +1,7 @@
 // Divides the events of each thread into those before an event, those concurrent with it, and those after it.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import { eventAt, sequenceOfEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { type ClockIndex, clockOf, happensBefore } from '../clocks/clocks.ts';
@@ -32,8 +33,7 @@ const outgoingEdges = new WeakMap<ClockIndex['edges'], ReadonlyMap<number, reado
 /** By thread: its first event that is `event` or happened after it; Infinity if there is none. Follows each edge at most once. */
 function walkFuture({ trace, edges }: ClockIndex, event: EventIndex): Float64Array {
   const latestFirst = (): Uint32Array => edges.from.map((_, edge) => edge).sort((a, b) => edges.from[b] - edges.from[a]);
-  const outgoing = outgoingEdges.get(edges) ?? Map.groupBy(latestFirst(), (edge) => edges.fromThread[edge]);
-  outgoingEdges.set(edges, outgoing);
+  const outgoing = entryOf(outgoingEdges, edges, () => Map.groupBy(latestFirst(), (edge) => edges.fromThread[edge]));
   const first = new Float64Array(trace.threads.length).fill(Infinity);
   const followed = new Uint32Array(trace.threads.length);
   for (const pending = [event]; pending.length > 0; ) {

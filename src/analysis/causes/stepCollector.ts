@@ -1,11 +1,12 @@
 // Condenses hops to the steps that users care about: messages, new threads, timers, wake-ups, and whatever took long.
 
+import { functionCodes } from '../../model/codes.ts';
 import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { lastSliceBy } from '../../model/trace/taskHistory.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
+import { waitReasons } from '../../model/vocabulary.ts';
 import { type Point, threadOfSlice, waitBefore } from '../path/blocks.ts';
 import { extendChain, type WaitChain } from '../path/pathSteps.ts';
 import type { Hop } from './hops.ts';
@@ -15,7 +16,6 @@ import { wakerOf } from './waits.ts';
 /** Shorter times in which code ran or was ready, and shorter waits inside of Node.js and libraries, are no steps. */
 export const minStepNs = 2e6;
 const maxSearchedSlices = 1000;
-const functionCodes = taskCodesOf('function');
 
 /** Goes back in time: call `enter` and `follow` in turn. */
 export class StepCollector {

@@ -1,5 +1,6 @@
 // Numbers for things in two runs that are equal if the things correspond, whatever their process ids, ports and timestamps.
 
+import { entryOf } from '../../model/entryOf.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 
 export class Identities {
@@ -21,8 +22,7 @@ export class Identities {
 
   /** The same positive number for the same kind and name. */
   of(kind: string | number, name: string | number): number {
-    if (!this.#numbers.has(kind)) this.#numbers.set(kind, new Map());
-    const ofKind = this.#numbers.get(kind)!;
+    const ofKind = entryOf(this.#numbers, kind, () => new Map());
     let number = ofKind.get(name);
     if (number === undefined) {
       number = this.#nexts.push(0) - 1;

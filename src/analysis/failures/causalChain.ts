@@ -1,16 +1,15 @@
 // Follows an error back to the code that led to it: along its stack, which includes emitters, and then across timers, ticks and calls.
 
+import { functionCodes } from '../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { taskCodesOf } from '../../model/vocabulary.ts';
 import type { Finding } from '../findings/finding.ts';
 import { functionName } from '../findings/rule.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
-const functionCodes = taskCodesOf('function');
 const maxAncestors = 200;
 const maxPlaces = 8;
 

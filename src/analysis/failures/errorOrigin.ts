@@ -1,11 +1,11 @@
 // Finds the function that an unhandled error comes from, without blaming functions whose own errors were handled.
 
-import { outcomeCode, taskCode } from '../../model/codes.ts';
+import { functionCodes, outcomeCode, taskCode } from '../../model/codes.ts';
 import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, outcomes, taskCodesOf } from '../../model/vocabulary.ts';
+import { codeOf, outcomes } from '../../model/vocabulary.ts';
 import { callersOf } from './causalChain.ts';
 
 export interface ErrorOrigin {
@@ -19,7 +19,6 @@ export interface ErrorOrigin {
 }
 
 const [fulfilled, rejected] = [codeOf(outcomes, 'fulfilled'), codeOf(outcomes, 'rejected')];
-const functionCodes = taskCodesOf('function');
 
 /**
  * @param task - the task that ended with the error; −1 if unknown

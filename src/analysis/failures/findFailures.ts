@@ -6,18 +6,19 @@
 
 import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
-import type { EventIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { visitEvents } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { taskCodesOf } from '../../model/vocabulary.ts';
+import { isUserTask } from '../../model/userCode.ts';
+import { isAlarm, taskCodesOf } from '../../model/vocabulary.ts';
+import { threadHas } from '../coverage.ts';
 import { type Evidence, type Finding, findingId } from '../findings/finding.ts';
 import { hasSucceeded, isProvokedByTest } from '../findings/provoked.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { causalChain } from './causalChain.ts';
 import { type ErrorOrigin, findOrigin } from './errorOrigin.ts';
-import { WorkerErrors } from './workerErrors.ts';
 
 /** Kinds of tasks that start a turn of the event loop. */
 const turnKinds = taskCodesOf('callback');
@@ -115,4 +116,47 @@ function passedOnBy(trace: Trace, alike: readonly Occurrence[]): Finding['relate
     const message = translatableText('{0} passed on the error here without handling it', capitalizedFunctionName(strings[name]));
     return location === null ? [] : [{ location, message }];
   });
+}
+
+/** Follows the errors of workers to their creators, where Node.js throws them again unless the event `error` has a listener. */
+class WorkerErrors {
+  readonly #trace: Trace;
+  /** By the thread's creator, then text or source. */
+  readonly #inChildren = new Set<string>();
+  /** By thread, then text or source. */
+  readonly #inThreads = new Set<string>();
+
+  /** O(events). */
+  constructor(trace: Trace) {
+    this.#trace = trace;
+    const { events, threads } = trace;
+    for (const { thread, first, end } of threads.length > 1 ? events.ranges : []) {
+      for (let event = first; event < end; event++) {
+        if (events.kind[event] !== eventCode.mark || !isAlarm(events.detail[event])) continue;
+        for (const key of this.#keysOf(threads[thread].creator, event)) this.#inChildren.add(key);
+        for (const key of this.#keysOf(thread, event)) this.#inThreads.add(key);
+      }
+    }
+  }
+
+  isThrownAgain(thread: ThreadIndex, event: EventIndex): boolean {
+    const task = this.#trace.events.task[event];
+    if (task >= 0 && isUserTask(this.#trace, task)) return false;
+    return this.#inChildren.has(this.#keysOf(thread, event)[0]);
+  }
+
+  isHandledByCreator(thread: ThreadIndex, event: EventIndex): boolean {
+    const { threads } = this.#trace;
+    const { threadId, creator, exitCode } = threads[thread];
+    // A worker that continues has a listener of its own, as those of test runners do.
+    if (threadId === 0 || creator < 0 || !exitCode || !threadHas(this.#trace, creator, 'whole life')) return false;
+    return !this.#keysOf(creator, event).some((key) => this.#inThreads.has(key));
+  }
+
+  /** The more reliable first: the text changes if the error's class is unknown to Node.js. */
+  #keysOf(thread: ThreadIndex, event: EventIndex): readonly string[] {
+    const { name, source } = this.#trace.events;
+    const byText = `${thread} ${name[event]}`;
+    return source[event] === 0 ? [byText] : [`${thread} at ${source[event]}`, byText];
+  }
 }

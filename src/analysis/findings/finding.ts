@@ -1,7 +1,10 @@
 // Findings: problems in a run, with their source location and the rows of the trace that show them.
 
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
+import type { SourceIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 
 export type Severity = 'error' | 'warning' | 'information';
 
@@ -49,4 +52,10 @@ export function withoutRepeatedSuggestions<Listed extends { readonly rule: strin
     if (finding.suggestion !== null) seen.add(finding.rule);
     return isRepeated ? { ...finding, suggestion: null } : finding;
   });
+}
+
+/** Builds a related location from a row of the source table. Empty if the source is unknown. */
+export function relatedAt(trace: Trace, source: SourceIndex, message: TranslatableText): Finding['related'] {
+  const location = sourceLocation(trace, source);
+  return location === null ? [] : [{ location, message }];
 }

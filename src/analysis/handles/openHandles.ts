@@ -13,6 +13,7 @@ import { codeOf } from '../../model/vocabulary.ts';
 import { awaitBehind } from '../causes/awaitBehind.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { seenUntil } from '../traceEnd.ts';
 
 /** The handles of one kind from one line of user code. */
 export interface OpenHandle {
@@ -89,4 +90,14 @@ function nextCallInSlice(trace: Trace, task: TaskIndex, fromNs: Nanoseconds): So
   const waits = waitsOf(trace, task);
   const resumesUntil = (ns: Nanoseconds): number => countBefore(waits.length, (at) => trace.waits.endNs.at(waits[at]) <= ns);
   return resumesUntil(fromNs) === resumesUntil(call.timeNs) ? call.source : 0;
+}
+
+/** Only a server that user code has created counts. */
+export function isListening(trace: Trace, thread: ThreadIndex): boolean {
+  const endNs = seenUntil(trace, thread);
+  return handlesOpenDuring(trace, thread, endNs, endNs).some(({ kind }) => kind === 'server');
+}
+
+export function hasListeningThread(trace: Trace): boolean {
+  return trace.threads.some((_, thread) => isListening(trace, thread));
 }

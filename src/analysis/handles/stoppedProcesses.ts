@@ -1,10 +1,9 @@
 // Finds the processes that were still running when the run was stopped from outside, and the handles that they had.
 
-import { eventCode } from '../../model/codes.ts';
+import { eventCode, markCode } from '../../model/codes.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Thread, Trace, TraceHeader } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { codeOf, markKinds } from '../../model/vocabulary.ts';
 import { handlesOpenDuring, type OpenHandle } from './openHandles.ts';
 import { testEndsOf } from './testEnds.ts';
 
@@ -21,7 +20,6 @@ const settleNs = 500e6;
 /** The usual exit codes after SIGINT and SIGTERM. */
 const stoppedCodes: readonly unknown[] = [130, 143];
 const stopSignals: readonly string[] = ['SIGINT', 'SIGTERM'];
-const signal = codeOf(markKinds, 'signal');
 
 /** O(events). */
 export function findStops(trace: Trace): readonly Stop[] {
@@ -60,7 +58,7 @@ function handledSignals({ events, strings }: Trace, { eventRanges }: Thread): re
   const times: Nanoseconds[] = [];
   for (const { first, end } of eventRanges)
     for (let event = first; event < end; event++)
-      if (kind[event] === eventCode.mark && detail[event] === signal && stopSignals.includes(strings[name[event]]))
+      if (kind[event] === eventCode.mark && detail[event] === markCode.signal && stopSignals.includes(strings[name[event]]))
         times.push(timeNs.at(event));
   return times;
 }

@@ -1,13 +1,16 @@
 // Adds locks to the wait-for graph: a waiter needs the lock, and the lock needs any of its holders.
 
+import type { TaskIndex } from '../../model/trace/indexes.ts';
+import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { nameOfSource } from './describeWaits.ts';
+import { taskKinds } from '../../model/vocabulary.ts';
+import { observationsOf } from '../observations.ts';
+import type { LockObservation } from './lock.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
 import { isLeaked, isMutex, peakHolders, waitOfRequest } from './lockFacts.ts';
-import { locksOf } from './lockUses.ts';
+import { addUse, incompleteThreads, locksOf } from './lockUses.ts';
 import { isOverdue, longWaitNs } from './overdue.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
-import { findWorkerQueues } from './workerQueues.ts';
 
 /** A pool may be opening another connection, but a mutex has no reason to take long. */
 const longMutexWaitNs = 1e8;
@@ -65,4 +68,36 @@ function waiterOf(trace: Trace, graph: WaitGraph, use: LockUse): WaitNode {
   const node = graph.ofTask(use.requester);
   const wait = node < 0 ? -1 : graph.waitOf(node);
   return wait >= 0 && Number.isNaN(trace.waits.readyNs.at(wait)) && wait === waitOfRequest(trace, use) ? node : -1;
+}
+
+/**
+ * Treats a queue as a lock if its worker function waits for jobs of the same queue. Each call of that function holds a slot. Which call
+ * runs which job is unknown, so no request counts as granted: a pending one needs any of the calls. O(tasks).
+ */
+function findWorkerQueues(trace: Trace): readonly Lock[] {
+  const { tasks } = trace;
+  const rows = observationsOf(trace, 'nestedJobQueued').filter((row) => taskKinds[tasks.kind[row.task]] === 'async function');
+  if (rows.length === 0) return [];
+  const functionOf = (task: TaskIndex): number => tasks.thread[task] * trace.sources.count + tasks.source[task];
+  const requests = Map.groupBy(rows, (row) => functionOf(row.task));
+  const queues = new Map(Array.from(requests, ([worker, own]) => [worker, createQueue(trace, own)]));
+  for (let task = 0; task < tasks.count; task++) {
+    const uses = queues.get(functionOf(task))?.uses;
+    uses?.push(slotOf(trace, task, uses[0]));
+  }
+  const incomplete = incompleteThreads(trace);
+  for (const { uses } of queues.values()) uses.sort((a, b) => a.requestedNs - b.requestedNs);
+  return [...queues.values()].filter(({ thread }) => !incomplete.has(thread));
+}
+
+function createQueue(trace: Trace, requests: readonly LockObservation[]): Lock {
+  const lock: Lock = { thread: trace.tasks.thread[requests[0].task], uses: [] };
+  for (const row of requests) addUse(row, lock, 'job');
+  return lock;
+}
+
+function slotOf({ tasks }: Trace, holder: TaskIndex, request: LockUse): LockUse {
+  const grantedNs = tasks.createdNs.at(holder);
+  const releasedNs = tasks.settledNs.at(holder) || never;
+  return { ...request, requester: holder, holder, promise: 0, requestedNs: grantedNs, grantedNs, releasedNs };
 }

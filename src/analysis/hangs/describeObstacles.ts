@@ -2,14 +2,14 @@
 
 import type { ObstacleKind } from '../../model/facts/observations.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
-import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { nameOfSource, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Evidence, findingId, type Severity } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
 import { isStillRunning } from '../traceEnd.ts';
-import { describeWaiters, evidenceOf, nameOfSource, tasksAmong } from './describeWaits.ts';
+import { describeWaiters, evidenceOf, tasksAmong } from './describeWaits.ts';
 import { findUnsettled } from './findUnsettled.ts';
 import { lastingObstacles, type Obstacle } from './lastingObstacles.ts';
 import {

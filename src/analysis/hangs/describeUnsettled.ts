@@ -3,7 +3,7 @@
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { relatedAt } from '../findings/relatedAt.ts';
+import { relatedAt } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
 import { describeWaiters, evidenceOf, foundAt, placeOf, sourceOfWait, tasksAmong } from './describeWaits.ts';
 import type { Unsettled } from './findUnsettled.ts';

@@ -6,8 +6,7 @@ import { factsAt, shortLocation, sourceLocation } from '../../model/trace/source
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { waitReasons } from '../../model/vocabulary.ts';
-import { type Evidence, type Finding, findingId } from '../findings/finding.ts';
-import { relatedAt } from '../findings/relatedAt.ts';
+import { type Evidence, type Finding, findingId, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../findings/rule.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
 
@@ -15,10 +14,6 @@ export type Related = Finding['related'];
 
 export function nameOfTask({ strings, tasks }: Trace, task: TaskIndex): string {
   return strings[tasks.name[task]] ?? '';
-}
-
-export function nameOfSource({ strings, sources }: Trace, source: SourceIndex): string {
-  return strings[sources.name[source]];
 }
 
 /** Where the task waits. If it has returned a promise: where that was created, or else where its function is defined. */

@@ -2,11 +2,11 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
+import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import { openWaitOf, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { hasWord } from '../../model/words.ts';
-import { nameOfSource } from './describeWaits.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
 
 export function holdersAt({ uses }: Lock, atNs: Nanoseconds): readonly LockUse[] {

@@ -2,22 +2,22 @@
 
 import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
-import { factsAt, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { factsAt, nameOfSource, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Evidence } from '../findings/finding.ts';
 import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
-import { isListening } from '../handles/listening.ts';
+import { isListening } from '../handles/openHandles.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { causeOf } from './describeCause.ts';
 import { obstaclesByVictim } from './describeObstacles.ts';
 import { describeAwaited } from './describeUnsettled.ts';
-import { evidenceOf, isLooping, nameOfSource, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
-import { findCycles } from './findCycles.ts';
+import { evidenceOf, isLooping, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
 import { findWithIdle, type Unsettled } from './findUnsettled.ts';
 import { findLongRequests } from './longRequests.ts';
 import { isLong, type LongWait, timeSince, usualFactor } from './longWait.ts';
 import { hungActivityOf } from './overdue.ts';
+import { findCycles } from './reachable.ts';
 import { waitGraphOf } from './waitGraph.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
 

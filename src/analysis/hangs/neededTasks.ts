@@ -1,15 +1,16 @@
 // Decides which pending tasks the program still needed when it ended. The others are meant to wait, or the program went on without them.
 
-import { isBackgroundTask, maxWaitsPerRound } from '../../model/backgroundTask.ts';
-import { outcomeCode, taskCode } from '../../model/codes.ts';
+import { isBackgroundIn } from '../../model/backgroundTask.ts';
+import { callbackCodes, functionCodes, outcomeCode, taskCode, timerCodes } from '../../model/codes.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { PendingPromise } from '../../model/trace/pendingPromise.ts';
+import { adjacentEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { taskCodesOf } from '../../model/vocabulary.ts';
 import { threadHas } from '../coverage.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 import { isLooping } from './describeWaits.ts';
 import { hungActivityOf } from './overdue.ts';
-import { pendingTimersOf } from './pendingTimers.ts';
 import { NodeSet, reachable } from './reachable.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
 
@@ -45,24 +46,6 @@ export function outermostTasks(graph: WaitGraph): readonly WaitNode[] {
   const awaited = new NodeSet(graph);
   for (const node of tasks) reachable(needs.of(node), (each) => (graph.isTask(each) ? [] : needs.of(each)), awaited);
   return tasks.filter((node) => !awaited.has(node) || trace.tasks.kind[graph.taskOf(node)] === taskCode.root);
-}
-
-function isBackground(graph: WaitGraph, node: WaitNode): boolean {
-  const { trace } = graph;
-  const [task, wait] = [graph.taskOf(node), graph.waitOf(node)];
-  const { tasks, waits } = trace;
-  const earlier: number[] = [];
-  for (let at = wait < 0 ? -1 : waits.previous[wait]; at >= 0 && earlier.length < maxWaitsPerRound; at = waits.previous[at])
-    earlier.push(waits.source[at]);
-  const hasTimer = pendingTimersOf(trace).has(task);
-  return isBackgroundTask({
-    kind: tasks.kind[task],
-    isAwaited: false,
-    hasTimer,
-    reason: waits.reason[wait],
-    source: waits.source[wait],
-    earlier,
-  });
 }
 
 /** Tasks that wait for a timer, which the program did not, and those that `Promise.race` or a similar function no longer needed. */
@@ -108,9 +91,6 @@ function mayBeEvent(trace: Trace, wait: WaitIndex): boolean {
   );
 }
 
-const functionCodes = taskCodesOf('function');
-const callbackCodes = taskCodesOf('callback');
-
 /**
  * Finds out until when a thread made progress, apart from the functions that were still pending at its end.
  * O(tasks). By thread: when a function or callback last ran after a wait, unless a pending function started it. Until then, the program was not stuck.
@@ -143,4 +123,27 @@ function stateOf({ kind, outcome, parent }: Trace['tasks'], task: TaskIndex, sta
   const state = at < 0 ? 2 : states[at] || 1;
   for (const each of path) states[each] = state;
   return state;
+}
+
+function isBackground(graph: WaitGraph, node: WaitNode): boolean {
+  const task = graph.taskOf(node);
+  return isBackgroundIn(graph.trace, task, graph.waitOf(node), false, pendingTimersOf(graph.trace).has(task));
+}
+
+/** Finds the timers that had not fired when the run ended. By task: the last one that it has started. O(tasks). */
+const pendingTimersOf: (trace: Trace) => ReadonlyMap<TaskIndex, TaskIndex> = oncePerTrace(({ tasks }) => {
+  const timers = new Map<TaskIndex, TaskIndex>();
+  for (let task = 0; task < tasks.count; task++) {
+    if (tasks.outcome[task] === outcomeCode.pending && timerCodes.has(tasks.kind[task])) timers.set(tasks.parent[task], task);
+  }
+  return timers;
+});
+
+/** The pending timer that was started together with a promise, as in `new Promise((resolve) => setTimeout(resolve))`; otherwise −1. */
+export function timerOfPromise(trace: Trace, { creator, createdNs }: PendingPromise): TaskIndex {
+  const { tasks, events } = trace;
+  const timer = pendingTimersOf(trace).get(creator) ?? -1;
+  if (timer < 0 || tasks.createEvent[timer] < 0 || tasks.createdNs.at(timer) <= createdNs) return -1;
+  const before = adjacentEvent(trace, tasks.createEvent[timer], -1);
+  return before >= 0 && events.timeNs.at(before) <= createdNs ? timer : -1;
 }

@@ -1,11 +1,11 @@
 // Finds out what could still wake each thread at the end of a run.
 
-import { eventCode } from '../../model/codes.ts';
+import { callbackCodes, eventCode } from '../../model/codes.ts';
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { outcomes, taskCodesOf, taskKinds, transports } from '../../model/vocabulary.ts';
+import { outcomes, taskKinds, transports } from '../../model/vocabulary.ts';
 import { handlesOpenDuring } from '../handles/openHandles.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -20,8 +20,6 @@ interface ThreadState {
   /** The task that sent its last message which was never received; −1 if there is none. */
   unreadSender: TaskIndex;
 }
-
-const callbackCodes = taskCodesOf('callback');
 
 /** By thread. O(tasks + events + messages). */
 export const threadStatesOf: (trace: Trace) => readonly Readonly<ThreadState>[] = oncePerTrace((trace) => {

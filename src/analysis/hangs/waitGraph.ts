@@ -1,17 +1,14 @@
 // Builds the wait-for graph of the end of a trace, and finds the nodes that can never go on.
 
-import { outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
+import { functionCodes, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { taskCodesOf } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { reachesEnd } from '../traceEnd.ts';
 import { addLocks } from './addLocks.ts';
 import { addThreads } from './addThreads.ts';
 import { addUnreadPipes } from './addUnreadPipes.ts';
 import { WaitGraph, type WaitNode } from './waitNode.ts';
-
-const functionCodes = taskCodesOf('function');
 
 /** Empty for an earlier part of a run. O(tasks + pending promises + uses of locks). */
 export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => {

@@ -1,11 +1,12 @@
 // The critical path: the steps that determined when a run, a task, a request or a test ended.
 
+import { functionCodes } from '../../model/codes.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { openWaitOf, resourceOf, taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
-import { activityOutcomes, taskCodesOf } from '../../model/vocabulary.ts';
+import { activityOutcomes } from '../../model/vocabulary.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
 import { blocksOf, type Point, pointOfTask, pointOfThread, threadOfSlice } from './blocks.ts';
 import { lastWorkUpTo } from './lastWork.ts';
@@ -28,7 +29,6 @@ interface Bounds {
   readonly open: readonly WaitIndex[];
 }
 
-const functionCodes = taskCodesOf('function');
 const maxOpenWaits = 64;
 
 /**

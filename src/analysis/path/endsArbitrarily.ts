@@ -4,7 +4,7 @@ import { localMatchings, transportTraits } from '../../model/kinds/transports.ts
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, spanKinds, transports } from '../../model/vocabulary.ts';
 import { wasAnyThreadThrottled } from '../coverage.ts';
-import { hasListeningThread } from '../handles/listening.ts';
+import { hasListeningThread } from '../handles/openHandles.ts';
 import { isStop } from '../handles/stoppedProcesses.ts';
 import { testsOf } from '../tests.ts';
 

@@ -1,5 +1,6 @@
 // Sums up the steps of a critical path, for the command line and the timeline.
 
+import { entryOf } from '../../model/entryOf.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { PathStep } from './pathSteps.ts';
 import type { StepList } from './stepList.ts';
@@ -18,8 +19,7 @@ export class PartSums<Part extends Timed> {
   readonly #sums = new Map<string, { ns: Nanoseconds; longest: Part }>();
 
   add(key: string, part: Part): void {
-    const sum = this.#sums.get(key) ?? { ns: 0, longest: part };
-    this.#sums.set(key, sum);
+    const sum = entryOf(this.#sums, key, () => ({ ns: 0, longest: part }));
     sum.ns += part.ns;
     if (part.ns > sum.longest.ns) sum.longest = part;
   }

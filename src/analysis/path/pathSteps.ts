@@ -1,11 +1,12 @@
 // The steps of a critical path, named after the code that users know.
 
+import { functionCodes } from '../../model/codes.ts';
 import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
-import { taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
+import { taskKinds } from '../../model/vocabulary.ts';
 import { namesPause } from '../../model/words.ts';
 import { threadName } from '../threadNames.ts';
 
@@ -39,8 +40,6 @@ export interface StepLabel {
   readonly name: string;
   readonly source: SourceIndex;
 }
-
-const functionCodes = taskCodesOf('function');
 
 /** Adds an inner wait, unless its line says nothing about the program: in Node.js, in a library, or in a function like `sleep`. */
 export function extendChain(trace: Trace, outer: WaitChain | null, wait: WaitIndex): WaitChain | null {

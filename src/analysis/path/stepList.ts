@@ -1,6 +1,7 @@
 // Stores the steps of a critical path as columns, because a path can have millions of them.
 
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -72,7 +73,6 @@ export class StepList implements Iterable<PathStep> {
   }
 
   #locationOf(source: SourceIndex): SourceLocation | null {
-    if (!this.#locations.has(source)) this.#locations.set(source, sourceLocation(this.#trace, source));
-    return this.#locations.get(source)!;
+    return entryOf(this.#locations, source, () => sourceLocation(this.#trace, source));
   }
 }

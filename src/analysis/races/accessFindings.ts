@@ -2,7 +2,7 @@
 
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
-import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { nameOfSource, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { findingId, type Severity } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
@@ -20,7 +20,7 @@ export function accessFindings(trace: Trace, kind: string, occurrences: readonly
   const byId = new Map<string, Found & { count: number }>();
   for (const { source, tasks, related, ...texts } of occurrences) {
     const location = sourceLocation(trace, source);
-    const id = findingId(kind, location, accessedName(trace, source));
+    const id = findingId(kind, location, nameOfSource(trace, source));
     const found = byId.get(id) ?? {
       ...texts,
       id,
@@ -34,9 +34,4 @@ export function accessFindings(trace: Trace, kind: string, occurrences: readonly
     byId.set(id, found);
   }
   return [...byId.values()];
-}
-
-/** `account.balance` */
-export function accessedName({ sources, strings }: Trace, source: SourceIndex): string {
-  return strings[sources.name[source]];
 }

@@ -1,12 +1,12 @@
 // Assigns each task the test or request that it was started for, once per trace. No record connects the two, so each link has its basis.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { isThrottled, threadHas } from '../coverage.ts';
-import { entryOf } from '../entryOf.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../time/spansByThread.ts';
 

@@ -1,5 +1,6 @@
 // Lists, for the summary, the functions that were still waiting when the program ended, and where they waited.
 
+import { entryOf } from '../../model/entryOf.ts';
 import type { PendingTotals, RunTotals } from '../../model/trace/runTotals.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { waitReasons } from '../../model/vocabulary.ts';
@@ -51,7 +52,6 @@ export function pendingFunctions(totals: RunTotals): readonly NeverSettled[] {
 function countWait(totals: RunTotals, wait: NonNullable<PendingTotals['wait']>, awaiting: Map<string, Awaiting>): void {
   const reason = waitReasons[wait.reason];
   const key = `${reason}:${wait.source}`;
-  const known = awaiting.get(key) ?? { reason, source: sourceLocation(totals, wait.source), tasks: 0 };
-  awaiting.set(key, known);
+  const known = entryOf(awaiting, key, () => ({ reason, source: sourceLocation(totals, wait.source), tasks: 0 }));
   known.tasks++;
 }

@@ -1,17 +1,13 @@
 // Computes the totals of a run from its trace. The same totals can be computed without one, unless a debugger has stopped the run.
 
-import { isBackgroundTask, maxWaitsPerRound } from '../../model/backgroundTask.ts';
-import { outcomeCode, spanCode } from '../../model/codes.ts';
+import { isBackgroundIn } from '../../model/backgroundTask.ts';
+import { functionCodes, outcomeCode, spanCode, timerCodes } from '../../model/codes.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { GroupTotals, PendingTotals, RunTotals, StallTotals } from '../../model/trace/runTotals.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, outcomes, taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
 import { indexes, orderByTime } from '../time/orderByTime.ts';
 import { readyLength, selfTimes, waitLength } from '../time/selfTime.ts';
-
-const pending = codeOf(outcomes, 'pending');
-const rejected = codeOf(outcomes, 'rejected');
 
 export function totalsOfTrace(trace: Trace): RunTotals {
   const { header, strings, sources, lanes, threads, counters, messages } = trace;
@@ -57,8 +53,8 @@ function groupsOf(trace: Trace): readonly GroupTotals[] {
     rows.set(tasks.lane[task], row);
     row.tasks++;
     row.runningNs += own[task];
-    if (tasks.outcome[task] === pending) row.pending++;
-    if (tasks.outcome[task] === rejected) row.rejected++;
+    if (tasks.outcome[task] === outcomeCode.pending) row.pending++;
+    if (tasks.outcome[task] === outcomeCode.rejected) row.rejected++;
   }
   for (let wait = 0; wait < waits.count; wait++) {
     const row = rows.get(tasks.lane[waits.task[wait]])!;
@@ -100,9 +96,6 @@ interface PendingTask {
   readonly isBackground: boolean;
 }
 
-const functionCodes = taskCodesOf('function');
-const timerCodes = new Set([codeOf(taskKinds, 'timer'), codeOf(taskKinds, 'interval')]);
-
 /**
  * Finds functions that were still pending at the end of their thread's records, and where they wait.
  * Includes only functions and top-level code, because a pending socket or server is not a mistake. In task order. O(tasks).
@@ -121,14 +114,6 @@ function pendingTasks(trace: Trace): readonly PendingTask[] {
   return pending.map(({ task, wait }) => ({
     task,
     wait,
-    isBackground: isBackground(trace, task, wait, awaited.has(task), withTimers.has(task)),
+    isBackground: isBackgroundIn(trace, task, wait, awaited.has(task), withTimers.has(task)),
   }));
-}
-
-function isBackground({ tasks, waits }: Trace, task: TaskIndex, wait: WaitIndex, isAwaited: boolean, hasTimer: boolean): boolean {
-  const kind = tasks.kind[task];
-  if (wait < 0) return isBackgroundTask({ kind, isAwaited, hasTimer, reason: -1, source: 0, earlier: [] });
-  const earlier: number[] = [];
-  for (let at = waits.previous[wait]; at >= 0 && earlier.length < maxWaitsPerRound; at = waits.previous[at]) earlier.push(waits.source[at]);
-  return isBackgroundTask({ kind, isAwaited, hasTimer, reason: waits.reason[wait], source: waits.source[wait], earlier });
 }

@@ -46,3 +46,21 @@ export function textOf(edit: Edit, firstSite: number): string {
   let next = 0;
   return edit.text.replaceAll('\u0000', () => String(firstSite + sites[next++]!));
 }
+
+export type SourceFormat = 'module' | 'commonjs' | 'unambiguous';
+
+export interface TransformRequest {
+  readonly source: string;
+  /** Its extension selects the syntax: TypeScript, JSX. */
+  readonly fileName: string;
+  /** How Node.js runs the file; `unambiguous` if that depends on its syntax. */
+  readonly format: SourceFormat;
+  /** Node.js will strip the types of the result, so syntax that can't be stripped (such as enums) is rewritten. */
+  readonly typescript: boolean;
+  /** Whether a TypeScript import is removed if none of its names is used as a value. Otherwise only the names are. */
+  readonly removesUnusedImports?: boolean | undefined;
+  /** Whether to insert slower probes that don't change where a debugger stops. */
+  readonly isDebugged?: boolean;
+  /** Whether the code at a position of a bundle comes from a library. Its functions and calls get no probes. Counts from 1. */
+  readonly isLibraryAt?: ((line: number, column: number) => boolean) | undefined;
+}

@@ -33,3 +33,7 @@ export function sourceLocation(trace: Pick<Trace, 'sources' | 'strings'>, source
 export function factsAt({ sources }: Pick<Trace, 'sources'>, source: SourceIndex): SiteFacts {
   return sources.facts[source] ?? {};
 }
+
+export function nameOfSource({ strings, sources }: Pick<Trace, 'strings' | 'sources'>, source: SourceIndex): string {
+  return strings[sources.name[source]!]!;
+}

@@ -2,10 +2,11 @@
 
 import type { Observation } from '../../../model/facts/observations.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Rule } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
-import { accessedName, accessFindings, type Occurrence } from '../../races/accessFindings.ts';
+import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 
 export const contextLost: Rule = {
   name: 'context-lost',
@@ -32,7 +33,7 @@ function occurrenceOf(trace: Trace, loss: Loss): Occurrence {
 }
 
 function messageOf(trace: Trace, { kind, source, step }: Loss): TranslatableText {
-  const name = accessedName(trace, source);
+  const name = nameOfSource(trace, source);
   if (step === 'batch') {
     return translatableText('The jobs of a batch share one AsyncLocalStorage context, instead of those of their callers.');
   }

@@ -1,8 +1,12 @@
 // The rule `deadlock`: functions, threads or processes that wait for each other.
 
+import type { TextValue } from '../../../model/texts/translatableText.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
+import { factsAt, nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { relatedAt } from '../../findings/relatedAt.ts';
+import { taskKinds } from '../../../model/vocabulary.ts';
+import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { isAsleep } from '../../hangs/addThreads.ts';
 import { isStreamWrite } from '../../hangs/addUnreadPipes.ts';
@@ -11,17 +15,24 @@ import {
   evidenceOf,
   foundAt,
   mergeAlike,
-  nameOfSource,
   nameOfTask,
+  placeOf,
   sourceOfWait,
   tasksAmong,
 } from '../../hangs/describeWaits.ts';
-import { findCycles } from '../../hangs/findCycles.ts';
 import type { LockUse } from '../../hangs/lock.ts';
-import { NodeSet, waitingBehind } from '../../hangs/reachable.ts';
+import { findCycles, NodeSet, waitingBehind } from '../../hangs/reachable.ts';
 import { waitGraphOf } from '../../hangs/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../../hangs/waitNode.ts';
-import { type CycleStep, stepsOf } from './cycleSteps.ts';
+import { threadName } from '../../threadNames.ts';
+
+/** A participant, and where it waits for the next one. */
+interface CycleStep {
+  readonly task: TaskIndex;
+  readonly source: SourceIndex;
+  readonly who: TextValue;
+  readonly where: string;
+}
 
 export const deadlock: Rule = {
   name: 'deadlock',
@@ -113,4 +124,34 @@ function cycleText({ 0: first, 1: second, length: count }: readonly CycleStep[])
   if (count === 2)
     return translatableText('Deadlock: {0} waits at {1} for {2}, which waits at {3} for {0}.', who, where, second.who, second.where);
   return translatableText('Deadlock: {0} waits at {1} for {2}, in a cycle of {3} waits.', who, where, second.who, { count });
+}
+
+/**
+ * Reduces a cycle of the wait-for graph to the steps that users recognize. Starts with the first step in the source code, so that it is the
+ * same in each run.
+ */
+function stepsOf(graph: WaitGraph, cycle: readonly WaitNode[]): readonly CycleStep[] {
+  const { trace } = graph;
+  const crossesThreads = cycle.some((node) => graph.threadOf(node) !== graph.threadOf(cycle[0]));
+  const jobs = new Map(cycle.flatMap((node) => graph.holds.get(node) ?? []).map(({ holder, requester }) => [holder, requester]));
+  const requests = cycle.filter((node) => graph.requests.has(node));
+  const steps = (requests.length > 0 ? requests : cycle.filter((node) => graph.isTask(node))).map((node): CycleStep => {
+    const request = graph.requests.get(node);
+    const task = request?.requester ?? graph.taskOf(node);
+    const source = request?.source ?? sourceOfWait(graph, node);
+    const who = crossesThreads ? threadName(trace, graph.threadOf(node)) : functionName(nameOfCall(trace, task, jobs.get(task) ?? task));
+    const isCall = request !== undefined || (isAsleep(graph, node) && source > 0);
+    return { task, source, who, where: isCall ? nameOfSource(trace, source) : placeOf(trace, source) };
+  });
+  // A task that has only returned a promise has no line to change.
+  const lineOf = ({ task, source }: CycleStep): number =>
+    requests.length > 0 || trace.waits.source[trace.tasks.lastWait[task]] > 0 ? trace.sources.line[source] : Number.POSITIVE_INFINITY;
+  const first = steps.reduce((best, step, at) => (lineOf(step) < lineOf(steps[best]) ? at : best), 0);
+  return steps.slice(first).concat(steps.slice(0, first));
+}
+
+/** An anonymous job is named after the function that queued it. */
+function nameOfCall(trace: Trace, task: TaskIndex, requester: TaskIndex): string {
+  const isAnonymous = factsAt(trace, trace.tasks.source[task]).passedTo !== undefined;
+  return nameOfTask(trace, isAnonymous && taskKinds[trace.tasks.kind[requester]] === 'async function' ? requester : task);
 }

@@ -2,13 +2,14 @@
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { EventIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import { nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import { countEventsBefore, eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { eventKinds } from '../../../model/vocabulary.ts';
 import { areConcurrent, indexClocks } from '../../clocks/clocks.ts';
 import { runHas } from '../../coverage.ts';
 import type { Rule } from '../../findings/rule.ts';
-import { accessedName, accessFindings, type Occurrence } from '../../races/accessFindings.ts';
+import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 import { type Conflict, conflictsOf } from '../../races/accessPairs.ts';
 
 export const messageRace: Rule = {
@@ -35,7 +36,7 @@ function staleResults(trace: Trace): readonly Occurrence[] {
     .map(({ second: { source, task }, other }) => ({
       source,
       severity: 'warning',
-      message: translatableText('The late result of an older call overwrote that of a newer call in {0}.', accessedName(trace, source)),
+      message: translatableText('The late result of an older call overwrote that of a newer call in {0}.', nameOfSource(trace, source)),
       tasks: [task, other.task],
       related: [],
     }));
@@ -56,7 +57,7 @@ function unorderedMessages(trace: Trace): readonly Occurrence[] {
     .map(({ second: { source, task }, other }) => ({
       source,
       severity: 'information',
-      message: translatableText('The value of {0} depends on which of two concurrent messages arrives last.', accessedName(trace, source)),
+      message: translatableText('The value of {0} depends on which of two concurrent messages arrives last.', nameOfSource(trace, source)),
       suggestion: messageRace.suggestion,
       tasks: [task, other.task],
       related: [[other.source, translatableText('The other write is here.')]],

@@ -1,18 +1,14 @@
 // Finds what a program did while a call was pending: it printed, failed, ended a test, or exited.
 
+import { eventCode, markCode, taskCode } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { EventIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
 import type { IgnoredPromise } from '../../../model/trace/promiseFacts.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { codeOf, eventKinds, markKinds, taskKinds } from '../../../model/vocabulary.ts';
+import { codeOf, markKinds } from '../../../model/vocabulary.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { createTestFinder } from '../../tests.ts';
 
-const mark = codeOf(eventKinds, 'mark');
-const exitMark = codeOf(markKinds, 'process.exit');
-const consoleMark = codeOf(markKinds, 'console');
-const asyncFunction = codeOf(taskKinds, 'async function');
-const reaction = codeOf(taskKinds, 'promise');
 const failureMarks = [codeOf(markKinds, 'uncaughtException'), codeOf(markKinds, 'unhandledRejection')];
 const missingValue = /Cannot read properties of (?:undefined|null)/;
 const maxCallers = 16;
@@ -28,12 +24,12 @@ export const marksOf: (trace: Trace) => Marks = oncePerTrace(({ events, tasks, s
   const prints: EventIndex[] = [];
   let missingValueNs = Number.NaN;
   for (let event = 0; event < events.count; event++) {
-    if (events.kind[event] !== mark) continue;
+    if (events.kind[event] !== eventCode.mark) continue;
     if (failureMarks.includes(events.detail[event]) && missingValue.test(strings[events.name[event]]))
       missingValueNs ||= events.timeNs.at(event);
     if (events.task[event] < 0) continue;
-    if (events.detail[event] === exitMark) exits.set(tasks.thread[events.task[event]], events.task[event]);
-    else if (events.detail[event] === consoleMark) prints.push(event);
+    if (events.detail[event] === markCode['process.exit']) exits.set(tasks.thread[events.task[event]], events.task[event]);
+    else if (events.detail[event] === markCode.console) prints.push(event);
   }
   return { exits, missingValueNs, prints: Map.groupBy(prints, (event) => events.task[event]) };
 });
@@ -59,7 +55,7 @@ export function isCutOff(trace: Trace, { caller, settledNs }: IgnoredPromise): b
   const exiting = marksOf(trace).exits.get(tasks.thread[caller]);
   if (exiting === undefined || !Number.isNaN(settledNs)) return false;
   // `main().then(() => process.exit())`
-  const finished = tasks.kind[exiting] === reaction ? waits.awaited[tasks.lastWait[exiting]] : exiting;
+  const finished = tasks.kind[exiting] === taskCode.promise ? waits.awaited[tasks.lastWait[exiting]] : exiting;
   return callersOf(trace, caller).some((task) => task === exiting || task === finished);
 }
 
@@ -71,7 +67,7 @@ export function testOf(trace: Trace, { caller, returnedNs }: IgnoredPromise): Sp
 /** The task and its callers, up to the first one that is not an async function. */
 export function callersOf({ tasks }: Trace, task: TaskIndex): readonly TaskIndex[] {
   const callers = [task];
-  for (let at = task; tasks.kind[at] === asyncFunction && tasks.parent[at] >= 0 && callers.length < maxCallers; at = tasks.parent[at])
-    callers.push(tasks.parent[at]);
+  const isCall = (at: TaskIndex): boolean => tasks.kind[at] === taskCode['async function'] && tasks.parent[at] >= 0;
+  for (let at = task; isCall(at) && callers.length < maxCallers; at = tasks.parent[at]) callers.push(tasks.parent[at]);
   return callers;
 }

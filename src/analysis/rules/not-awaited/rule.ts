@@ -4,8 +4,7 @@ import { type TranslatableText, translatableText } from '../../../model/texts/tr
 import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { purposeOf } from '../../../model/words.ts';
-import { findingId } from '../../findings/finding.ts';
-import { relatedAt } from '../../findings/relatedAt.ts';
+import { findingId, relatedAt } from '../../findings/finding.ts';
 import { type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { type Consequence, consequenceOf, consequences } from './consequence.ts';
 import { type UnawaitedCall, unawaitedCalls } from './unawaitedCalls.ts';

@@ -3,10 +3,9 @@
 import { siteKinds } from '../../../model/facts/sites.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { Backlog } from '../../../model/trace/promiseFacts.ts';
-import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import { factsAt, nameOfSource, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { findingId } from '../../findings/finding.ts';
-import { relatedAt } from '../../findings/relatedAt.ts';
+import { findingId, relatedAt } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 
 /** If the promises do settle, a shorter growth is only a burst. */
@@ -69,13 +68,9 @@ function growTogether({ tasks }: Trace, a: Backlog, b: Backlog): boolean {
   return tasks.thread[a.task] === tasks.thread[b.task] && Math.abs(a.pending.at(-1)! / b.pending.at(-1)! - 1) < 0.2;
 }
 
-function nameOf({ sources, strings }: Trace, { source }: Backlog): string {
-  return strings[sources.name[source]];
-}
-
 function findingOf(trace: Trace, group: readonly Backlog[]): Found {
   const [backlog, ...others] = group;
-  const name = nameOf(trace, backlog);
+  const name = nameOfSource(trace, backlog.source);
   const location = sourceLocation(trace, backlog.source);
   const related = others.flatMap(({ source }) => relatedAt(trace, source, translatableText('Promises pile up here too')));
   return {
@@ -105,7 +100,7 @@ function isRace(trace: Trace, { source }: Backlog): boolean {
 }
 
 function messageOf(trace: Trace, backlog: Backlog): TranslatableText {
-  const [{ pending, startNs, endNs }, name] = [backlog, nameOf(trace, backlog)];
+  const [{ pending, startNs, endNs }, name] = [backlog, nameOfSource(trace, backlog.source)];
   const count = { count: pending.at(-1)! };
   if (isRace(trace, backlog))
     return translatableText('{0} leaks memory: {1} calls left a handler on a promise that stayed pending.', name, count);

@@ -2,12 +2,25 @@
 
 import type { AccessKind } from '../../../model/kinds/accessKinds.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
-import { baseName } from '../../../model/trace/sourceLocation.ts';
+import type { StringIndex } from '../../../model/trace/indexes.ts';
+import { baseName, nameOfSource } from '../../../model/trace/sourceLocation.ts';
+import { countEventsBefore, eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { eventKinds, markKinds } from '../../../model/vocabulary.ts';
 import type { Rule } from '../../findings/rule.ts';
-import { accessedName, accessFindings, type Occurrence } from '../../races/accessFindings.ts';
-import { type Conflict, conflictsOf } from '../../races/accessPairs.ts';
-import { findFileConflicts } from './fileConflicts.ts';
+import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
+import { type AccessPair, accessPairsOf, type Conflict, conflictsOf } from '../../races/accessPairs.ts';
+
+interface FileUpdate {
+  readonly pair: AccessPair;
+  readonly file: StringIndex;
+  readonly readNs: number;
+  readonly writtenNs: number;
+}
+
+/** How far the search for the marks of an update goes back. */
+const maxEvents = 500;
+const maxUpdates = 1000;
 
 export const readAwaitWrite: Rule = {
   name: 'read-await-write',
@@ -49,7 +62,7 @@ const textsByKind: Partial<Record<AccessKind, (name: string) => Texts>> = {
 
 function withinThreads(trace: Trace): readonly Occurrence[] {
   return conflictsOf(trace).flatMap((conflict) => {
-    const texts = textsByKind[conflict.kind]?.(accessedName(trace, conflict.second.source));
+    const texts = textsByKind[conflict.kind]?.(nameOfSource(trace, conflict.second.source));
     return texts === undefined || isOwnWrite(trace, conflict) ? [] : [occurrenceOf(conflict, texts)];
   });
 }
@@ -78,4 +91,38 @@ function isOwnWrite({ tasks }: Trace, { kind, second, other }: Conflict): boolea
   let { task } = other;
   for (let depth = 0; depth < maxCallDepth && task > second.task; depth++) task = tasks.parent[task];
   return task === second.task;
+}
+
+/** Finds updates of a file that overlap with an update by another thread or process. */
+function findFileConflicts(trace: Trace): readonly (Conflict & Pick<FileUpdate, 'file'>)[] {
+  const pairs = accessPairsOf(trace).filter(({ kind }) => kind === 'storeUpdate');
+  if (pairs.every(({ thread }) => thread === pairs[0].thread)) return [];
+  const earliest = pairs.sort((a, b) => a.second.timeNs - b.second.timeNs).slice(0, maxUpdates);
+  const updates = earliest.flatMap((pair) => fileUpdateOf(trace, pair) ?? []).sort((a, b) => a.writtenNs - b.writtenNs);
+  const lastByFile = new Map<StringIndex, FileUpdate>();
+  return updates.flatMap((update) => {
+    const { pair, file, readNs } = update;
+    const last = lastByFile.get(file);
+    lastByFile.set(file, update);
+    const overlaps = last !== undefined && last.pair.thread !== pair.thread && last.writtenNs > readNs + trace.header.clockErrorNs;
+    return overlaps ? [{ ...pair, file, other: last.pair.second }] : [];
+  });
+}
+
+/** The last file that the thread wrote between the two accesses, if it also read that file there. */
+function fileUpdateOf(trace: Trace, pair: AccessPair): FileUpdate | undefined {
+  const { events } = trace;
+  const thread = trace.threads[pair.thread];
+  const last = countEventsBefore(trace, thread, pair.second.timeNs);
+  const first = Math.max(countEventsBefore(trace, thread, pair.first.timeNs), last - maxEvents);
+  let write = -1;
+  for (let sequence = last; sequence > first; sequence--) {
+    const event = eventAt(thread, sequence);
+    const mark = eventKinds[events.kind[event]] === 'mark' ? markKinds[events.detail[event]] : undefined;
+    if (mark === 'fs.write' && write < 0) write = event;
+    if (mark === 'fs.read' && write >= 0 && events.name[event] === events.name[write]) {
+      return { pair, file: events.name[write], readNs: events.timeNs.at(event), writtenNs: events.timeNs.at(write) };
+    }
+  }
+  return undefined;
 }

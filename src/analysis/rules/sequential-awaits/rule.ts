@@ -1,15 +1,38 @@
 // The rule `sequential-awaits`: independent calls that are awaited one after another.
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
-import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { type Evidence, findingId } from '../../findings/finding.ts';
-import { relatedAt } from '../../findings/relatedAt.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { taskKinds } from '../../../model/vocabulary.ts';
+import { idleTime } from '../../awaits/idleTime.ts';
+import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
-import { findSeries, type Series } from './series.ts';
 
 /** A test checks what happens in a certain order. */
 const testCallback = /^(?:\w+\.)?(?:test|it)(?:\.\w+)?\(/;
+
+interface Series {
+  /** The first wait of each step. */
+  readonly steps: readonly WaitIndex[];
+  readonly durationNs: Nanoseconds;
+  /** How much shorter it would be if the steps waited at the same time. */
+  readonly savingNs: Nanoseconds;
+}
+
+interface SeriesStep {
+  readonly wait: WaitIndex;
+  endNs: Nanoseconds;
+}
+
+const minSavingNs = 25e6;
+/** Of the duration of the series. */
+const minSavingShare = 0.25;
+/** Shorter waits, as for a cached file, are mostly work of other threads or a wait for a CPU. */
+const minMedianIdleNs = 1.5e6;
+const maxInnerSteps = 32;
 
 export const sequentialAwaits: Rule = {
   name: 'sequential-awaits',
@@ -59,4 +82,67 @@ function findingOf(trace: Trace, { steps, durationNs, savingNs }: Series, all: r
       ]),
     related: others.flatMap((source) => relatedAt(trace, source, translatableText('This call does not use the earlier results'))),
   };
+}
+
+/**
+ * Finds series of steps: awaits that ran one after another, although the transformer found no dependency between them. Those that are worth
+ * changing. O(waits + steps log slices).
+ */
+function findSeries(trace: Trace): readonly Series[] {
+  const { sources, waits } = trace;
+  const isRepeated = sources.facts.map(({ step }) => /(?:next|loop) step/.test(step ?? ''));
+  const tasks = new Set<TaskIndex>();
+  for (let wait = 0; wait < waits.count; wait++)
+    if (isRepeated[waits.source[wait]] && waits.endNs.at(wait) - waits.startNs.at(wait) >= minMedianIdleNs) tasks.add(waits.task[wait]);
+  return [...tasks].flatMap((task) => seriesOf(trace, task).flatMap((steps) => measure(trace, task, steps)));
+}
+
+function roleOfWait(trace: Trace, wait: WaitIndex): string | undefined {
+  const { step } = factsAt(trace, trace.waits.source[wait]);
+  if (!step?.startsWith('possible ')) return step;
+  return onlyReads(trace, wait) ? step.slice('possible '.length) : undefined;
+}
+
+/** Whether a wait, and each one in the functions that it waits for, is for a known query or for a timer of its own. */
+function onlyReads(trace: Trace, outer: WaitIndex): boolean {
+  const { waits, tasks, events } = trace;
+  const open = [outer];
+  for (const wait of open) {
+    const { step } = factsAt(trace, waits.source[wait]);
+    if (step !== undefined && !step.startsWith('possible ')) continue;
+    const [awaited, waker] = [waits.awaited[wait], events.task[waits.wokenBy[wait]]];
+    if (taskKinds[tasks.kind[awaited]] === 'async function') {
+      let inner = tasks.lastWait[awaited];
+      if (inner < 0) return false;
+      for (; inner >= 0; inner = waits.previous[inner]) if (open.push(inner) > maxInnerSteps) return false;
+    } else if (taskKinds[tasks.kind[waker]] !== 'timer' || tasks.parent[waker] !== waits.task[wait]) return false;
+  }
+  return true;
+}
+
+function seriesOf(trace: Trace, task: TaskIndex): readonly (readonly SeriesStep[])[] {
+  const { waits } = trace;
+  const all: SeriesStep[][] = [];
+  let steps: SeriesStep[] = [];
+  for (const wait of waitsOf(trace, task)) {
+    const endNs = waits.endNs.at(wait);
+    const role = Number.isNaN(endNs) ? undefined : roleOfWait(trace, wait);
+    const last = steps.at(-1);
+    if (last !== undefined && role === 'rest of step') last.endNs = endNs;
+    else if (last !== undefined && (role === 'next step' || (role === 'loop step' && waits.source[last.wait] === waits.source[wait]))) {
+      if (steps.push({ wait, endNs }) === 2) all.push(steps);
+    } else steps = role !== undefined && role !== 'rest of step' ? [{ wait, endNs }] : [];
+  }
+  return all;
+}
+
+/** Only the time in which the thread was idle can overlap. */
+function measure(trace: Trace, task: TaskIndex, steps: readonly SeriesStep[]): Series[] {
+  const { waits, tasks } = trace;
+  const durationNs = steps.at(-1)!.endNs - waits.startNs.at(steps[0].wait);
+  if (durationNs < minSavingNs) return [];
+  const idle = Float64Array.from(steps, ({ wait, endNs }) => idleTime(trace, tasks.thread[task], waits.startNs.at(wait), endNs)).sort();
+  const savingNs = idle.subarray(0, -1).reduce((sum, ns) => sum + ns, 0);
+  const isWorthwhile = savingNs >= Math.max(minSavingNs, durationNs * minSavingShare) && idle[idle.length >> 1] >= minMedianIdleNs;
+  return isWorthwhile ? [{ steps: steps.map(({ wait }) => wait), durationNs, savingNs }] : [];
 }

@@ -3,14 +3,15 @@
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { WaitIndex } from '../../../model/trace/indexes.ts';
+import { nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
 import { purposeOf } from '../../../model/words.ts';
 import { threadHas } from '../../coverage.ts';
-import { relatedAt } from '../../findings/relatedAt.ts';
+import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
-import { foundAt, nameOfSource, nameOfTask } from '../../hangs/describeWaits.ts';
+import { foundAt, nameOfTask } from '../../hangs/describeWaits.ts';
 import { type LockUse, never } from '../../hangs/lock.ts';
 import { isMutex } from '../../hangs/lockFacts.ts';
 import { locksOf } from '../../hangs/lockUses.ts';

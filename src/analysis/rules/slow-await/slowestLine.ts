@@ -1,11 +1,12 @@
 // Finds the `await` that accounts for most of a critical path.
 
+import { callbackCodes } from '../../../model/codes.ts';
 import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import type { SourceIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { taskCodesOf, waitReasons } from '../../../model/vocabulary.ts';
+import { waitReasons } from '../../../model/vocabulary.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { wasIdle } from '../../path/idleTime.ts';
 import type { PathStep, WaitChain } from '../../path/pathSteps.ts';
@@ -23,7 +24,6 @@ export interface SlowLine {
   readonly ns: Nanoseconds;
 }
 
-const callbackCodes = taskCodesOf('callback');
 /** These wait for the user, for clients, or for another thread whose part is unknown, such as a worker that starts. */
 const ignoredHandles: readonly ResourceKind[] = ['signal', 'terminal', 'port', 'worker', 'server', 'http request', 'watcher'];
 /** If the longest wait is a smaller part of its line's time, the line is frequent, not slow. */

@@ -1,12 +1,11 @@
 // Finds periodic jobs that an interval starts again while they still run.
 
+import { taskCode } from '../../../model/codes.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { codeOf, taskKinds } from '../../../model/vocabulary.ts';
 import { hasWord } from '../../../model/words.ts';
 
-const asyncFunction = codeOf(taskKinds, 'async function');
 /** A single one can be due to a busy machine. */
 const minOverlaps = 2;
 
@@ -17,7 +16,8 @@ export function findOverlappingCalls(trace: Trace): readonly (readonly TaskIndex
   if (!isInterval.includes(true)) return [];
   const calls: TaskIndex[] = [];
   for (let task = 0; task < tasks.count; task++)
-    if (tasks.kind[task] === asyncFunction && tasks.lastWait[task] >= 0 && isInterval[tasks.source[tasks.parent[task]]]) calls.push(task);
+    if (tasks.kind[task] === taskCode['async function'] && tasks.lastWait[task] >= 0 && isInterval[tasks.source[tasks.parent[task]]])
+      calls.push(task);
   return [...Map.groupBy(calls, (task) => `${tasks.parent[task]} ${tasks.source[task]}`).values()]
     .filter((all) => isJob(trace, all[0]) && all.length <= countTicks(trace, tasks.parent[all[0]], all.length))
     .map((all) => all.filter((task, at) => at > 0 && overlaps(trace, all[at - 1], task)))

@@ -1,13 +1,13 @@
 // Finds the moments at which a thread had the most operations of one kind in progress.
 
+import { outcomeCode, taskCode } from '../../../model/codes.ts';
+import { entryOf } from '../../../model/entryOf.ts';
 import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import { resourceOf, slicesOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { codeOf, outcomes, taskKinds } from '../../../model/vocabulary.ts';
 import { threadHas } from '../../coverage.ts';
-import { entryOf } from '../../entryOf.ts';
 import { sortTimes } from '../../time/orderByTime.ts';
 
 /** `calls`: those of one async function, of which many have failed. */
@@ -21,8 +21,6 @@ export interface Peak {
   readonly longestNs: Nanoseconds;
 }
 
-const io = codeOf(taskKinds, 'io');
-const rejected = codeOf(outcomes, 'rejected');
 const limited: Partial<Record<ResourceKind, Resource>> = {
   'tcp connect': 'connections',
   'child process': 'processes',
@@ -38,7 +36,7 @@ const minRejected = 20;
 export function findPeaks(trace: Trace): readonly Peak[] {
   const { tasks, lanes } = trace;
   const failures = new Uint32Array(lanes.length);
-  for (let task = 0; task < tasks.count; task++) if (tasks.outcome[task] === rejected) failures[tasks.lane[task]]++;
+  for (let task = 0; task < tasks.count; task++) if (tasks.outcome[task] === outcomeCode.rejected) failures[tasks.lane[task]]++;
   const groups = new Map<string, { readonly resource: Resource; readonly operations: TaskIndex[] }>();
   for (let task = 0; task < tasks.count; task++) {
     const lane = tasks.lane[task];
@@ -72,7 +70,7 @@ function peakOf(trace: Trace, resource: Resource, all: readonly TaskIndex[]): Pe
 /** An operation whose end may be in a gap does not count. */
 function endOf(trace: Trace, task: TaskIndex): Nanoseconds {
   const { tasks, slices, threads } = trace;
-  if (tasks.kind[task] === io && tasks.lastSlice[task] >= 0) return slices.startNs.at(slicesOf(trace, task)[0]);
+  if (tasks.kind[task] === taskCode.io && tasks.lastSlice[task] >= 0) return slices.startNs.at(slicesOf(trace, task)[0]);
   // A request without a callback may have been synchronous, like that of `scryptSync`.
   if (['crypto request', 'zlib'].includes(resourceOf(trace, task))) return tasks.createdNs.at(task);
   const thread = tasks.thread[task];

@@ -1,16 +1,18 @@
 // The rule `unbounded-concurrency`: code that starts more operations at once than a resource can serve.
 
+import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
-import type { TaskIndex } from '../../../model/trace/indexes.ts';
-import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
+import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import { resourceOf, waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { isUserTask } from '../../../model/userCode.ts';
 import { outcomes } from '../../../model/vocabulary.ts';
 import { idleTime } from '../../awaits/idleTime.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 import { statusOfEvent } from '../../requests/statusOfEvent.ts';
-import { type FanOut, findFanOut } from './fanOut.ts';
 import { findOverlappingCalls } from './overlappingCalls.ts';
 import { findPeaks, type Peak, type Resource } from './peaks.ts';
 
@@ -26,6 +28,16 @@ const overloadStatuses = [429, 503];
 const longQueueNs = 1e9;
 /** Each takes a pass over the tasks. */
 const maxPeaks = 10;
+
+interface FanOut {
+  readonly starter: TaskIndex;
+  /** The line that starts the operations. */
+  readonly source: SourceIndex;
+  /** The operations, and their ancestors below the starter. */
+  readonly started: readonly TaskIndex[];
+}
+
+const fromClients: readonly ResourceKind[] = ['server', 'http request', 'http'];
 
 export const unboundedConcurrency: Rule = {
   name: 'unbounded-concurrency',
@@ -129,4 +141,47 @@ function findingOf(
     explains: started.map((index) => ({ kind: 'task', index })),
     related: [],
   };
+}
+
+/**
+ * Finds the code that has started many operations at once: where the tree of their ancestors branches. Null unless one function of the user
+ * has started most of them. A server's clients, for example, are not its choice. O(tasks).
+ */
+function findFanOut(trace: Trace, operations: readonly TaskIndex[]): FanOut | null {
+  const { tasks } = trace;
+  const tree = withAncestors(trace, operations);
+  const forks = [...Map.groupBy(tree, (task) => tasks.parent[task])].filter(([parent, children]) => parent >= 0 && children.length > 1);
+  // A recursive function, such as a crawler, branches a little in each of its calls.
+  const widest = [...Map.groupBy(forks, ([parent]) => tasks.lane[parent]).values()].find(
+    (own) => own.reduce((sum, [, children]) => sum + children.length - 1, 0) * 2 >= operations.length,
+  );
+  if (widest === undefined) return null;
+  const [starter, children] = widest.reduce((a, b) => (b[1].length > a[1].length ? b : a));
+  const source = startingSource(trace, starter, children[children.length >> 1]);
+  return source === 0 ? null : { starter, source, started: tree.filter((task) => task > starter) };
+}
+
+function withAncestors({ tasks }: Trace, leaves: readonly TaskIndex[]): readonly TaskIndex[] {
+  const tree = leaves.slice();
+  const isListed = new Uint8Array(tasks.count);
+  for (const task of leaves) isListed[task] = 1;
+  for (const task of tree) {
+    const parent = tasks.parent[task];
+    if (parent < 0 || isListed[parent] === 1) continue;
+    isListed[parent] = 1;
+    tree.push(parent);
+  }
+  return tree;
+}
+
+function startingSource(trace: Trace, starter: TaskIndex, child: TaskIndex): SourceIndex {
+  const { tasks, waits, promises } = trace;
+  if (fromClients.includes(resourceOf(trace, starter))) return 0;
+  if (factsAt(trace, tasks.source[child]).passedTo !== undefined) return tasks.source[child];
+  const createdNs = tasks.createdNs.at(child);
+  const next = waitsOf(trace, starter).find((wait) => waits.startNs.at(wait) >= createdNs);
+  const untilNs = next === undefined ? Number.POSITIVE_INFINITY : waits.startNs.at(next);
+  const call = promises.ignored.find(({ caller, returnedNs }) => caller === starter && returnedNs >= createdNs && returnedNs <= untilNs);
+  const isUserCode = isUserTask(trace, starter);
+  return call?.source || (next === undefined ? 0 : waits.source[next]) || tasks.source[starter] || (isUserCode ? tasks.source[child] : 0);
 }
