@@ -4,8 +4,8 @@ import type { RunManifest } from '../model/contract/launch.ts';
 import type { Frame } from '../model/stored/segment.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { RowBudget } from './rows/rowBudget.ts';
-import { replayUntilDamage } from './thread/replayUntilDamage.ts';
 import type { SegmentReplay } from './thread/segmentReplay.ts';
+import { replayUntilDamage } from './thread/segmentReplay.ts';
 import { TraceBuilder } from './traceBuilder.ts';
 
 export interface SegmentInput {

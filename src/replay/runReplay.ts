@@ -1,20 +1,16 @@
 // Replays a run step by step, and assembles the trace of the part that was read so far.
 
 import type { RunManifest } from '../model/contract/launch.ts';
+import type { RecordedThread } from '../model/stored/recordedRun.ts';
 import type { Frame } from '../model/stored/segment.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { compactTrace } from './rows/compactTrace.ts';
 import { RowBudget } from './rows/rowBudget.ts';
-import { replayUntilDamage } from './thread/replayUntilDamage.ts';
 import type { SegmentReplay } from './thread/segmentReplay.ts';
+import { replayUntilDamage } from './thread/segmentReplay.ts';
 import { TraceBuilder } from './traceBuilder.ts';
 
-export interface RecordedSegment {
-  /** In the order in which they were written. */
-  readonly frames: readonly Frame[];
-  /** Size of the incomplete frame at the end, in bytes. */
-  readonly cutBytes: number;
-}
+type RecordedSegment = Pick<RecordedThread, 'frames' | 'cutBytes'>;
 
 /** Does not throw on damaged or unknown records: keeps the records before them and describes the damage in `header.gaps`. */
 export class RunReplay {

@@ -8,22 +8,20 @@ import { assembleMessages } from './assemble/assembleMessages.ts';
 import type { RunMetadata, RunState, ThreadPart } from './assemble/assembleMetadata.ts';
 import { assembleMetadata } from './assemble/assembleMetadata.ts';
 import { assemblePendingPromises } from './assemble/assemblePendingPromises.ts';
-import { assemblePromises } from './assemble/assemblePromises.ts';
+import { assembleAggregates, assemblePromises } from './assemble/assemblePromises.ts';
 import { assembleSpans } from './assemble/assembleSpans.ts';
 import { LaneList } from './assemble/laneList.ts';
 import type { AssembledCounters } from './counters/assembleCounters.ts';
 import { assembleCounters } from './counters/assembleCounters.ts';
 import { activityOf } from './counters/derivedCounters.ts';
 import type { EventRows } from './rows/eventRows.ts';
-import { GroupColumns } from './rows/groupColumns.ts';
 import { noPendingPromises } from './rows/pendingPromiseRows.ts';
 import { RowBudget } from './rows/rowBudget.ts';
 import { createRows, type RunRows } from './rows/runRows.ts';
 import type { RowTables } from './rows/viewTables.ts';
-import { viewTables } from './rows/viewTables.ts';
+import { GroupColumns, viewTables } from './rows/viewTables.ts';
 import { blameStalls } from './stalls/blameStalls.ts';
 import { ProgramClock } from './standstills/programClock.ts';
-import { assembleAggregates } from './synchronization/assembleAggregates.ts';
 import { SegmentReplay } from './thread/segmentReplay.ts';
 
 /** The tables that depend on several threads, and are therefore built from all records each time. */

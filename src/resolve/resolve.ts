@@ -4,6 +4,7 @@ import { statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, extname, isAbsolute, join, relative, resolve } from 'node:path';
 import { createPathsMatcher } from 'get-tsconfig';
+import { attempt } from '../model/attempt.ts';
 import { type ImportTarget, isTypeScriptFile, type ModuleFormat } from '../model/source/typeScript.ts';
 import { isInPackage } from '../model/userCode.ts';
 import { type Condition, findPackageTargets, nearestPackage } from './packages.ts';
@@ -111,10 +112,6 @@ function findFile(path: string): string | null {
 }
 
 function isFile(path: string): boolean {
-  try {
-    return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-  } catch {
-    // A part of the path is a file.
-    return false;
-  }
+  // Throws if a part of the path is a file.
+  return attempt(() => statSync(path, { throwIfNoEntry: false })?.isFile()) === true;
 }

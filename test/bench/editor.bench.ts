@@ -6,7 +6,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { descendantsOf } from '../../src/host/system/processTree.ts';
+import { descendantsOf } from '../../src/host/system/processes.ts';
 import { packExtension } from '../support/vscode/packedExtension.ts';
 import { waitFor } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';

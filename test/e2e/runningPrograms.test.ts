@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Finding } from '../../src/analysis/findings/finding.ts';
-import { hasListeningThread } from '../../src/analysis/handles/listening.ts';
+import { hasListeningThread } from '../../src/analysis/handles/openHandles.ts';
 import { type CheckReport, createCheckReport } from '../../src/cli/check/checkReport.ts';
 import { followTrace } from '../../src/extension/editor/followTrace.ts';
 import { readRunUntilNow } from '../../src/host/runFolder/present.ts';

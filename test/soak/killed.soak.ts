@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { descendantsOf } from '../../src/host/system/processTree.ts';
+import { descendantsOf } from '../../src/host/system/processes.ts';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { RecordReader } from '../../src/model/wire/readRecords.ts';
 import type { Records } from '../../src/model/wire/records.ts';

@@ -1,18 +1,21 @@
 // Records a running process until it ends or is detached.
 
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { detachFileName, type LaunchContract } from '../../model/contract/launch.ts';
+import { detachFileName, type LaunchContract, launchVariable, runtimeGlobal } from '../../model/contract/launch.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { describeSystemError } from '../errors.ts';
 import { adoptRun } from '../launch/adoptRun.ts';
 import { prepareRun } from '../launch/prepareRun.ts';
 import type { RunRequest } from '../launch/runTraced.ts';
 import type { PackedRun } from '../launch/superviseRun.ts';
+import { chooseNode } from '../nodes/nodeVersion.ts';
 import { makeRunFolder, removeRunFolder } from '../runFolder/runFolder.ts';
+import { isAlive } from '../runFolder/writers.ts';
+import { readStat } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
-import { loadTracer } from './loadTracer.ts';
-import { attachError, findNodeProcess } from './nodeProcess.ts';
+import { attachError, findNodeProcess, listOpenFiles, type NodeProcess } from './nodeProcess.ts';
+import { runInProcess } from './runInProcess.ts';
 
 export interface AttachRequest extends Omit<RunRequest, 'kind' | 'command' | 'node' | 'lifeline'> {
   readonly pid: number;
@@ -21,6 +24,10 @@ export interface AttachRequest extends Omit<RunRequest, 'kind' | 'command' | 'no
   /** Ends the recording. */
   readonly detach: AbortSignal;
 }
+
+const pollMs = 20;
+const timeoutMs = 60_000;
+const success = 'loaded';
 
 /** @throws HostError if recording can't start. Later errors are reported in the result. */
 export async function attachRun(request: AttachRequest): Promise<PackedRun> {
@@ -40,4 +47,55 @@ export async function attachRun(request: AttachRequest): Promise<PackedRun> {
   detach.addEventListener('abort', () => valueOrNull(() => writeFileSync(join(paths.folder, detachFileName), '', { flag: 'wx' })));
   request.onStart?.(paths);
   return adoptRun(paths, target.identity, contract.limits, { ...request.saving, detached: detach });
+}
+
+/**
+ * Loads the tracer into a running process, after the connection to its inspector has been closed. The inspector interrupts any code, so a
+ * message could damage a record that is being written. @throws Error whose message is the reason, as a part of a sentence
+ */
+async function loadTracer(target: NodeProcess, contract: LaunchContract, cancelled: AbortSignal): Promise<void> {
+  const { pid } = target.identity;
+  // Also proves that the executable is Node.js, and not only named so.
+  chooseNode(`/proc/${pid}/exe`);
+  if (listOpenFiles(pid).some((path) => path.endsWith('.segment'))) throw new Error('it is already being recorded');
+  // It would get the signal when this process can no longer close the inspector.
+  if (readStat(pid)?.[0]?.toUpperCase() === 'T') throw new Error('it is suspended');
+  const resultFile = join(contract.folder, 'attach-result');
+  await runInProcess(target, loadingCode(contract, resultFile));
+  writeFileSync(resultFile, '', { flag: 'wx' });
+  for (const endMs = performance.now() + timeoutMs; performance.now() < endMs; ) {
+    await new Promise((resume) => setTimeout(resume, pollMs));
+    const result = readFileSync(resultFile, 'utf8');
+    if (result === success) return;
+    if (result !== '') throw new Error(result);
+    if (!isAlive(target.identity)) throw new Error('it has ended');
+    if (cancelled.aborted) throw new Error('cancelled');
+  }
+  throw new Error('its event loop is blocked, or a debugger has paused it');
+}
+
+/** Waits until the result file exists, and writes the result into it. Gives up if the launcher has. */
+function loadingCode(contract: LaunchContract, resultFile: string): string {
+  return `
+    const [contract, resultFile] = ${JSON.stringify([contract, resultFile])};
+    const { existsSync, writeFileSync } = process.getBuiltinModule('node:fs');
+    const load = () => {
+      if ('${runtimeGlobal}' in globalThis) return 'it was recorded before; restart it to record it again';
+      try {
+        process.env.${launchVariable} = JSON.stringify(contract);
+        process.getBuiltinModule('node:module').createRequire(contract.preload)(contract.preload);
+        return '${runtimeGlobal}' in globalThis ? '${success}' : 'the tracer could not start';
+      } catch (error) {
+        delete process.env.${launchVariable};
+        return String(error);
+      }
+    };
+    const poll = () => {
+      try {
+        if (existsSync(resultFile)) writeFileSync(resultFile, load(), { flag: 'r+' });
+        else if (existsSync(contract.folder) && existsSync('/proc/${process.pid}'))
+          process.getBuiltinModule('node:timers').setTimeout(poll, ${pollMs}).unref();
+      } catch {}
+    };
+    poll();`;
 }

@@ -2,13 +2,26 @@
 
 import { isAlive } from '../runFolder/writers.ts';
 import { signalProcess } from '../system/processes.ts';
-import { connectInspector } from './inspectorClient.ts';
 import { listeningPorts } from './listeningPorts.ts';
 import { type NodeProcess, readList } from './nodeProcess.ts';
 
 const defaultPort = 9229;
 const openTimeoutMs = 10_000;
 const pollMs = 20;
+const timeoutMs = 30_000;
+
+interface Response {
+  readonly id?: number;
+  readonly error?: { readonly message: string };
+  readonly result?: { readonly result: { readonly value?: unknown; readonly description?: string }; readonly exceptionDetails?: object };
+}
+
+interface InspectorClient {
+  /** Rejects if the expression throws, the connection closes, or there is no answer in time. */
+  evaluate(expression: string): Promise<unknown>;
+  /** Never rejects. */
+  disconnect(): Promise<unknown>;
+}
 
 /**
  * Connects only to a port that the kernel lists for this process. Closes the inspector afterwards, unless it was open before:
@@ -81,4 +94,48 @@ function configuredAddress(options: string): Address {
     if (port) address.port = Number(port);
   }
   return address;
+}
+
+/** A minimal client of the inspector protocol, which evaluates expressions. Rejects if there is no inspector on this port of 127.0.0.1. */
+async function connectInspector(port: number): Promise<InspectorClient> {
+  const list = await fetch(`http://127.0.0.1:${port}/json/list`, { redirect: 'error', signal: AbortSignal.timeout(timeoutMs) });
+  const [{ id: target }] = (await list.json()) as [{ readonly id: string }];
+  // Not the URL in the list, which could lead anywhere.
+  const socket = new WebSocket(`ws://127.0.0.1:${port}/${encodeURIComponent(target)}`);
+  await awaitEvent(socket, 'open', () => true);
+  let lastId = 0;
+  return {
+    async evaluate(expression) {
+      const id = ++lastId;
+      socket.send(JSON.stringify({ id, method: 'Runtime.evaluate', params: { expression, returnByValue: true } }));
+      const { result, error } = await awaitEvent(socket, 'message', (event) => {
+        const response = JSON.parse((event as MessageEvent).data) as Response;
+        return response.id === id ? response : undefined;
+      });
+      if (result === undefined || result.exceptionDetails !== undefined) throw new Error(error?.message ?? result?.result.description);
+      return result.result.value;
+    },
+    disconnect() {
+      socket.close();
+      return awaitEvent(socket, 'close', () => true).catch(() => {});
+    },
+  };
+}
+
+/** Resolves to the first result of `read` that is not undefined. */
+function awaitEvent<Value>(
+  socket: WebSocket,
+  type: 'open' | 'message' | 'close',
+  read: (event: Event) => Value | undefined,
+): Promise<Value> {
+  return new Promise((resolve, reject) => {
+    const fail = (): void => reject(new Error('its inspector has closed the connection'));
+    if (socket.readyState === WebSocket.CLOSED) fail();
+    for (const end of ['close', 'error']) socket.addEventListener(end, fail);
+    setTimeout(() => reject(new Error('its inspector does not answer')), timeoutMs).unref();
+    socket.addEventListener(type, (event) => {
+      const value = read(event);
+      if (value !== undefined) resolve(value);
+    });
+  });
 }

@@ -5,8 +5,7 @@ import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { captureOutput } from '../launch/captureOutput.ts';
 import type { CommandLine } from '../launch/runTraced.ts';
-import { identifyProcess, listPids, readEnvironment, signalProcess } from '../system/processes.ts';
-import { descendantsOf } from '../system/processTree.ts';
+import { descendantsOf, identifyProcess, listPids, readEnvironment, signalProcess } from '../system/processes.ts';
 
 export interface LimitedCommand {
   readonly line: CommandLine;

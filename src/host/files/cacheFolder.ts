@@ -28,10 +28,8 @@ export function openCacheFolder(environment: NodeJS.ProcessEnv): string | null {
 
 /** Creates the folder if necessary. Returns null if it can't be created, belongs to another user or can be written by others. */
 export function openPrivateFolder(folder: string): string | null {
-  try {
+  return valueOrNull(() => {
     createFolders(folder, 0o700);
     return isWritableOnlyBy(process.geteuid?.(), statSync(folder)) ? folder : null;
-  } catch {
-    return null;
-  }
+  });
 }

@@ -17,12 +17,12 @@ export function openSource(path: string): ByteSource {
 /** The path of a file, or a descriptor that stays open. */
 export type FileToRead = string | number;
 
-/** Calls `read` with a descriptor of the file. @throws the Node.js system error if it can't be opened */
-export function withDescriptor<Result>(file: FileToRead, read: (descriptor: number) => Result): Result {
-  if (typeof file === 'number') return read(file);
-  const descriptor = openSync(file, 'r');
+/** Calls `use` with a descriptor of the file. @throws the Node.js system error if it can't be opened */
+export function withDescriptor<Result>(file: FileToRead, use: (descriptor: number) => Result, flags: string | number = 'r'): Result {
+  if (typeof file === 'number') return use(file);
+  const descriptor = openSync(file, flags);
   try {
-    return read(descriptor);
+    return use(descriptor);
   } finally {
     closeSync(descriptor);
   }

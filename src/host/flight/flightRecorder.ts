@@ -4,7 +4,7 @@ import { isDetached, type RecordingLimits, type RunManifest } from '../../model/
 import { recorderSignal, type Trigger, type TriggerKind, triggerKinds, triggerTraits } from '../../model/contract/triggers.ts';
 import { describeSystemError } from '../errors.ts';
 import type { Pace } from '../launch/pace.ts';
-import { readCurrentStalls } from '../runFolder/endlessStalls.ts';
+import { readCurrentStalls } from '../runFolder/present.ts';
 import { runTimeNs } from '../runFolder/runFolder.ts';
 import { readManifest } from '../traces/readRecordedRun.ts';
 import { valueOrNull } from '../valueOrNull.ts';

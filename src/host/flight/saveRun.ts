@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { findExit } from '../launch/adoptRun.ts';
-import { readEndlessStalls } from '../runFolder/endlessStalls.ts';
+import { readEndlessStalls } from '../runFolder/present.ts';
 import { lastWriteNs, runTimeNs } from '../runFolder/runFolder.ts';
 import { liveWriters } from '../runFolder/writers.ts';
 import { readManifest } from '../traces/readRecordedRun.ts';

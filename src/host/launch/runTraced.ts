@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
+import { attempt } from '../../model/attempt.ts';
 import { optionsFromEnvFiles } from '../../model/contract/envFiles.ts';
 import { defaultLimits, type RunManifest } from '../../model/contract/launch.ts';
 import { refusesPreload } from '../../model/contract/permission.ts';
@@ -159,13 +160,6 @@ export function commandLine({
 }
 
 function findEnvFileOptions({ kind, command, cwd }: RunRequest): string | undefined {
-  return optionsFromEnvFiles(kind === 'program' ? ['node', ...command] : command, (path) => readNodeOptions(path, cwd));
-}
-
-function readNodeOptions(path: string, folder: string): string | undefined {
-  try {
-    return parseEnv(readFileSync(resolve(folder, path), 'utf8')).NODE_OPTIONS;
-  } catch {
-    return undefined;
-  }
+  const read = (path: string): string | undefined => attempt(() => parseEnv(readFileSync(resolve(cwd, path), 'utf8')).NODE_OPTIONS);
+  return optionsFromEnvFiles(kind === 'program' ? ['node', ...command] : command, read);
 }

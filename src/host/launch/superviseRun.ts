@@ -9,7 +9,7 @@ import { cacheFolder } from '../files/cacheFolder.ts';
 import { pruneCache } from '../files/pruneCache.ts';
 import { FlightRecorder, type SaveListener } from '../flight/flightRecorder.ts';
 import { limitSavedTraces, savedTracePath } from '../flight/savedTraces.ts';
-import { readEndlessStalls } from '../runFolder/endlessStalls.ts';
+import { readEndlessStalls } from '../runFolder/present.ts';
 import { type RunPaths, removeRunFolder, runTimeNs, writeManifest } from '../runFolder/runFolder.ts';
 import { awaitWriters } from '../runFolder/writers.ts';
 import { type Sampling, startSampling } from '../sampling/sampler.ts';

@@ -1,11 +1,11 @@
 // Finds the Node.js processes of a run that write no records, also those that a shell script starts. Linux only.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import type { UntracedNode } from '../../model/contract/launch.ts';
 import { isNodeCommand } from '../../model/contract/nodeCommand.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { isPartOfRun } from '../runFolder/writers.ts';
-import { readStat } from '../system/processes.ts';
+import { listPids, readStat } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 /** A process that was seen only once may have ended before it could write, for example `node --version`. */
@@ -89,10 +89,6 @@ export class UntracedNodes {
   #forget(writers: ReadonlySet<number>): void {
     for (const { pid, ownPid } of this.#sightings.values()) if (writers.has(ownPid)) this.#sightings.delete(pid);
   }
-}
-
-function listPids(): readonly number[] {
-  return readdirSync('/proc').map(Number).filter(Number.isInteger);
 }
 
 /** Returns null if the process does not run Node.js, belongs to a debugger, or has ended. */

@@ -2,9 +2,10 @@
 
 import { statSync } from 'node:fs';
 import { segmentFileName } from '../../model/contract/launch.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import { frameHeaderBytes, segmentHeaderBytes } from '../../model/stored/segment.ts';
-import { visitFrames } from './frameHeaders.ts';
 import { listSegments } from './runFolder.ts';
+import { visitFrames } from './segmentFrames.ts';
 
 /** What has been read of a segment so far. */
 interface SegmentCount {
@@ -57,8 +58,7 @@ export class RecordCount {
   }
 
   #readNewHeaders(path: string): void {
-    const count = this.#segments.get(path) ?? { offset: segmentHeaderBytes, records: 0, openRecords: 0, openBytes: 0 };
-    this.#segments.set(path, count);
+    const count = entryOf(this.#segments, path, () => ({ offset: segmentHeaderBytes, records: 0, openRecords: 0, openBytes: 0 }));
     if ((statSync(path, { throwIfNoEntry: false })?.size ?? 0) < count.offset + frameHeaderBytes) return;
     count.openRecords = 0;
     count.openBytes = 0;

@@ -1,12 +1,10 @@
 // The folder of a run: its path, its manifest, and the segments to which the threads of the program append.
 
 import {
-  closeSync,
   constants,
   existsSync,
   lstatSync,
   mkdirSync,
-  openSync,
   readdirSync,
   renameSync,
   rmdirSync,
@@ -27,6 +25,7 @@ import {
 import { describeSystemError, HostError } from '../errors.ts';
 import { checkReplaceable } from '../files/atomicFile.ts';
 import { createFolders } from '../files/createFolders.ts';
+import { withDescriptor } from '../files/fileBytes.ts';
 import { makeTracesFolder, traceNameOf } from '../traces/tracesFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
@@ -90,22 +89,13 @@ export function writeManifest(folder: string, manifest: RunManifest): void {
   } catch (error) {
     // Another user could have put a hard link in place of the manifest.
     if (!existsSync(file) || belongsToOtherUser(folder)) throw error;
-    overwriteFile(file, text);
+    withDescriptor(file, (descriptor) => writeFileSync(descriptor, text), constants.O_RDWR | constants.O_NOFOLLOW);
     removeEntry(`${file}.part`);
   }
 }
 
 export function belongsToOtherUser(path: string): boolean {
   return process.geteuid !== undefined && lstatSync(path).uid !== process.geteuid();
-}
-
-function overwriteFile(file: string, text: string): void {
-  const descriptor = openSync(file, constants.O_RDWR | constants.O_NOFOLLOW);
-  try {
-    writeFileSync(descriptor, text);
-  } finally {
-    closeSync(descriptor);
-  }
 }
 
 /**
@@ -119,13 +109,11 @@ function removeEntry(path: string): void {
 
 /** A user who can write to the parent could replace `folder` by a link meanwhile. On Linux, a path through its descriptor prevents that. */
 function removeFiles(folder: string): void {
-  const descriptor = openSync(folder, constants.O_RDONLY | constants.O_DIRECTORY | constants.O_NOFOLLOW);
-  try {
+  const removeAll = (descriptor: number): void => {
     const opened = existsSync(`/proc/self/fd/${descriptor}`) ? `/proc/self/fd/${descriptor}` : folder;
     for (const name of readdirSync(opened)) removeEntry(join(opened, name));
-  } finally {
-    closeSync(descriptor);
-  }
+  };
+  withDescriptor(folder, removeAll, constants.O_RDONLY | constants.O_DIRECTORY | constants.O_NOFOLLOW);
 }
 
 /** The time since the start of a run on this machine. */

@@ -1,10 +1,10 @@
 // Finds the frames of a segment file, and joins them into larger ones, which are read when they are needed.
 
+import { fstatSync, readSync } from 'node:fs';
 import type { RecordedThread } from '../../model/stored/recordedRun.ts';
-import { checkSegmentHeader, type FrameHeader, frameHeaderBytes, segmentHeaderBytes } from '../../model/stored/segment.ts';
+import { checkSegmentHeader, type FrameHeader, frameHeaderBytes, readFrameHeader, segmentHeaderBytes } from '../../model/stored/segment.ts';
 import { absoluteTimeOf, firstCheckpoint } from '../../model/wire/absoluteTime.ts';
-import { type FileToRead, readPart } from '../files/fileBytes.ts';
-import { visitFrames } from './frameHeaders.ts';
+import { type FileToRead, readPart, withDescriptor } from '../files/fileBytes.ts';
 import type { ListedSegment } from './runFolder.ts';
 
 /** Maximum size of a joined frame, unless a single frame is larger. */
@@ -110,4 +110,33 @@ function readExisting(path: FileToRead, from: number, length: number): Uint8Arra
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return new Uint8Array();
     throw error;
   }
+}
+
+/**
+ * Visits the complete frames of a segment from offset `from` on. The open frame, to which the thread still appends, is the last one.
+ * @param visit - `at`: offset of the frame's header
+ * @returns the offset after the last closed frame, the number of bytes there that belong to an incomplete frame, and whether unused
+ * space follows instead
+ * @throws the Node.js system error if the file can't be read
+ */
+export function visitFrames(
+  path: FileToRead,
+  from: number,
+  visit: (frame: FrameHeader, at: number) => void,
+): { readonly end: number; readonly incompleteBytes: number; readonly isUnused: boolean } {
+  return withDescriptor(path, (file) => {
+    const { size } = fstatSync(file);
+    const header = new Uint8Array(frameHeaderBytes);
+    let at = from;
+    while (at < size && readSync(file, header, 0, frameHeaderBytes, at) === frameHeaderBytes) {
+      const frame = readFrameHeader(header, 0);
+      if (frame === null) return { end: at, incompleteBytes: 0, isUnused: true };
+      const end = at + frameHeaderBytes + frame.payloadBytes;
+      if (end > size) break;
+      visit(frame, at);
+      if (frame.isOpen) return { end: at, incompleteBytes: 0, isUnused: false };
+      at = end;
+    }
+    return { end: at, incompleteBytes: Math.max(0, size - at), isUnused: false };
+  });
 }

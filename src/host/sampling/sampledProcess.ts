@@ -1,6 +1,7 @@
 // Samples one process of the run: the CPU usage of its threads and its memory.
 
 import { readdirSync } from 'node:fs';
+import { valueOrNull } from '../valueOrNull.ts';
 import { ProcFile } from './procFile.ts';
 import { SampledThread } from './sampledThread.ts';
 import type { SeriesLog } from './seriesLog.ts';
@@ -102,11 +103,7 @@ export class SampledProcess {
   }
 
   #threadIds(): readonly number[] {
-    try {
-      return readdirSync(`${this.#folder}/task`).map(Number);
-    } catch {
-      return [];
-    }
+    return valueOrNull(() => readdirSync(`${this.#folder}/task`).map(Number)) ?? [];
   }
 
   #open(id: number): SampledThread | null {

@@ -3,10 +3,14 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { ProcessIdentity } from '../../model/contract/launch.ts';
+import { valueOrNull } from '../valueOrNull.ts';
 
 export interface RunningProcess extends ProcessIdentity {
   readonly parentPid: number;
 }
+
+const graceMs = 2000;
+const pollMs = 50;
 
 /** Reads `/proc` on Linux, because a container may have no `ps`. Always empty on Windows. */
 export function listProcesses(): readonly RunningProcess[] {
@@ -21,11 +25,7 @@ export function listPids(): readonly number[] {
 
 /** The `name=value` pairs with which a process was started. Null if it has ended or belongs to another user, and without `/proc`. */
 export function readEnvironment(pid: number): readonly string[] | null {
-  try {
-    return readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0');
-  } catch {
-    return null;
-  }
+  return valueOrNull(() => readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0'));
 }
 
 /** Returns null if there is no process with this pid. On Windows, the start time is always empty. */
@@ -59,12 +59,8 @@ function readProcess(pid: number): RunningProcess | null {
  * Returns null if the process has ended or there is no `/proc`.
  */
 export function readStat(pid: number | 'self'): readonly string[] | null {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  } catch {
-    return null;
-  }
+  const stat = valueOrNull(() => readFileSync(`/proc/${pid}/stat`, 'latin1'));
+  return stat === null ? null : stat.slice(stat.lastIndexOf(')') + 2).split(' ');
 }
 
 function readPs(selection: readonly string[]): readonly RunningProcess[] {
@@ -77,4 +73,40 @@ function readPs(selection: readonly string[]): readonly RunningProcess[] {
     // The list includes `ps` itself, which has ended.
     return startTime === undefined || Number(pid) === ps.pid ? [] : [{ pid: Number(pid), parentPid: Number(parentPid), startTime }];
   });
+}
+
+// Finds the child processes of a process, and ends processes.
+
+/** All current descendants, parents before children. Always empty on Windows, where `taskkill` ends process trees. */
+export function descendantsOf(pid: number, processes: readonly RunningProcess[] = listProcesses()): readonly RunningProcess[] {
+  const children = Map.groupBy(processes, ({ parentPid }) => parentPid);
+  const found: RunningProcess[] = [];
+  for (const queue = [pid]; queue.length > 0; ) {
+    const parent = queue.shift()!;
+    const below = children.get(parent) ?? [];
+    // If a pid was reused while the processes were listed, they can form a cycle.
+    children.delete(parent);
+    found.push(...below);
+    queue.push(...below.map((child) => child.pid));
+  }
+  return found;
+}
+
+/**
+ * Ends all processes that `find` returns: sends SIGTERM first, and SIGKILL after two seconds. Calls `find` repeatedly, because a
+ * process may start others while it ends. Resolves when none is left, or after two more seconds.
+ */
+export async function endProcesses(find: () => readonly ProcessIdentity[]): Promise<void> {
+  const signaled = new Set<number>();
+  const killAtMs = performance.now() + graceMs;
+  for (let processes = find(); processes.length > 0; processes = find()) {
+    const isLate = performance.now() > killAtMs;
+    for (const process of processes) {
+      if (isLate) signalProcess(process, 'SIGKILL');
+      else if (!signaled.has(process.pid)) signalProcess(process, 'SIGTERM');
+      signaled.add(process.pid);
+    }
+    if (performance.now() > killAtMs + graceMs) return;
+    await new Promise((resume) => setTimeout(resume, pollMs));
+  }
 }

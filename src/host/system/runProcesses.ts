@@ -5,8 +5,8 @@ import { statSync } from 'node:fs';
 import type { ProcessIdentity } from '../../model/contract/launch.ts';
 import { type ListedSegment, listSegments } from '../runFolder/runFolder.ts';
 import { isAlive, isPartOfRun, isRunning } from '../runFolder/writers.ts';
-import { listProcesses, type RunningProcess } from './processes.ts';
-import { descendantsOf, endProcesses } from './processTree.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { descendantsOf, endProcesses, listProcesses, type RunningProcess } from './processes.ts';
 
 /** Identifies the processes of one run. */
 export interface RunProcesses {
@@ -42,12 +42,8 @@ export function findWriters(folder: string, processes: readonly RunningProcess[]
 }
 
 function listSegmentsIfAny(folder: string): readonly ListedSegment[] {
-  try {
-    return listSegments(folder);
-  } catch {
-    // The folder was packed and deleted.
-    return [];
-  }
+  // The folder was packed and deleted.
+  return valueOrNull(() => listSegments(folder)) ?? [];
 }
 
 /**

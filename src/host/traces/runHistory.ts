@@ -4,6 +4,7 @@ import { appendFileSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
+import { valueOrNull } from '../valueOrNull.ts';
 
 /** One JSON array per run: its id, folder and command. */
 const fileName = 'history.ndjson';
@@ -35,10 +36,6 @@ export function findOwnCommand(folder: string, trace: RecordedCommand): readonly
 }
 
 function readLines(file: string): readonly string[] {
-  try {
-    // Without the last line, which may be incomplete.
-    return readFileSync(file, 'utf8').split('\n').slice(0, -1);
-  } catch {
-    return [];
-  }
+  // Without the last line, which may be incomplete.
+  return valueOrNull(() => readFileSync(file, 'utf8').split('\n').slice(0, -1)) ?? [];
 }

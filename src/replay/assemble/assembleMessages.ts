@@ -23,11 +23,17 @@ class MessageRows extends GrowableColumns {
   peer: Uint32Array = empty.uint32;
   serverPort: Uint32Array = empty.uint32;
 
-  add(send: number, receive: number): number {
+  add(message: Description, send: number, receive: number, texts: TraceTexts): void {
     const row = this.nextRow();
     this.send[row] = send;
     this.receive[row] = receive;
-    return row;
+    this.transport[row] = codeOf(transports, message.transport);
+    this.bytes[row] = message.bytes ?? -1;
+    this.name[row] = texts.intern(message.name);
+    this.status[row] = message.status ?? 0;
+    this.reason[row] = codeOf(unmatchedReasons, message.reason);
+    this.peer[row] = texts.intern(message.peer);
+    this.serverPort[row] = message.serverPort;
   }
 }
 
@@ -62,23 +68,13 @@ export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRo
 }
 
 function addMessages(rows: MessageRows, metadata: RunMetadata, texts: TraceTexts): readonly MatchedAccept[] {
-  const add = (message: Description, send: number, receive: number): void => {
-    const row = rows.add(send, receive);
-    rows.transport[row] = codeOf(transports, message.transport);
-    rows.bytes[row] = message.bytes ?? -1;
-    rows.name[row] = texts.intern(message.name);
-    rows.status[row] = message.status ?? 0;
-    rows.reason[row] = codeOf(unmatchedReasons, message.reason);
-    rows.peer[row] = texts.intern(message.peer);
-    rows.serverPort[row] = message.serverPort;
-  };
   const { accepts, wakes } = pairMessages(metadata, (message, threads) => {
     const { sendThread, sendRow, receiveThread, receiveRow } = message;
     const send = sendRow < 0 ? -1 : threads[sendThread].operations.event[sendRow];
-    add(message, send, receiveRow < 0 ? -1 : threads[receiveThread].operations.event[receiveRow]);
+    rows.add(message, send, receiveRow < 0 ? -1 : threads[receiveThread].operations.event[receiveRow], texts);
   });
   for (const { send, receive, reason } of wakes)
-    add({ transport: 'atomics', bytes: null, name: 'Atomics.notify', peer: '', serverPort: 0, reason }, send, receive);
+    rows.add({ transport: 'atomics', bytes: null, name: 'Atomics.notify', peer: '', serverPort: 0, reason }, send, receive, texts);
   return accepts;
 }
 

@@ -1,10 +1,19 @@
-// Collects the facts about promises from all threads.
+// Collects the facts about promises from all threads, and the waits for several of them at once.
 
-import { type IgnoredPromise, isReturnedCall, type PromiseFacts } from '../../model/trace/promiseFacts.ts';
+import { taskCode } from '../../model/codes.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import { type Backlog, type IgnoredPromise, isReturnedCall, type PromiseFacts } from '../../model/trace/promiseFacts.ts';
+import type { AggregateTable } from '../../model/trace/trace.ts';
+import { maxObservers, ofAggregate, type PromiseRows } from '../rows/promiseRows.ts';
+import type { ThreadTasks } from '../thread/threadTasks.ts';
 import type { ThreadPart } from './assembleMetadata.ts';
-import { findBacklogs } from './backlogs.ts';
 
 const maxAlternatives = 16;
+const minPending = 200;
+const parts = 8;
+/** A promise that settles faster is not counted, which saves most of the work. */
+const minLifetimeNs = 1e6;
+const maxChain = 8;
 
 /** O(promises). */
 export function assemblePromises(parts: readonly ThreadPart[]): PromiseFacts {
@@ -25,4 +34,102 @@ function ignoredPromises({ replay }: ThreadPart): IgnoredPromise[] {
     }
     return [];
   });
+}
+
+/** Creates the table of waits for several promises at once, such as `await Promise.all(…)`. O(rows log rows + members). */
+export function assembleAggregates(parts: readonly ThreadPart[]): AggregateTable {
+  const rows = parts.flatMap(({ replay: { state } }) =>
+    Array.from(state.aggregates.waits, ([wait, { mode, members }]) => ({ promises: state.promises, wait, mode, members })),
+  );
+  rows.sort((a, b) => a.wait - b.wait);
+  const total = rows.reduce((sum, { members }) => sum + members.length, 0);
+  const table = {
+    count: rows.length,
+    wait: new Uint32Array(rows.length),
+    mode: new Uint8Array(rows.length),
+    firstMember: new Uint32Array(rows.length + 1),
+    memberTask: new Int32Array(total),
+    memberSettle: new Int32Array(total),
+  };
+  let at = 0;
+  rows.forEach(({ promises, wait, mode, members }, row) => {
+    table.wait[row] = wait;
+    table.mode[row] = mode;
+    for (const promise of members) {
+      table.memberTask[at] = promises.owner[promise];
+      table.memberSettle[at++] = promises.settleEvent[promise];
+    }
+    table.firstMember[row + 1] = at;
+  });
+  return table;
+}
+
+/** Counts the pending promises of a thread over time, by the site that created them. O(promises). */
+function findBacklogs({ replay: { state: thread, ignoredCalls }, endNs: threadEndNs }: ThreadPart): Backlog[] {
+  // The promises of libraries have no site, unless they are ignored.
+  const dropped = ignoredCalls.filter(({ source, alternatives }) => alternatives === 0 && !isReturnedCall(thread.texts.sites[source]?.use));
+  const ignoredAt = new Map(dropped.map(({ promise, source }) => [promise, source]));
+  const { promises } = thread;
+  const bySource = new Map<number, number[]>();
+  let lastWithSite = 0;
+  for (let promise = 1; promise < promises.length; promise++) {
+    if (promises.site[promise] !== 0) lastWithSite = promise;
+    if (settledAt(promises, promise) - promises.createdNs[promise] < minLifetimeNs) continue;
+    const source = sourceOf(thread, promise, lastWithSite) || ignoredAt.get(promise);
+    if (!source || waitsForOptional(thread, promise)) continue;
+    entryOf(bySource, source, () => []).push(promise);
+  }
+  return [...bySource].flatMap(([source, rows]) => {
+    const growth = growthOf(promises, rows, threadEndNs);
+    return growth === null ? [] : [{ source, ignoredAt: ignoredAt.get(rows[0]) ?? 0, ...growth }];
+  });
+}
+
+/** 0 if the promise is not counted. `lastWithSite`: for a reaction of `Promise.race`, the result of that call. */
+function sourceOf(thread: ThreadTasks, promise: number, lastWithSite: number): number {
+  const { promises, tasks } = thread;
+  const isShared = promises.observers[promises.parent[promise]] === maxObservers;
+  if (promises.enabledBy[promise] === ofAggregate)
+    return isShared && settledAt(promises, lastWithSite) < settledAt(promises, promises.parent[promise]) ? promises.site[lastWithSite] : 0;
+  if (thread.aggregates.has(promise)) return 0;
+  const owner = promises.owner[promise];
+  return owner >= 0 && tasks.kind[owner] === taskCode['async function'] ? thread.sourceOf(owner) : promises.site[promise];
+}
+
+/** A timeout that was cleared stays pending, but is garbage. So is all that waits for it, unless it is shared. */
+function waitsForOptional({ promises, tasks }: ThreadTasks, first: number): boolean {
+  let promise = first;
+  for (let step = 0; step < maxChain && promises.has(promise) && promises.settleEvent[promise] < 0; step++) {
+    if (promises.observers[promise] === maxObservers) return false;
+    if (promises.isOptional[promise] === 1) return true;
+    const owner = promises.owner[promise];
+    promise = owner >= 0 ? tasks.awaited[owner] : promises.parent[promise];
+  }
+  return false;
+}
+
+function growthOf(promises: PromiseRows, rows: readonly number[], threadEndNs: number): Omit<Backlog, 'source' | 'ignoredAt'> | null {
+  const { createdNs, owner, creator } = promises;
+  const last = rows.at(-1)!;
+  const [startNs, endNs] = [createdNs[rows[0]], createdNs[last]];
+  const task = owner[last] >= 0 ? owner[last] : creator[last];
+  if (task < 0 || countPending(promises, rows, endNs) < minPending) return null;
+  const lifetimeOf = (row: number): number => Math.min(settledAt(promises, row), threadEndNs) - createdNs[row];
+  const firstSettled = rows.find((row) => promises.settleEvent[row] >= 0);
+  const pending = Array.from({ length: parts }, (_, part) =>
+    countPending(promises, rows, endNs - ((endNs - startNs) * (parts - 1 - part)) / parts),
+  );
+  const firstLifetimeNs = firstSettled === undefined ? Number.NaN : lifetimeOf(firstSettled);
+  const longestLifetimeNs = rows.reduce((longest, row) => Math.max(longest, lifetimeOf(row)), 0);
+  return { startNs, endNs, pending, firstLifetimeNs, longestLifetimeNs, task };
+}
+
+function countPending(promises: PromiseRows, rows: readonly number[], atNs: number): number {
+  let count = 0;
+  for (let at = 0; at < rows.length; at++) if (promises.createdNs[rows[at]] <= atNs && atNs < settledAt(promises, rows[at])) count++;
+  return count;
+}
+
+function settledAt({ settleEvent, settledNs }: PromiseRows, promise: number): number {
+  return settleEvent[promise] < 0 ? Number.POSITIVE_INFINITY : settledNs[promise];
 }

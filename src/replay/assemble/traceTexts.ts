@@ -1,6 +1,7 @@
 // The strings and sources of a trace, which combine those of all threads.
 
 import { siteCode } from '../../model/codes.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import { siteFields } from '../../model/facts/sites.ts';
 import type { SourceTable } from '../../model/trace/trace.ts';
@@ -63,8 +64,7 @@ export class TraceTexts {
       const named = `${file} ${kind} ${name}`;
       counts.set(named, (counts.get(named) ?? 0) + 1);
       const key = `${counts.get(named)} ${named}`;
-      if (!this.#firstVersions.has(key)) this.#firstVersions.set(key, this.firstVersionOf.length);
-      this.firstVersionOf.push(this.#firstVersions.get(key)!);
+      this.firstVersionOf.push(entryOf(this.#firstVersions, key, () => this.firstVersionOf.length));
     }
   }
 

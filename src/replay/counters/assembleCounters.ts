@@ -6,16 +6,17 @@
 //                 ▸ for each JavaScript thread: CPU, event loop, loop delay, heap
 //                 ▸ runtime threads ▸ one lane for each other OS thread
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import { threadPoolSizeOf } from '../../model/stored/machine.ts';
 import { type CounterSeries, type CounterTable, counterScale, noCounters, poolLaneName } from '../../model/trace/counters.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import { Times } from '../../model/trace/times.ts';
 import type { Lane } from '../../model/trace/trace.ts';
-import { type CounterKind, codeOf, counterKinds } from '../../model/vocabulary.ts';
+import { type CounterKind, codeOf, counterKinds, spanKinds } from '../../model/vocabulary.ts';
 import type { RunMetadata } from '../assemble/assembleMetadata.ts';
 import type { LaneList } from '../assemble/laneList.ts';
+import type { KnownThread } from '../processes/processes.ts';
 import { type Activity, delaySeries, poolSeries } from './derivedCounters.ts';
-import { fullDetailOf, splitSeries } from './fullDetail.ts';
 import { type AssignedSeries, assignCounters, type ProcessCounters, type ThreadCounters } from './processCounters.ts';
 
 export interface AssembledCounters {
@@ -26,6 +27,8 @@ export interface AssembledCounters {
 
 /** Thread names of the libuv thread pool since libuv 1.50. Older versions don't name their threads. */
 const poolThread = /^libuv-worker/;
+/** Readers take time for each series, and a trace is untrusted. */
+const maxRanges = 200;
 
 /** Adds lanes only to processes with samples. O(samples + lanes), plus one pass over the activity. */
 export function assembleCounters(
@@ -167,4 +170,35 @@ function ofKinds(series: readonly AssignedSeries[], ...kinds: readonly CounterKi
 
 function scaleOf(kind: CounterKind): number {
   return kind === 'running' || kind === 'runnable' || kind === 'eventLoop' ? counterScale.part : counterScale.whole;
+}
+
+/**
+ * Limits counters that are computed from callbacks to the times in which callbacks were recorded. The last times in which none of the
+ * threads was at level `watch`, in order. O(changes of levels × their logarithm).
+ */
+function fullDetailOf(threads: readonly KnownThread[]): readonly TimeRange[] {
+  const watched = threads
+    .flatMap(({ replay }) => replay.levels.spansUntil(Infinity).filter(({ kind }) => spanKinds[kind] === 'watch'))
+    .sort((a, b) => a.startNs - b.startNs);
+  const ranges: TimeRange[] = [];
+  let fromNs = 0;
+  for (const { startNs, endNs } of watched) {
+    if (startNs > fromNs) ranges.push({ fromNs, toNs: startNs });
+    fromNs = Math.max(fromNs, endNs);
+  }
+  return [...ranges, { fromNs, toNs: Infinity }].slice(-maxRanges);
+}
+
+/** One series for each range in which `series` has values. */
+function splitSeries(series: AssignedSeries, ranges: readonly TimeRange[]): readonly AssignedSeries[] {
+  const { fromNs, value } = series;
+  return ranges.flatMap((range) => {
+    const endNs = Math.min(series.endNs, range.toNs);
+    if (range.fromNs === 0 && endNs === series.endNs) return [series];
+    if (range.fromNs >= endNs) return [];
+    const first = Math.max(0, countBefore(fromNs.length, (at) => fromNs[at] <= range.fromNs) - 1);
+    const end = countBefore(fromNs.length, (at) => fromNs[at] < endNs);
+    const times = fromNs.slice(first, end).map((time) => Math.max(time, range.fromNs));
+    return [{ ...series, fromNs: times, value: value.slice(first, end), endNs }];
+  });
 }

@@ -1,6 +1,7 @@
 // Finds what the launcher sampled about the OS threads of JavaScript threads.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { KnownThread } from '../processes/processes.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
 import type { SampledSeries } from './sampledSeries.ts';
@@ -30,8 +31,7 @@ export class SampledThreads {
         const other = running.get(key);
         if (series.kind !== 'runnable' || other === undefined) continue;
         const endNs = Number.isNaN(series.endNs) ? state.nowNs : series.endNs;
-        const threads = this.#threads.get(key) ?? [];
-        this.#threads.set(key, threads);
+        const threads = entryOf(this.#threads, key, () => []);
         if (endNs > (threads.at(-1)?.endNs ?? -1)) threads.push({ running: other, runnable: series, endNs });
       }
     }

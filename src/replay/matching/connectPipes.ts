@@ -3,8 +3,7 @@
 //   parent:  12.1p  own 9.70  child's 9.71         child:  12.1c  own 9.71        another child, given the parent's end:  13.0c  own 9.70
 //            └── side p of this pipe                       └── side c                                                      └── side p
 
-import { haveConsistentTimes } from './sideTimes.ts';
-import { type Connection, newSide, type StreamSide } from './streamSides.ts';
+import { type Connection, haveConsistentTimes, newSide, type StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
 interface PipeEnd {

@@ -1,7 +1,6 @@
 // Connects Unix sockets: matches the clients of a path with the connections that its server accepted, by order, times and byte counts.
 
-import { haveConsistentTimes } from './sideTimes.ts';
-import { type Connection, isComplete, newSide, type StreamSide } from './streamSides.ts';
+import { type Connection, haveConsistentTimes, isComplete, newSide, type StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
 interface Client {

@@ -1,6 +1,5 @@
 // Matches UDP datagrams, by the addresses of the sockets.
 
-import { matchInOrder } from './datagramOrder.ts';
 import { type MessageFacts, type MessageSink, undeliveredReason } from './messageList.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
@@ -21,6 +20,12 @@ type DeliveryStatus = 'undelivered' | 'received' | 'ambiguous';
 
 /** Maximum number of pairs of senders and receivers with the same two ports that are compared. */
 const maxPairs = 1_000_000;
+
+/** Range of the sent datagrams that a received one can be, as indexes of the first and the last; -1 if there are none. */
+interface CandidateRange {
+  readonly first: number;
+  readonly last: number;
+}
 
 /** Adds the messages of endpoints with the transport `udp`. O(messages + endpoints × endpoints with the same two ports). */
 export function matchDatagrams(threadEndpoints: readonly ThreadEndpoint[], messages: MessageSink): void {
@@ -144,3 +149,36 @@ function isForMany({ host }: Address): boolean {
   const first = Number.parseInt(host, 10);
   return (first >= 224 && first <= 239) || host.endsWith('.255') || /^\[ff/i.test(host);
 }
+
+// Matches the datagrams of a flow between two sockets of a machine, where datagrams can be lost but not reordered or duplicated.
+//
+//   sent (bytes)      5  7  7  9      The first possible match from the left and from the right are the same for 5 and 9, which makes
+//   received (bytes)  5  7     9      them certain. The received 7 may be either of the two.
+
+/** Returns the candidates for each datagram that `to` received. All are -1 if no assignment keeps the order. O(datagrams). */
+function matchInOrder(from: ThreadEndpoint, to: ThreadEndpoint): readonly CandidateRange[] {
+  const received = Array.from(to.in, (row) => ({ bytes: to.of.operations.bytes[row], timeNs: to.of.operations.timeNs[row] }));
+  // If the sender's records are incomplete, only datagrams up to its last record can be matched.
+  const known = from.of.complete ? received.length : received.findLastIndex(({ timeNs }) => timeNs <= from.of.endedNs) + 1;
+  const slackNs = from.thread === to.thread ? 0 : from.of.clockErrorNs + to.of.clockErrorNs;
+  const fits = (sent: number, { bytes, timeNs }: { readonly bytes: number; readonly timeNs: number }): boolean => {
+    const row = from.out[sent];
+    return from.of.operations.bytes[row] === bytes && from.of.operations.timeNs[row] <= timeNs + slackNs;
+  };
+  const first: number[] = [];
+  const last: number[] = [];
+  let sent = 0;
+  for (let index = 0; index < known; index++, sent++) {
+    while (sent < from.out.length && !fits(sent, received[index])) sent++;
+    if (sent >= from.out.length) return received.map(() => none);
+    first[index] = sent;
+  }
+  sent = from.out.length - 1;
+  for (let index = known - 1; index >= 0; index--, sent--) {
+    while (!fits(sent, received[index])) sent--;
+    last[index] = sent;
+  }
+  return received.map((_, index) => (index < known ? { first: first[index], last: last[index] } : none));
+}
+
+const none: CandidateRange = { first: -1, last: -1 };

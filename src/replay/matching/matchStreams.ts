@@ -1,11 +1,11 @@
 // Matches messages on byte streams. A message is one write, and its receive is the read that contains the last byte.
 
-import type { UnmatchedReason } from '../../model/vocabulary.ts';
-import { describePeer } from './describePeer.ts';
+import { assertUnreachable } from '../../model/assertUnreachable.ts';
+import { transportTraits } from '../../model/kinds/transports.ts';
+import type { HttpMark, UnmatchedReason } from '../../model/vocabulary.ts';
 import { Conversation, isHttp2, type MessageNames } from './httpConversation.ts';
-import { matchHeaders } from './matchHeaders.ts';
-import { type ConnectionSink, type MessageSink, undeliveredReason } from './messageList.ts';
-import { messageOperationKinds } from './messageOperations.ts';
+import { type ConnectionSink, type MessageFacts, type MessageSink, undeliveredReason } from './messageList.ts';
+import { operationCode } from './messageOperations.ts';
 import type { Connection, StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
@@ -85,12 +85,97 @@ function piecesOf(side: StreamSide, direction: 'out' | 'in'): readonly Piece[] {
     const rows = endpoint[direction];
     for (let index = 0; index < rows.length; index++) {
       const row = rows[index];
-      if (kind[row] !== writeCode && kind[row] !== readCode) continue;
+      if (kind[row] !== operationCode.write && kind[row] !== operationCode.read) continue;
       pieces.push({ endpoint, row, start: start[row], end: start[row] + bytes[row] });
     }
   }
   return side.threadEndpoints.length === 1 ? pieces : pieces.sort((a, b) => a.start - b.start);
 }
 
-const writeCode = messageOperationKinds.indexOf('write');
-const readCode = messageOperationKinds.indexOf('read');
+/**
+ * The peer of a stream's endpoint: an address, a path, or a text such as `process 12`. For the format of the keys, see
+ * docs/format.md.
+ */
+export function describePeer({ of, index }: ThreadEndpoint): string {
+  const { transport, key } = of.endpoints[index];
+  const { matching } = transportTraits[transport];
+  switch (matching) {
+    case 'tcpSockets':
+      return socketPeer(key);
+    case 'unixSockets':
+      return key.slice(key.indexOf(' ', key.indexOf(' ') + 1) + 1);
+    case 'pipes':
+      return pipePeer(key);
+    case 'ipcChannels':
+      return key.endsWith('p') ? `process ${key.slice(0, -1)}` : 'parent process';
+    case 'ports':
+    case 'broadcasts':
+    case 'datagrams':
+    case 'sharedMemory':
+      return ''; // not streams
+    default:
+      return assertUnreachable(matching);
+  }
+}
+
+/** In an HTTP/2 key, the number of the stream follows the address. */
+function socketPeer(key: string): string {
+  const start = key.indexOf('>') + 1;
+  const space = key.indexOf(' ', start);
+  return key.slice(start, space < 0 ? undefined : space);
+}
+
+const descriptors = ['stdin', 'stdout', 'stderr'];
+
+/** Returns for example `stdout of process 12` in the parent, and `stdout` in the child. */
+function pipePeer(key: string): string {
+  const [pid = '', rest = ''] = key.split('.');
+  const fd = Number.parseInt(rest, 10);
+  const name = descriptors[fd] ?? `descriptor ${fd}`;
+  return rest[String(fd).length] === 'p' ? `${name} of process ${pid}` : name;
+}
+
+/**
+ * Matches the requests and responses of HTTP/2. Their headers are messages of their own, separate from the bytes of the bodies. Matches
+ * headers by their order in the stream. A side sends a request or a response, or both for a server push. O(rows).
+ */
+function matchHeaders(near: StreamSide, far: Connection['far'], messages: MessageSink): void {
+  const one = near.threadEndpoints[0];
+  if (far === null || far === 'ambiguous') {
+    const reason = far === null ? 'peerNotTraced' : 'ambiguous';
+    for (const { row, facts } of headersOf(one, 'Sent')) messages.sent(one, row, reason, facts);
+    for (const { row, facts } of headersOf(one, 'Received')) messages.received(one, row, reason, facts);
+  } else {
+    matchHeadersFrom(one, far.threadEndpoints[0], messages);
+    matchHeadersFrom(far.threadEndpoints[0], one, messages);
+  }
+}
+
+function matchHeadersFrom(from: ThreadEndpoint, to: ThreadEndpoint, messages: MessageSink): void {
+  const sent = headersOf(from, 'Sent');
+  const received = headersOf(to, 'Received');
+  for (const [index, { row, facts }] of sent.entries()) {
+    const end = received[index];
+    if (end !== undefined) messages.pair(from, row, to, end.row, facts);
+    else messages.sent(from, row, undeliveredReason(to, from.of.operations.timeNs[row]), facts);
+  }
+  for (const { row, facts } of received.slice(sent.length)) messages.received(to, row, 'lost', facts);
+}
+
+interface Header {
+  readonly row: number;
+  readonly facts: MessageFacts;
+}
+
+/** Returns the headers that an endpoint sent or received, in order. */
+function headersOf(endpoint: ThreadEndpoint, direction: 'Sent' | 'Received'): readonly Header[] {
+  const kind = direction === 'Sent' ? operationCode.send : operationCode.receive;
+  const marks: readonly HttpMark[] = [`request${direction}`, `response${direction}`];
+  const names = endpoint.of.endpoints[endpoint.index].http.filter(({ mark }) => marks.includes(mark));
+  const rows = (direction === 'Sent' ? endpoint.out : endpoint.in).filter((row) => endpoint.of.operations.kind[row] === kind);
+  const peer = describePeer(endpoint);
+  return Array.from(rows, (row, index) => ({
+    row,
+    facts: { transport: 'http2', bytes: null, name: names[index]?.name ?? '', status: names[index]?.status, peer },
+  }));
+}

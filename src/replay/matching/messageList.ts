@@ -1,5 +1,6 @@
 // Creates matched and unmatched messages from the results of matching.
 
+import { entryOf } from '../../model/entryOf.ts';
 import { transportTraits } from '../../model/kinds/transports.ts';
 import type { Transport, UnmatchedReason } from '../../model/vocabulary.ts';
 import type { MatchedAccept, MatchedMessage, MessageEndpoint, ThreadMessages } from './messageOperations.ts';
@@ -108,8 +109,7 @@ class ServerPorts {
 
   /** The own port of a TCP socket, if its thread accepts connections or serves requests on it; otherwise 0. */
   of({ of, index }: ThreadEndpoint): number {
-    if (!this.#byThread.has(of)) this.#byThread.set(of, serverPortsOf(of.endpoints));
-    return this.#byThread.get(of)![index];
+    return entryOf(this.#byThread, of, () => serverPortsOf(of.endpoints))[index];
   }
 }
 

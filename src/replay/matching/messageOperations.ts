@@ -40,13 +40,13 @@ export interface HttpName extends ResponseFacts {
   readonly offset: number;
 }
 
-export const messageOperationKinds = ['send', 'receive', 'write', 'read'] as const;
-export type MessageOperationKind = (typeof messageOperationKinds)[number];
+export const operationCode = { send: 0, receive: 1, write: 2, read: 3 } as const;
+export type MessageOperationKind = keyof typeof operationCode;
 
 /** The sends and receives of a thread as columns, with one row each. */
 interface MessageOperations {
   readonly length: number;
-  /** Code in {@link messageOperationKinds}. */
+  /** Code in {@link operationCode}. */
   readonly kind: Uint8Array;
   readonly timeNs: Float64Array;
   /** Endpoint id. */

@@ -2,13 +2,13 @@
 
 import { firstRows } from '../../model/columns/firstRows.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
-import { empty, firstCapacity } from '../rows/growableColumns.ts';
+import { empty, firstCapacity, grown } from '../rows/growableColumns.ts';
 import {
   type HttpName,
   type MessageEndpoint,
   type MessageOperationKind,
-  messageOperationKinds,
   type Opening,
+  operationCode,
   type ThreadMessages,
 } from './messageOperations.ts';
 
@@ -87,15 +87,7 @@ export class MessageOperationsBuilder {
     if (known === undefined) return;
     const isNew = known.key === '' && known.sent === 0 && known.received === 0;
     const openedNs = isNew ? timeNs : known.openedNs;
-    this.#endpoints[index] = {
-      ...known,
-      code: transport,
-      transport: transports[transport] ?? 'pipe',
-      key,
-      openedNs,
-      sent,
-      received,
-    };
+    this.#endpoints[index] = { ...known, code: transport, transport: transports[transport] ?? 'pipe', key, openedNs, sent, received };
   }
 
   /** Returns the transport's code; 0 if the endpoint is unknown. */
@@ -144,7 +136,7 @@ export class MessageOperationsBuilder {
     if (of === undefined || transports[of.code] === undefined) return -1;
     const row = this.#length++;
     if (row === this.#kind.length) this.#grow();
-    this.#kind[row] = messageOperationKinds.indexOf(kind);
+    this.#kind[row] = operationCode[kind];
     this.#timeNs[row] = timeNs;
     this.#endpoint[row] = index + 1;
     this.#event[row] = event;
@@ -182,16 +174,12 @@ export class MessageOperationsBuilder {
 
   #grow(): void {
     const capacity = Math.max(firstCapacity, this.#kind.length * 2);
-    const wider = <TypedArray extends { set(from: TypedArray): void }>(column: TypedArray, into: TypedArray): TypedArray => {
-      into.set(column);
-      return into;
-    };
-    this.#kind = wider(this.#kind, new Uint8Array(capacity));
-    this.#timeNs = wider(this.#timeNs, new Float64Array(capacity));
-    this.#endpoint = wider(this.#endpoint, new Uint32Array(capacity));
-    this.#event = wider(this.#event, new Uint32Array(capacity));
-    this.#start = wider(this.#start, new Float64Array(capacity));
-    this.#bytes = wider(this.#bytes, new Float64Array(capacity));
-    this.#ordinal = wider(this.#ordinal, new Uint32Array(capacity));
+    this.#kind = grown(this.#kind, capacity);
+    this.#timeNs = grown(this.#timeNs, capacity);
+    this.#endpoint = grown(this.#endpoint, capacity);
+    this.#event = grown(this.#event, capacity);
+    this.#start = grown(this.#start, capacity);
+    this.#bytes = grown(this.#bytes, capacity);
+    this.#ordinal = grown(this.#ordinal, capacity);
   }
 }

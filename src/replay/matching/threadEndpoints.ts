@@ -1,10 +1,7 @@
 // Lists the endpoints of all threads, with the sends and receives of each.
 
 import { empty } from '../rows/growableColumns.ts';
-import { messageOperationKinds, type ThreadMessages } from './messageOperations.ts';
-
-const receiveCode = messageOperationKinds.indexOf('receive');
-const readCode = messageOperationKinds.indexOf('read');
+import { operationCode, type ThreadMessages } from './messageOperations.ts';
 
 export interface ThreadEndpoint {
   /** Index of the thread; `of` contains its messages. */
@@ -33,7 +30,7 @@ function sortByEndpoint({ operations, endpoints }: ThreadMessages): (bucket: num
   const starts = new Uint32Array(endpoints.length * 2 + 1);
   const bucketOf = (row: number): number => {
     const kind = operations.kind[row];
-    return (operations.endpoint[row] - 1) * 2 + (kind === receiveCode || kind === readCode ? 1 : 0);
+    return (operations.endpoint[row] - 1) * 2 + (kind === operationCode.receive || kind === operationCode.read ? 1 : 0);
   };
   for (let row = 0; row < operations.length; row++) starts[bucketOf(row) + 1]++;
   for (let bucket = 1; bucket < starts.length; bucket++) starts[bucket] += starts[bucket - 1];

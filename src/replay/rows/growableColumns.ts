@@ -35,18 +35,16 @@ export abstract class GrowableColumns {
   }
 }
 
-function grown(column: TypedArray, capacity: number): TypedArray {
-  const larger = new (column.constructor as new (length: number) => TypedArray)(capacity);
+/** Returns a copy with `capacity` rows. */
+export function grown<Column extends TypedArray>(column: Column, capacity: number): Column {
+  const larger = new (column.constructor as new (length: number) => Column)(capacity);
   larger.set(column);
   return larger;
 }
 
 export type TypedArray = Float64Array | Uint32Array | Int32Array | Uint16Array | Uint8Array;
 
-/**
- * Typed arrays that are used as columns.
- * Moves the given rows to the start of `column`, and clears the others. `rows`: ascending. O(length).
- */
+/** Moves the given rows to the start of `column`, and clears the others. `rows`: ascending. O(length). */
 function keepRowsOf(column: TypedArray, rows: Uint32Array): void {
   // Moves consecutive rows together, because access to single items is slow in a function that sees all types of arrays.
   for (let from = 0, end = 1; from < rows.length; from = end++) {

@@ -1,5 +1,6 @@
 // Represents wake-ups through shared memory as messages from `Atomics.notify` to `Atomics.wait`.
 
+import { entryOf } from '../../model/entryOf.ts';
 import { codeOf, transports, type UnmatchedReason } from '../../model/vocabulary.ts';
 import type { MatchedMessage } from '../matching/messageOperations.ts';
 import { type BufferIdentities, identifyBuffers, type SharingThread } from './identifyBuffers.ts';
@@ -49,9 +50,7 @@ function groupByLocation(threads: readonly WakingThread[], identities: BufferIde
   const locationOf = (thread: number, { buffer, offset }: Sleep | Notify): WaitLocation => {
     const { process, sharing } = threads[thread];
     const key = `${process} ${sharing.buffers[buffer - 1]?.bytes} ${offset}`;
-    const known = locations.get(key) ?? { process, sleeps: [], notifies: [] };
-    locations.set(key, known);
-    return known;
+    return entryOf(locations, key, () => ({ process, sleeps: [], notifies: [] }));
   };
   threads.forEach(({ sharing }, thread) => {
     const at = <Of extends Sleep | Notify>(of: Of): Located<Of> => ({ of, identity: identities[thread][of.buffer - 1] ?? 0 });

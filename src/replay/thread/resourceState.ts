@@ -21,3 +21,8 @@ export interface Resource {
   /** Of a socket. */
   opening?: Opening;
 }
+
+/** An open resource that has not become a task yet. */
+export function createResource(type: ResourceType, createdNs: number, parent: number, site: number, server: Resource | null): Resource {
+  return { type, createdNs, parent, site, task: -1, reentryCount: 0, server, isOpen: true, hasClients: false };
+}

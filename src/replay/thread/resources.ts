@@ -6,6 +6,7 @@ import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
 import type { Stalls } from '../stalls/stalls.ts';
 import type { Resource } from './resourceState.ts';
+import { createResource } from './resourceState.ts';
 import { type ResourceType, resourceType } from './resourceTypes.ts';
 import type { Settling } from './settling.ts';
 import type { ThreadTasks } from './threadTasks.ts';
@@ -91,8 +92,7 @@ export class Resources {
     thread.nowNs = time;
     const running = thread.stack.task;
     const parent = running >= 0 ? running : (creator?.task ?? -1);
-    const server = creator?.server ?? null;
-    const resource: Resource = { type, createdNs: time, parent, site, task: -1, reentryCount: 0, server, isOpen: true, hasClients: false };
+    const resource = createResource(type, time, parent, site, creator?.server ?? null);
     if (type.life === 'listener') resource.server = resource;
     this.#resources.set(asyncId, resource);
     if (isAccepted) this.#accepted = resource;
@@ -156,17 +156,8 @@ export class Resources {
       this.#repeating.add(asyncId);
       this.#thread.promises.needsRemoved = true;
     }
-    const resource: Resource = {
-      type: unknownType,
-      createdNs,
-      parent: -1,
-      site: 0,
-      task: -1,
-      reentryCount: 0,
-      server: null,
-      isOpen: false,
-      hasClients: false,
-    };
+    const resource = createResource(unknownType, createdNs, -1, 0, null);
+    resource.isOpen = false;
     this.#resources.set(asyncId, resource);
     return resource;
   }

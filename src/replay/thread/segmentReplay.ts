@@ -1,11 +1,12 @@
 // Replays one segment into the tables of a run, up to its first damage.
 
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { TraceFormatError } from '../../model/errors.ts';
+import type { Frame } from '../../model/stored/segment.ts';
 import { op } from '../../model/wire/opcodes.ts';
 import type { ThreadInput } from '../assemble/assembleMetadata.ts';
 import type { RunRows } from '../rows/runRows.ts';
 import { createRows } from '../rows/runRows.ts';
-import { replayUntilDamage } from './replayUntilDamage.ts';
 import { ThreadReplay } from './threadReplay.ts';
 
 export class SegmentReplay implements ThreadInput {
@@ -25,5 +26,23 @@ export class SegmentReplay implements ThreadInput {
       next = this.replay.push(frame, from, until);
     });
     return next;
+  }
+}
+
+/** Replays frames until the first unreadable record. @returns a description of the damage; null if all records were read */
+export function replayFrames(thread: ThreadReplay, frames: Iterable<Pick<Frame, 'payload'>>): string | null {
+  return replayUntilDamage(() => {
+    for (const { payload } of frames) thread.push(payload);
+  });
+}
+
+/** Calls `push`, and converts a TraceFormatError to its message. @returns null if there was no error */
+export function replayUntilDamage(push: () => void): string | null {
+  try {
+    push();
+    return null;
+  } catch (error) {
+    if (!(error instanceof TraceFormatError)) throw error;
+    return error.message;
   }
 }

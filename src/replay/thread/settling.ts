@@ -107,7 +107,12 @@ export class Settling {
 }
 
 /**
- * Finds the causes of promises that Node.js settles with its internal `finally`. Its implementation uses a subclass of Promise, and V8 does not report the parents of such promises:  SafePromisePrototypeFinally(P, f) = new Promise((a, b) => new SafePromise((a, b) => P.then(a, b)).finally(f).then(a, b)) A                     A+1                       A+2          A+3        A+4  Node.js uses it for timers with a signal and for closing files.
+ * Finds the causes of promises that Node.js settles with its internal `finally`, as for timers with a signal and for closing files.
+ * Its implementation uses a subclass of Promise, and V8 does not report the parents of such promises:
+ *
+ *   SafePromisePrototypeFinally(P, f) = new Promise((a, b) => new SafePromise((a, b) => P.then(a, b)).finally(f).then(a, b))
+ *                                       A                     A+1                       A+2          A+3        A+4
+ *
  * Returns P if `promise` is the `A` of such a pattern and is being settled by `reaction` (`A+4`); otherwise 0. The match is reliable: the
  * five promises were created in sequence, the last one settles the first, and `A+1` was settled because of the parent of `A+2`.
  */

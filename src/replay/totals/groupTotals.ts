@@ -1,13 +1,10 @@
 // Computes the totals of each task group, and lists the tasks that never settled.
 
 import { isBackgroundTask } from '../../model/backgroundTask.ts';
-import { outcomeCode, taskCode } from '../../model/codes.ts';
+import { functionCodes, outcomeCode, taskCode } from '../../model/codes.ts';
 import type { GroupTotals, PendingTotals } from '../../model/trace/runTotals.ts';
-import { taskCodesOf } from '../../model/vocabulary.ts';
 import { compareTasks, firstOfGroups } from './compareTasks.ts';
 import type { ThreadTotals } from './threadTotals.ts';
-
-const functionCodes = taskCodesOf('function');
 
 /** Returns the groups that have tasks, in order. O(tasks). */
 export function groupTotals({ replay, tasks, removed }: ThreadTotals): readonly GroupTotals[] {

@@ -7,6 +7,7 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import type { Resource } from '../thread/resourceState.ts';
+import { createResource } from '../thread/resourceState.ts';
 import type { ResourceStore } from '../thread/resources.ts';
 import { resourceType } from '../thread/resourceTypes.ts';
 import type { ThreadTasks } from '../thread/threadTasks.ts';
@@ -78,17 +79,9 @@ export class PendingTimers extends GrowableColumns implements ResourceStore {
     this.#thread.openWait(task, createdNs, reasonCode.start, site);
     this.#waits.count--;
     this.#removed.takeBack(group);
-    return {
-      type: timerType,
-      createdNs,
-      parent,
-      site,
-      task,
-      reentryCount: 0,
-      server: this.#servers[row],
-      isOpen: true,
-      hasClients: false,
-    };
+    const resource = createResource(timerType, createdNs, parent, site, this.#servers[row]);
+    resource.task = task;
+    return resource;
   }
 
   list(): readonly number[] {

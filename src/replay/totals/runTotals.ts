@@ -4,19 +4,22 @@ import { spanCode } from '../../model/codes.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
 import type { RunTotals, StallTotals } from '../../model/trace/runTotals.ts';
-import { spanKinds } from '../../model/vocabulary.ts';
+import { codeOf, spanKinds, transports, unmatchedReasons } from '../../model/vocabulary.ts';
+import type { RunMetadata } from '../assemble/assembleMetadata.ts';
 import { assembleMetadata, type ThreadPart } from '../assemble/assembleMetadata.ts';
 import { assembleSpans } from '../assemble/assembleSpans.ts';
 import { LaneList } from '../assemble/laneList.ts';
+import { pairMessages } from '../assemble/pairMessages.ts';
 import { TraceTexts } from '../assemble/traceTexts.ts';
 import { assembleCounters } from '../counters/assembleCounters.ts';
 import type { Activity } from '../counters/derivedCounters.ts';
+import type { MatchedMessage } from '../matching/messageOperations.ts';
 import type { ReplayOptions, SegmentInput } from '../replay.ts';
+import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import { RowBudget } from '../rows/rowBudget.ts';
 import { viewColumns } from '../rows/viewTables.ts';
 import { blameStalls } from '../stalls/blameStalls.ts';
 import { groupTotals, pendingTotals } from './groupTotals.ts';
-import { messageTotals } from './messageTotals.ts';
 import type { RowLimit } from './settledRows.ts';
 import { replayTotals, type ThreadTotals } from './threadTotals.ts';
 
@@ -139,4 +142,31 @@ function stallTotals(parts: readonly ThreadPart[], threads: readonly ThreadTotal
       name: task < 0 ? 0 : groups.list[tasks.group[task]].name,
     }));
   });
+}
+
+class MessageSizes extends GrowableColumns {
+  transport: Uint8Array = empty.uint8;
+  bytes: Float64Array = empty.float64;
+  reason: Uint8Array = empty.uint8;
+
+  add({ transport, bytes, reason }: Pick<MatchedMessage, 'transport' | 'bytes' | 'reason'>): void {
+    const row = this.nextRow();
+    this.transport[row] = codeOf(transports, transport);
+    this.bytes[row] = bytes ?? -1;
+    this.reason[row] = codeOf(unmatchedReasons, reason);
+  }
+}
+
+/** Lists the messages of a run with only their transports, sizes and errors. For the complexity, see {@link pairMessages}. */
+function messageTotals(metadata: RunMetadata): RunTotals['messages'] {
+  const rows = new MessageSizes();
+  const { wakes } = pairMessages(metadata, (message) => rows.add(message));
+  for (const { reason } of wakes) rows.add({ transport: 'atomics', bytes: null, reason });
+  const { length } = rows;
+  return {
+    count: length,
+    transport: rows.transport.subarray(0, length),
+    bytes: rows.bytes.subarray(0, length),
+    reason: rows.reason.subarray(0, length),
+  };
 }

@@ -2,7 +2,7 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
-import { SliceRows } from '../rows/sliceRows.ts';
+import { SliceRows } from '../rows/runRows.ts';
 import type { TaskSums } from './taskSums.ts';
 
 /** A time range whose slices are kept. */

@@ -2,7 +2,7 @@
 
 import { callbackKinds } from '../counters/derivedCounters.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
-import { WaitRows } from '../rows/waitRows.ts';
+import { WaitRows } from '../rows/runRows.ts';
 import type { TaskSums } from './taskSums.ts';
 
 /** Value of the `task` column in free rows. */

@@ -12,7 +12,7 @@ import { MessageOperationsBuilder } from '../matching/messageOperationsBuilder.t
 import type { SegmentInput } from '../replay.ts';
 import { EventRows } from '../rows/eventRows.ts';
 import type { RowBudget } from '../rows/rowBudget.ts';
-import { replayFrames } from '../thread/replayUntilDamage.ts';
+import { replayFrames } from '../thread/segmentReplay.ts';
 import { ThreadReplay } from '../thread/threadReplay.ts';
 import { PendingTimers } from './pendingTimers.ts';
 import { RemovedTasks } from './removedTasks.ts';

@@ -4,8 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
-import { findProcess, signalProcess } from '../../../src/host/system/processes.ts';
-import { descendantsOf, endProcesses } from '../../../src/host/system/processTree.ts';
+import { descendantsOf, endProcesses, findProcess, signalProcess } from '../../../src/host/system/processes.ts';
 
 const ignoringSigterm = "process.on('SIGTERM', () => {}); process.stdout.write('up'); setInterval(() => {}, 1000)";
 const parent = `const { spawn } = require('node:child_process');

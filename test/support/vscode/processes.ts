@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { descendantsOf } from '../../../src/host/system/processTree.ts';
+import { descendantsOf } from '../../../src/host/system/processes.ts';
 import type { Server } from './server.ts';
 
 /** Returns the descendants of the server whose command line contains all of `texts`. */

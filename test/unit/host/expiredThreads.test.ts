@@ -2,7 +2,7 @@
 
 import { readdirSync, utimesSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { deleteExpired, measureSegments } from '../../../src/host/launch/expiredThreads.ts';
+import { deleteExpired, measureSegments } from '../../../src/host/launch/runMonitor.ts';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { readManifest } from '../../../src/host/traces/readRecordedRun.ts';
 import { noLimits } from '../../../src/model/contract/launch.ts';

@@ -3,13 +3,13 @@
 import { describe, expect, it } from 'vitest';
 import {
   containerKind,
+  controlGroupLimits,
   countOf,
   describeLinux,
   describeMachine,
   processorTopology,
   virtualMachineKind,
 } from '../../../src/host/system/machine.ts';
-import { controlGroupLimits } from '../../../src/host/system/machineLimits.ts';
 import { threadPoolSizeOf } from '../../../src/model/stored/machine.ts';
 import { parseManifest } from '../../../src/model/stored/manifest.ts';
 import { manifest } from './recordedFolder.ts';

@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseSchedstat } from '../../../../src/host/sampling/osThread.ts';
 import { parseProcessorTimes, SampledMachine } from '../../../../src/host/sampling/sampledMachine.ts';
 import { SampledProcess } from '../../../../src/host/sampling/sampledProcess.ts';
+import { parseSchedstat } from '../../../../src/host/sampling/sampledThread.ts';
 import { SeriesLog } from '../../../../src/host/sampling/seriesLog.ts';
 import { estimateShares } from '../../../../src/host/sampling/timeShares.ts';
 import type { SampledSeries } from '../../../../src/replay/counters/sampledSeries.ts';

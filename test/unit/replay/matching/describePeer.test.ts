@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Transport } from '../../../../src/model/vocabulary.ts';
-import { describePeer } from '../../../../src/replay/matching/describePeer.ts';
+import { describePeer } from '../../../../src/replay/matching/matchStreams.ts';
 import { listThreadEndpoints } from '../../../../src/replay/matching/threadEndpoints.ts';
 import { SimulatedRun } from './simulatedRun.ts';
 
