@@ -1,5 +1,6 @@
 // What the variables and fields of a file stand for, by name: their values, and the modules that they come from.
 
+import { entryOf } from '../model/entryOf.ts';
 import { boundNames } from './declarations.ts';
 import { calleeName, lastSegment } from './names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
@@ -21,8 +22,7 @@ const bindingsByProgram = new WeakMap<Node, Bindings>();
 
 /** O(program) for the first call. */
 export function bindingsOf(program: Node): Bindings {
-  if (!bindingsByProgram.has(program)) bindingsByProgram.set(program, findBindings(program));
-  return bindingsByProgram.get(program)!;
+  return entryOf(bindingsByProgram, program, () => findBindings(program));
 }
 
 function findBindings(program: Node): Bindings {

@@ -4,9 +4,9 @@
 //   async function load(id)                                                 { await get(id); }
 
 import type { CompilerHelpers } from './compilerHelpers.ts';
-import { type FunctionParts, forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
+import type { FunctionNode } from './syntax.ts';
+import { forEachChild, is, isFunction, type Node, type NodeOf, someChild, unwrap } from './syntax.ts';
 
-type FunctionNode = Node & FunctionParts;
 type Call = NodeOf<'CallExpression'>;
 
 export interface CompiledFunctions {
@@ -83,11 +83,7 @@ function callerOf([, parent, block, owner]: readonly Node[]): FunctionNode | und
 /** The statements that compilers add declare temporary variables, default values and `_super`, which `Object.create` returns. */
 function mayNeedProbes(node: Node): boolean {
   if (is(node, 'CallExpression')) return !(is(node.callee, 'MemberExpression') && isNamed(node.callee.object, 'Object'));
-  let found = isFunction(node) || is(node, 'NewExpression');
-  forEachChild(node, (child) => {
-    found ||= mayNeedProbes(child);
-  });
-  return found;
+  return isFunction(node) || is(node, 'NewExpression') || someChild(node, mayNeedProbes);
 }
 
 function isNamed(node: Node | null | undefined, name: string): boolean {

@@ -1,6 +1,6 @@
 // Recognizes the functions that TypeScript, esbuild, Babel and swc add to a file when they compile `async` for an old target.
 
-import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { type CallNode, forEachChild, forEachNode, is, isFunction, type Node, unwrap } from './syntax.ts';
 
 /** What the function that is passed to a helper was compiled from. */
 type Role = 'async function' | 'async generator';
@@ -70,4 +70,30 @@ function helperName(callee: Node): string | undefined {
   const { property } = node;
   const name = is(property, 'Identifier') ? property.name : is(property, 'StringLiteral') ? property.value : undefined;
   return name === 'default' || name === '_' ? helperName(node.object) : name;
+}
+
+/**
+ * Removes the expressions that compilers put around a value from the tree, so that all visitors see the original. O(program) if it may have
+ * such expressions.
+ */
+export function hideCompilerWrappers(program: Node, source: string): void {
+  if (!/\b__name\(|\bexports\.([\w$]+) = \1\b/.test(source)) return;
+  forEachNode(program, (node) => {
+    const expression = wrappedBy(node);
+    const removed = { callee: null, arguments: null, left: null, right: null };
+    if (expression !== undefined) Object.assign(node, removed, expression);
+  });
+}
+
+function wrappedBy(node: Node): Node | undefined {
+  // esbuild keeps the name of a function: `__name(async () => {}, "run")`.
+  if (is(node, 'CallExpression'))
+    return nameOf(node.callee) === '__name' && is(node.arguments[1], 'StringLiteral') ? node.arguments[0] : undefined;
+  // Babel updates an exported variable: `exports.count = count = 1`.
+  if (!is(node, 'AssignmentExpression') || !is(node.left, 'MemberExpression') || !is(node.right, 'AssignmentExpression')) return undefined;
+  return nameOf(node.left.object) === 'exports' && nameOf(node.right.left) !== undefined ? node.right : undefined;
+}
+
+function nameOf(node: Node): string | undefined {
+  return is(node, 'Identifier') ? node.name : undefined;
 }

@@ -6,12 +6,12 @@
 
 import { taskVariable as c } from '../model/contract/debugging.ts';
 import { debugProbe, debugSyntax as probes, withoutStop } from '../model/source/probeSyntax.ts';
-import { beginCleanup } from './cleanups.ts';
-import { hasAwaitUsing, hasUsing } from './disposal.ts';
-import { type FunctionParts, forEachChild, is, isFunction, type Node, type NodeOf } from './syntax.ts';
+import { beginCleanup, hasAwaitUsing, hasUsing } from './cleanups.ts';
+import type { FunctionNode } from './syntax.ts';
+import { is, isFunction, type Node, type NodeOf, someChild } from './syntax.ts';
 import type { Scope, Walk } from './walk.ts';
 
-export function wrapDebuggedBody(node: Node & FunctionParts, body: Node, site: number, task: Scope, walk: Walk): void {
+export function wrapDebuggedBody(node: FunctionNode, body: Node, site: number, task: Scope, walk: Walk): void {
   const isBlock = is(body, 'BlockStatement');
   // A generator has no promise of its own, and that of a function is unknown if its parameters may have created others.
   const needsFinally = node.generator || node.params.some(containsCall) || (isBlock && hasUsing(body));
@@ -40,9 +40,5 @@ export function probeEmptyReturn(node: NodeOf<'ReturnStatement'>, scope: Scope, 
 
 function containsCall(node: Node): boolean {
   if (isFunction(node) || node.type === 'Decorator') return false;
-  let found = /^(?:Call|OptionalCall|New|Import|TaggedTemplate)Expression$/.test(node.type);
-  forEachChild(node, (child) => {
-    found ||= containsCall(child);
-  });
-  return found;
+  return /^(?:Call|OptionalCall|New|Import|TaggedTemplate)Expression$/.test(node.type) || someChild(node, containsCall);
 }

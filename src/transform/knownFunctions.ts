@@ -2,7 +2,7 @@
 // A call of such a name always runs the function's start probe first.
 
 import { boundNames, canBeBlock, declarationOf } from './declarations.ts';
-import { forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
+import { forEachNode, is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
 
 const noNames: ReadonlySet<string> = new Set();
 
@@ -17,7 +17,7 @@ export function findKnownFunctions(program: NodeOf<'Program'>, isLibrary: (node:
   if (knownFunctions.size === 0) return noNames;
   const seen = new Set<string>();
   let hasDynamicScope = false;
-  const visit = (node: Node): void => {
+  forEachNode(program, (node) => {
     hasDynamicScope ||=
       is(node, 'WithStatement') || (is(node, 'CallExpression') && is(node.callee, 'Identifier') && node.callee.name === 'eval');
     for (const name of declaredOrAssignedNames(node)) {
@@ -25,9 +25,7 @@ export function findKnownFunctions(program: NodeOf<'Program'>, isLibrary: (node:
       if (seen.has(name) || !knownFunctions.has(name)) knownFunctions.delete(name);
       seen.add(name);
     }
-    forEachChild(node, visit);
-  };
-  visit(program);
+  });
   return hasDynamicScope ? noNames : knownFunctions;
 }
 

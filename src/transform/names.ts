@@ -83,7 +83,7 @@ function sourceName(expression: Node): string | undefined {
 }
 
 /** Compilers turn the call of an imported function into `(0, module.name)(…)`. */
-function withoutReceiver(expression: Node): Node {
+export function withoutReceiver(expression: Node): Node {
   const node = unwrap(expression);
   return is(node, 'SequenceExpression') ? node.expressions.at(-1)! : node;
 }

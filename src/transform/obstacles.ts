@@ -6,10 +6,9 @@ import { startOf } from './locks/leases.ts';
 import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
 import { responseOf } from './parameters.ts';
-import { type FunctionParts, forEachChild, is, type Node } from './syntax.ts';
+import type { FunctionNode } from './syntax.ts';
+import { is, type Node, someChild } from './syntax.ts';
 import type { Walk } from './walk.ts';
-
-type FunctionNode = Node & FunctionParts;
 
 const streamMethod = /^_?(?:write|transform)$/;
 const stores = /^(?:push|unshift|add|set|on|once|subscribe|then|setTimeout|setInterval)$/;
@@ -45,9 +44,5 @@ function isKept(node: Node, response: string, ownNames: readonly string[], isSto
   const callee = is(node, 'CallExpression') ? node.callee : null;
   const owner = is(callee, 'MemberExpression') ? (lastSegment(callee.object)?.name ?? '') : '';
   const isStore = callee !== null && !ownNames.includes(owner) && stores.test(lastSegment(callee)?.name ?? '');
-  let found = false;
-  forEachChild(node, (child) => {
-    found ||= isKept(child, response, ownNames, isStored || (isStore && child !== callee));
-  });
-  return found;
+  return someChild(node, (child) => isKept(child, response, ownNames, isStored || (isStore && child !== callee)));
 }

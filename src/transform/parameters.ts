@@ -2,6 +2,7 @@
 
 import { hasWord, wordsOf } from '../model/words.ts';
 import { lastSegment } from './names.ts';
+import type { FunctionNode } from './syntax.ts';
 import { type FunctionParts, forEachChild, is, type Node } from './syntax.ts';
 
 /** As the documentation of Node.js, Express and Fastify writes them. */
@@ -12,7 +13,7 @@ const takesNodeCallback =
   /^(?:(?:read|write|append|copy)File|readdir|l?stat|access|mkdir|rm|unlink|rename|exec(?:File)?|pbkdf2|scrypt|randomBytes|g(?:un)?zip|lookup|pipeline)$/;
 
 /** The parameter that may be the response to a request. */
-export function responseOf(node: Node & FunctionParts, parent: Node, source: string): string | undefined {
+export function responseOf(node: FunctionNode, parent: Node, source: string): string | undefined {
   if (node.params.length < 2 || node.params.length > 4) return undefined;
   const names = node.params.map((each) => (is(each, 'Identifier') ? each.name : '?'));
   const response = handlerParameters.exec(names.join())?.[1];

@@ -1,9 +1,8 @@
 // Parses source text with Babel, with the syntax plugins that each kind of file needs.
 
 import { type ParserOptions, parse as parseWithBabel } from '@babel/parser';
+import type { SourceFormat } from '../model/source/edits.ts';
 import type { NodeOf } from './syntax.ts';
-
-export type SourceFormat = 'module' | 'commonjs' | 'unambiguous';
 
 /** The tree has nodes for parentheses. @throws SyntaxError if the source does not parse */
 export function parse(source: string, fileName: string, format: SourceFormat): NodeOf<'Program'> {

@@ -1,10 +1,9 @@
 // Visitors of classes, properties, identifiers and blocks: they maintain names and scopes for the other visitors.
 
-import { resumeAfter } from './cleanups.ts';
-import { hasAwaitUsing, hasUsing } from './disposal.ts';
+import { hasAwaitUsing, hasUsing, resumeAfter } from './cleanups.ts';
 import { nameOf } from './names.ts';
 import { is, isErased, isFunction, type Node, type NodeOf } from './syntax.ts';
-import { collectMergedDeclarations } from './typescript/mergedDeclarations.ts';
+import { collectMergedDeclarations } from './typescript/namespaces.ts';
 import { desugarParameterProperties } from './typescript/parameterProperties.ts';
 import { classScope, type Scope, type Walk } from './walk.ts';
 

@@ -2,9 +2,8 @@
 
 import { addAwaitedEvent } from './awaitedEvents.ts';
 import { callbackApiName } from './awaits/callbackApis.ts';
-import { beginCleanup, resumeAfter } from './cleanups.ts';
+import { beginCleanup, isAwaitUsing, resumeAfter } from './cleanups.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
-import { isAwaitUsing } from './disposal.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
 import { lastSegment } from './names.ts';
 import { is, type Node, type NodeOf, unwrap } from './syntax.ts';

@@ -158,6 +158,7 @@ interface Syntax {
 type ImportSpecifierType = 'ImportSpecifier' | 'ImportDefaultSpecifier' | 'ImportNamespaceSpecifier';
 
 export type NodeType = keyof Syntax;
+export type FunctionNode = Node & FunctionParts;
 export type CallNode = NodeOf<'CallExpression' | 'OptionalCallExpression' | 'NewExpression'>;
 export type NodeOf<Type extends NodeType> = Type extends NodeType ? Node & Syntax[Type] & { readonly type: Type } : never;
 
@@ -165,7 +166,7 @@ export function is<Type extends NodeType>(node: Maybe<Node>, ...types: readonly 
   return node !== null && node !== undefined && (types as readonly string[]).includes(node.type);
 }
 
-export function isFunction(node: Node): node is Node & FunctionParts {
+export function isFunction(node: Node): node is FunctionNode {
   return is(
     node,
     'FunctionDeclaration',
@@ -206,6 +207,24 @@ export function forEachChild(node: Node, visit: (child: Node) => void): void {
       for (const item of value) if (isNode(item)) visit(item);
     } else if (isNode(value)) visit(value);
   }
+}
+
+/** Whether `test` accepts one of the children that {@link forEachChild} visits. */
+export function someChild(node: Node, test: (child: Node) => boolean): boolean {
+  let found = false;
+  forEachChild(node, (child) => {
+    found ||= test(child);
+  });
+  return found;
+}
+
+/** Calls `visit` for `root` and everything in it, parents first. */
+export function forEachNode(root: Node, visit: (node: Node) => void): void {
+  const descend = (node: Node): void => {
+    visit(node);
+    forEachChild(node, descend);
+  };
+  descend(root);
 }
 
 function isNode(value: unknown): value is Node {

@@ -1,6 +1,6 @@
 // Parses a source file and returns the edits that instrument it. The entry point of the transformer's bundle.
 
-import type { Instrumentation } from '../model/source/edits.ts';
+import type { Instrumentation, TransformRequest } from '../model/source/edits.ts';
 import { needsTransform } from '../model/source/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../model/source/probeSyntax.ts';
 import { findIgnoredCalls } from './awaits/ignoredCalls.ts';
@@ -8,13 +8,12 @@ import { findIndependentAwaits } from './awaits/independentAwaits.ts';
 import { findPauses } from './awaits/pauses.ts';
 import { bindingsOf } from './bindings.ts';
 import { restoreAsyncFunctions } from './compiledAsync.ts';
-import { findCompilerHelpers } from './compilerHelpers.ts';
-import { hideCompilerWrappers } from './compilerWrappers.ts';
+import { findCompilerHelpers, hideCompilerWrappers } from './compilerHelpers.ts';
 import { EditList } from './editList.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { visitWithLockProbes } from './locks/lockProbes.ts';
 import { planLockProbes } from './locks/planLockProbes.ts';
-import { parse, type SourceFormat } from './parse.ts';
+import { parse } from './parse.ts';
 import { addAccessProbes } from './sharedState/accessProbes.ts';
 import { addContextProbes } from './sharedState/contextProbes.ts';
 import { findFlows } from './sharedState/flows.ts';
@@ -30,22 +29,6 @@ import { planWatchProbes } from './watchCalls.ts';
 
 export { findTest } from './findTest.ts';
 export { findModuleFacts } from './moduleFacts.ts';
-
-export interface TransformRequest {
-  readonly source: string;
-  /** Its extension selects the syntax: TypeScript, JSX. */
-  readonly fileName: string;
-  /** How Node.js runs the file; `unambiguous` if that depends on its syntax. */
-  readonly format: SourceFormat;
-  /** Node.js will strip the types of the result, so syntax that can't be stripped (such as enums) is rewritten. */
-  readonly typescript: boolean;
-  /** Whether a TypeScript import is removed if none of its names is used as a value. Otherwise only the names are. */
-  readonly removesUnusedImports?: boolean | undefined;
-  /** Whether to insert slower probes that don't change where a debugger stops. */
-  readonly isDebugged?: boolean;
-  /** Whether the code at a position of a bundle comes from a library. Its functions and calls get no probes. Counts from 1. */
-  readonly isLibraryAt?: ((line: number, column: number) => boolean) | undefined;
-}
 
 /**
  * Returns edits that insert probes without changing the program's behavior. They keep all line breaks, and insert only ASCII. O(source).

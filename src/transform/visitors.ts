@@ -3,7 +3,7 @@
 import { visitExpressionStatement } from './awaitedEvents.ts';
 import { visitDeclarator, visitIgnoredCall } from './awaits/visitIgnoredCall.ts';
 import { visitCall } from './calls.ts';
-import { visitVariables } from './disposal.ts';
+import { visitVariables } from './cleanups.ts';
 import { visitFunction } from './functions.ts';
 import { visitNew } from './sharedState/contextProbes.ts';
 import {

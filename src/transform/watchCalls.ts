@@ -2,18 +2,16 @@
 
 import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
-import { forEachChild, is, isFunction, type Node } from './syntax.ts';
+import { forEachNode, is, isFunction, type Node } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
 export function planWatchProbes(program: Node, walk: Walk): void {
   if (!/\bwatch\(/.test(walk.source)) return;
-  const visit = (node: Node): void => {
+  forEachNode(program, (node) => {
     const value = unquotedValueOf(node);
     if (value && startsWatching(value) && !walk.isLibrary(value))
       planProbe(value, 'watchRequested', walk.edits.site('call', 'watch', value), '', walk);
-    forEachChild(node, visit);
-  };
-  visit(program);
+  });
 }
 
 /** An expression that V8 does not quote in error messages. */

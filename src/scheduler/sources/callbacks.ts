@@ -1,10 +1,12 @@
 // Intercepts the callbacks that native code makes, and holds them with everything that they need later.
 
+import { createHook } from 'node:async_hooks';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
+import { stepTraits } from '../../model/schedule/stepKinds.ts';
 import type { Internals, Method } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Arrival } from '../operations.ts';
-import { DestroyHooks } from './destroyHooks.ts';
+import { proxyMethod } from '../proxyMethod.ts';
 import type { Ports } from './ports.ts';
 import type { Resource, Resources } from './resources.ts';
 import type { Sockets } from './sockets.ts';
@@ -35,6 +37,8 @@ interface CallbackParts extends LoopParts {
   /** Called for each callback that is not held. */
   readonly onOtherCallback: () => void;
 }
+
+type Hook = Record<symbol, ((asyncId: number) => void) | undefined>;
 
 export class Callbacks {
   readonly #internals: Internals;
@@ -141,5 +145,43 @@ export class Callbacks {
     const result: unknown = Reflect.apply(callback, self, args);
     hooks.emitAfter(asyncId);
     return result;
+  }
+}
+
+/** Keeps the program's `destroy` hooks from running before a held callback. Libraries such as cls-hooked would lose its context. */
+class DestroyHooks {
+  /** By async id: the number of held callbacks, and the hooks that wait for them. */
+  readonly #held = new Map<number, { count: number; readonly postponed: (() => void)[] }>();
+  #hasHooks = false;
+
+  constructor({ hooks: { symbols } }: Internals) {
+    const wrapped = new WeakSet<Hook>();
+    proxyMethod(Object.getPrototypeOf(createHook({})), 'enable', (enable, self) => {
+      const hook = self as Hook;
+      const destroy = hook[symbols.destroy_symbol];
+      if (destroy !== undefined && !wrapped.has(hook)) {
+        wrapped.add(hook);
+        hook[symbols.destroy_symbol] = (asyncId) => {
+          if (this.#held.has(asyncId)) this.#held.get(asyncId)!.postponed.push(() => destroy.call(hook, asyncId));
+          else destroy.call(hook, asyncId);
+        };
+        this.#hasHooks = true;
+      }
+      return enable.call(hook);
+    });
+  }
+
+  /** Returns an arrival that runs the postponed hooks after the last callback of its resource. Input is followed by a close callback. */
+  postpone(asyncId: number, arrival: Arrival): Arrival {
+    if (!this.#hasHooks || stepTraits[arrival.kind].isInput) return arrival;
+    const entry = this.#held.get(asyncId) ?? { count: 0, postponed: [] };
+    this.#held.set(asyncId, entry);
+    entry.count++;
+    const run: Arrival['run'] = (bytes) => {
+      if (--entry.count === 0) this.#held.delete(asyncId);
+      arrival.run(bytes);
+      if (entry.count === 0) for (const destroy of entry.postponed) destroy();
+    };
+    return { ...arrival, run };
   }
 }

@@ -3,11 +3,11 @@
 import { createHook, executionAsyncResource } from 'node:async_hooks';
 import files from 'node:fs';
 import { Server } from 'node:net';
+import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Operation } from '../operations.ts';
 import { proxyMethod } from '../proxyMethod.ts';
 import type { Site, Sites } from '../sites.ts';
-import { findResourceType, needsRealTime, type ResourceType } from './resourceTypes.ts';
 
 export interface Resource {
   readonly type: string;
@@ -23,6 +23,45 @@ const deferringCalls = [
 ] as const;
 
 type Listener = (resource: object, known: Resource, asyncId: number) => void;
+
+interface ResourceType {
+  /** The kind of its callbacks, except for the close callback. */
+  readonly kind: StepKind;
+  /**
+   * What causes them. `pool`: the thread pool. `external`: another process or thread. `connect` and `write`: a request on a
+   * stream. `peer`: a socket or port in this thread or another. `self`: nothing that takes time.
+   */
+  readonly source: 'pool' | 'external' | 'connect' | 'write' | 'peer' | 'self';
+}
+
+const job: ResourceType = { kind: 'completion', source: 'pool' };
+
+const types: Readonly<Record<string, ResourceType>> = {
+  FSREQCALLBACK: job,
+  GETADDRINFOREQWRAP: job,
+  GETNAMEINFOREQWRAP: job,
+  ZLIB: job,
+  QUERYWRAP: { kind: 'completion', source: 'external' },
+  TCPWRAP: { kind: 'data', source: 'peer' },
+  PIPEWRAP: { kind: 'data', source: 'peer' },
+  TLSWRAP: { kind: 'data', source: 'external' },
+  UDPWRAP: { kind: 'data', source: 'external' },
+  TCPSERVERWRAP: { kind: 'connection', source: 'self' },
+  PIPESERVERWRAP: { kind: 'connection', source: 'self' },
+  TCPCONNECTWRAP: { kind: 'completion', source: 'connect' },
+  PIPECONNECTWRAP: { kind: 'completion', source: 'connect' },
+  WRITEWRAP: { kind: 'notification', source: 'write' },
+  SHUTDOWNWRAP: { kind: 'notification', source: 'write' },
+  MESSAGEPORT: { kind: 'message', source: 'peer' },
+  SIGNALWRAP: { kind: 'notification', source: 'self' },
+  FSEVENTWRAP: { kind: 'change', source: 'external' },
+  STATWATCHER: { kind: 'change', source: 'external' },
+  PROCESSWRAP: { kind: 'exit', source: 'external' },
+  WORKER: { kind: 'exit', source: 'external' },
+};
+
+/** Types that are not scheduled, and whose work in native code takes real time. */
+const nativeWork = /^(HTTP2SESSION|QUIC_|DTLS_|LOCKS)/;
 
 export class Resources {
   readonly #parts: LoopParts;
@@ -103,4 +142,16 @@ export class Resources {
     const server = steps.running === undefined ? this.#servers.get(triggerId) : undefined;
     return server === undefined ? steps.startOperation(type) : operations.create(this.#sites.derive(type, server.site), undefined);
   }
+}
+
+// The types of Node's async resources whose callbacks are scheduled. All others run when they arrive.
+
+/** The jobs of `node:crypto` end in REQUEST. */
+function findResourceType(type: string): ResourceType | undefined {
+  if (Object.hasOwn(types, type)) return types[type];
+  return /^[A-Z\d]+REQUEST$/.test(type) && type !== 'HTTPCLIENTREQUEST' ? job : undefined;
+}
+
+function needsRealTime(type: string): boolean {
+  return nativeWork.test(type);
 }

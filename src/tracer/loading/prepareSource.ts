@@ -1,10 +1,10 @@
 // Turns the source of a user file into the code that Node.js runs: compiles it if it needs that, and instruments it.
 
 import { stripTypeScriptTypes } from 'node:module';
+import type { SourceFormat } from '../../model/source/edits.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import { Module } from '../patching/nodeModules.ts';
 import { guarded } from '../patching/patchMethod.ts';
-import type { SourceFormat } from './editCache.ts';
 import type { InstrumentRequest } from './instrument.ts';
 import type { TypeScriptPlan } from './typescript/typeScriptFiles.ts';
 import { withoutWarnings } from './withoutWarnings.ts';

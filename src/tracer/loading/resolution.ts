@@ -3,6 +3,7 @@
 // Resolve hooks are visible in the stacks of Node's errors. So for `require` the tracer patches Node's file lookup instead,
 // and for `import` it registers a hook only when a file with such a specifier is loaded.
 
+import type { LoadFnOutput } from 'node:module';
 import { builtinModules, type ResolveFnOutput, type ResolveHookContext, type ResolveHookSync } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -13,7 +14,7 @@ import { Module } from '../patching/nodeModules.ts';
 import { realpathSync, statSync } from '../patching/originalFs.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import { registerTracerHooks } from './outermostHooks.ts';
-import { loadJsonModule } from './typescript/jsonModules.ts';
+import { readSource } from './sourceFiles.ts';
 import type { Resolver } from './typescript/tools.ts';
 
 type ResolveAsTypeScript = Resolver['resolveAsTypeScript'];
@@ -162,4 +163,30 @@ function existsInParents(folder: string, name: string): boolean {
 
 function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+}
+
+// Lets TypeScript files import JSON as compilers allow it: without an import attribute, and by the names of its properties.
+
+/** Returns an ES module that exports the same object as `require` does. Undefined if the file is not valid JSON. */
+function loadJsonModule(url: string): LoadFnOutput | undefined {
+  const names = namesOf(readSource(fileURLToPath(url)) ?? '');
+  if (names === undefined) return undefined;
+  const source = [
+    "import { createRequire } from 'node:module';",
+    'const json = createRequire(import.meta.url)(import.meta.filename);',
+    'export default json;',
+    ...names.map((name, index) => `const v${index} = json[${name}]; export { v${index} as ${name} };`),
+  ];
+  return { format: 'module', source: source.join('\n'), shortCircuit: true };
+}
+
+/** As string literals. */
+function namesOf(json: string): readonly string[] | undefined {
+  try {
+    const value: unknown = JSON.parse(json.replace(/^\ufeff/, ''));
+    const names = typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.keys(value) : [];
+    return names.filter((name) => name !== 'default' && name.isWellFormed()).map((name) => JSON.stringify(name));
+  } catch {
+    return undefined;
+  }
 }

@@ -2,10 +2,14 @@
 //
 // The program executes what an entry contains. So an entry counts only if no other user could have written it, and if its checksum matches.
 
-import { join } from 'node:path';
+import { extname, join } from 'node:path';
+import type { Instrumentation, TransformRequest } from '../../model/source/edits.ts';
 import { readFileSync, writeFileSync } from '../patching/originalFs.ts';
 import { newCacheFile, readCacheFile, writeCacheFile } from './cacheFiles.ts';
 import { contentKey } from './contentKey.ts';
+
+/** Returns null if the file needs no edits. */
+export type Transform = (request: TransformRequest) => Instrumentation | null;
 
 /** If the folder can't be read or written, nothing is cached. */
 export class ResultCache {
@@ -48,4 +52,16 @@ function readEntry<T>(file: string): T | undefined {
 
 function encodeEntry(json: string): string {
   return `${contentKey(json)}\n${json}`;
+}
+
+/**
+ * Returns `transform` with its results cached in `folder`. If the folder can't be read or written, nothing is cached.
+ * @param version - identifies the build and the mode of the transformer: another one may return different edits for the same source
+ */
+export function cacheTransform(transform: Transform, folder: string, version: string): Transform {
+  const cache = new ResultCache(folder);
+  return (request) => {
+    const { source, fileName, format, typescript, removesUnusedImports = false } = request;
+    return cache.get([version, format, typescript, removesUnusedImports, extname(fileName), source], () => transform(request));
+  };
 }

@@ -3,8 +3,8 @@
 import { inPackages, testRunners } from '../../model/testRunners.ts';
 import { patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import { isStartedWith } from '../process/startOptions.ts';
-import type { Transform } from './editCache.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
+import type { Transform } from './resultCache.ts';
 
 /** Returns a function that reports whether V8 collects coverage. Vitest and Jest start that through the inspector. */
 export function watchCoverage(triggers: LoadTriggers, registerPatch: RegisterPatch): () => boolean {

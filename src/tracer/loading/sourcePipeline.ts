@@ -5,7 +5,6 @@ import type { Site } from '../../model/facts/sites.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { util } from '../patching/nodeUtil.ts';
-import { cacheTransform, type Transform } from './editCache.ts';
 import {
   acceptHandover,
   type Handover,
@@ -21,7 +20,7 @@ import type { LoadedSources } from './loadedSources.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
 import type { PrepareDependencies } from './prepareSource.ts';
 import { ImportResolution } from './resolution.ts';
-import { ResultCache } from './resultCache.ts';
+import { cacheTransform, ResultCache, type Transform } from './resultCache.ts';
 import { skipInstrumentation } from './skipInstrumentation.ts';
 import { readSource } from './sourceFiles.ts';
 import { type Compiler, cacheCompiler, cacheFacts, type FactFinder, type Resolver } from './typescript/tools.ts';

@@ -1,13 +1,14 @@
 // Records uncaught exceptions, unhandled rejections and signals as marks, and the thread's exit if they cause it.
 
+import { atob } from 'node:buffer';
 import { siteKinds } from '../../model/facts/sites.ts';
 import { codeOf, type MarkKind, markKinds } from '../../model/vocabulary.ts';
 import type { ErrorPlace } from '../loading/errorPlaces.ts';
+import { util } from '../patching/nodeUtil.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import { endRecording, prepareForFatalException } from '../process/exit.ts';
 import { installProcessEmit, type ProcessEvents } from '../process/processEmit.ts';
 import type { Recorder } from '../recorder.ts';
-import { describeError, nameError } from './describeError.ts';
 
 export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 'onIdle' | 'onUnhandledRejection'> {
   /** Called before the last record of a thread that has run out of work. */
@@ -19,6 +20,12 @@ export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 
 }
 
 const maxFrames = 5;
+/** Maximum length of a description, in UTF-16 units. */
+const maxTextLength = 500;
+const { isNativeError, isProxy } = util.types;
+const errorPrototype: object = Error.prototype;
+// Captured at startup, because the program may replace the getters.
+const domProperties = captureDomProperties();
 
 /**
  * Patches `process._fatalException`, which Node.js calls from C++ for every uncaught exception and every fatal unhandled
@@ -88,4 +95,56 @@ export class ErrorSites {
     this.#sites.set(key, site);
     return site;
   }
+}
+
+// Describes a thrown value without running code of the program: no getter, Proxy or `toString`.
+
+/** `TypeError: x is not a function` */
+function describeError(error: unknown): string {
+  if (typeof error !== 'object' && typeof error !== 'function') return String(error).slice(0, maxTextLength);
+  if (error === null) return 'null';
+  const message = isProxy(error) ? undefined : Object.getOwnPropertyDescriptor(error, 'message')?.value;
+  const text = typeof message === 'string' ? `${nameError(error)}: ${message}` : (describeDomException(error) ?? `${nameError(error)}: `);
+  return text.slice(0, maxTextLength);
+}
+
+/** The properties of `DOMException.prototype`. Reading the global variable would replace its lazy getter, which the program can see. */
+function captureDomProperties(): PropertyDescriptorMap {
+  try {
+    atob('!');
+    return {};
+  } catch (error) {
+    return Object.getOwnPropertyDescriptors(Object.getPrototypeOf(error));
+  }
+}
+
+function describeDomException(error: object): string | undefined {
+  try {
+    return `${Reflect.apply(domProperties.name!.get!, error, [])}: ${Reflect.apply(domProperties.message!.get!, error, [])}`;
+  } catch {
+    // The getters throw for all other objects.
+    return undefined;
+  }
+}
+
+/** The class of an error, or the type of another value. */
+function nameError(error: unknown): string {
+  const chain = prototypeChain(error);
+  if (!isNativeError(error) && !chain.includes(errorPrototype)) return typeof error;
+  const owner = chain.find((object) => Object.hasOwn(object, 'constructor'));
+  const errorClass: unknown = owner === undefined ? undefined : Object.getOwnPropertyDescriptor(owner, 'constructor')?.value;
+  const name: unknown =
+    typeof errorClass === 'function' && !isProxy(errorClass) ? Object.getOwnPropertyDescriptor(errorClass, 'name')?.value : '';
+  return typeof name === 'string' && name !== '' ? name : 'Error';
+}
+
+/** The value and its prototypes, up to the first Proxy. */
+function prototypeChain(value: unknown): readonly object[] {
+  const chain: object[] = [];
+  let object = value;
+  while ((typeof object === 'object' || typeof object === 'function') && object !== null && !isProxy(object)) {
+    chain.push(object);
+    object = Object.getPrototypeOf(object);
+  }
+  return chain;
 }

@@ -2,7 +2,7 @@
 
 import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
-import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
+import { defineEndpoint, type MessageRecorder, noPorts } from './messageRecorder.ts';
 import { type Address, formatAddress } from './socketIdentity.ts';
 
 interface DatagramHandle {
@@ -12,8 +12,6 @@ interface DatagramHandle {
 
 /** With more peers per socket, the endpoints are forgotten and defined again when needed. */
 const maxPeers = 65_536;
-
-const noPorts: readonly number[] = [];
 
 /** Records every UDP socket that is created after this call. */
 export function installDatagrams(recorder: MessageRecorder, resources: AsyncResources, registerPatch: RegisterPatch): void {

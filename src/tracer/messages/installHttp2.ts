@@ -8,6 +8,7 @@ import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { recordHttp, subscribe, withoutSecrets } from './httpNames.ts';
 import type { FollowedStreams } from './installStreams.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
+import { noPorts } from './messageRecorder.ts';
 import { tcpIdentity } from './socketIdentity.ts';
 import type { Stream, StreamHandle, Streams } from './streams.ts';
 import { dataProperty } from './transferList.ts';
@@ -17,8 +18,6 @@ interface Http2Stream {
   readonly id?: number;
   readonly session?: object;
 }
-
-const noPorts: readonly number[] = [];
 
 export function installHttp2(
   { streams, patch }: FollowedStreams,

@@ -1,48 +1,33 @@
 // Patches the MessagePort API to record new channels, sent and received messages, and ports that are transferred within the thread.
 
-import type * as workerThreads from 'node:worker_threads';
+import type { MessageChannel } from 'node:worker_threads';
+import { workerThreads } from '../patching/nodeModules.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
-import { defineEndpoint, type MessageRecorder, type SharedMemoryTracker } from './messageRecorder.ts';
+import { defineEndpoint, type MessageRecorder, noPorts, type SharedMemoryTracker } from './messageRecorder.ts';
 import { patchClass } from './patchClass.ts';
 import { isOpen, observePorts } from './portEvents.ts';
 import { asyncIdOf, type Ports } from './ports.ts';
 import { describeThreadMessage } from './threadMessages.ts';
 import { dataProperty, transferredPorts } from './transferList.ts';
 
-type Threads = typeof workerThreads;
-
-const noPorts: readonly number[] = [];
-
-export function installPorts(
-  threads: Threads,
-  ports: Ports,
-  recorder: MessageRecorder,
-  registerPatch: RegisterPatch,
-  memory: SharedMemoryTracker,
-): void {
+export function installPorts(ports: Ports, recorder: MessageRecorder, registerPatch: RegisterPatch, memory: SharedMemoryTracker): void {
   observePorts(ports, registerPatch);
   let channels = 0;
-  patchClass<workerThreads.MessageChannel>([threads, globalThis], 'MessageChannel', registerPatch, ({ port1, port2 }) => {
+  patchClass<MessageChannel>([workerThreads, globalThis], 'MessageChannel', registerPatch, ({ port1, port2 }) => {
     if (recorder.isSuppressed) return;
     ports.takeNewPorts();
-    const key = `${threads.threadId}.${++channels}`;
+    const key = `${workerThreads.threadId}.${++channels}`;
     ports.follow(port1, defineEndpoint(recorder, 'messagePort', `${key}a`));
     ports.follow(port2, defineEndpoint(recorder, 'messagePort', `${key}b`));
   });
-  patchPostMessage(threads, ports, recorder, registerPatch, memory);
-  patchReceiveMessageOnPort(threads, ports, registerPatch);
+  patchPostMessage(ports, recorder, registerPatch, memory);
+  patchReceiveMessageOnPort(ports, registerPatch);
   patchStructuredClone(ports, registerPatch);
 }
 
 /** If `postMessage` throws, for example because a value can't be cloned, nothing is sent or recorded. */
-function patchPostMessage(
-  threads: Threads,
-  ports: Ports,
-  recorder: MessageRecorder,
-  registerPatch: RegisterPatch,
-  memory: SharedMemoryTracker,
-): void {
+function patchPostMessage(ports: Ports, recorder: MessageRecorder, registerPatch: RegisterPatch, memory: SharedMemoryTracker): void {
   const recordSend = (endpoint: number, time: number, args: readonly unknown[]): void => {
     const value = args[0];
     const isThreadChannel = ports.isThreadChannel(endpoint);
@@ -53,7 +38,7 @@ function patchPostMessage(
     recorder.begin(moved.length * 2).send(time, endpoint, code, moved);
     ports.takeNewPorts(); // Discards the ports that Node creates to transfer a stream.
   };
-  replaceFunction(threads.MessagePort.prototype, 'postMessage', registerPatch, () => ({
+  replaceFunction(workerThreads.MessagePort.prototype, 'postMessage', registerPatch, () => ({
     apply(target, port: object, args) {
       const endpoint = ports.endpointOf(port) ?? ports.recognize(port);
       if (endpoint === undefined) return Reflect.apply(target, port, args);
@@ -65,8 +50,8 @@ function patchPostMessage(
   }));
 }
 
-function patchReceiveMessageOnPort(threads: Threads, ports: Ports, registerPatch: RegisterPatch): void {
-  replaceFunction(threads, 'receiveMessageOnPort', registerPatch, () => ({
+function patchReceiveMessageOnPort(ports: Ports, registerPatch: RegisterPatch): void {
+  replaceFunction(workerThreads, 'receiveMessageOnPort', registerPatch, () => ({
     apply(target, self, args) {
       ports.takeNewPorts();
       const taken = Reflect.apply(target, self, args);
@@ -99,7 +84,7 @@ function patchStructuredClone(ports: Ports, registerPatch: RegisterPatch): void 
 }
 
 /** A port in another context has a prototype of its own, so only the async hook reports its messages. */
-export function installContextMoves(threads: Threads, ports: Ports, resources: AsyncResources, registerPatch: RegisterPatch): void {
+export function installContextMoves(ports: Ports, resources: AsyncResources, registerPatch: RegisterPatch): void {
   const followCopy = (original: object, port: object): void => {
     const endpoint = ports.release([original])[0]!;
     if (endpoint === 0) return;
@@ -112,7 +97,7 @@ export function installContextMoves(threads: Threads, ports: Ports, resources: A
     };
     resources.watch(asyncId, () => guarded(onCallback));
   };
-  replaceFunction(threads, 'moveMessagePortToContext', registerPatch, () => ({
+  replaceFunction(workerThreads, 'moveMessagePortToContext', registerPatch, () => ({
     apply(target, self, args) {
       const result = Reflect.apply(target, self, args);
       guarded(() => followCopy(args[0]!, result));

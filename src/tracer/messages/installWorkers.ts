@@ -1,7 +1,8 @@
 // Records the ports between a worker and its creator: `parentPort`, Node's internal ports, and ports in the worker's transfer list.
 
-import type * as workerThreads from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
 import type { StdioStream } from '../../model/wire/nodePorts.ts';
+import { workerThreads } from '../patching/nodeModules.ts';
 import { getSymbolProperty, guarded, type RegisterPatch } from '../patching/patchMethod.ts';
 import { defineEndpoint, type MessageRecorder, type SharedMemoryTracker } from './messageRecorder.ts';
 import { patchClass } from './patchClass.ts';
@@ -11,26 +12,20 @@ import { dataProperty, portsWithin, transferredPorts } from './transferList.ts';
 import { followStdio, requestedStdio } from './workerStdio.ts';
 
 /** The creator's side. */
-export function installWorkers(
-  threads: typeof workerThreads,
-  ports: Ports,
-  recorder: MessageRecorder,
-  registerPatch: RegisterPatch,
-  memory: SharedMemoryTracker,
-): void {
-  const followStdioOf = (worker: workerThreads.Worker, options: unknown): void => {
+export function installWorkers(ports: Ports, recorder: MessageRecorder, registerPatch: RegisterPatch, memory: SharedMemoryTracker): void {
+  const followStdioOf = (worker: Worker, options: unknown): void => {
     const port = getSymbolProperty(worker, 'kPort');
     const streams = requestedStdio(options);
     if (streams.length === 0 || typeof port !== 'object' || port === null) return;
     followStdio(port, defineEndpoint(recorder, 'workerStdio', `${worker.threadId}p`), streams, ports, recorder, registerPatch);
   };
-  patchClass<workerThreads.Worker>([threads], 'Worker', registerPatch, (worker, args) => {
+  patchClass<Worker>([workerThreads], 'Worker', registerPatch, (worker, args) => {
     const port = getSymbolProperty(worker, 'kPublicPort');
     if (recorder.isSuppressed || typeof port !== 'object' || port === null) return;
     ports.follow(port, defineEndpoint(recorder, 'worker', `${worker.threadId}p`));
     ports.listeners.followWorker(port, worker);
     const newPorts = ports.takeNewPorts();
-    if (threads.isMainThread) followNewWorker(worker.threadId, newPorts, port, ports, recorder);
+    if (workerThreads.isMainThread) followNewWorker(worker.threadId, newPorts, port, ports, recorder);
     followStdioOf(worker, args[1]);
     memory.startingWorker(worker.threadId, dataProperty(args[1], 'workerData'));
     const transferred = transferredPorts(dataProperty(args[1], 'transferList'));
@@ -42,8 +37,8 @@ export function installWorkers(
 }
 
 /** The worker's side, where the ports were created before the tracer started. */
-export function followParent(threads: typeof workerThreads, ports: Ports, recorder: MessageRecorder): void {
-  const { parentPort, threadId, workerData } = threads;
+export function followParent(ports: Ports, recorder: MessageRecorder): void {
+  const { parentPort, threadId, workerData } = workerThreads;
   if (parentPort === null || asyncIdOf(parentPort) === 0) return;
   followMainThread(threadId, asyncIdOf(parentPort), ports, recorder);
   ports.follow(parentPort, defineEndpoint(recorder, 'worker', `${threadId}c`));
@@ -58,10 +53,9 @@ export function followParent(threads: typeof workerThreads, ports: Ports, record
 export function followOwnStdio(
   ports: Ports,
   port: object,
-  threadId: number,
   streams: readonly StdioStream[],
   recorder: MessageRecorder,
   registerPatch: RegisterPatch,
 ): void {
-  followStdio(port, defineEndpoint(recorder, 'workerStdio', `${threadId}c`), streams, ports, recorder, registerPatch);
+  followStdio(port, defineEndpoint(recorder, 'workerStdio', `${workerThreads.threadId}c`), streams, ports, recorder, registerPatch);
 }

@@ -35,6 +35,9 @@ export interface SharedMemoryTracker {
   startingWorker(threadId: number, value: unknown): void;
 }
 
+/** The endpoints that move with a message that transfers no port. */
+export const noPorts: readonly number[] = [];
+
 export function defineEndpoint(recorder: MessageRecorder, transport: Transport, key: string): number {
   return recorder.endpoint(codeOf(transports, transport), key);
 }

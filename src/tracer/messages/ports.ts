@@ -3,7 +3,7 @@
 import { noListener } from '../../model/wire/nodePorts.ts';
 import { processHandles } from '../patching/bindingWithoutWarning.ts';
 import type { Listeners } from './listeners.ts';
-import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
+import { defineEndpoint, type MessageRecorder, noPorts } from './messageRecorder.ts';
 import type { PortListener } from './portEvents.ts';
 
 /** Only ports with an endpoint are recorded; most of Node's internal ports have none. */
@@ -120,8 +120,6 @@ export class Ports implements PortListener {
     });
   }
 }
-
-const noPorts: readonly number[] = [];
 
 /** The async id of a port; 0 if unknown. Ports lack the method `getAsyncId`, so it is borrowed from the handles of child processes. */
 export function asyncIdOf(port: object): number {

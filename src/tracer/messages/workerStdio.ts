@@ -3,10 +3,9 @@
 import { encodeStdio, isStdioStream, nodeInternal, type StdioStream } from '../../model/wire/nodePorts.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
+import { noPorts } from './messageRecorder.ts';
 import type { Ports } from './ports.ts';
 import { dataProperty } from './transferList.ts';
-
-const noPorts: readonly number[] = [];
 
 /** The streams that these worker options pass to the creator. Node forwards the others to the streams of the process. */
 export function requestedStdio(options: unknown): readonly StdioStream[] {

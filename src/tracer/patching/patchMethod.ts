@@ -79,3 +79,8 @@ export function getSymbolProperty(owner: object, description: string): unknown {
   }
   return undefined;
 }
+
+/** The getter of an own property, to be called with `Reflect.apply`. */
+export function getterOf<Value>(owner: object, name: string): (this: unknown) => Value {
+  return Object.getOwnPropertyDescriptor(owner, name)!.get!;
+}

@@ -90,7 +90,7 @@ export function installProbes(probes: Probes, v: ((code: string) => string) | un
 
 type StateMachine = Required<Pick<Iterator<unknown, unknown, unknown>, 'next' | 'throw'>>;
 
-/** `D` wraps the state machine of an async function that was compiled to ES5: see transform/stateMachines.ts. */
+/** `D` wraps the state machine of an async function that was compiled to ES5: see transform/functions.ts. */
 function createDriver(probes: Probes): (task: number, machine: StateMachine) => StateMachine {
   return (task, machine) => {
     let hasStarted = false;

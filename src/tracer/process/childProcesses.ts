@@ -9,7 +9,7 @@ import { maskCommand } from '../../model/texts/secrets.ts';
 import { bindingWithoutWarning, processHandles } from '../patching/bindingWithoutWarning.ts';
 import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
-import { readNodeOptions } from './envFileOptions.ts';
+import { readNodeOptions } from './ignoredNodeOptions.ts';
 import { isReadable } from './isReadable.ts';
 
 const maxCommandLength = 1000;

@@ -2,8 +2,12 @@
 
 import { isMainThread } from 'node:worker_threads';
 import { optionsFromEnvFiles } from '../../model/contract/envFiles.ts';
-import { readNodeOptions } from './envFileOptions.ts';
+import { util } from '../patching/nodeUtil.ts';
+import { readFileSync } from '../patching/originalFs.ts';
 import { isStartedWith } from './startOptions.ts';
+
+// Captured at startup, because the program may replace it.
+const { parseEnv } = util;
 
 /**
  * Sets `process.env.NODE_OPTIONS` to the value from an `--env-file`, so that the program and its children see it as they would
@@ -18,4 +22,13 @@ export function applyIgnoredNodeOptions(note: (text: string) => void): void {
   if (options === undefined) return;
   process.env.NODE_OPTIONS = options;
   note('NODE_OPTIONS in an --env-file had no effect: a shell started Node.js with the NODE_OPTIONS of the tracer instead.');
+}
+
+/** Reads NODE_OPTIONS from an env file, as used by `--env-file`. @returns undefined if the file has no NODE_OPTIONS or can't be read */
+export function readNodeOptions(path: string): string | undefined {
+  try {
+    return parseEnv(readFileSync(path, 'utf8')).NODE_OPTIONS;
+  } catch {
+    return undefined;
+  }
 }

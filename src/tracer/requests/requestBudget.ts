@@ -1,6 +1,7 @@
 // Limits how many requests become activities, because a reader keeps an object for each, and a load test has millions.
 
 import type { Nanoseconds } from '../../model/units.ts';
+import type { Recorder } from '../recorder.ts';
 
 /** 100 requests per second, and 10 while the thread is throttled. */
 const intervalNs = 10e6;
@@ -32,5 +33,28 @@ export class RequestBudget {
       this.#note();
     }
     return false;
+  }
+}
+
+/** Counts the requests that have no activity, so that the totals of a trace are true. */
+export class OmittedRequests {
+  readonly #recorder: Recorder;
+  #count = 0;
+  #failed = 0;
+
+  constructor(recorder: Recorder) {
+    this.#recorder = recorder;
+  }
+
+  add(hasFailed: boolean): void {
+    if (hasFailed) this.#failed++;
+    if (this.#count++ === 0) this.#recorder.requestFlush();
+  }
+
+  /** Records the requests since the last call, at the clock's last reading. */
+  record(): void {
+    if (this.#count === 0) return;
+    this.#recorder.observe('omittedRequests', 0, { count: this.#count, failed: this.#failed }, true);
+    this.#count = this.#failed = 0;
   }
 }

@@ -7,10 +7,8 @@ import { dataProperty } from '../messages/transferList.ts';
 import type { Obstacles } from '../obstacles/obstacles.ts';
 import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
 import { Connection, type Exchange, type OpenRequest } from './connection.ts';
-import { FrameworkRoutes } from './frameworkRoutes.ts';
-import { OmittedRequests } from './omittedRequests.ts';
-import { RequestBudget } from './requestBudget.ts';
-import { createNameLimit, normalizePath, pathOf } from './routeNames.ts';
+import { createNameLimit, FrameworkRoutes, normalizePath, pathOf } from './frameworkRoutes.ts';
+import { OmittedRequests, RequestBudget } from './requestBudget.ts';
 import { traceIdOf } from './traceContext.ts';
 
 /** A request over the budget is recorded after all if it takes longer than this, or fails. */

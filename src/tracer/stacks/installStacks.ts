@@ -3,13 +3,16 @@
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import type { Loading } from '../loading/installLoading.ts';
+import { ownerOf } from '../messages/socketIdentity.ts';
+import { dataProperty } from '../messages/transferList.ts';
 import { stateOfChild } from '../obstacles/obstacleStates.ts';
 import type { Obstacles } from '../obstacles/obstacles.ts';
 import { watchResponses } from '../obstacles/watchResponses.ts';
+import { getSymbolProperty } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { Watchdog } from '../recording/mapping.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
-import { type OnConnectionEnd, recordConnectionEnds } from './connectionEnds.ts';
+import type { HandleOrigins } from './handleOrigins.ts';
 import { followHandles } from './handleOrigins.ts';
 import { OpenHandles } from './openHandles.ts';
 import { watchAnswers } from './secondAnswers.ts';
@@ -33,16 +36,17 @@ export interface StackRecords {
   onRequest(): void;
 }
 
+/** `key`: see `tcpIdentity`. */
+type OnConnectionEnd = (handle: object, key: string) => void;
+
+interface ReadableState {
+  readonly ended: boolean;
+  readonly errored: unknown;
+}
+
 /** Undefined if stacks can't be read. */
-export function installStacks({
-  contract,
-  recorder,
-  resources,
-  stallDetector,
-  loading,
-  obstacles,
-  watchdog,
-}: StackDependencies): StackRecords | undefined {
+export function installStacks(dependencies: StackDependencies): StackRecords | undefined {
+  const { contract, recorder, resources, stallDetector, loading, obstacles, watchdog } = dependencies;
   if (loading?.places === undefined) return undefined;
   const stacks = new UserStacks(recorder, loading.places);
   const handles = new OpenHandles(recorder, stacks);
@@ -55,4 +59,47 @@ export function installStacks({
   const onRequest = watchAnswers(recorder, stacks, loading.registerPatch);
   stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
   return { handles, onRequest, onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };
+}
+
+/** Records which code closes a TCP connection first, and the clients that fail because of it. */
+function recordConnectionEnds(recorder: Recorder, stacks: UserStacks, origins: HandleOrigins): OnConnectionEnd {
+  const capture = stacks.createCapture();
+  return (handle, key) => {
+    const socket = ownerOf(handle);
+    const state = dataProperty(socket, '_readableState') as ReadableState;
+    const local = portBefore(key, key.indexOf('>'));
+    const remote = portBefore(key, key.length);
+    const code = failureOf(socket, state);
+    // Only this direction, because it is normal for a server that clients go away.
+    if (dataProperty(socket, 'server')) {
+      if (code === undefined && !state.ended)
+        recorder.observe('connectionClosed', stacks.siteOf(capture()?.[0]), { serverPort: local, clientPort: remote });
+    } else if (code !== undefined) {
+      recorder.observe('connectionFailed', stacks.siteOf(origins.get(handle)?.[0]), {
+        serverPort: remote,
+        clientPort: local,
+        errorCode: code,
+      });
+    }
+  };
+}
+
+function portBefore(key: string, end: number): number {
+  return Number(key.slice(key.lastIndexOf(':', end) + 1, end));
+}
+
+/** The error code that the program gets because the peer has closed the connection. */
+function failureOf(socket: unknown, { errored, ended }: ReadableState): string | undefined {
+  const code = dataProperty(errored, 'code');
+  // `fetch` also destroys idle connections with an error.
+  if (code === 'ECONNRESET' || code === 'EPIPE' || code === 'UND_ERR_SOCKET') return isIdleInFetch(socket as object) ? undefined : code;
+  // `node:http` reports "socket hang up" and "aborted" on the request and the response, not on the socket.
+  const response = dataProperty(dataProperty(socket, '_httpMessage'), 'res');
+  return ended && (response === null || dataProperty(response, 'complete') === false) ? 'ECONNRESET' : undefined;
+}
+
+function isIdleInFetch(socket: object): boolean {
+  const client = getSymbolProperty(socket, 'client');
+  if (typeof client !== 'object' || client === null) return false;
+  return getSymbolProperty(client, 'pending index') === getSymbolProperty(client, 'running index');
 }

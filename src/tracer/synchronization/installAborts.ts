@@ -1,7 +1,7 @@
 // Records calls of `AbortController.abort` with the listeners that they run, and the timers of `AbortSignal.timeout`.
 
 import { util } from '../patching/nodeUtil.ts';
-import { guarded, patchMethod, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
+import { getterOf, guarded, patchMethod, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import { withRaisedStackTraceLimit } from '../patching/stackTraceLimit.ts';
 import type { Recorder } from '../recorder.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
@@ -13,8 +13,6 @@ const callDepth = 10;
 
 /** The number of the tracer's frames below the listeners: the patch of `abort` and `withRaisedStackTraceLimit`. */
 const tracerFrames = 3;
-
-type Getter<Value> = (this: unknown) => Value;
 
 /** Aborting a signal that is already aborted has no effect, and is not recorded. */
 export function installAborts(recorder: Recorder, resources: AsyncResources, registerPatch: RegisterPatch): void {
@@ -49,10 +47,6 @@ export function installAborts(recorder: Recorder, resources: AsyncResources, reg
     });
     return signal;
   });
-}
-
-function getterOf<Value>(owner: object, name: string): Getter<Value> {
-  return Object.getOwnPropertyDescriptor(owner, name)!.get as Getter<Value>;
 }
 
 /** Whether Node itself called `abort`: `fetch` and web streams use internal controllers to forward an abort. */

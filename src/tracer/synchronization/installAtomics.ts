@@ -5,7 +5,7 @@
 
 import { codeOf, type WakeResult, wakeResults } from '../../model/vocabulary.ts';
 import { util } from '../patching/nodeUtil.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
+import { getterOf, guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { SharedBuffers } from './sharedBuffers.ts';
 
@@ -119,16 +119,11 @@ function installWaitAsync({ recorder, buffers, registerPatch, idOf }: AtomicsDep
 const maxTimeoutMs = 1e8;
 
 type WaitableArray = Int32Array | BigInt64Array;
-type Getter<Value> = (this: object) => Value;
 
 const prototype = Object.getPrototypeOf(Int8Array.prototype) as object;
-const bufferOf = getter<unknown>('buffer');
-const byteOffsetOf = getter<number>('byteOffset');
-const lengthOf = getter<number>('length');
-
-function getter<Value>(name: string): Getter<Value> {
-  return Object.getOwnPropertyDescriptor(prototype, name)!.get as Getter<Value>;
-}
+const bufferOf = getterOf<unknown>(prototype, 'buffer');
+const byteOffsetOf = getterOf<number>(prototype, 'byteOffset');
+const lengthOf = getterOf<number>(prototype, 'length');
 
 interface SharedLocation {
   readonly array: WaitableArray;

@@ -1,9 +1,12 @@
-// Patches Node's internal `fs` binding, which all APIs for files use, to record reads and writes of files.
+// Records reads and writes of files, in Node's internal `fs` binding that all APIs for files use, and the changes that watchers report.
 
 import { accessSync, constants, existsSync } from 'node:fs';
+import { resolve, sep } from 'node:path';
+import { tracesFolderName } from '../../model/contract/launch.ts';
+import { codeOf, markKinds } from '../../model/vocabulary.ts';
 import { bindingWithoutWarning } from '../patching/bindingWithoutWarning.ts';
 import { type Observer, observeCalls } from '../patching/observedCalls.ts';
-import { guarded, type RegisterPatch } from '../patching/patchMethod.ts';
+import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { FileAccessMarks } from './fileAccessMarks.ts';
@@ -17,6 +20,8 @@ interface FileBinding {
   readonly ReadFileJob?: { readonly prototype: object };
   readonly WriteFileJob?: { readonly prototype: object };
 }
+
+const watched = codeOf(markKinds, 'fs.watch');
 
 export function installFileMarks(
   recorder: Recorder,
@@ -67,4 +72,42 @@ function isAccessible(purpose: number, path: unknown): boolean {
   if (typeof path !== 'string') return false;
   access(path, purpose);
   return true;
+}
+
+/**
+ * Records a mark for each change reported by `fs.watch` and `fs.watchFile`. What caused the change is not known. The handles of both
+ * functions receive their path in the method `start`.
+ */
+export function installFileWatchMarks(
+  recorder: Recorder,
+  resources: AsyncResources,
+  runFolder: string,
+  registerPatch: RegisterPatch,
+): void {
+  const patched = new WeakSet<object>();
+  const ids = new WeakMap<object, number>();
+  resources.onInit(['FSEVENTWRAP', 'STATWATCHER'], (asyncId, type, handle) => {
+    ids.set(handle, asyncId);
+    const prototype = Object.getPrototypeOf(handle) as object;
+    if (patched.has(prototype)) return;
+    patched.add(prototype);
+    patchMethod(prototype, 'start', registerPatch, (self, args, proceed) => {
+      const id = ids.get(self as object);
+      const path = String(args[0]);
+      // Vite watches the whole project. Each write of records would wake it, and so cause further records, without end.
+      if (type === 'FSEVENTWRAP' && isInRecording(path, runFolder)) return 0;
+      if (id !== undefined) resources.watch(id, () => guarded(() => recorder.mark(watched, path)));
+      return proceed();
+    });
+  });
+}
+
+/** Includes other runs, because two recorded programs would wake each other. */
+function isInRecording(path: string, runFolder: string): boolean {
+  let file = path;
+  // Throws if the current folder was deleted.
+  guarded(() => {
+    file = resolve(path);
+  });
+  return (file + sep).startsWith(runFolder + sep) || file.includes(sep + tracesFolderName + sep);
 }

@@ -7,8 +7,7 @@ import type { AsyncResources } from '../tasks/asyncResources.ts';
 import type { Promises } from '../tasks/promises.ts';
 import { installAborts } from './installAborts.ts';
 import { installAtomics } from './installAtomics.ts';
-import { installFileMarks } from './installFileMarks.ts';
-import { installFileWatchMarks } from './installFileWatchMarks.ts';
+import { installFileMarks, installFileWatchMarks } from './installFileMarks.ts';
 import { SharedBuffers } from './sharedBuffers.ts';
 
 export interface SynchronizationDependencies {
@@ -24,15 +23,8 @@ export interface SynchronizationDependencies {
 }
 
 /** To be called before any code of the program runs. @returns the shared buffers, to be passed to `installMessages` */
-export function installSynchronization({
-  recorder,
-  resources,
-  promises,
-  flag,
-  registerPatch,
-  ownFolders,
-  runFolder,
-}: SynchronizationDependencies): SharedBuffers {
+export function installSynchronization(dependencies: SynchronizationDependencies): SharedBuffers {
+  const { recorder, resources, promises, flag, registerPatch, ownFolders, runFolder } = dependencies;
   const { isMainThread, threadId } = workerThreads;
   const buffers = new SharedBuffers(recorder, threadId, flag);
   const idOf = (promise: unknown): number => promises.idOf(promise);

@@ -1,6 +1,7 @@
 // Numbers the locks of a thread, without running getters or proxy traps and without keeping locks alive.
 
 import { util } from '../patching/nodeUtil.ts';
+import { isObject } from '../sharedState/operands.ts';
 
 /** A value, followed by a path for each key: `accounts[from.id]` is `[accounts, [from, ['id']]]`. */
 export type Path = readonly unknown[];
@@ -66,8 +67,4 @@ function read(object: object, key: unknown): unknown {
   if (isObject(key) || isProxy(object) || isModuleNamespaceObject(object)) return undefined;
   const property = getOwnPropertyDescriptor(object, key as PropertyKey);
   return property !== undefined && hasOwn(property, 'value') ? property.value : undefined;
-}
-
-function isObject(value: unknown): value is object {
-  return typeof value === 'function' || (typeof value === 'object' && value !== null);
 }

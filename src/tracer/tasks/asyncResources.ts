@@ -8,10 +8,9 @@ import { getSymbolProperty, guarded } from '../patching/patchMethod.ts';
 import { failedCalls } from '../patching/stackOverflow.ts';
 import type { Recorder } from '../recorder.ts';
 import { OwnResources } from './ownResources.ts';
-import { PendingTicks } from './pendingTicks.ts';
+import { createTickWaiter, keepTickShape, PendingTicks } from './pendingTicks.ts';
 import { withoutPromiseTracking } from './promiseHooks.ts';
 import { type ResourceInit, ResourceTypeTable } from './resourceTypeTable.ts';
-import { createTickWaiter, keepTickShape } from './tickShape.ts';
 
 const { types } = util;
 
@@ -126,7 +125,7 @@ export class RecordedResources implements AsyncResources {
     return executionAsyncResource();
   }
 
-  /** If the program starts without the hook, another one waits for its first tick: see tickShape.ts. */
+  /** If the program starts without the hook, another one waits for its first tick: see `keepTickShape`. */
   awaitFirstTick(hasProgramHooks: boolean): void {
     const callbacks = { trackPromises: false, init: createTickWaiter(() => apply(disable, hook, [])) };
     const hook: AsyncHook = createHook(callbacks);

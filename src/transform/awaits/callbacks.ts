@@ -2,7 +2,8 @@
 
 import { calleeName } from '../names.ts';
 import { responseOf, usersOf } from '../parameters.ts';
-import { type CallNode, type FunctionParts, is, type Node } from '../syntax.ts';
+import type { FunctionNode } from '../syntax.ts';
+import { type CallNode, is, type Node } from '../syntax.ts';
 
 export function takesPredicate({ callee }: CallNode): boolean {
   return is(callee, 'MemberExpression') && /\b(?:filter|some|every|find)$/.test(calleeName(callee));
@@ -30,7 +31,7 @@ export function namedCallback(call: CallNode, isDropped: boolean): string | null
 }
 
 /** A request handler, a test or a hook. A test with `done` waits in its own way. */
-export function isEntryPoint(node: Node & FunctionParts, parent: Node, source: string): boolean {
+export function isEntryPoint(node: FunctionNode, parent: Node, source: string): boolean {
   if (responseOf(node, parent, source) !== undefined) return true;
   if (!is(parent, 'CallExpression') || !/^(?:test|it|before(?:Each|All)?)$/.test(calleeName(parent.callee))) return false;
   const context = node.params.map(calleeName).join();

@@ -1,11 +1,12 @@
 // Recognizes `await pool.acquire()` and similar calls by the release that belongs to them in the same function.
 
-import { is, type Node, unwrap } from '../syntax.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import { startsWithWord } from '../../model/words.ts';
+import { is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import type { Awaited, FunctionIndex } from './functionIndex.ts';
 import { isPool, needsRelease, planLease } from './leases.ts';
 import { describeCall, type LockCall, methodOf, pathToLock, siteNameOf } from './lockCall.ts';
-import { acquires, releases } from './lockMethods.ts';
 import { planProbe } from './lockProbes.ts';
 
 interface Call extends LockCall {
@@ -17,6 +18,14 @@ const discards = /^(?:destroy|close|end|dispose|put|return\w*)$/;
 const usesPool = /^(?:query|execute|end|drain)$/;
 /** Limits the search for releases in generated code. */
 const maxPairs = 1e6;
+
+interface OwnMethods {
+  readonly acquiring: ReadonlySet<string>;
+  readonly releasing: ReadonlySet<string>;
+}
+
+const maxMethodLength = 600;
+const methodsByWalk = new WeakMap<Walk, OwnMethods>();
 
 export function planAcquisitions(functions: readonly FunctionIndex[], walk: Walk): void {
   const handedOver = findHandedOver(functions, walk);
@@ -102,4 +111,36 @@ function planAcquisition(call: LockCall, { node, handle }: Awaited, own: readonl
 function planUse(call: LockCall, walk: Walk): void {
   const path = pathToLock(call, false, walk);
   if (path !== null) planProbe(call.node, 'poolUsed', walk.edits.site('lock', siteNameOf(call), call.node), path, walk);
+}
+
+// Decides whether a method acquires or releases a lock: by its verb, or by its code if that is in the same file.
+
+function acquires(method: string, walk: Walk): boolean {
+  if (/^[#_]?(?:wait|enter|down|connect)$|\wLock$/.test(method) || startsWithWord(method, 'acquire')) return true;
+  return ownMethodsOf(walk).acquiring.has(method);
+}
+
+function releases(method: string, walk: Walk): boolean {
+  if (/^[#_]?(?:signal|leave|up|free)$|\wUnlock$/.test(method) || startsWithWord(method, 'release')) return true;
+  return ownMethodsOf(walk).releasing.has(method);
+}
+
+function ownMethodsOf(walk: Walk): OwnMethods {
+  return entryOf(methodsByWalk, walk, () => findOwnMethods(walk));
+}
+
+/** One adds the resolver of a promise to a list, and the other takes the first one out. With parameters, they would pass items. */
+function findOwnMethods({ source, bindings }: Walk): OwnMethods {
+  const methods = [...(source.includes('.shift()') ? bindings.values : [])].flatMap(([name, [value]]) => {
+    if (!isFunction(value!) || value.params.length > 0 || value.end - value.start > maxMethodLength) return [];
+    const code = source.slice(value.start, value.end);
+    const joined = /\bPromise\b/.test(code) ? /([\w$#]+)\.push\(/.exec(code)?.[1] : undefined;
+    return { name, joined, served: /([\w$#]+)\.shift\(\)/.exec(code)?.[1] };
+  });
+  const [joined, served] = [new Set(methods.map((each) => each.joined)), new Set(methods.map((each) => each.served))];
+  const namesOf = (found: typeof methods): ReadonlySet<string> => new Set(found.map(({ name }) => name));
+  return {
+    acquiring: namesOf(methods.filter((each) => each.joined && !each.served && served.has(each.joined))),
+    releasing: namesOf(methods.filter((each) => each.served && !each.joined && joined.has(each.served))),
+  };
 }

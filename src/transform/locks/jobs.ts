@@ -2,7 +2,7 @@
 
 import { hasWord, namesMutex } from '../../model/words.ts';
 import { canBeBlock } from '../declarations.ts';
-import { type CallNode, forEachChild, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import { type CallNode, is, isErased, isFunction, type Node, type NodeOf, someChild } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { startOf } from './leases.ts';
 import { cluesOf, describeCall, isLimiter, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
@@ -72,10 +72,8 @@ function probedPart({ async, body }: NodeOf<'ArrowFunctionExpression'>): Node | 
 
 function declaresAny(node: Node, names: ReadonlySet<string>, isBinding: boolean): boolean {
   if (is(node, 'Identifier')) return isBinding && names.has(node.name);
-  let declares = false;
-  forEachChild(node, (child) => {
+  return someChild(node, (child) => {
     const binds = ('id' in node && node.id === child) || (isFunction(node) && node.params.includes(child));
-    declares ||= declaresAny(child, names, isBinding || binds);
+    return declaresAny(child, names, isBinding || binds);
   });
-  return declares;
 }

@@ -1,12 +1,18 @@
 // Finds the uses of locks, semaphores, pools and limiters in a file. Only the calls get probes, so the lock can come from any library.
 
+import { hasWord } from '../../model/words.ts';
 import type { Node } from '../syntax.ts';
+import { forEachChild, is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { planAcquisitions } from './acquisitions.ts';
 import { indexFunctions } from './functionIndex.ts';
 import { planJob } from './jobs.ts';
 import { planCallbackLease } from './leases.ts';
-import { planWorkerQueues } from './workerQueues.ts';
+import { describeCall, pathOf, siteNameOf } from './lockCall.ts';
+import { planProbe } from './lockProbes.ts';
+
+/** The promise of `add` or `enqueue` often only says that the job was stored. */
+const addsJob = /^(?:push|unshift)(?:Async)?$/;
 
 export function planLockProbes(program: Node, walk: Walk): void {
   const functions = indexFunctions(program);
@@ -17,4 +23,36 @@ export function planLockProbes(program: Node, walk: Walk): void {
     planCallbackLease(node, walk);
   }
   planWorkerQueues(walk);
+}
+
+/** Recognizes a worker function that waits for a job of its own queue, as in `queue = fastq.promise(async () => await queue.push(…))`. */
+function planWorkerQueues(walk: Walk): void {
+  const { all, values } = walk.bindings;
+  for (const [name, value] of all) {
+    if (!is(value, 'CallExpression', 'NewExpression') || value.arguments.length === 0) continue;
+    // A worker function comes with the number of its slots.
+    const isQueue = value.arguments.some((each) => is(each, 'NumericLiteral')) || hasWord(pathOf(value.callee, walk) ?? '', 'queue');
+    const queue = isQueue ? pathOf(name, walk) : null;
+    const worker = value.arguments
+      .map((each) => (is(each, 'Identifier') ? (values.get(each.name)?.at(-1) ?? each) : each))
+      .find(isFunction);
+    if (queue !== null && worker?.async && !walk.isLibrary(worker)) planNestedJobs(worker, false, queue, walk);
+  }
+}
+
+/** Nested async functions are tasks of their own, which hold no slot. */
+function planNestedJobs(parent: Node, isAwaited: boolean, queue: string, walk: Walk): void {
+  forEachChild(parent, (node) => {
+    if (isFunction(node) && node.async) return;
+    planNestedJobs(node, isAwaited || is(node, 'AwaitExpression', 'ReturnStatement'), queue, walk);
+    if (!isAwaited || !is(node, 'CallExpression') || !canSurroundChild(parent) || walk.lockProbes.has(node)) return;
+    const call = describeCall(node, walk);
+    if (call.receiver !== null && addsJob.test(call.method) && pathOf(call.receiver, walk) === queue)
+      planProbe(node, 'nestedJobQueued', walk.edits.site('lock', siteNameOf(call), node), '', walk);
+  });
+}
+
+/** Elsewhere, V8 could quote the probe in an error message. */
+function canSurroundChild(parent: Node): boolean {
+  return parent.type === 'ArrayExpression' || is(parent, 'AwaitExpression', 'ReturnStatement', 'ArrowFunctionExpression');
 }

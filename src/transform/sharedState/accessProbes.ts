@@ -10,13 +10,15 @@ import { is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { type Access, isCall, type Write } from './accesses.ts';
 import { findHazards } from './findHazards.ts';
-import { type Flow, lastName, suspends } from './flows.ts';
+import { calledAs, calleeName, type Flow, lastName, suspends } from './flows.ts';
 import { memberOperand, operandOf } from './operands.ts';
 import { closest, consumerOf, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, placeOperands } from './places.ts';
-import { withoutSingleWriters } from './singleWriters.ts';
 import type { Hazard } from './staleReads.ts';
 import type { Code } from './statementProbes.ts';
+
+/** Each one costs a search of the whole file. */
+const maxCandidates = 50;
 
 export function addAccessProbes(flows: readonly Flow[], walk: Walk): void {
   /** The first site identifies the top-level scope of the file. */
@@ -75,4 +77,22 @@ function addReport({ kind, access: { path } }: Hazard, probe: Code, { statements
   if (kind === 'use' || !isReturned) statements.add(kind === 'use' ? 'before' : 'after', statement, statements.statement(probe));
   else if (isFunction(owner) && owner.async) statements.follow(is(consumer, 'AwaitExpression') ? consumer : path.node, probe);
   else statements.add('before', statement, statements.statement(probe));
+}
+
+/** Removes the probes of variables whose only writer runs once, such as the sum in the loop of a `main` function. */
+function withoutSingleWriters(hazards: readonly Hazard[], source: string): readonly Hazard[] {
+  const counts = new Map<string, number>();
+  for (const { access } of hazards) counts.set(access.name, (counts.get(access.name) ?? 0) + 1);
+  const candidates = hazards.filter(({ kind, access }) => kind === 'update' && access.owner === undefined && counts.get(access.name) === 1);
+  if (candidates.length > maxCandidates) return hazards;
+  const removed = new Set(candidates.filter(({ access }) => runsOnce(closest(access.path, isFunction)!, source)));
+  return hazards.filter((hazard) => !removed.has(hazard));
+}
+
+/** Whether the only mention of a function is a call by a top-level statement. */
+function runsOnce(declaration: Path, source: string): boolean {
+  const [program, name] = [declaration.parent?.node, calledAs(declaration)];
+  if (!is(program, 'Program') || source.split(name).length !== 3) return false;
+  const expressions = program.body.flatMap((statement) => (is(statement, 'ExpressionStatement') ? [statement.expression] : []));
+  return expressions.some((node) => calleeName(is(node, 'AwaitExpression') ? node.argument : node) === name);
 }

@@ -4,20 +4,26 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
 import { hasWord } from '../../model/words.ts';
+import { type Bindings, originsOf } from '../bindings.ts';
 import { visitCall } from '../calls.ts';
 import { declaredNames } from '../declarations.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Scope, Walk } from '../walk.ts';
-import { type Flow, lastName, receiverOf } from './flows.ts';
+import { calledAs, calleeName, type Flow, lastName, receiverOf } from './flows.ts';
 import { operandOf } from './operands.ts';
-import { closest, type Path, statementOf } from './paths.ts';
+import { closest, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression } from './places.ts';
 import type { Code } from './statementProbes.ts';
-import { type Call, findPossibleReads, findStoreReads } from './storeReads.ts';
 
 /** Functions that run a callback in the context of their caller. */
 const keepingCallee =
   /^(?:setTimeout|setInterval|setImmediate|nextTick|queueMicrotask|then|catch|finally|Promise|map|flatMap|forEach|filter|find|some|every|reduce|sort)$/;
+
+interface Call extends Path {
+  readonly node: NodeOf<'CallExpression'>;
+}
+
+const maxCallDepth = 4;
 
 export function addContextProbes(flows: readonly Flow[], walk: Walk): void {
   const calls = flows.flatMap(({ steps }) => steps.filter((step): step is Call => is(step.node, 'CallExpression')));
@@ -126,4 +132,43 @@ function probeEnqueue(call: Call, storage: Node, walk: Walk): void {
 
 function probe(step: ContextStep, site: number, storage: string, subject: string, { probes }: Walk): Code {
   return { text: `${probes.open('C', '\0')}[${contextSteps.indexOf(step)},${storage},${subject}])`, sites: [site] };
+}
+
+/**
+ * Finds the calls that read an `AsyncLocalStorage`, directly or through other functions. For each such call, the expression of its storage.
+ * Functions are matched by name.
+ */
+function findStoreReads(calls: readonly Call[]): ReadonlyMap<Call, Node> {
+  const reads = new Map<Call, Node>();
+  const storageByFunction = new Map<string, Node>();
+  for (let depth = 0; depth < maxCallDepth; depth++) {
+    for (const call of calls) {
+      const [name, receiver] = [lastName(call.node.callee), receiverOf(call.node.callee)];
+      const storage = name === 'getStore' ? receiver : storageByFunction.get(calleeName(call.node));
+      if (storage === undefined || name === '' || lastName(receiver) === 'console') continue;
+      reads.set(call, storage);
+      storageByFunction.set(calledAs(closest(call, isFunction)!), storage);
+    }
+  }
+  return reads;
+}
+
+/** Relative paths, and the usual forms of path aliases and workspace packages. */
+const ownModule = /^[./~#@]/;
+
+/** The calls of what the file imports from other files of the project, or creates with such an import. */
+function findPossibleReads(calls: readonly Call[], bindings: Bindings): readonly Call[] {
+  const isImported = (name: string): boolean => ownModule.test(bindings.imports.get(name)?.module ?? '');
+  return calls.filter((call) => {
+    const owner = ownerOf(call.node);
+    const isOwn = isImported(owner) || originsOf(bindings, owner).some((origin) => isImported(ownerOf(origin)));
+    return isOwn && is(scopeOf(owner, call)?.node, 'Program');
+  });
+}
+
+/** `a` for `a.b.c()` and for `a()`. */
+function ownerOf({ callee }: CallNode): string {
+  let owner = callee;
+  for (let receiver = receiverOf(owner); receiver !== undefined; receiver = receiverOf(owner)) owner = receiver;
+  return lastName(owner);
 }

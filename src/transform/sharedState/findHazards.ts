@@ -1,14 +1,21 @@
 // Selects the accesses of a file that get probes.
 
+import { hasWord } from '../../model/words.ts';
 import { is, isFunction, unwrap } from '../syntax.ts';
-import { inserts, isCall, placeAt, type Write, writeAt } from './accesses.ts';
-import { findCalleeWrite } from './calleeWrites.ts';
-import { calledAs, type Flow, lastName, suspends } from './flows.ts';
+import { inserts, isCall, placeAt, readAt, type Write, writeAt } from './accesses.ts';
+import { startsWork } from './classify.ts';
+import { isAnyIn, usesOfParameters } from './dataFlow.ts';
+import { calledAs, calleeName, type Flow, lastName, receiverOf, suspends } from './flows.ts';
+import { guardAt } from './guards.ts';
 import { findMiddlewareState } from './middlewareState.ts';
-import { type FlowsByName, findOverwrite, handlesMessages } from './overwrites.ts';
-import { consumerOf, type Path, statementOf } from './paths.ts';
-import { findSizeCheck } from './sizeChecks.ts';
-import { findStaleRead, type Hazard, isShared, stepsBefore } from './staleReads.ts';
+import { type FlowsByName, findLateResult, findOverwrite, handlesMessages } from './overwrites.ts';
+import { consumerOf, contains, type Path, scopeOf, statementOf } from './paths.ts';
+import { isSamePlace } from './places.ts';
+import { checksSharedState, findStaleRead, type Hazard, isShared, stepsBefore } from './staleReads.ts';
+
+/** Longer functions are no simple initializers or setters. */
+const maxCalleeSteps = 100;
+const maxWrites = 3;
 
 export function findHazards(flows: readonly Flow[]): readonly Hazard[] {
   const functions = new Map(flows.map((flow) => [calledAs(flow.root), flow]));
@@ -61,4 +68,74 @@ function endsStatement(write: Write): boolean {
   const { node, parent } = isCall(write) && is(direct.node, 'AwaitExpression') ? consumerOf(direct) : direct;
   if (is(node, 'VariableDeclarator')) return (!isCall(write) || write.operator === 'create') && statementOf(write.path) === parent;
   return is(node, 'ExpressionStatement', 'ReturnStatement') || isFunction(node);
+}
+
+// Treats the call of a function from the same file as the assignment that the function makes.
+
+/** `if (!this.token) await this.refresh();` and `const hits = await search(text); show(hits);` */
+function findCalleeWrite(index: number, flow: Flow, functions: FlowsByName): readonly Hazard[] {
+  const path = flow.steps[index]!;
+  const call = is(path.node, 'AwaitExpression') ? path.node.argument : path.node;
+  if (!is(path.parent?.node, 'ExpressionStatement') || !is(call, 'CallExpression')) return [];
+  const [callee, receiver] = [functions.get(calleeName(call)), receiverOf(call.callee)];
+  if (!callee || callee === flow || callee.steps.length > maxCalleeSteps || (receiver && !is(receiver, 'ThisExpression'))) return [];
+  const isVisible = (write: Write): boolean => (is(write.owner, 'ThisExpression') ? receiver !== undefined : isInScope(write, path));
+  for (const write of blindWrites(callee).filter(isVisible).slice(0, maxWrites)) {
+    const steps = stepsBefore(index, flow);
+    if (call !== path.node && followsWork(write, callee)) {
+      const value = write.value?.type.endsWith('Literal') ? write.value : undefined;
+      const hazard = findStaleRead({ ...write, path, value }, [...steps, path], flow);
+      if (hazard?.kind === 'act') return [hazard];
+    } else if (isSetter(write, callee) && !checksSharedState(steps, write, flow))
+      return findLateResult({ ...write, path, value: call }, steps, flow);
+  }
+  return [];
+}
+
+const writesByFlow = new WeakMap<Flow, readonly Write[]>();
+
+/** The assignments of a function that checks no shared state. */
+function blindWrites(flow: Flow): readonly Write[] {
+  if (!writesByFlow.has(flow)) {
+    const writes = flow.steps.flatMap((step) => writeAt(step) ?? []).filter((write) => !isCall(write));
+    const isBlind = writes.every((write) => !/^[?|]{2}=/.test(write.operator) && !checksSharedState(flow.steps, write, flow));
+    writesByFlow.set(flow, isBlind ? writes.filter(({ operator, keys }) => operator === '=' && keys.length === 0) : []);
+  }
+  return writesByFlow.get(flow)!;
+}
+
+function isInScope({ owner, name, path }: Write, at: Path): boolean {
+  const variable = owner === undefined ? name : lastName(owner);
+  const scope = scopeOf(variable, path);
+  return (owner === undefined || is(owner, 'Identifier')) && scope !== undefined && scope === scopeOf(variable, at);
+}
+
+function followsWork({ path }: Write, { steps }: Flow): boolean {
+  return steps.slice(0, steps.indexOf(path)).some((step) => is(step.node, 'AwaitExpression') && startsWork(step));
+}
+
+function isSetter(write: Write, { root, steps }: Flow): boolean {
+  if (hasWord(write.name, 'lastWins') || steps.some((step) => suspends(step) || isSamePlace(readAt(step), write))) return false;
+  return isAnyIn(usesOfParameters(root, steps), write.value);
+}
+
+/**
+ * Finds the check of a limit, such as `seats.length < max`, on which a later `push` or `add` relies. Treats the write as an increment of
+ * the size. `steps`: those before it.
+ */
+function findSizeCheck(write: Write, steps: readonly Path[], flow: Flow): Hazard | undefined {
+  if (write.owner === undefined || write.name !== '()' || !/^(?:push|add)$/.test(write.operator)) return undefined;
+  const increment = { ...write, name: write.operator === 'push' ? 'length' : 'size', keys: [], operator: '++' };
+  const check = steps.findLast((step) => isSamePlace(readAt(step), increment));
+  if (check === undefined || !isUpperLimit(check, write)) return undefined;
+  const hazard = findStaleRead({ ...increment, target: check.node }, steps, flow);
+  return hazard?.kind === 'act' ? hazard : undefined;
+}
+
+function isUpperLimit(size: Path, { path }: Write): boolean {
+  const comparison = consumerOf(size);
+  const { node } = comparison;
+  if (!is(node, 'BinaryExpression') || !/^[<>]=?$/.test(node.operator) || is(consumerOf(comparison).node, 'UnaryExpression')) return false;
+  const isBelow = node.operator.startsWith('<') === contains(node.left, size.node);
+  return guardAt(size, path.node)?.isTrue === isBelow;
 }

@@ -1,7 +1,8 @@
 // Splits a file into flows: a function together with the callbacks that continue it, such as those of `then` and `setTimeout`.
 
+import { withoutReceiver } from '../names.ts';
 import { isErrorFirst } from '../parameters.ts';
-import { forEachChild, is, isErased, isFunction, type Node, unwrap } from '../syntax.ts';
+import { forEachChild, is, isErased, isFunction, type Node } from '../syntax.ts';
 import type { Path } from './paths.ts';
 
 export interface Flow {
@@ -59,7 +60,7 @@ export function suspends({ node, parent }: Path): boolean {
 
 /** `c` for `a.b.c`; empty if an expression doesn't end with a name. */
 export function lastName(expression: Node | undefined): string {
-  const node = expression && unwrapCallee(expression);
+  const node = expression && withoutReceiver(expression);
   if (is(node, 'Identifier')) return node.name;
   if (is(node, 'PrivateName')) return `#${node.id.name}`;
   return is(node, 'MemberExpression', 'OptionalMemberExpression') && !node.computed ? lastName(node.property) : '';
@@ -67,14 +68,8 @@ export function lastName(expression: Node | undefined): string {
 
 /** The object whose method is called. */
 export function receiverOf(callee: Node): Node | undefined {
-  const node = unwrapCallee(callee);
+  const node = withoutReceiver(callee);
   return is(node, 'MemberExpression') ? node.object : undefined;
-}
-
-/** Compilers call an imported function as `(0, module.name)()`. */
-function unwrapCallee(callee: Node): Node {
-  const node = unwrap(callee);
-  return is(node, 'SequenceExpression') ? node.expressions.at(-1)! : node;
 }
 
 /** `log` for a function, `.log` for a method. */

@@ -2,7 +2,8 @@
 
 import { hasWord } from '../../model/words.ts';
 import { usersOf } from '../parameters.ts';
-import { type FunctionParts, is, type Node } from '../syntax.ts';
+import type { FunctionNode } from '../syntax.ts';
+import { is, type Node } from '../syntax.ts';
 import { type Write, writeAt } from './accesses.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
 import { calledAs, calleeName, type Flow, lastName, suspends } from './flows.ts';
@@ -29,7 +30,7 @@ export function findMiddlewareState(flows: readonly Flow[], functions: FlowsByNa
 }
 
 function isMiddleware({ root, steps }: Flow): boolean {
-  const { params } = root.node as Node & FunctionParts;
+  const { params } = root.node as FunctionNode;
   const name = calledAs(root);
   const next = params.length > 1 && !/^\._?(?:write|transform)$/.test(name) ? lastName(params.at(-1)) : '';
   // A callback, as opposed to `next`, gets a result or belongs to a stream.

@@ -1,5 +1,6 @@
 // Nodes with their ancestors, and the questions about control flow and scopes that these answer.
 
+import { entryOf } from '../../model/entryOf.ts';
 import { boundNames, declarationOf, declaredNames, variableNames } from '../declarations.ts';
 import { is, isErased, isFunction, type Node, unwrap } from '../syntax.ts';
 
@@ -65,8 +66,7 @@ const namesByScope = new WeakMap<Node, ReadonlySet<string>>();
 /** The block, function or loop that declares a variable; undefined for a global, which can be a getter. */
 export function scopeOf(name: string, path: Path): Path | undefined {
   return closest(path, (node) => {
-    if (!namesByScope.has(node)) namesByScope.set(node, new Set(namesIn(node)));
-    return namesByScope.get(node)!.has(name);
+    return entryOf(namesByScope, node, () => new Set(namesIn(node))).has(name);
   });
 }
 

@@ -1,6 +1,7 @@
 // Probes that are statements of their own. The program's expressions stay as they are, and so do the error messages that quote them.
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import { withoutStop } from '../../model/source/probeSyntax.ts';
 import type { EditList } from '../editList.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
@@ -87,7 +88,6 @@ export class StatementProbes {
   }
 
   #at(visited: Node, around: Node, open: string, close: string): Insertion {
-    if (!this.#insertions.has(visited)) this.#insertions.set(visited, { around, open, close, before: [], after: [] });
-    return this.#insertions.get(visited)!;
+    return entryOf(this.#insertions, visited, () => ({ around, open, close, before: [], after: [] }));
   }
 }

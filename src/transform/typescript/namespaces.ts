@@ -6,12 +6,11 @@
 // Exported variables exist only as properties of the namespace object: {@link findMemberPrefixes} finds the references to them.
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
-import { declaredNames, isInstantiated, namespacePath } from '../declarations.ts';
+import { declarationOf, declaredNames, functionNames, isInstantiated, namespacePath } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { is, isErased, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { namespaceScope, plainScope, type Scope, type Walk } from '../walk.ts';
 import { objectInitializer } from './enums.ts';
-import { collectMergedDeclarations } from './mergedDeclarations.ts';
 
 /** The local name of a namespace's object at nesting level `depth`. Unlike the namespace's own name, user code can't shadow it. */
 export function namespaceVariable(depth: number): string {
@@ -81,4 +80,18 @@ function desugarVariables(node: Node, declaration: NodeOf<'VariableDeclaration'>
 function isAnonymousFunction(init: Node): boolean {
   const node = unwrap(init);
   return is(node, 'ArrowFunctionExpression') || (is(node, 'FunctionExpression', 'ClassExpression') && !node.id);
+}
+
+/** Adds to `mergedDeclarations` those of `statements` that must not declare their variable again. */
+export function collectMergedDeclarations(statements: readonly Node[], mergedDeclarations: Set<Node>): void {
+  const declarations = statements.map(declarationOf);
+  if (!declarations.some((declaration) => is(declaration, 'TSEnumDeclaration', 'TSModuleDeclaration'))) return;
+  // A function is hoisted, so it counts as earlier even if it follows the namespace.
+  const seen = new Set(functionNames(declarations));
+  for (const declaration of declarations) {
+    const names = declaredNames(declaration);
+    if (is(declaration, 'TSEnumDeclaration', 'TSModuleDeclaration') && names.some((name) => seen.has(name)))
+      mergedDeclarations.add(declaration);
+    for (const name of names) seen.add(name);
+  }
 }

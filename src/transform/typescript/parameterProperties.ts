@@ -8,7 +8,7 @@
 
 import { boundNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
-import { forEachChild, is, isErased, type Node, type NodeOf, skipTrivia, unwrap } from '../syntax.ts';
+import { is, isErased, type Node, type NodeOf, skipTrivia, someChild, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 
 type ClassNode = NodeOf<'ClassDeclaration' | 'ClassExpression'>;
@@ -50,11 +50,7 @@ function mayReadThis({ value }: Property): boolean {
 function mentionsThis(node: Node): boolean {
   if (node.type === 'ThisExpression' || node.type === 'Super') return true;
   if (is(node, 'FunctionExpression', 'FunctionDeclaration', 'ObjectMethod')) return false;
-  let found = false;
-  forEachChild(node, (child) => {
-    found ||= mentionsThis(child);
-  });
-  return found;
+  return someChild(node, mentionsThis);
 }
 
 /** Returns the statement that assigns the field. The object literal names an anonymous function after the field, as an initializer does. */

@@ -1,8 +1,10 @@
 // Resolves identifiers that refer to an exported variable of a namespace or to an enum member.
 
+import { entryOf } from '../../model/entryOf.ts';
 import { boundNames, declarationOf, declaredNames, isInstantiated, namespacePath, variableNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
-import { type FunctionParts, forEachChild, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import type { FunctionNode } from '../syntax.ts';
+import { forEachChild, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { nameOfMember } from './enums.ts';
 import { namespaceVariable } from './namespaces.ts';
 
@@ -39,8 +41,7 @@ interface Context {
 }
 
 function collectExports(statements: readonly Node[], path: string, exports: Exports): void {
-  const names = exports.get(path) ?? new Set();
-  exports.set(path, names);
+  const names = entryOf(exports, path, () => new Set());
   for (const statement of statements) {
     const declaration = declarationOf(statement);
     if (statement.type === 'ExportNamedDeclaration') for (const name of declaredNames(declaration)) names.add(name);
@@ -107,7 +108,7 @@ function declaredInside(node: Node): readonly string[] {
   return head && is(head, 'VariableDeclaration') ? declaredNames(head) : [];
 }
 
-function resolveFunction(node: Node & FunctionParts, context: Context, resolution: Resolution): void {
+function resolveFunction(node: FunctionNode, context: Context, resolution: Resolution): void {
   if (node.computed === true && node.key) resolve(node.key, context, resolution);
   const own = is(node, 'FunctionExpression') && node.id ? [node.id.name] : [];
   const parameters = node.params.flatMap(boundNames);

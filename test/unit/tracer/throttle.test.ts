@@ -1,7 +1,7 @@
 // When a thread at level `watch` is throttled.
 
 import { expect, it } from 'vitest';
-import { type Load, Throttle } from '../../../src/tracer/watch/throttle.ts';
+import { type Load, Throttle } from '../../../src/tracer/watch/levelSwitch.ts';
 
 type Second = Partial<Omit<Load, 'timeNs'>>;
 

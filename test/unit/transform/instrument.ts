@@ -1,8 +1,9 @@
 // The output of the transform in forms that are easy to compare.
 
 import { siteKinds } from '../../../src/model/facts/sites.ts';
+import type { TransformRequest } from '../../../src/model/source/edits.ts';
 import { applyEdits, type Instrumentation } from '../../../src/model/source/edits.ts';
-import { type TransformRequest, transform } from '../../../src/transform/transform.ts';
+import { transform } from '../../../src/transform/transform.ts';
 
 type Options = Partial<Omit<TransformRequest, 'source'>>;
 

@@ -3,8 +3,8 @@
 import { isAbsolute, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
+import type { SourceFormat } from '../../../model/source/edits.ts';
 import { isInPackage } from '../../../model/userCode.ts';
-import type { SourceFormat } from '../editCache.ts';
 import type { InstrumentRequest } from '../instrument.ts';
 
 /**

@@ -4,7 +4,8 @@ import { chmodSync, chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, w
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { cacheTransform, type Transform, type TransformRequest } from '../../../../src/tracer/loading/editCache.ts';
+import type { TransformRequest } from '../../../../src/model/source/edits.ts';
+import { cacheTransform, type Transform } from '../../../../src/tracer/loading/resultCache.ts';
 
 let folder: string;
 beforeEach(() => {
