@@ -60,9 +60,18 @@ async function main([first, ...rest]: readonly string[]): Promise<void> {
   }
 }
 
+/** Other commands leave stdout alone: opening the stream would change the mode of a pipe that they share with a program. */
+const reporters = new Set([checkSubcommand, diffSubcommand, explainSubcommand, findSubcommand, infoSubcommand, templatesSubcommand]);
+
+/** A reader such as `head` has seen enough. The exit code stays that of the command. */
+function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
+  if (error.code !== 'EPIPE') throw error;
+}
+
 async function runSubcommandWith(subcommand: Subcommand, args: readonly string[]): Promise<void> {
   const parsed = parseOptions(args, { ...subcommand.options, help: 'flag' }, subcommand.stopsAtPositional ?? false);
   const installation = installationIn(__dirname);
+  if (reporters.has(subcommand)) process.stdout.on('error', ignoreClosedPipe);
   if (parsed.flags.has('help')) process.stdout.write(subcommand.help);
   else if (canBeTraced(process.versions.node)) await subcommand.run(takeOverFromOldNode(parsed, subcommand.options), installation);
   else await continueWithSupportedNode(parsed, installation);

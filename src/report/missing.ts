@@ -1,7 +1,7 @@
 // Says what a trace lacks, and which threads were therefore not fully checked.
 
 import { runHas, threadHas } from '../analysis/coverage.ts';
-import { threadName } from '../analysis/threadNames.ts';
+import { familyName, threadName } from '../analysis/threadNames.ts';
 import type { OlderLayout } from '../model/contract/launch.ts';
 import type { TraceLevel } from '../model/contract/levels.ts';
 import type { RunTotals } from '../model/trace/runTotals.ts';
@@ -84,5 +84,5 @@ function withThreadNames(text: string, run: Run): string {
 /** Threads of the same file are numbered within an excerpt, so its names would not identify them. */
 function nameOf(run: Run, thread: number): string {
   const { pid, threadId } = run.threads[thread];
-  return run.header.excerpt === null ? threadName(run, thread) : `thread ${threadId} of process ${pid}`;
+  return run.header.excerpt === null ? threadName(run, thread) : `${familyName(run, thread)} (thread ${threadId} of process ${pid})`;
 }

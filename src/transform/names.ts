@@ -1,6 +1,7 @@
 // Readable names for functions and classes, as shown in a trace.
 
 import type { SiteFacts } from '../model/facts/sites.ts';
+import { maskUrls } from '../model/texts/secrets.ts';
 import { is, type Node, unwrap } from './syntax.ts';
 
 const anonymous = '<anonymous>';
@@ -124,6 +125,6 @@ function keyName(key: Node, computed: boolean, source: string): string {
 const maxKeyLength = 60;
 
 function firstLine(text: string): string {
-  const line = text.split(/[\n\r]/, 1)[0]!;
+  const line = maskUrls(text.split(/[\n\r]/, 1)[0]!);
   return line.length <= maxKeyLength ? line : `${line.slice(0, maxKeyLength)}…`;
 }

@@ -80,15 +80,14 @@ describe('a debug session', () => {
     await waitForStop('reserve #2');
   });
 
-  if (isThorough)
-    it('logs only the selected task, and stops at an inline breakpoint in the original column', async () => {
-      await shown('.headline:visible', 'reserve #2');
-      await addBreakpoint('Log this task', 9);
-      await toggleBreakpoint(workbench, 6);
-      await press('F5');
-      await waitForStop('order #1');
-      await rowsOf('debug-call-stack', '13:42').waitFor();
-    });
+  it('logs only the selected task, and stops at an inline breakpoint in the original column', async () => {
+    await shown('.headline:visible', 'reserve #2');
+    await addBreakpoint('Log this task', 9);
+    await toggleBreakpoint(workbench, 6);
+    await press('F5');
+    await waitForStop('order #1');
+    await rowsOf('debug-call-stack', '13:42').waitFor();
+  });
 
   it('breaks only in the selected task, and shows why it waited and who awaits it', async () => {
     await workbench.chooseFromMenu(rowsOf('debug-breakpoints', '13:42'), 'Remove Breakpoint');
@@ -126,13 +125,12 @@ describe('a debug session', () => {
     await expect.poll(() => controlsAt(18).count()).toBe(1);
   });
 
-  if (isThorough)
-    it('stops when a message like the selected one is received', async () => {
-      await selectBySearch('kind:message', 'message');
-      await addBreakpoint('this message is received', 17);
-      await controlsAt(18).getByRole('button', { name: 'Continue' }).press('Enter');
-      await waitForStop('serve #2');
-    });
+  it('stops when a message like the selected one is received', async () => {
+    await selectBySearch('kind:message', 'message');
+    await addBreakpoint('this message is received', 17);
+    await controlsAt(18).getByRole('button', { name: 'Continue' }).press('Enter');
+    await waitForStop('serve #2');
+  });
 
   it('writes the trace and removes the breakpoints of tasks when it ends', async () => {
     await workbench.page.locator('.debug-call-stack .monaco-list-row').first().click();

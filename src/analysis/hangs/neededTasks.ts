@@ -93,7 +93,8 @@ function mayBeEvent(trace: Trace, wait: WaitIndex): boolean {
 
 /**
  * Finds out until when a thread made progress, apart from the functions that were still pending at its end.
- * O(tasks). By thread: when a function or callback last ran after a wait, unless a pending function started it. Until then, the program was not stuck.
+ * By thread: when a function or callback last ran after a wait, unless a pending function started it. Until then, the program was not
+ * stuck. O(tasks).
  */
 function lastProgress(trace: Trace): readonly Nanoseconds[] {
   const { tasks, slices, threads } = trace;

@@ -97,7 +97,12 @@ interface WakeMatches {
 }
 
 /**
- * Matches sleeps in `Atomics.wait` with the `Atomics.notify` calls that ended them, if only one assignment is possible.  sleep    s1 ├────────────┤            A sleep that was woken has exactly one notify, which overlaps it in time. A notify that s2     ├─────────────────┤   woke n threads has exactly n sleeps. notify           n1 ├┤      n2 ├┤     Here, only n1 can have ended s1. Since n1 woke one thread, n2 ended s2.
+ * Matches sleeps in `Atomics.wait` with the `Atomics.notify` calls that ended them, if only one assignment is possible.
+ *
+ *   sleep    s1 ├────────────┤            A sleep that was woken has exactly one notify, which overlaps it in time. A notify that
+ *            s2     ├─────────────────┤   woke n threads has exactly n sleeps.
+ *   notify           n1 ├┤      n2 ├┤     Here, only n1 can have ended s1. Since n1 woke one thread, n2 ended s2.
+ *
  * `mayMatch`: returns false if the sleep and the notify are known to use different memory. O(sleeps × candidates).
  */
 export function matchWakes(

@@ -119,7 +119,8 @@ const { _compile: compileModule } = Module.prototype as unknown as CompilingModu
 let isWarned = false;
 
 /**
- * Transforms TypeScript like Node does under `--experimental-transform-types`, so that probes can be inserted into the result.  If the probes were inserted first, Node would rewrite them too, and the tracer could no longer correct stacks and function texts.
+ * Transforms TypeScript like Node does under `--experimental-transform-types`, so that probes can be inserted into the result.
+ * If the probes were inserted first, Node would rewrite them too, and the tracer could no longer correct stacks and function texts.
  * @returns JavaScript with an inline source map; undefined if the source does not parse
  */
 function transformTypes(source: string, url: string): string | undefined {

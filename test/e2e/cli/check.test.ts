@@ -1,12 +1,16 @@
 // `check` with a recorded program: its formats and its exit code.
 
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { copyFileSync, mkdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import type { CheckReport, ReportedFinding } from '../../../src/cli/check/checkReport.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
 import { record as recordHere } from '../support/record.ts';
+import { commandLine } from '../support/runs.ts';
 
 const failing = `
 process.on('unhandledRejection', () => { process.exitCode = 13; });
@@ -31,6 +35,14 @@ const withoutStalls = (findings: readonly ReportedFinding[]): readonly ReportedF
   findings.filter(({ rule }) => rule !== 'event-loop-blocked');
 
 describe('check', () => {
+  it('prints no error if the reader of its output has gone, and keeps its exit code', async () => {
+    const { folder } = await record(failing);
+    const child = spawn(process.execPath, [commandLine, 'check', 'a.ctrace'], { cwd: folder });
+    child.stdout.destroy();
+    const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, 'close')]);
+    expect({ stderr, code }).toEqual({ stderr: '', code: 1 });
+  });
+
   it('predicts the saving for the line of --what-if, and rejects a line without waits', async () => {
     const { check } = await record(`import { setTimeout } from 'node:timers/promises';\nfor (const ms of [20, 20]) await setTimeout(ms);`);
     expect((await check('--what-if', 'app.mjs:2')).stdout).toMatch(/If the 2 waits at app.mjs:2 were half as long, the run would end \d/);

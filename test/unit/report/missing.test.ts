@@ -38,7 +38,9 @@ it('names them in a timeline without findings', () => {
 
 it('names them by their ids in an excerpt, which may lack other threads of the same file', () => {
   const trace = withHeader(traceOf('ffw'), { excerpt: { fromNs: 5, toNs: 1000, runNs: 1000 } });
-  expect(missingTexts(trace)).toEqual([`${mixedText} Threads without full detail: thread 2 of process ${trace.threads[2].pid}.`]);
+  expect(missingTexts(trace)).toEqual([
+    `${mixedText} Threads without full detail: worker.js (thread 2 of process ${trace.threads[2].pid}).`,
+  ]);
 });
 
 it('names the level watch', () => {

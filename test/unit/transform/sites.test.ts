@@ -1,7 +1,7 @@
 // Source locations and names of sites.
 
 import { describe, expect, it } from 'vitest';
-import { sitesOf } from './instrument.ts';
+import { sitesOf, transformed } from './instrument.ts';
 
 describe('transform, for the sites of async functions', () => {
   it.each([
@@ -45,6 +45,12 @@ describe('transform, for the sites of async functions without a name', () => {
   ])('returns for “%s” the site “%s”', (source, name) => {
     const sites = sitesOf(source).filter((site) => site.includes(' async '));
     expect(sites.map((site) => site.replace(/^\d+:\d+ async (function|generator) /, ''))).toEqual([name]);
+  });
+
+  it('masks the password of a URL in the name and in the facts', () => {
+    const { sites } = transformed("bus.on('postgres://user:hunter2@db/shop', async () => 1);")!;
+    expect(sites.at(-1)).toMatchObject({ name: expect.stringContaining('@db/shop'), event: expect.stringContaining('@db/shop') });
+    expect(JSON.stringify(sites)).not.toContain('hunter2');
   });
 
   it('names the function after the truncated first line of a long string argument', () => {
