@@ -1,4 +1,4 @@
-// All guesses from the names that users choose: lists of English, Spanish and Portuguese words, which match only whole words.
+// All guesses from the names that users choose: lists of English, Spanish and Portuguese words.
 // A list may rank a finding. If it decides whether there is one, the help of the rule must say so.
 
 /** Separated by spaces. `look_up` stands for two words in a row. Without accents. */
@@ -7,9 +7,10 @@ const lists = {
   pause: 'sleep delay pause wait backoff timeout set_timeout dormir esperar espera pausa pausar aguardar',
   assertion: 'rejects does_not_reject throws_async to_be to_equal to_throw to_match to_have',
   backgroundVerb: `main start run listen serve watch poll monitor pump drain consume schedule prefetch preload warm refresh
-    principal iniciar arrancar ejecutar executar escuchar escutar vigilar consumir programar agendar refrescar`,
-  background: `background loop next queue enqueue defer later heartbeat worker cache log logger audit track metric metrics analytics telemetry
-    segundo_plano bucle siguiente proximo cola fila encolar enfileirar latido auditar metricas`,
+    principal iniciar arrancar escuchar escutar vigilar consumir programar agendar refrescar`,
+  background: 'background loop next queue enqueue defer later heartbeat worker segundo_plano bucle siguiente proximo encolar latido',
+  /** Nothing waits for it, whatever the verb. */
+  bookkeeping: 'cache log logger audit track metric metrics analytics telemetry auditar metricas',
   setup: 'connect init initialize load open setup set_up prepare seed login conectar inicializar cargar carregar abrir preparar',
   change: `save insert update upsert create persist store commit rollback remove delete migrate upload validate verify query authorize
     authenticate require charge deposit withdraw transfer reserve write_file copy_file mkdir rename guardar salvar gravar insertar inserir
@@ -28,12 +29,12 @@ const lists = {
   // Calls that are awaited one after another, or that overlap.
   reading: `get fetch load read_file read_json readdir find query lookup look_up list search count select stat lstat download retrieve
     request call check scrape resolve enrich by api db repo repository service obtener obter buscar cargar carregar consultar listar`,
+  lookup: 'of for',
   changingVerb: `create insert update upsert delete remove save write set add put post patch send push pop shift take acquire begin commit
     run exec open start wait sleep delay login charge reserve incr increment crear criar insertar inserir actualizar atualizar borrar
     eliminar apagar excluir remover guardar salvar gravar escribir escrever enviar agregar adicionar ejecutar executar abrir iniciar
     esperar cobrar reservar`,
   ordered: 'next lock connect connection port input or_create and siguiente proximo conectar conexion conexao',
-  load: 'request requests client load traffic simulate generate produce spawn send ping fire hit visit peticion requisicao simular enviar',
   job: 'poll sync sweep reconcile pending due outbox unsent unprocessed jobs sincronizar pendientes pendentes',
 
   // Shared state.
@@ -55,14 +56,18 @@ const lists = {
 
   // Locks.
   mutex: 'lock locks mutex mutexes exclusive synchronized cerrojo candado bloqueo trava bloqueio',
-  sharedLock: 'pool sem sema semaphore permit permits slot slots limit limiter queue conn connection read shared semaforo cola fila',
+  sharedLock: 'pool sem sema semaphore permit permits slot slots limit limiter queue conn connection read shared semaforo',
   limiter: 'limit limiter limited bottleneck limite limitar limitador',
-  queue: 'queue fastq cola fila',
+  queue: 'queue fastq cola',
   pool: 'pool',
   /** What is acquired without a release. */
   counter: 'sem sema semaphore item items signal available filled empty full token tokens permit permits slot slots rate limiter semaforo',
   acquire: 'acquire lock take borrow checkout lease obtain get_conn get_connection get_client adquirir bloquear tomar travar',
   release: 'release unlock give checkin liberar soltar desbloquear destravar',
+  enter: 'wait enter down connect',
+  leave: 'signal leave up free',
+  discard: 'destroy close end dispose put',
+  runsJob: 'run add use with acquire schedule enqueue submit exec execute dispatch',
 } as const;
 
 export type WordList = keyof typeof lists;
@@ -104,6 +109,15 @@ export function hasWord(name: string, list: WordList): boolean {
   return wordsOf(name).some((_, at, words) => isListedAt(words, at, list));
 }
 
+/** Also for `lastrun` and `uptime`. Only for lists that silence a rule. */
+export function hasWordPart(name: string, list: WordList): boolean {
+  return lists[list].split(/\s+/).some((entry) => wordsOf(name).some((word) => word.startsWith(entry) || word.endsWith(entry)));
+}
+
+export function isWord(name: string, list: WordList): boolean {
+  return isListedAt([wordsOf(name).join('_')], 0, list);
+}
+
 /** Of `orders.saveAll`, only `saveAll` counts. */
 export function startsWithWord(name: string, list: WordList): boolean {
   return isListedAt(wordsOf(name.slice(name.lastIndexOf('.') + 1)), 0, list);
@@ -120,18 +134,19 @@ export function namesMutex(call: string): boolean {
 
 /** `sleep`, `utils.delayMs` */
 export function namesPause(name: string): boolean {
-  const words = wordsOf(name.slice(name.lastIndexOf('.') + 1)).filter((word) => word !== 'ms');
-  return isListedAt([words.join('_')], 0, 'pause');
+  return isWord(name.slice(name.lastIndexOf('.') + 1).replace(/Ms$|_ms$/, ''), 'pause');
 }
 
-export type Purpose = 'pause' | 'assertion' | 'background' | 'setup' | 'change' | 'unknown';
+export type Purpose = 'pause' | 'assertion' | 'bookkeeping' | 'background' | 'setup' | 'change' | 'unknown';
 
 /** Of a call such as `userDb.saveAll`. */
 export function purposeOf(name: string): Purpose {
   const owner = name.slice(0, name.lastIndexOf('.') + 1);
   if (owner === '' && namesPause(name)) return 'pause';
   if (startsWithWord(name, 'assertion')) return 'assertion';
+  if (hasWord(name, 'bookkeeping')) return 'bookkeeping';
+  if (startsWithWord(name, 'change')) return 'change';
   if (startsWithWord(name, 'backgroundVerb') || hasWord(name, 'background')) return 'background';
   if (startsWithWord(name, 'setup')) return 'setup';
-  return startsWithWord(name, 'change') || endsWithWord(owner, 'database') ? 'change' : 'unknown';
+  return endsWithWord(owner, 'database') ? 'change' : 'unknown';
 }

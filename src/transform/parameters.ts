@@ -30,14 +30,16 @@ function isRoute(node: Node, parent: Node): boolean {
 }
 
 /** `callee`: the function that gets the callback. */
-export function isErrorFirst({ params: [first], body }: FunctionParts, callee: string): boolean {
+export function isErrorFirst({ params: [first, result], body }: FunctionParts, callee: string): boolean {
   if (!is(first, 'Identifier')) return false;
   if (takesNodeCallback.test(callee) || (hasWord(first.name, 'error') && wordsOf(first.name).length === 1)) return true;
   // `if (problem) return reject(problem);`
   const check = is(body, 'BlockStatement') ? body.body[0] : undefined;
   if (!is(check, 'IfStatement') || !is(check.test, 'Identifier') || check.test.name !== first.name) return false;
-  const passesOn = (user: Node): boolean => user.type === 'ThrowStatement' || (is(user, 'CallExpression') && is(user.callee, 'Identifier'));
-  return usersOf(first.name, { body: check.consequent }).some(passesOn);
+  const last = is(check.consequent, 'BlockStatement') ? check.consequent.body.at(-1) : check.consequent;
+  const ends = (result !== undefined && is(last, 'ReturnStatement')) || last?.type === 'ThrowStatement';
+  const rejects = (user: Node): boolean => is(user, 'CallExpression') && lastSegment(user.callee)?.name === 'reject';
+  return usersOf(first.name, { body: check.consequent }).some((user) => ends || rejects(user));
 }
 
 /** The parents of the identifiers with a name in a body. */

@@ -20,7 +20,7 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
   const api = callbackApiName(node, parent, walk.bindings);
   const role = walk.awaitRoles.get(node);
   if (role !== undefined) walk.edits.describe(site, role);
-  if (walk.pauses.nodes.has(node)) walk.edits.describe(site, { role: 'pause' });
+  if (walk.pauses.has(node)) walk.edits.describe(site, { role: 'pause' });
   else if (api !== null) walk.edits.describe(site, { use: 'awaited callback API', callee: api });
   else addAwaitedEvent(site, node.argument, walk);
   openProbe(node, walk.probes.open(walk.instantProbes.has(node) ? 'q' : 'r', scope.task), walk);

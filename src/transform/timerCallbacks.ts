@@ -10,7 +10,7 @@ const timers = /\bset(?:Timeout|Interval|Immediate)\b/;
 /** For `setTimeout(poll, 100)` and `setInterval(function tick() {…})`. */
 export function addTimerCallback(site: number, node: CallNode, walk: Walk): void {
   const [callback] = node.arguments;
-  if (walk.pauses.nodes.has(node)) walk.edits.describe(site, { role: 'pause' });
+  if (walk.pauses.has(node)) walk.edits.describe(site, { role: 'pause' });
   if (!timers.test(lastSegment(node.callee)?.name ?? '')) return;
   const name = nameOfCallback(unwrap(callback!), walk.plainFunctions);
   if (name !== undefined) walk.edits.describe(site, { callback: name });

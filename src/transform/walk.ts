@@ -6,7 +6,6 @@ import type { SiteUse } from '../model/facts/sites.ts';
 import type { FactProbe } from '../model/source/factProbes.ts';
 import type { ProbeSyntax } from '../model/source/probeSyntax.ts';
 import type { AwaitRole } from './awaits/independentAwaits.ts';
-import type { Pauses } from './awaits/pauses.ts';
 import type { Bindings } from './bindings.ts';
 import type { CompiledFunctions } from './compiledAsync.ts';
 import type { EditList } from './editList.ts';
@@ -74,7 +73,7 @@ export interface Walk {
   readonly ignoredCalls: ReadonlyMap<Node, SiteUse>;
   readonly awaitRoles: ReadonlyMap<Node, AwaitRole>;
   readonly bindings: Bindings;
-  readonly pauses: Pauses;
+  readonly pauses: ReadonlySet<Node>;
   /** Functions and `await` expressions with an instant probe: see instantProbes.ts. */
   readonly instantProbes: Set<Node>;
   /** By the node that they surround, the innermost first: see locks/. */

@@ -17,15 +17,17 @@ interface Exception {
 /** Where nothing but a name shows what the code is meant to do. */
 const exceptions: Readonly<Record<string, Exception>> = {
   'message-race/numbered.ts': { name: 'lastResult', unexpected: ['18: message-race'] },
-  'not-awaited/background.ts': { name: 'track', unexpected: ['13: not-awaited'] },
+  'not-awaited/exit.ts': { name: 'save', missed: ['12: not-awaited'] },
   'not-awaited/resetFlags.mjs': { name: 'isBatching', unexpected: ['29: not-awaited'] },
+  'not-awaited/returned.mjs': { name: 'release', missed: ['12: not-awaited'] },
+  'not-awaited/tooEarly.ts': { name: 'connect', missed: ['17: not-awaited'] },
   'possible-deadlock/keyedLocks.ts': { name: 'withLock', missed: ['15: possible-deadlock'] },
   'read-await-write/duplicates.ts': { name: 'insert', missed: ['14: read-await-write'] },
   'read-await-write/indirectHarmless.mjs': { name: 'update', unexpected: ['13: read-await-write'] },
   'read-await-write/sharedState.ts': { name: 'save', missed: ['27: read-await-write'] },
   'resource-exhausted/disposableGuard.ts': { name: 'lock', missed: ['18: resource-exhausted'], unexpected: ['13: exited-early'] },
   'resource-exhausted/drainedPool.ts': { name: 'acquire', missed: ['10: resource-exhausted'], unexpected: ['16: exited-early'] },
-  'unbounded-concurrency/interval.mjs': { name: 'request', unexpected: ['24: unbounded-concurrency'] },
+  'unbounded-concurrency/interval.mjs': { name: 'poll', missed: ['23: unbounded-concurrency'] },
 };
 
 const usual = [

@@ -1,7 +1,6 @@
 // Adds locks to the wait-for graph: a waiter needs the lock, and the lock needs any of its holders.
 
 import type { TaskIndex } from '../../model/trace/indexes.ts';
-import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import { observationsOf } from '../observations.ts';
@@ -14,7 +13,6 @@ import type { WaitGraph, WaitNode } from './waitNode.ts';
 
 /** A pool may be opening another connection, but a mutex has no reason to take long. */
 const longMutexWaitNs = 1e8;
-const closesPool = /\.(?:end|drain)\(\)$/;
 
 export function addLocks(trace: Trace, graph: WaitGraph): void {
   for (const lock of locksOf(trace).concat(findWorkerQueues(trace))) {
@@ -46,7 +44,7 @@ function addLock(trace: Trace, graph: WaitGraph, holds: readonly LockUse[], requ
 /** Whether only a release can end the requests. The capacity of a lock is unknown, but at least its largest number of holders. */
 function isExhausted(trace: Trace, lock: Lock, holds: readonly LockUse[], requests: readonly LockUse[]): boolean {
   if (holds.length === 0 || requests.length === 0) return false;
-  const needsAll = requests.every(({ source }) => closesPool.test(nameOfSource(trace, source)));
+  const needsAll = requests.every(({ source }) => trace.sources.facts[source].lockMethod === 'close');
   if (!needsAll && holds.length < peakHolders(lock)) return false;
   if (trace.threads[lock.thread].isFinished) return true;
   if (holds.some(({ kind }) => kind === 'callback')) return false;

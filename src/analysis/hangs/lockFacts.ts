@@ -27,11 +27,12 @@ export function peakHolders({ uses }: Lock): number {
 
 /** It never had two holders, and made a call wait or is named like a mutex. One that is named like a pool or a queue is none. */
 export function isMutex(trace: Trace, lock: Lock): boolean {
-  const calls = Array.from(new Set(lock.uses.map(({ source }) => source)), (source) => nameOfSource(trace, source));
-  if (calls.some((call) => hasWord(call, 'sharedLock')) || peakHolders(lock) > 1) return false;
+  const calls = [...new Set(lock.uses.map(({ source }) => source))];
+  if (calls.some((call) => hasWord(nameOfSource(trace, call), 'sharedLock')) || peakHolders(lock) > 1) return false;
   const hasWaited = ({ requestedNs, grantedNs }: LockUse, at: number): boolean =>
     at > 0 && grantedNs < never && requestedNs < lock.uses[at - 1].releasedNs && lock.uses[at - 1].grantedNs < lock.uses[at - 1].releasedNs;
-  return calls.every((call) => hasWord(call, 'mutex') || call.endsWith('acquire()')) || lock.uses.some(hasWaited);
+  const isNamed = calls.every((call) => hasWord(nameOfSource(trace, call), 'mutex') || trace.sources.facts[call].lockMethod === 'acquire');
+  return isNamed || lock.uses.some(hasWaited);
 }
 
 /** Whether the holder has ended without a release. */

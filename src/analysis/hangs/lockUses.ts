@@ -86,7 +86,7 @@ function replayJobs(
   return Array.from(byLock, ([id, own]) => {
     const known = acquired.get(id);
     // A lock that calls `this.acquire()` for each job would count that job twice.
-    const isSame = known?.uses.every((use) => !/^this\.[#\w]+\(\)$/.test(trace.strings[trace.sources.name[use.source]]));
+    const isSame = known?.uses.every((use) => !trace.sources.facts[use.source].isOwnMethod);
     const lock: Lock = isSame ? known! : { thread, uses: [] };
     const starts = Map.groupBy(own.filter((row) => !isQueued(row)).reverse(), (row) => row.source);
     for (const row of own.filter(isQueued)) {

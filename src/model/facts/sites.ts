@@ -83,8 +83,12 @@ const types = {
   passedTo: 'text',
   /** Of a `destructured` call: the async function that contains it. */
   caller: 'text',
-  /** `pause`: a call of a function that only lets time pass, or the `await` or the timer in such a function. */
-  role: ['pause'] as readonly ['pause'],
+  /** Of a call: it is Node's promised timer, or its function catches all errors. `pause` is also the wait in a function such as `sleep`. */
+  role: ['pause', 'catches errors'] as readonly ['pause', 'catches errors'],
+  /** Of a `lock`: the method is `acquire`, or closes a pool. */
+  lockMethod: ['acquire', 'close'] as readonly ['acquire', 'close'],
+  /** Of a `lock`: it is a method of `this`. */
+  isOwnMethod: 'flag',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -155,6 +155,10 @@ function factsInName(kind: string | undefined, name: string): SiteFacts {
     const builtin = builtins.find((each) => each === (name.startsWith('Atomics.') ? 'Atomics' : lastName(name)));
     return builtin === undefined ? {} : { builtin };
   }
+  if (kind === 'lock') {
+    const lockMethod = name.endsWith('acquire()') ? 'acquire' : /\.(?:end|drain)\(\)$/.test(name) && 'close';
+    return { ...(lockMethod && { lockMethod }), ...(/^this\.[#\w]+\(\)$/.test(name) && { isOwnMethod: true }) };
+  }
   const [, passedTo = '', rest = ''] = /^(?:new )?([^(]+)\((.*)\)$/.exec(name) ?? [];
   if (kind === 'named callback') return { passedTo, callback: rest };
   const isCallback = (kind === 'async function' || kind === 'async generator') && rest.endsWith('async …');

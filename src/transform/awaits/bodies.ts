@@ -18,7 +18,7 @@ export interface Body {
   readonly variables: Map<string, CallNode>;
   readonly values: Set<string>;
   readonly awaited: Set<string>;
-  /** What may be a lock: `name()` for a variable that gets the result of an await, and the receivers of `acquire`. */
+  /** What may be a lock: the receivers of `acquire`, `name()` for its result, and `name=` for a flag or counter that was raised. */
   readonly held: Set<string>;
   /** Of the calls that are neither awaited nor destructured. */
   readonly otherNames: Set<string>;
@@ -65,8 +65,16 @@ export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry }:
   } else if (is(node, 'VariableDeclarator') && is(node.id, 'Identifier') && node.init) {
     const call = unwrap(node.init);
     if (is(call, 'CallExpression')) body.variables.set(node.id.name, call);
-    else if (is(call, 'AwaitExpression')) body.held.add(`${node.id.name}()`);
-  }
+    else if (is(call, 'AwaitExpression') && startsWithWord(calleeName(call.argument), 'acquire')) body.held.add(`${node.id.name}()`);
+  } else if (switchedBy(node, true) !== '') body.held.add(`${switchedBy(node, true)}=`);
+}
+
+/** The flag or counter that `this.isBusy = true` or `inFlight++` turns on, or that the opposite turns off. Empty for other code. */
+export function switchedBy(node: Node, isOn: boolean): string {
+  if (is(node, 'UpdateExpression')) return node.operator === (isOn ? '++' : '--') ? calleeName(node.argument) : '';
+  if (!is(node, 'AssignmentExpression')) return '';
+  const isFlag = is(node.right, 'BooleanLiteral') && node.right.value === isOn;
+  return isFlag || node.operator === (isOn ? '+=' : '-=') ? calleeName(node.left) : '';
 }
 
 export function noteDestructuring(call: CallNode, parent: Node, { calls, otherNames }: Body): void {

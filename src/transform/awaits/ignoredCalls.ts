@@ -4,7 +4,7 @@ import type { SiteUse } from '../../model/facts/sites.ts';
 import { hasWord, startsWithWord } from '../../model/words.ts';
 import { calleeName, nameOf } from '../names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
-import { type Body, type Context, isHarmless, noteDestructuring, noteUse, suspectCalls } from './bodies.ts';
+import { type Body, type Context, isHarmless, noteDestructuring, noteUse, suspectCalls, switchedBy } from './bodies.ts';
 import { isEntryPoint, namedCallback, resultCall, takesPredicate } from './callbacks.ts';
 import { effectsOf } from './effects.ts';
 import { canBeQuoted, type ResultUse, useOfChild } from './resultUse.ts';
@@ -78,11 +78,13 @@ function contextOfChild(child: Node, parent: Node, context: Context): Context {
 
 /** The calls that its block returns, except from nested `try` statements. `held`: see `Body`. */
 function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>, held: ReadonlySet<string>): readonly [CallNode, SiteUse][] {
-  const cleanups = finalizer ? ownNodes(finalizer).flatMap((node) => (is(node, 'CallExpression') && isCleanup(node) ? node : [])) : [];
-  const unlocks = cleanups.some((call) => isUnlock(call, held));
+  const final = finalizer ? ownNodes(finalizer) : [];
+  const calls = final.filter((node) => is(node, 'CallExpression'));
+  const cleanups = calls.filter(({ callee }) => startsWithWord(calleeName(callee), 'cleanup'));
+  const unlocks = calls.some((call) => isUnlock(call, held));
   const released = new Set(cleanups.flatMap((call) => [...effectsOf(call.arguments[0] ?? call.callee).read]));
   released.delete('this');
-  const resets = finalizer ? ownNodes(finalizer).some(endsUse) : false;
+  const resets = final.map((node) => switchedBy(node, false)).some((name) => held.has(`${name}=`) && !hasWord(name, 'synchronous'));
   // After an await, the work that the flag stands for may be done.
   const flaggedUntil = resets ? effectsOf(block).awaits.reduce((first, { start }) => Math.min(first, start), block.end) : 0;
   return ownNodes(block).flatMap((node): [CallNode, SiteUse][] => {
@@ -95,23 +97,11 @@ function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>, 
   });
 }
 
-/** A call without arguments can only affect its receiver. Others, such as `log(id)`, may just report something. */
-function isCleanup(call: CallNode): boolean {
-  return (call.arguments.length === 0 && !isHarmless(call)) || startsWithWord(calleeName(call.callee), 'cleanup');
-}
-
 function isUnlock({ callee, arguments: args }: CallNode, held: ReadonlySet<string>): boolean {
   const name = calleeName(callee);
   if (args.length > 0) return false;
   if (held.has(`${name}()`) || name === 'release' || name.endsWith('unlock')) return true;
   return startsWithWord(name, 'release') && (held.has(name.split('.')[0]!) || hasWord(name, 'mutex'));
-}
-
-/** `this.isBusy = false`, `inFlight--` */
-function endsUse(node: Node): boolean {
-  if (is(node, 'UpdateExpression')) return node.operator === '--' && !hasWord(calleeName(node.argument), 'synchronous');
-  if (!is(node, 'AssignmentExpression') || hasWord(calleeName(node.left), 'synchronous')) return false;
-  return node.operator === '-=' || (is(node.right, 'BooleanLiteral') && !node.right.value);
 }
 
 /** `save(x)` in `Promise.all(list.map((x) => { save(x); }))` and in `load().then((x) => { save(x); }).then(next)`. */

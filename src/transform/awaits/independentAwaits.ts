@@ -3,14 +3,15 @@
 import { entryOf } from '../../model/entryOf.ts';
 import type { AwaitStep } from '../../model/facts/sites.ts';
 import { lastName } from '../../model/facts/sites.ts';
-import { hasWord, startsWithWord } from '../../model/words.ts';
+import { endsWithWord, hasWord, namesPause, startsWithWord } from '../../model/words.ts';
 import type { Bindings } from '../bindings.ts';
 import { bindingsOf } from '../bindings.ts';
+import { boundNames } from '../declarations.ts';
 import { calleeName } from '../names.ts';
 import type { FunctionNode } from '../syntax.ts';
-import { type CallNode, type FunctionParts, forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { type Effects, effectsOf } from './effects.ts';
-import { onlyExpression } from './pauses.ts';
+import { isPromisedTimer } from './pauses.ts';
 
 export interface AwaitRole {
   readonly step: AwaitStep;
@@ -28,20 +29,14 @@ const maxAwaitsPerStatement = 100;
 const changingText =
   /\b(?:POST|PUT|PATCH|DELETE)\b|['"`]\s*(?:insert|update|delete|create|alter|drop|begin|INSERT|UPDATE|CREATE|ALTER|DROP|BEGIN)\b/;
 const bodyReaders = /(?:^|\.)(?:json|text|arrayBuffer|blob|bytes)$/;
+/** What a function may call beside its reads: conversions, and the handling of a promise or a response. */
+const neutralCalls = /^(?:Promise|Error|URL|String|Number|encodeURIComponent|JSON\.\w+)$|(?:^|\.)(?:then|on|resume|setEncoding)$/;
 
 const maxWrapperDepth = 3;
-const maxNamesakes = 4;
 
 interface QueryFile {
   readonly source: string;
   readonly bindings: Bindings;
-}
-
-interface Query {
-  /** Of the called function. */
-  readonly name: string;
-  /** Otherwise, the trace must show what the call did. */
-  readonly isCertain: boolean;
 }
 
 /** O(code that contains an await × its depth). */
@@ -67,9 +62,9 @@ function markLoop(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, outerLoop: No
   const first = awaits[0] === undefined || roles.has(awaits[0]) ? null : queryOf(awaits[0].argument, file);
   if (first === null || observers.test(textOf(loop, source)) || !hasIndependentIterations(loop, body)) return;
   if (outerLoop !== null && countAwaits(outerLoop) === awaits.length) return;
-  const queries = awaits.map((each) => (readsBody(each) ? { name: '', isCertain: true } : queryOf(each.argument, file)));
-  if (queries.includes(null)) return;
-  for (const [at, node] of awaits.entries()) mark(node, at === 0 ? 'loop step' : 'rest of step', at === 0 ? first : queries[at]!, roles);
+  if (!awaits.slice(1).every((each) => readsBody(each) || queryOf(each.argument, file)?.isCertain)) return;
+  mark(awaits[0]!, first.isCertain ? 'loop step' : 'possible loop step', roles, first.name);
+  for (const node of awaits.slice(1)) mark(node, 'rest of step', roles);
 }
 
 const awaitCounts = new WeakMap<Node, number>();
@@ -98,16 +93,16 @@ function markStatements(statements: readonly Node[], file: QueryFile, roles: Rol
     if (effects === null) calls.clear();
     for (const node of effects?.awaits.sort((a, b) => a.end - b.end) ?? []) {
       if (readsBody(node) && calls.size > 0) {
-        mark(node, 'rest of step', { name: '', isCertain: true }, roles);
+        mark(node, 'rest of step', roles);
         continue;
       }
       const query = queryOf(node.argument, file);
       const needs = effectsOf(node.argument);
-      if (query === null || calls.has(textOf(node, source)) || needs.awaits.length > 0 || !needs.read.isDisjointFrom(results))
+      if (!query?.isCertain || calls.has(textOf(node, source)) || needs.awaits.length > 0 || !needs.read.isDisjointFrom(results))
         calls.clear();
       if (calls.size === 0) results.clear();
-      if (query === null) continue;
-      mark(node, calls.size === 0 ? 'first step' : 'next step', query, roles);
+      if (!query?.isCertain) continue;
+      mark(node, calls.size === 0 ? 'first step' : 'next step', roles, query.name);
       calls.add(textOf(node, source));
       for (const result of effects!.declared.union(effects!.changed)) results.add(result);
     }
@@ -130,45 +125,55 @@ function plainEffects(statement: Node, source: string): Effects | null {
 }
 
 /** The role in an outer loop has priority. */
-function mark(node: Await, step: Exclude<AwaitStep, `possible ${string}`>, { name, isCertain }: Query, roles: Roles): void {
-  if (!roles.has(node)) roles.set(node, { step: isCertain ? step : `possible ${step}`, ...(step !== 'rest of step' && { callee: name }) });
+function mark(node: Await, step: AwaitStep, roles: Roles, callee?: string): void {
+  if (!roles.has(node)) roles.set(node, { step, ...(callee !== undefined && { callee }) });
 }
 
 function textOf({ start, end }: Node, source: string): string {
   return source.slice(start, end);
 }
 
-/**
- * Decides whether an awaited call may only read data, so that it may run at the same time as others. Null unless the expression is a call
- * of which nothing suggests that it changes something.
- */
-function queryOf(expression: Node, file: QueryFile, depth = 0): Query | null {
+/** Null unless the expression is a call that may only read. For a function of another file, only the trace can make that certain. */
+function queryOf(expression: Node, file: QueryFile): { name: string; isCertain: boolean } | null {
   const call = firstCall(expression);
-  if (call === null || call.arguments.some(isFunction) || changingText.test(file.source.slice(call.start, call.end))) return null;
+  if (call === null || call.arguments.some(isFunction)) return null;
+  const work = workOf(call, file, 0);
+  return work === 'other' ? null : { name: calleeName(call.callee), isCertain: work !== 'unknown' };
+}
+
+/** `timer`: a stand-in for a read, which waits once and returns a value from its arguments. */
+type Work = 'read' | 'timer' | 'unknown' | 'other';
+const works = new WeakMap<Node, Work>();
+
+function workOf(call: CallNode, file: QueryFile, depth: number): Work {
   const name = calleeName(call.callee);
-  if (startsWithWord(name, 'changingVerb') || hasWord(lastName(name), 'ordered') || name.startsWith('Promise.')) return null;
-  if (hasWord(name, 'reading') || /^[a-z]+(?:Of|For)$/.test(name)) return { name, isCertain: true };
-  const functions = (file.bindings.values.get(lastName(name)) ?? []).filter(isFunction);
-  if (functions.length > maxNamesakes || functions.some(changesOuterState)) return null;
-  // `(id) => db.get(id)`
-  const wraps = ({ body }: FunctionParts): boolean => !!body && queryOf(resultOf(body), file, depth + 1)?.isCertain === true;
-  return { name, isCertain: depth < maxWrapperDepth && functions.length > 0 && functions.every(wraps) };
+  if (changingText.test(textOf(call, file.source)) || name.startsWith('Promise.')) return 'other';
+  if (startsWithWord(name, 'changingVerb') || hasWord(lastName(name), 'ordered')) return 'other';
+  if (hasWord(name, 'reading') || (/^[a-z]+[A-Z][a-z]+$/.test(name) && endsWithWord(name, 'lookup'))) return 'read';
+  const [own, namesake] = (file.bindings.values.get(lastName(name)) ?? []).filter(isFunction);
+  if (own === undefined) return 'unknown';
+  return namesake !== undefined || depth === maxWrapperDepth ? 'other' : entryOf(works, own, () => workIn(own, file, depth + 1));
 }
 
-function resultOf(body: Node): Node {
-  const result = onlyExpression(body);
-  return is(result, 'AwaitExpression') ? result.argument : result;
-}
-
-const verdicts = new WeakMap<Node, boolean>();
-
-function changesOuterState(node: FunctionNode): boolean {
-  if (!verdicts.has(node)) {
-    const { changed, declared } = effectsOf(node.body ?? node);
-    const isOuter = (name: string): boolean => !declared.has(name) && name !== 'console';
-    verdicts.set(node, [...changed].some(isOuter));
-  }
-  return verdicts.get(node)!;
+/** Any call that is not understood may print or change something. A timer beside a read is there on purpose. */
+function workIn({ body, params }: FunctionNode, file: QueryFile, depth: number): Work {
+  if (!body) return 'other';
+  const nodes = [body];
+  for (const node of nodes) forEachChild(node, (child) => nodes.push(child));
+  const inner = new Set(nodes.filter(isFunction).flatMap((node) => node.params.flatMap(boundNames)));
+  const locals = inner.union(new Set(nodes.flatMap((node) => (is(node, 'VariableDeclarator') ? boundNames(node.id) : []))));
+  const { changed, read, awaits } = effectsOf(body);
+  if (!changed.isSubsetOf(locals) || awaits.some(({ argument }) => !is(unwrap(argument), 'CallExpression', 'NewExpression')))
+    return 'other';
+  const found = nodes.flatMap((node): Work | [] => {
+    if (!is(node, 'CallExpression', 'NewExpression')) return [];
+    const name = calleeName(node.callee);
+    read.delete(name.split('.')[0]!);
+    if (inner.has(name) || neutralCalls.test(name) || bodyReaders.test(name)) return [];
+    return namesPause(name) || isPromisedTimer(name, file.bindings) ? 'timer' : workOf(node, file, depth);
+  });
+  if (found.join() === 'timer') return read.difference(locals).isSubsetOf(new Set(params.flatMap(boundNames))) ? 'timer' : 'other';
+  return found.length > 0 && found.every((work) => work === 'read') ? 'read' : 'other';
 }
 
 /** `await response.json()`, which completes the query before it. */

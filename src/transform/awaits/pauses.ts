@@ -1,35 +1,31 @@
 // Recognizes the functions that only let time pass, such as `(ms) => new Promise((resolve) => setTimeout(resolve, ms))`.
 
-import { bindingsOf } from '../bindings.ts';
+import { type Bindings, bindingsOf } from '../bindings.ts';
 import { calleeName } from '../names.ts';
 import { is, isFunction, type Node, unwrap } from '../syntax.ts';
 
-export interface Pauses {
-  readonly names: ReadonlySet<string>;
-  /** The `await` and the call of `setTimeout` in these functions. */
-  readonly nodes: ReadonlySet<Node>;
+/** `sleep` after `import { setTimeout as sleep } from 'node:timers/promises'`. */
+export function isPromisedTimer(name: string, { imports }: Bindings): boolean {
+  return imports.get(name)?.name === 'setTimeout' && imports.get(name)!.module.endsWith('timers/promises');
 }
 
-/** The duration must be a parameter. A function with a fixed one may stand for work. */
-export function findPauses(program: Node, source: string): Pauses {
-  const [names, nodes] = [new Set<string>(), new Set<Node>()];
-  if (!source.includes('setTimeout')) return { names, nodes };
-  const { imports, values } = bindingsOf(program);
-  for (const [local, { module, name }] of imports) if (module.endsWith('timers/promises') && name === 'setTimeout') names.add(local);
-  for (const [name, [value, other]] of values) {
+/** The `await` and the call of `setTimeout` in them. The duration must be a parameter. A function with a fixed one may stand for work. */
+export function findPauses(program: Node, source: string): ReadonlySet<Node> {
+  const nodes = new Set<Node>();
+  if (!source.includes('setTimeout')) return nodes;
+  const bindings = bindingsOf(program);
+  for (const [value, other] of bindings.values.values()) {
     if (other !== undefined || !isFunction(value!) || !value.body || !is(value.params[0], 'Identifier', 'AssignmentPattern')) continue;
     const result = onlyExpression(value.body);
     const call = is(result, 'AwaitExpression') ? unwrap(result.argument) : result;
     const timer = timerOf(call);
-    const isAlias = is(call, 'CallExpression') && names.has(calleeName(call.callee)) && call.arguments.length === 1;
+    const isAlias = is(call, 'CallExpression') && call.arguments.length === 1 && isPromisedTimer(calleeName(call.callee), bindings);
     const duration = isAlias ? call.arguments[0] : is(timer, 'CallExpression') ? timer.arguments[1] : undefined;
     const [parameter] = value.params;
-    if (!is(duration, 'Identifier') || duration.name !== calleeName(is(parameter, 'AssignmentPattern') ? parameter.left : parameter))
-      continue;
-    names.add(name);
-    nodes.add(result).add(timer ?? result);
+    const name = calleeName(is(parameter, 'AssignmentPattern') ? parameter.left : parameter);
+    if (is(duration, 'Identifier') && duration.name === name) nodes.add(result).add(timer ?? result);
   }
-  return { names, nodes };
+  return nodes;
 }
 
 /** The call of `setTimeout` in `new Promise((resolve) => setTimeout(resolve, ms))`. */

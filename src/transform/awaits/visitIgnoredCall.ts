@@ -1,14 +1,16 @@
 // The probes around a call that may lack an `await`.
 
+import { lastName } from '../../model/facts/sites.ts';
 import { hasWord } from '../../model/words.ts';
 import { visitCall } from '../calls.ts';
 import { boundNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { calleeName } from '../names.ts';
-import { type CallNode, is, type Node, type NodeOf } from '../syntax.ts';
+import { type CallNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Scope, Walk } from '../walk.ts';
 import { namedCallback } from './callbacks.ts';
 import { effectsOf } from './effects.ts';
+import { isPromisedTimer } from './pauses.ts';
 
 /** `save(order);` → `j(site,save(order));`, and `list.forEach(save)` → `J(I(site),list.forEach(save))` */
 export function visitIgnoredCall(node: CallNode, parent: Node, scope: Scope, walk: Walk): void {
@@ -24,11 +26,17 @@ export function visitIgnoredCall(node: CallNode, parent: Node, scope: Scope, wal
     const site = walk.edits.site('result', `${name}(${callback})`, node, { use, passedTo: name, callback });
     walk.edits.insert(node.start, walk.probes.open('J', walk.probes.statement('I', '\0')), site);
   } else {
-    const site = walk.edits.site('result', name, node, { use, ...(walk.pauses.names.has(name) && { role: 'pause' }) });
+    const site = walk.edits.site('result', name, node, { use, ...(isPromisedTimer(name, walk.bindings) && { role: 'pause' }) });
+    if (walk.bindings.values.get(lastName(name))?.every(catchesErrors)) walk.edits.describe(site, { role: 'catches errors' });
     walk.edits.insert(node.start, walk.probes.open('j', '\0'), site);
   }
   visitCall(node, parent, scope, walk);
   walk.edits.insert(node.end, ')');
+}
+
+function catchesErrors(callee: Node): boolean {
+  const [first, other] = isFunction(callee) && is(callee.body, 'BlockStatement') ? callee.body.body : [];
+  return other === undefined && is(first, 'TryStatement') && !!first.handler && !effectsOf(first.handler).types.has('ThrowStatement');
 }
 
 /** `const { rows } = query()` → `const {}=I(site),{ rows } = query(),{}=rows===void 0&&J(site,0)`: a promise has none of the properties. */

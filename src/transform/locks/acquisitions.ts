@@ -1,12 +1,12 @@
 // Recognizes `await pool.acquire()` and similar calls by the release that belongs to them in the same function.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { startsWithWord } from '../../model/words.ts';
+import { isWord, startsWithWord } from '../../model/words.ts';
 import { is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import type { Awaited, FunctionIndex } from './functionIndex.ts';
 import { isPool, needsRelease, planLease } from './leases.ts';
-import { describeCall, type LockCall, methodOf, pathToLock, siteNameOf } from './lockCall.ts';
+import { addLockSite, describeCall, type LockCall, methodOf, pathToLock } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
 interface Call extends LockCall {
@@ -14,15 +14,12 @@ interface Call extends LockCall {
 }
 
 /** These end a hold too, but don't show that something is a lock. */
-const discards = /^(?:destroy|close|end|dispose|put|return\w*)$/;
+const discards = (method: string): boolean => isWord(method, 'discard') || method.startsWith('return');
 const usesPool = /^(?:query|execute|end|drain)$/;
 /** Limits the search for releases in generated code. */
 const maxPairs = 1e6;
 
-interface OwnMethods {
-  readonly acquiring: ReadonlySet<string>;
-  readonly releasing: ReadonlySet<string>;
-}
+type OwnMethods = Readonly<Record<'acquiring' | 'releasing', ReadonlySet<string>>>;
 
 const maxMethodLength = 600;
 const methodsByWalk = new WeakMap<Walk, OwnMethods>();
@@ -61,7 +58,7 @@ function ownerOf({ text, method }: LockCall): string {
 function planFunction(index: FunctionIndex, handedOver: ReadonlySet<string>, pools: ReadonlySet<string>, walk: Walk): void {
   if (index.awaits.length === 0 || index.awaits.length * index.calls.length > maxPairs) return;
   const handles = new Set(index.awaits.map(({ handle }) => handle));
-  const mayRelease = (method: string): boolean => releases(method, walk) || discards.test(method) || handles.has(method);
+  const mayRelease = (method: string): boolean => releases(method, walk) || discards(method) || handles.has(method);
   const candidates = index.calls
     .filter(({ node }) => mayRelease(methodOf(node)))
     .map(({ node, isNested }) => ({ ...describeCall(node, walk), isNested }));
@@ -81,7 +78,7 @@ function isRelease({ node, method, receiver }: Call, acquire: LockCall, handle: 
   // `const leave = await enter(); leave();`
   const isBare = node.arguments.length + acquire.node.arguments.length === 0;
   if (receiver === null && method === handle) return handle !== '' && (isBare || releases(handle, walk) || acquires(acquire.method, walk));
-  if (!releases(method, walk) && !discards.test(method)) return false;
+  if (!releases(method, walk) && !discards(method)) return false;
   const textOf = (part: Node | null | undefined): string => (part ? source.slice(unwrap(part).start, unwrap(part).end) : '');
   const argument = textOf(node.arguments[0]);
   if (handle !== '' && (textOf(receiver) === handle || argument === handle)) return true;
@@ -102,7 +99,7 @@ function areReleasesKnown(call: LockCall, { handle, isLocal }: Awaited, own: rea
 function planAcquisition(call: LockCall, { node, handle }: Awaited, own: readonly Call[], walk: Walk): void {
   const path = pathToLock(call, handle !== '' || own.some((release) => release.node.arguments.length > 0), walk);
   if (path === null) return;
-  const site = walk.edits.site('lock', siteNameOf(call), node);
+  const site = addLockSite(call, node, walk);
   planProbe(call.node, 'lockRequested', site, path, walk);
   planProbe(node, own.some(({ isNested }) => isNested) ? 'lockGrantedToCallback' : 'lockGranted', site, '', walk);
   for (const release of own) planProbe(release.node, 'lockReleased', site, '', walk);
@@ -110,23 +107,19 @@ function planAcquisition(call: LockCall, { node, handle }: Awaited, own: readonl
 
 function planUse(call: LockCall, walk: Walk): void {
   const path = pathToLock(call, false, walk);
-  if (path !== null) planProbe(call.node, 'poolUsed', walk.edits.site('lock', siteNameOf(call), call.node), path, walk);
+  if (path !== null) planProbe(call.node, 'poolUsed', addLockSite(call, call.node, walk), path, walk);
 }
 
 // Decides whether a method acquires or releases a lock: by its verb, or by its code if that is in the same file.
 
 function acquires(method: string, walk: Walk): boolean {
-  if (/^[#_]?(?:wait|enter|down|connect)$|\wLock$/.test(method) || startsWithWord(method, 'acquire')) return true;
-  return ownMethodsOf(walk).acquiring.has(method);
+  if (isWord(method, 'enter') || method.endsWith('Lock') || startsWithWord(method, 'acquire')) return true;
+  return entryOf(methodsByWalk, walk, () => findOwnMethods(walk)).acquiring.has(method);
 }
 
 function releases(method: string, walk: Walk): boolean {
-  if (/^[#_]?(?:signal|leave|up|free)$|\wUnlock$/.test(method) || startsWithWord(method, 'release')) return true;
-  return ownMethodsOf(walk).releasing.has(method);
-}
-
-function ownMethodsOf(walk: Walk): OwnMethods {
-  return entryOf(methodsByWalk, walk, () => findOwnMethods(walk));
+  if (isWord(method, 'leave') || method.endsWith('Unlock') || startsWithWord(method, 'release')) return true;
+  return entryOf(methodsByWalk, walk, () => findOwnMethods(walk)).releasing.has(method);
 }
 
 /** One adds the resolver of a promise to a list, and the other takes the first one out. With parameters, they would pass items. */

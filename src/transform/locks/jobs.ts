@@ -1,14 +1,12 @@
 // Recognizes calls that pass a job to a lock or a limiter, such as `mutex.runExclusive(async () => …)` and `limit(() => load(page))`.
 
-import { hasWord, namesMutex } from '../../model/words.ts';
+import { hasWord, isWord, namesMutex } from '../../model/words.ts';
 import { canBeBlock } from '../declarations.ts';
 import { type CallNode, is, isErased, isFunction, type Node, type NodeOf, someChild } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { startOf } from './leases.ts';
-import { cluesOf, describeCall, isLimiter, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
+import { addLockSite, cluesOf, describeCall, isLimiter, type LockCall, pathToLock } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
-
-const runsJob = /^(?:run|add|use|with|acquire|schedule|enqueue|submit|exec|execute|dispatch)$/;
 
 export function planJob(node: CallNode, walk: Walk): void {
   const job = node.arguments.find((each) => is(each, 'ArrowFunctionExpression'));
@@ -22,7 +20,7 @@ export function planJob(node: CallNode, walk: Walk): void {
   // The job evaluates the path again, so its variables must mean the same there.
   if (!start || path === null || declaresAny(job, new Set(path.replace(/".*?"/g, '').split(/[[\],]/)), false) || path.includes('\\'))
     return;
-  const site = walk.edits.site('lock', siteNameOf(call), node);
+  const site = addLockSite(call, node, walk);
   planProbe(node, 'jobQueued', site, path, walk);
   planProbe(start, job.async ? 'jobStarted' : 'jobReturned', site, path, walk);
 }
@@ -49,14 +47,14 @@ function namedJobOf({ arguments: [first] }: CallNode, { bindings, isLibrary }: W
 function planNamedJob(call: LockCall, { name, start }: NamedJob, walk: Walk): void {
   const path = pathToLock(call, false, walk);
   if (path === null) return;
-  const site = walk.edits.site('lock', siteNameOf(call), call.node, { callback: name });
+  const site = addLockSite(call, call.node, walk, { callback: name });
   planProbe(call.node, 'jobQueued', site, path, walk);
   if (!walk.lockProbes.get(start)?.some(({ kind }) => kind === 'jobStarted')) planProbe(start, 'jobStarted', site, '', walk);
 }
 
 function takesJob(call: LockCall, walk: Walk): boolean {
   const { method, origins } = call;
-  if (!runsJob.test(method))
+  if (!isWord(method, 'runsJob'))
     return namesMutex(method) || isLimiter(call, walk) || (method.startsWith('with') && hasWord(method, 'sharedLock'));
   const isSized = origins.some(({ arguments: [first] }) => is(first, 'NumericLiteral'));
   return method === 'enqueue' || isSized || (['mutex', 'sharedLock', 'limiter'] as const).some((list) => hasWord(cluesOf(call), list));

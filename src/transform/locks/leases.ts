@@ -5,7 +5,7 @@ import { canBeBlock } from '../declarations.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, is, isErased, type Node } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
-import { cluesOf, describeCall, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
+import { addLockSite, cluesOf, describeCall, type LockCall, pathToLock } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
 /** Whether a call takes something that must be given back. */
@@ -26,7 +26,7 @@ export function isPool({ text, method, origins }: LockCall): boolean {
 export function planLease(call: LockCall, request: Node, grant: Node, walk: Walk): void {
   const path = needsRelease(call) ? pathToLock(call, true, walk) : null;
   if (path === null || walk.isLibrary(request)) return;
-  const site = walk.edits.site('lock', siteNameOf(call), call.node);
+  const site = addLockSite(call, call.node, walk);
   planProbe(request, 'leaseRequested', site, path, walk);
   planProbe(grant, 'leaseGranted', site, '', walk);
 }

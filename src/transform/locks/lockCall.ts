@@ -1,5 +1,6 @@
 // Describes a call that may use a lock: its name, and an expression without side effects that identifies the lock.
 
+import type { SiteFacts } from '../../model/facts/sites.ts';
 import { endsWithWord, hasWord, namesMutex } from '../../model/words.ts';
 import { originsOf } from '../bindings.ts';
 import { escapeNonAscii } from '../editList.ts';
@@ -12,7 +13,7 @@ export interface LockCall {
   readonly method: string;
   /** Null for the call of a function. */
   readonly receiver: Node | null;
-  /** `this.pool.acquire`. It can contain literals, so traces get {@link siteNameOf} instead. */
+  /** `this.pool.acquire`. It can contain literals, so {@link addLockSite} names it otherwise. */
   readonly text: string;
   /** The calls in this file that create the receiver or the function, such as `new PQueue()`. */
   readonly origins: readonly CallNode[];
@@ -47,9 +48,12 @@ export function cluesOf({ text, origins }: LockCall): string {
   return [...origins.slice(0, maxOrigins).map(({ callee }) => calleeName(callee)), text].join(' ');
 }
 
-/** `locks.get(id).acquire()`. Consists only of names, because a literal or a comment can be a secret. */
-export function siteNameOf({ node, method, text }: LockCall): string {
-  return `${text === method ? method : namesIn(node.callee).replace(/__vi\w+__\./g, '')}()`;
+/** The name of the site, such as `locks.get(id).acquire()`, consists only of names, because a literal or a comment can be a secret. */
+export function addLockSite({ node, method, text, receiver }: LockCall, at: Node, walk: Walk, facts: SiteFacts = {}): number {
+  const name = `${text === method ? method : namesIn(node.callee).replace(/__vi\w+__\./g, '')}()`;
+  const lockMethod = method.endsWith('acquire') ? 'acquire' : receiver !== null && (method === 'end' || method === 'drain') && 'close';
+  const isOwnMethod = is(receiver, 'ThisExpression');
+  return walk.edits.site('lock', name, at, { ...facts, ...(lockMethod && { lockMethod }), ...(isOwnMethod && { isOwnMethod }) });
 }
 
 function namesIn(wrapped: Node): string {

@@ -8,7 +8,7 @@ import { planAcquisitions } from './acquisitions.ts';
 import { indexFunctions } from './functionIndex.ts';
 import { planJob } from './jobs.ts';
 import { planCallbackLease } from './leases.ts';
-import { describeCall, pathOf, siteNameOf } from './lockCall.ts';
+import { addLockSite, describeCall, pathOf } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
 /** The promise of `add` or `enqueue` often only says that the job was stored. */
@@ -48,7 +48,7 @@ function planNestedJobs(parent: Node, isAwaited: boolean, queue: string, walk: W
     if (!isAwaited || !is(node, 'CallExpression') || !canSurroundChild(parent) || walk.lockProbes.has(node)) return;
     const call = describeCall(node, walk);
     if (call.receiver !== null && addsJob.test(call.method) && pathOf(call.receiver, walk) === queue)
-      planProbe(node, 'nestedJobQueued', walk.edits.site('lock', siteNameOf(call), node), '', walk);
+      planProbe(node, 'nestedJobQueued', addLockSite(call, node, walk), '', walk);
   });
 }
 

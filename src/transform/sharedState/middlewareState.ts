@@ -1,6 +1,6 @@
 // Finds data of a request that a middleware puts into a module-level variable, and that other functions read after an `await`.
 
-import { hasWord } from '../../model/words.ts';
+import { hasWordPart } from '../../model/words.ts';
 import { usersOf } from '../parameters.ts';
 import type { FunctionNode } from '../syntax.ts';
 import { is, type Node } from '../syntax.ts';
@@ -54,7 +54,7 @@ function globalWrites({ root, steps }: Flow): readonly Write[] {
     .filter(({ operator, keys, target, path, value }) => {
       const name = operator === '=' && keys.length === 0 ? describeExpression(target) : 'this';
       const [variable] = name.split('.');
-      if (variable === 'this' || hasWord(name, 'lastWins') || holdsNewest(name, calledAs(root))) return false;
+      if (variable === 'this' || hasWordPart(name, 'lastWins') || holdsNewest(name, calledAs(root))) return false;
       return is(scopeOf(variable!, path)?.node, 'Program') && isAnyIn(usesOfParameters(root, steps), value);
     });
 }

@@ -1,6 +1,6 @@
 // Finds assignments that put the data of one call into shared state, regardless of what is there.
 
-import { hasWord } from '../../model/words.ts';
+import { hasWord, hasWordPart } from '../../model/words.ts';
 import { onlyExpression } from '../awaits/pauses.ts';
 import { bindingsOf } from '../bindings.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
@@ -21,7 +21,7 @@ export function findOverwrite(write: Write, steps: readonly Path[], flow: Flow, 
   const { operator, target, value, keys } = write;
   const root = steps.find(({ node }) => contains(target, node));
   const isReplaced = operator === '=' || (operator === 'set' && keys.length > 0 && handlesMessages(flow));
-  if (!isReplaced || root === undefined || !isShared(root, flow) || hasWord(describeExpression(target), 'lastWins')) return [];
+  if (!isReplaced || root === undefined || !isShared(root, flow) || hasWordPart(describeExpression(target), 'lastWins')) return [];
   const uses = usesOfParameters(flow.root, steps);
   if (!(isAnyIn(uses, value) || empties(write)) || steps.some((step) => isSamePlace(readAt(step), write))) return [];
   const use = belongsToCall(write, flow) ? findReadBack(write, flow, functions) : undefined;
@@ -43,7 +43,7 @@ function belongsToCall(write: Write, { root, steps }: Flow): boolean {
 
 /** Only the name of a place or of its function shows that the code is meant to continue with the newest value. */
 export function holdsNewest(place: string, writer: string): boolean {
-  return hasWord(`${place} ${writer}`, 'newest') && !hasWord(place, 'perCall');
+  return hasWordPart(`${place} ${writer}`, 'newest') && !hasWord(place, 'perCall');
 }
 
 /** A write of an awaited result that depends on the arguments of the call. */

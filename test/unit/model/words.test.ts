@@ -1,7 +1,7 @@
 // Identifiers are split into words, and lists match only whole words.
 
 import { expect, it } from 'vitest';
-import { hasWord, purposeOf, wordsOf } from '../../../src/model/words.ts';
+import { hasWord, hasWordPart, purposeOf, wordsOf } from '../../../src/model/words.ts';
 
 it.each([
   ['#db.findHTTPUser2', 'db find http user'],
@@ -16,7 +16,18 @@ it('matches whole words', () => {
   expect(names.filter((name) => hasWord(name, 'lastWins'))).toEqual(['lastError', 'últimoValor']);
 });
 
+it('matches the start and the end of words for the lists that silence a rule', () => {
+  expect(['lastrun', 'uptime', 'currentReferrer', 'elastic'].filter((name) => hasWordPart(name, 'lastWins'))).toEqual([
+    'lastrun',
+    'uptime',
+  ]);
+});
+
 it.each([
+  ['guardarFila', 'change'],
+  ['saveNextRow', 'change'],
+  ['updateMetrics', 'bookkeeping'],
+  ['ejecutarPago', 'unknown'],
   ['fs.writeFile', 'change'],
   ['userDb.flush', 'change'],
   ['savedItems.flush', 'unknown'],

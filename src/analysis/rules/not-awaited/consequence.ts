@@ -28,7 +28,6 @@ export const consequences = [
   'testEnded',
   'overtaken',
   'inconsistent',
-  'outlived',
 ] as const;
 export type Consequence = (typeof consequences)[number];
 
@@ -46,14 +45,6 @@ const iterating = oncePerTrace(({ waits }) => {
   const found = new Set<number>();
   for (let wait = 0; wait < waits.count; wait++) if (waitReasons[waits.reason[wait]] === 'for await') found.add(waits.task[wait]);
   return found;
-});
-
-/** By the task that has started them: the slices of the timers of functions such as `sleep`. */
-const pauseTimers = oncePerTrace(({ sources, tasks, slices }) => {
-  const found: number[] = [];
-  for (let slice = 0; slice < slices.count; slice++)
-    if (sources.facts[tasks.source[slices.task[slice]]].role === 'pause') found.push(slice);
-  return Map.groupBy(found, (slice) => tasks.parent[slices.task[slice]]);
 });
 
 /** Null if nothing shows that the call should have been awaited. */
@@ -74,16 +65,14 @@ function consequenceOfIgnoring(trace: Trace, call: UnawaitedCall, purpose: Purpo
   if (use === 'used as value') return 'value';
   if (use === 'dropped in try' && outcomes[trace.tasks.outcome[task]] === 'rejected') return 'notCaught';
   if (call.settledNs <= call.returnedNs || isEndlessLoop(trace, call)) return null;
-  if (purpose === 'pause' && testOf(trace, call) < 0) return 'noPause';
-  if (isCutOff(trace, call) && (purpose !== 'background' || !hasWaitedSince(trace, call))) return 'cutOff';
-  if (purpose === 'background' && use !== 'iteration') return null;
-  if (use === 'not returned') return 'notReturned';
-  const hasCrashed = call.name.includes('.') && missedValueMeanwhile(trace, call);
-  if (hasCrashed && purpose === 'setup') return 'overtaken';
   const isInTest = testOf(trace, call) >= 0;
-  const consequence = isInTest ? consequenceForTest(trace, call, purpose) : consequenceForCaller(trace, call, purpose);
-  if (consequence !== 'overtaken' && !isInTest && isPause(trace, call)) return 'noPause';
-  return consequence ?? (hasCrashed ? 'outlived' : null);
+  const isBackground = purpose === 'background' || purpose === 'bookkeeping';
+  if ((purpose === 'pause' || factsAt(trace, call.source).role === 'pause') && !isInTest) return 'noPause';
+  if (isCutOff(trace, call) && (!isBackground || !hasWaitedSince(trace, call))) return 'cutOff';
+  if (isBackground && use !== 'iteration') return purpose === 'background' && !isInTest && hasShown(trace, call) ? 'overtaken' : null;
+  if (use === 'not returned') return 'notReturned';
+  if (purpose === 'setup' && call.name.includes('.') && missedValueMeanwhile(trace, call)) return 'overtaken';
+  return isInTest ? consequenceForTest(trace, call, purpose) : consequenceForCaller(trace, call, purpose);
 }
 
 /** A test that passes shows that the error is meant to reach the caller. */
@@ -115,26 +104,24 @@ function consequenceForCaller(trace: Trace, call: UnawaitedCall, purpose: Purpos
   const { tasks } = trace;
   const hasReturned = taskKinds[tasks.kind[call.caller]] === 'async function' && endedFirst(trace, call);
   const hasMisled = hasReturned && tasks.isObserved[call.caller] === 1;
-  const output = printedMeanwhile(trace, call);
-  if (call.use === 'iteration' || purpose === 'change') return hasReturned || output !== null ? 'overtaken' : null;
+  // A request handler may leave work behind that deals with its own errors.
+  const isChange = purpose === 'change' && (hasMisled || factsAt(trace, call.source).role !== 'catches errors');
+  if (call.use === 'iteration' || isChange) return hasReturned || printedMeanwhile(trace, call) !== null ? 'overtaken' : null;
   if (purpose === 'setup' && hasReturned && outcomes[tasks.outcome[call.caller]] === 'rejected') return 'overtaken';
-  if (hasMisled && outcomes[tasks.outcome[call.task]] === 'rejected') return 'overtaken';
-  if (hasReturned && hasWord(output ?? '', 'end') && !hasWaitedSince(trace, call)) return 'overtaken';
+  if (hasShown(trace, call)) return 'overtaken';
   const isAwaitedElsewhere =
     taskKinds[tasks.kind[call.task]] === 'async function' && awaitedFunctions(trace)[tasks.source[call.task]] === 1;
   // A function that calls itself without `await` schedules its next round.
-  if (callersOf(trace, call.caller).some((task) => tasks.source[task] === tasks.source[call.task])) return null;
-  if (hasMisled && isAwaitedElsewhere) return 'inconsistent';
-  return hasReturned || output !== null ? 'outlived' : null;
+  const isNextRound = callersOf(trace, call.caller).some((task) => tasks.source[task] === tasks.source[call.task]);
+  return hasMisled && isAwaitedElsewhere && !isNextRound ? 'inconsistent' : null;
 }
 
-/** The function may be in another file than its call. */
-function isPause(trace: Trace, { source, caller, task, settledNs }: UnawaitedCall): boolean {
-  const { tasks, waits, slices } = trace;
-  if ([source, waits.source[tasks.lastWait[task]]].some((each) => factsAt(trace, each).role === 'pause')) return true;
-  const timers = task < 0 ? (pauseTimers(trace).get(caller) ?? []) : [];
-  const slice = timers[countBefore(timers.length, (at) => slices.endNs.at(timers[at]) < settledNs)];
-  return slice !== undefined && slices.startNs.at(slice) <= settledNs;
+/** Whether the call failed after its caller had reported success, or the caller printed that it was done. */
+function hasShown(trace: Trace, call: UnawaitedCall): boolean {
+  const { tasks } = trace;
+  if (outcomes[tasks.outcome[call.task]] === 'rejected' && tasks.isObserved[call.caller] === 1 && endedFirst(trace, call)) return true;
+  const isAnnounced = hasWord(printedMeanwhile(trace, call) ?? '', 'end') && !hasWaitedSince(trace, call);
+  return isAnnounced && factsAt(trace, call.source).role !== 'catches errors';
 }
 
 function endedFirst({ tasks }: Trace, { caller, settledNs }: UnawaitedCall): boolean {

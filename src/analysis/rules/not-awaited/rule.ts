@@ -15,8 +15,8 @@ export const notAwaited: Rule = {
   help: [
     'A call returned a promise that nothing awaited, and that had a consequence: the promise was used instead of its result, an error bypassed a `try` block, or the caller, its test or the process ended before the work was done. `forEach`, `filter` and event emitters never wait for an async callback. `return` without `await` leaves a `try` block at once, and `await` does not wait for `pipe` or for a function that takes a callback.',
     'Add `await`. For an array, use `for … of` or `await Promise.all(items.map(…))`. If the call is meant to run in the background, write `void` before it or add a `catch` handler.',
-    'If the caller only returned or printed before the call had finished, the finding is information. It is a warning for array callbacks, if the call failed, if the caller prints that it is done, and for names that suggest a change (such as `save`) or a setup that was missed (such as `connect`).',
-    'Names silence the rule for background work (such as `track` or `start`), for the data of a `socket`, and for a flag in `finally` that is about the synchronous part of a call (such as `isBatching`). In a test that passes, a pending call counts only if it is an assertion or is named like a change.',
+    'A call that only outlives its caller is not reported. It is a warning for array callbacks, if the call failed, or if the caller prints that it is done, and information if the function is awaited elsewhere. A name can make it a warning too: that of a change (such as `save`), of a setup that was missed (such as `connect`), or of a pause (such as `sleep`).',
+    'Names silence the rule for bookkeeping (such as `track` or `updateCache`), for background work (such as `start`) unless it failed or was announced as done, and for the data of a `socket`. A `finally` block counts if it has a call such as `release` or `close`, or resets a flag or counter that the function raised before `try`, unless that is about the synchronous part of a call (such as `isBatching`). In a test that passes, a pending call counts only if it is an assertion or is named like a change.',
     'The rule needs level `full` and a recording without gaps. It checks the first 1,000 calls at each location, and under a debugger only inline array callbacks and awaits without a promise. In synchronous functions other than request handlers, tests and those that call `process.exit`, it checks only calls of async functions from the same file. It sees a destructured promise if all variables are undefined, or if both functions are async functions of your own code.',
   ].join('\n\n'),
   severity: 'warning',
@@ -35,8 +35,6 @@ export const notAwaited: Rule = {
       .map(({ rank, calls }) => findingOf(trace, consequences[rank], calls)),
 };
 
-const overtaken = (name: string, caller: TranslatableText | string): TranslatableText =>
-  translatableText('{0} is not awaited: {1} continued before it had finished.', name, caller);
 const messages: Record<Consequence, (name: string, caller: TranslatableText | string) => TranslatableText> = {
   predicate: (name) => translatableText('{0} does not await its callback: it tests the promise instead of the result.', name),
   value: (name) => translatableText('{0} is not awaited: its promise is used instead of its result.', name),
@@ -50,8 +48,7 @@ const messages: Record<Consequence, (name: string, caller: TranslatableText | st
   notCaught: (name) => translatableText('{0} is not awaited, so the try block did not catch its error.', name),
   cutOff: (name) => translatableText('{0} is not awaited: process.exit ended the program before it had finished.', name),
   testEnded: (name) => translatableText('{0} is not awaited: the test ended before it had finished.', name),
-  overtaken,
-  outlived: overtaken,
+  overtaken: (name, caller) => translatableText('{0} is not awaited: {1} continued before it had finished.', name, caller),
   inconsistent: (name, caller) => translatableText('{0} is awaited elsewhere, but {1} returned without waiting for it.', name, caller),
 };
 
@@ -81,7 +78,7 @@ function findingOf(trace: Trace, consequence: Consequence, calls: readonly Unawa
   const isCallback = factsAt(trace, source).passedTo !== undefined;
   return {
     id: findingId('notAwaited', location, name),
-    severity: consequence === 'inconsistent' || consequence === 'outlived' ? 'information' : 'warning',
+    severity: consequence === 'inconsistent' ? 'information' : 'warning',
     name,
     location,
     count: calls.length,

@@ -6,7 +6,6 @@ import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts'
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { taskKinds } from '../../../model/vocabulary.ts';
 import { idleTime } from '../../awaits/idleTime.ts';
 import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
@@ -40,7 +39,7 @@ export const sequentialAwaits: Rule = {
   help: [
     'A function awaits calls one after another, although none of them uses the result of another: in consecutive statements, or once for each item of a loop (the N+1 problem). The estimate assumes that the calls don’t slow each other down.',
     'Start the calls together and await `Promise.all`, or request all items in one call. For a long list, limit how many run at once.',
-    'The rule reports only calls whose results are used, and only if at least 25 ms can be saved. A call counts if it waited only for timers and for reading calls, such as `fetch`, `readFile` or `query`. A name such as `getUser` is taken at its word, and one that suggests a change, such as `createUser`, silences the rule. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.',
+    'The rule reports only calls whose results are used, and only if at least 25 ms can be saved. A function of the same file counts if it only reads, as with `fetch`, `readFile` or `query`, or only waits for one timer and returns a value from its arguments. It does not count if it also prints, changes something or pauses. A function of another file counts in a loop, if it waited for nothing but reads. A name such as `getUser` is taken at its word, and one that suggests a change, such as `createUser`, silences the rule. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.',
   ].join('\n\n'),
   severity: 'information',
   needs: 'level full',
@@ -90,34 +89,23 @@ function findingOf(trace: Trace, { steps, durationNs, savingNs }: Series, all: r
  */
 function findSeries(trace: Trace): readonly Series[] {
   const { sources, waits } = trace;
-  const isRepeated = sources.facts.map(({ step }) => /(?:next|loop) step/.test(step ?? ''));
+  const isRepeated = sources.facts.map(({ step }) => step === 'next step' || step?.endsWith('loop step'));
   const tasks = new Set<TaskIndex>();
   for (let wait = 0; wait < waits.count; wait++)
     if (isRepeated[waits.source[wait]] && waits.endNs.at(wait) - waits.startNs.at(wait) >= minMedianIdleNs) tasks.add(waits.task[wait]);
   return [...tasks].flatMap((task) => seriesOf(trace, task).flatMap((steps) => measure(trace, task, steps)));
 }
 
+/** A function that awaits only queries is a query too. */
 function roleOfWait(trace: Trace, wait: WaitIndex): string | undefined {
-  const { step } = factsAt(trace, trace.waits.source[wait]);
-  if (!step?.startsWith('possible ')) return step;
-  return onlyReads(trace, wait) ? step.slice('possible '.length) : undefined;
-}
-
-/** Whether a wait, and each one in the functions that it waits for, is for a known query or for a timer of its own. */
-function onlyReads(trace: Trace, outer: WaitIndex): boolean {
-  const { waits, tasks, events } = trace;
-  const open = [outer];
-  for (const wait of open) {
-    const { step } = factsAt(trace, waits.source[wait]);
-    if (step !== undefined && !step.startsWith('possible ')) continue;
-    const [awaited, waker] = [waits.awaited[wait], events.task[waits.wokenBy[wait]]];
-    if (taskKinds[tasks.kind[awaited]] === 'async function') {
-      let inner = tasks.lastWait[awaited];
-      if (inner < 0) return false;
-      for (; inner >= 0; inner = waits.previous[inner]) if (open.push(inner) > maxInnerSteps) return false;
-    } else if (taskKinds[tasks.kind[waker]] !== 'timer' || tasks.parent[waker] !== waits.task[wait]) return false;
+  const stepOf = (each: WaitIndex): string | undefined => factsAt(trace, trace.waits.source[each]).step;
+  if (stepOf(wait) !== 'possible loop step') return stepOf(wait);
+  let inner = trace.tasks.lastWait[trace.waits.awaited[wait]] ?? -1;
+  for (let count = 0; count < maxInnerSteps && stepOf(inner)?.startsWith('possible') === false; count++) {
+    inner = trace.waits.previous[inner];
+    if (inner < 0) return 'loop step';
   }
-  return true;
+  return undefined;
 }
 
 function seriesOf(trace: Trace, task: TaskIndex): readonly (readonly SeriesStep[])[] {

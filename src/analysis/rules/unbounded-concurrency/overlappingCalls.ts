@@ -31,12 +31,11 @@ function countTicks({ tasks, slices }: Trace, interval: TaskIndex, max: number):
   return count;
 }
 
-/** The calls of a load generator are meant to overlap, and only a name shows that. */
+/** The calls of a load generator or a heartbeat are meant to overlap, and only a name shows that. */
 function isJob(trace: Trace, task: TaskIndex): boolean {
   const { tasks, waits, strings } = trace;
   const [first] = waitsOf(trace, task);
-  const names = [task, waits.awaited[first]].flatMap((each) => (each < 0 ? [] : strings[tasks.name[each]]));
-  return names.some((name) => hasWord(name, 'job')) || !names.some((name) => hasWord(name, 'load'));
+  return [task, waits.awaited[first]].some((each) => each >= 0 && hasWord(strings[tasks.name[each]], 'job'));
 }
 
 /** A call that waits for a lock, or finds nothing to do, does not get to a second wait in that time. */

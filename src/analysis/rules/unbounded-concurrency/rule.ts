@@ -45,7 +45,7 @@ export const unboundedConcurrency: Rule = {
   help: [
     'One function started many operations at the same time, typically with `Promise.all(items.map(…))`. They compete for file descriptors, connections, memory and the threads of the libuv pool, where all other file, DNS and crypto work has to queue behind them.',
     'Limit the concurrency: let a fixed number of loops take items from the list, or use a package such as `p-limit`.',
-    'From 50 operations on, the rule warns if an error such as `EMFILE` or HTTP 429 followed, if the first calls succeeded and the later ones failed, or if the queue of the pool lasted a second. Otherwise it only informs, from 500 requests to the pool, 300 connections or 100 processes on. It is silent for timers, for calls that wait in a limiter, and for the load that clients put on a server. It also informs if the calls of a function overlap because `setInterval` does not wait for them, unless a name such as `request` or `ping` suggests a load generator.',
+    'From 50 operations on, the rule warns if an error such as `EMFILE` or HTTP 429 followed, if the first calls succeeded and the later ones failed, or if the queue of the pool lasted a second. Otherwise it only informs, from 500 requests to the pool, 300 connections or 100 processes on. It is silent for timers, for calls that wait in a limiter, and for the load that clients put on a server. It also informs if the calls of a function overlap because `setInterval` does not wait for them, provided that a name such as `poll` or `sync` suggests a job.',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'level full',
