@@ -53,7 +53,8 @@ describe('after an installation into a running window', () => {
     await workbench.takeScreenshot('manual');
     await manual.getByRole('link', { name: 'Reading the timeline' }).click();
     const next = await workbench.timeline('h1:has-text("Reading the timeline")');
-    await waitFor(() => next.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth > 0), 'the picture');
+    const loaded = () => next.locator('img').evaluateAll((images: HTMLImageElement[]) => images.map((image) => image.naturalWidth > 0));
+    await expect.poll(loaded).toEqual([true, true]);
     await workbench.takeScreenshot('manual-picture');
   });
 
