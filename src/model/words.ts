@@ -8,9 +8,8 @@ const lists = {
   assertion: 'rejects does_not_reject throws_async to_be to_equal to_throw to_match to_have',
   backgroundVerb: `main start run listen serve watch poll monitor pump drain consume schedule prefetch preload warm refresh
     principal iniciar arrancar escuchar escutar vigilar consumir programar agendar refrescar`,
-  background: 'background loop next queue enqueue defer later heartbeat worker segundo_plano bucle siguiente proximo encolar latido',
-  /** Nothing waits for it, whatever the verb. */
-  bookkeeping: 'cache log logger audit track metric metrics analytics telemetry auditar metricas',
+  background: `background loop next queue enqueue defer later heartbeat worker cache log logger audit track metric metrics analytics telemetry
+    segundo_plano bucle siguiente proximo encolar latido auditar metricas`,
   setup: 'connect init initialize load open setup set_up prepare seed login conectar inicializar cargar carregar abrir preparar',
   change: `save insert update upsert create persist store commit rollback remove delete migrate upload validate verify query authorize
     authenticate require charge deposit withdraw transfer reserve write_file copy_file mkdir rename guardar salvar gravar insertar inserir
@@ -137,16 +136,15 @@ export function namesPause(name: string): boolean {
   return isWord(name.slice(name.lastIndexOf('.') + 1).replace(/Ms$|_ms$/, ''), 'pause');
 }
 
-export type Purpose = 'pause' | 'assertion' | 'bookkeeping' | 'background' | 'setup' | 'change' | 'unknown';
+export type Purpose = 'pause' | 'assertion' | 'background' | 'setup' | 'change' | 'unknown';
 
 /** Of a call such as `userDb.saveAll`. */
 export function purposeOf(name: string): Purpose {
   const owner = name.slice(0, name.lastIndexOf('.') + 1);
   if (owner === '' && namesPause(name)) return 'pause';
   if (startsWithWord(name, 'assertion')) return 'assertion';
-  if (hasWord(name, 'bookkeeping')) return 'bookkeeping';
-  if (startsWithWord(name, 'change')) return 'change';
+
   if (startsWithWord(name, 'backgroundVerb') || hasWord(name, 'background')) return 'background';
   if (startsWithWord(name, 'setup')) return 'setup';
-  return endsWithWord(owner, 'database') ? 'change' : 'unknown';
+  return startsWithWord(name, 'change') || endsWithWord(owner, 'database') ? 'change' : 'unknown';
 }

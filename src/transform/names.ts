@@ -118,7 +118,7 @@ function keyName(key: Node, computed: boolean, source: string): string {
   if (computed) return `[${firstLine(source.slice(key.start, key.end))}]`;
   if (is(key, 'Identifier')) return key.name;
   if (is(key, 'PrivateName')) return `#${key.id.name}`;
-  if (is(key, 'StringLiteral', 'NumericLiteral')) return String(key.value);
+  if (is(key, 'StringLiteral', 'NumericLiteral')) return maskUrls(String(key.value));
   return source.slice(key.start, key.end);
 }
 

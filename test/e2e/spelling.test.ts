@@ -18,6 +18,7 @@ interface Exception {
 const exceptions: Readonly<Record<string, Exception>> = {
   'message-race/numbered.ts': { name: 'lastResult', unexpected: ['18: message-race'] },
   'not-awaited/exit.ts': { name: 'save', missed: ['12: not-awaited'] },
+  'not-awaited/leftBehind.mjs': { name: 'start', unexpected: ['47: not-awaited', '48: not-awaited'] },
   'not-awaited/resetFlags.mjs': { name: 'isBatching', unexpected: ['29: not-awaited'] },
   'not-awaited/returned.mjs': { name: 'release', missed: ['12: not-awaited'] },
   'not-awaited/tooEarly.ts': { name: 'connect', missed: ['17: not-awaited'] },

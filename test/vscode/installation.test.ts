@@ -8,7 +8,7 @@ import { isThorough } from '../support/thorough.ts';
 import { keysToReadDefaults, platforms, readDefaultKeys } from '../support/vscode/defaultKeys.ts';
 import { packExtension } from '../support/vscode/packedExtension.ts';
 import { root } from '../support/vscode/server.ts';
-import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
+import { timeoutMs } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });

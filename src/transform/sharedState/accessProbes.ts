@@ -10,7 +10,7 @@ import { is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { type Access, isCall, type Write } from './accesses.ts';
 import { findHazards } from './findHazards.ts';
-import { calledAs, calleeName, type Flow, lastName, suspends } from './flows.ts';
+import { calledAs, type Flow, lastName, qualifiedCallee, suspends } from './flows.ts';
 import { memberOperand, operandOf } from './operands.ts';
 import { closest, consumerOf, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, placeOperands } from './places.ts';
@@ -94,5 +94,5 @@ function runsOnce(declaration: Path, source: string): boolean {
   const [program, name] = [declaration.parent?.node, calledAs(declaration)];
   if (!is(program, 'Program') || source.split(name).length !== 3) return false;
   const expressions = program.body.flatMap((statement) => (is(statement, 'ExpressionStatement') ? [statement.expression] : []));
-  return expressions.some((node) => calleeName(is(node, 'AwaitExpression') ? node.argument : node) === name);
+  return expressions.some((node) => qualifiedCallee(is(node, 'AwaitExpression') ? node.argument : node) === name);
 }

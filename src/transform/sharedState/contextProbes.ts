@@ -3,13 +3,15 @@
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
+import { definesTest } from '../../model/testRunners.ts';
 import { hasWord } from '../../model/words.ts';
 import { type Bindings, originsOf } from '../bindings.ts';
 import { visitCall } from '../calls.ts';
 import { declaredNames } from '../declarations.ts';
+import { calleeName } from '../names.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Scope, Walk } from '../walk.ts';
-import { calledAs, calleeName, type Flow, lastName, receiverOf } from './flows.ts';
+import { calledAs, type Flow, lastName, qualifiedCallee, receiverOf } from './flows.ts';
 import { operandOf } from './operands.ts';
 import { closest, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression } from './places.ts';
@@ -86,6 +88,8 @@ function probeCallback(callback: Path, storage: Node | undefined, walk: Walk): v
   const creator = closest(call, (node) => isFunction(node) || is(node, 'ClassBody'));
   const operand = storage ? operandOf(storage, call) : '[]';
   if (!is(call.node, 'CallExpression') || creator === undefined || !isFunction(creator.node) || operand === undefined) return;
+  // `node:test` prints the column of such a call, which a probe before it would move.
+  if (definesTest(calleeName(call.node.callee))) return;
   if (hasWord(lastName(call.node.callee), 'otherContext') || operandOf(receiverOf(call.node.callee), call) === operand) return;
   const site = walk.edits.site('access', describeExpression(call.node.callee), call.node);
   const variable = `${G}t${site}`;
@@ -144,7 +148,7 @@ function findStoreReads(calls: readonly Call[]): ReadonlyMap<Call, Node> {
   for (let depth = 0; depth < maxCallDepth; depth++) {
     for (const call of calls) {
       const [name, receiver] = [lastName(call.node.callee), receiverOf(call.node.callee)];
-      const storage = name === 'getStore' ? receiver : storageByFunction.get(calleeName(call.node));
+      const storage = name === 'getStore' ? receiver : storageByFunction.get(qualifiedCallee(call.node));
       if (storage === undefined || name === '' || lastName(receiver) === 'console') continue;
       reads.set(call, storage);
       storageByFunction.set(calledAs(closest(call, isFunction)!), storage);

@@ -5,7 +5,7 @@ import { is, isFunction, unwrap } from '../syntax.ts';
 import { inserts, isCall, placeAt, readAt, type Write, writeAt } from './accesses.ts';
 import { startsWork } from './classify.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
-import { calledAs, calleeName, type Flow, lastName, receiverOf, suspends } from './flows.ts';
+import { calledAs, type Flow, lastName, qualifiedCallee, receiverOf, suspends } from './flows.ts';
 import { guardAt } from './guards.ts';
 import { findMiddlewareState } from './middlewareState.ts';
 import { type FlowsByName, findLateResult, findOverwrite, handlesMessages } from './overwrites.ts';
@@ -77,7 +77,7 @@ function findCalleeWrite(index: number, flow: Flow, functions: FlowsByName): rea
   const path = flow.steps[index]!;
   const call = is(path.node, 'AwaitExpression') ? path.node.argument : path.node;
   if (!is(path.parent?.node, 'ExpressionStatement') || !is(call, 'CallExpression')) return [];
-  const [callee, receiver] = [functions.get(calleeName(call)), receiverOf(call.callee)];
+  const [callee, receiver] = [functions.get(qualifiedCallee(call)), receiverOf(call.callee)];
   if (!callee || callee === flow || callee.steps.length > maxCalleeSteps || (receiver && !is(receiver, 'ThisExpression'))) return [];
   const isVisible = (write: Write): boolean => (is(write.owner, 'ThisExpression') ? receiver !== undefined : isInScope(write, path));
   for (const write of blindWrites(callee).filter(isVisible).slice(0, maxWrites)) {

@@ -81,6 +81,6 @@ export function calledAs({ node, parent }: Path): string {
 }
 
 /** See {@link calledAs}. Empty for anything but a call. */
-export function calleeName(node: Node): string {
+export function qualifiedCallee(node: Node): string {
   return is(node, 'CallExpression') ? (receiverOf(node.callee) ? '.' : '') + lastName(node.callee) : '';
 }

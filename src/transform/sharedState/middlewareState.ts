@@ -6,7 +6,7 @@ import type { FunctionNode } from '../syntax.ts';
 import { is, type Node } from '../syntax.ts';
 import { type Write, writeAt } from './accesses.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
-import { calledAs, calleeName, type Flow, lastName, suspends } from './flows.ts';
+import { calledAs, type Flow, lastName, qualifiedCallee, suspends } from './flows.ts';
 import { type FlowsByName, findReadBack, holdsNewest } from './overwrites.ts';
 import { programOf, scopeOf } from './paths.ts';
 import { describeExpression } from './places.ts';
@@ -34,7 +34,7 @@ function isMiddleware({ root, steps }: Flow): boolean {
   const name = calledAs(root);
   const next = params.length > 1 && !/^\._?(?:write|transform)$/.test(name) ? lastName(params.at(-1)) : '';
   // A callback, as opposed to `next`, gets a result or belongs to a stream.
-  if (next !== '' && steps.some(({ node }) => is(node, 'CallExpression') && calleeName(node) === next && node.arguments.length === 0))
+  if (next !== '' && steps.some(({ node }) => is(node, 'CallExpression') && qualifiedCallee(node) === next && node.arguments.length === 0))
     return true;
   if (name === '') return registersHook(root.parent!.node);
   return hookName.test(name) || usersOf(name, { body: programOf(root) }).some(registersHook);
@@ -43,7 +43,7 @@ function isMiddleware({ root, steps }: Flow): boolean {
 function registersHook(call: Node): boolean {
   if (!is(call, 'CallExpression')) return false;
   const [event] = call.arguments;
-  return hookName.test(calleeName(call)) || (is(event, 'StringLiteral') && hookName.test(event.value));
+  return hookName.test(qualifiedCallee(call)) || (is(event, 'StringLiteral') && hookName.test(event.value));
 }
 
 /** The assignments of data from the parameters to module-level variables. */

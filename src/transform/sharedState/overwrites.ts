@@ -7,7 +7,7 @@ import { is, isFunction, type Node } from '../syntax.ts';
 import { readAt, type Write } from './accesses.ts';
 import { empties } from './classify.ts';
 import { isAnyIn, usesOf, usesOfParameters } from './dataFlow.ts';
-import { calledAs, calleeName, type Flow, lastName, receiverOf, suspends } from './flows.ts';
+import { calledAs, type Flow, lastName, qualifiedCallee, receiverOf, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
 import { closest, consumerOf, contains, isLoop, type Path, programOf, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, isSamePlace } from './places.ts';
@@ -64,7 +64,7 @@ export function findReadBack(write: Write, { steps }: Flow, functions: FlowsByNa
   const suspension = later.findIndex(suspends);
   const variable = write.owner === undefined ? write.name : lastName(write.owner);
   const isRead = (step: Path) => isSamePlace(readAt(step), write) && scopeOf(variable, step) === scopeOf(variable, write.path);
-  const readsAt = (step: Path) => [step, ...(functions.get(calleeName(step.node))?.steps.slice(0, maxSteps) ?? [])].filter(isRead);
+  const readsAt = (step: Path) => [step, ...(functions.get(qualifiedCallee(step.node))?.steps.slice(0, maxSteps) ?? [])].filter(isRead);
   const readers = suspension < 0 ? [] : later.slice(suspension).filter((step) => readsAt(step).length > 0);
   const path = readers.find((each) => !contains(statementOf(each).node, later[suspension]!.node));
   const isCompared = (read: Path) => is(consumerOf(read).node, 'BinaryExpression') && isInCondition(read);

@@ -25,8 +25,9 @@ it('matches the start and the end of words for the lists that silence a rule', (
 
 it.each([
   ['guardarFila', 'change'],
-  ['saveNextRow', 'change'],
-  ['updateMetrics', 'bookkeeping'],
+  ['saveNextRow', 'background'],
+  ['updateMetrics', 'background'],
+  ['saveInBackground', 'background'],
   ['ejecutarPago', 'unknown'],
   ['fs.writeFile', 'change'],
   ['userDb.flush', 'change'],

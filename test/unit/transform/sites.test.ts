@@ -1,7 +1,7 @@
 // Source locations and names of sites.
 
 import { describe, expect, it } from 'vitest';
-import { sitesOf, transformed } from './instrument.ts';
+import { instrument, sitesOf, transformed } from './instrument.ts';
 
 describe('transform, for the sites of async functions', () => {
   it.each([
@@ -47,8 +47,14 @@ describe('transform, for the sites of async functions without a name', () => {
     expect(sites.map((site) => site.replace(/^\d+:\d+ async (function|generator) /, ''))).toEqual([name]);
   });
 
+  it('inserts nothing before the definition of a test, whose column node:test prints', () => {
+    const source = "import { load } from './shop.ts';\ndescribe('shop', () => {\nit('loads', async () => { await load(); });\n});";
+    expect(instrument(source)).toContain("\nit('loads'");
+  });
+
   it('masks the password of a URL in the name and in the facts', () => {
     const { sites } = transformed("bus.on('postgres://user:hunter2@db/shop', async () => 1);")!;
+    expect(sitesOf("({ async 'redis://:hunter2@h'() {} })").join()).not.toContain('hunter2');
     expect(sites.at(-1)).toMatchObject({ name: expect.stringContaining('@db/shop'), event: expect.stringContaining('@db/shop') });
     expect(JSON.stringify(sites)).not.toContain('hunter2');
   });

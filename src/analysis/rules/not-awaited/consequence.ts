@@ -66,10 +66,10 @@ function consequenceOfIgnoring(trace: Trace, call: UnawaitedCall, purpose: Purpo
   if (use === 'dropped in try' && outcomes[trace.tasks.outcome[task]] === 'rejected') return 'notCaught';
   if (call.settledNs <= call.returnedNs || isEndlessLoop(trace, call)) return null;
   const isInTest = testOf(trace, call) >= 0;
-  const isBackground = purpose === 'background' || purpose === 'bookkeeping';
+  const isBackground = purpose === 'background';
   if ((purpose === 'pause' || factsAt(trace, call.source).role === 'pause') && !isInTest) return 'noPause';
   if (isCutOff(trace, call) && (!isBackground || !hasWaitedSince(trace, call))) return 'cutOff';
-  if (isBackground && use !== 'iteration') return purpose === 'background' && !isInTest && hasShown(trace, call) ? 'overtaken' : null;
+  if (isBackground && use !== 'iteration') return null;
   if (use === 'not returned') return 'notReturned';
   if (purpose === 'setup' && call.name.includes('.') && missedValueMeanwhile(trace, call)) return 'overtaken';
   return isInTest ? consequenceForTest(trace, call, purpose) : consequenceForCaller(trace, call, purpose);
@@ -120,8 +120,7 @@ function consequenceForCaller(trace: Trace, call: UnawaitedCall, purpose: Purpos
 function hasShown(trace: Trace, call: UnawaitedCall): boolean {
   const { tasks } = trace;
   if (outcomes[tasks.outcome[call.task]] === 'rejected' && tasks.isObserved[call.caller] === 1 && endedFirst(trace, call)) return true;
-  const isAnnounced = hasWord(printedMeanwhile(trace, call) ?? '', 'end') && !hasWaitedSince(trace, call);
-  return isAnnounced && factsAt(trace, call.source).role !== 'catches errors';
+  return hasWord(printedMeanwhile(trace, call) ?? '', 'end') && !hasWaitedSince(trace, call);
 }
 
 function endedFirst({ tasks }: Trace, { caller, settledNs }: UnawaitedCall): boolean {

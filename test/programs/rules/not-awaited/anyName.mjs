@@ -3,7 +3,11 @@ import { setTimeout as siesta, setTimeout as sleep } from 'node:timers/promises'
 
 const save = async (id) => await sleep(2, id);
 const guardar = async (id) => await sleep(2, id);
-const anotar = async (id) => await sleep(2, id);
+async function anotar(id) {
+  try {
+    await sleep(2, id);
+  } catch {}
+}
 const guardarFila = async (id) => await sleep(2, id);
 
 async function order() {

@@ -41,3 +41,9 @@ await spend();
 await emitter.subscribe((message) => {
   if (message) print(message, tokens, isFirst);
 });
+
+const startServer = async () => await sleep(5);
+const saveLater = async () => await sleep(5);
+startServer();
+saveLater();
+console.log('Setup complete');
