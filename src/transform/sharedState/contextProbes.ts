@@ -55,12 +55,13 @@ export function visitNew(node: CallNode, parent: Node, scope: Scope, walk: Walk)
 
 function probeKnownReads(calls: readonly Call[], probed: Set<Path>, walk: Walk): void {
   const sorted = calls.toSorted((a, b) => a.node.start - b.node.start);
+  const jobParts = new Set(calls.flatMap(pushedNames));
   let batchStorage: Node | undefined;
   for (const [call, storage] of findStoreReads(calls)) {
     const callback = callbackAround(call);
     const loop = closest(call, (node) => isFunction(node) || is(node, 'ForOfStatement'))!;
     if (callback && !probed.has(callback)) probeCallback(callback, storage, walk);
-    if (!probed.has(loop) && probeBatch(loop, call, storage, sorted, walk)) batchStorage = storage;
+    if (!probed.has(loop) && probeBatch(loop, call, storage, sorted, jobParts, walk)) batchStorage = storage;
     if (lastName(call.node.callee) === 'getStore') probeRead(call, storage, walk);
     probed.add(loop).add(callback ?? loop);
   }
@@ -99,27 +100,29 @@ function probeCallback(callback: Path, storage: Node | undefined, walk: Walk): v
 }
 
 /** A loop is a batch if it answers each job. `calls`: sorted by their start. */
-function probeBatch(loop: Path, read: Call, storage: Node, calls: readonly Call[], walk: Walk): boolean {
+function probeBatch(loop: Path, read: Call, storage: Node, calls: readonly Call[], jobParts: ReadonlySet<string>, walk: Walk): boolean {
   const { node } = loop;
   if (!is(node, 'ForOfStatement')) return false;
   const [operand, jobs] = [operandOf(storage, loop), operandOf(withoutCopy(node.right), loop)];
   const indexAt = (offset: number): number => countBefore(calls.length, (at) => calls[at]!.node.start < offset);
   const names = calls.slice(indexAt(node.start), indexAt(node.end)).map((call) => lastName(call.node.callee));
-  if (!operand || !jobs || names.includes('enterWith') || !names.some((name) => answersJob(name, node, calls))) return false;
+  if (!operand || !jobs || names.includes('enterWith') || !names.some((name) => answersJob(name, node, jobParts))) return false;
   const site = walk.edits.site('access', describeExpression(node.right), read.node);
   walk.statements.add('before', loop, walk.statements.statement(probe('batch', site, operand, jobs, walk)));
   return true;
 }
 
 /** Whether a function comes with the job: it is a part of what the file pushes, or a job that the loop takes out of its list. */
-function answersJob(name: string, { left, right }: NodeOf<'ForOfStatement'>, calls: readonly Call[]): boolean {
+function answersJob(name: string, { left, right }: NodeOf<'ForOfStatement'>, jobParts: ReadonlySet<string>): boolean {
   const isTaken = is(right, 'CallExpression') && lastName(right.callee) === 'splice';
-  if (name === 'resolve' || (isTaken && declaredNames(left).includes(name))) return true;
-  return calls.some(({ node: { callee, arguments: args } }) => {
-    const job = lastName(callee) === 'push' ? args[0] : undefined;
-    if (is(job, 'ArrayExpression')) return job.elements.some((each) => each && lastName(each) === name);
-    return is(job, 'ObjectExpression') && job.properties.some((each) => is(each, 'ObjectProperty') && lastName(each.key) === name);
-  });
+  return name === 'resolve' || jobParts.has(name) || (isTaken && declaredNames(left).includes(name));
+}
+
+/** `a` and `b` for `list.push([a, b])` and for `list.push({ a, b })`. */
+function pushedNames({ node: { callee, arguments: args } }: Call): readonly string[] {
+  const job = lastName(callee) === 'push' ? args[0] : undefined;
+  if (is(job, 'ArrayExpression')) return job.elements.flatMap((each) => (each ? [lastName(each)] : []));
+  return is(job, 'ObjectExpression') ? job.properties.flatMap((each) => (is(each, 'ObjectProperty') ? [lastName(each.key)] : [])) : [];
 }
 
 function withoutCopy(jobs: Node): Node | undefined {

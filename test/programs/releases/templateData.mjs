@@ -13,7 +13,8 @@ const values = keyValues.read({ key: 'a', rangeEnd: 'z' }).results[0].keyValues.
 
 const bodies = [...FetchStore.readBatches('fetch.sqlite')].flat().map(({ line, body }) => `${line} ${body}`);
 const store = new FetchStore('fetch.sqlite');
-const bits = new DoneBits((page) => store.donePages().get(page));
+const { pages } = store.beginRun(false);
+const bits = new DoneBits((page) => pages.get(page));
 const done = ['a', 'b', 'c'].map((name, index) => bits.has({ line: index + 1, url: `https://example.com/${name}` }));
 
 const raft = { currentTerm: saved.currentTerm, votedFor: saved.votedFor, values };
