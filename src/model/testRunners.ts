@@ -88,8 +88,3 @@ export function runnerNamed(name: RunnerName): TestRunner {
 export function inPackages(names: readonly string[]): RegExp {
   return new RegExp(`/node_modules/(?:${names.join('|').replaceAll('*', '[\\w-]*')})/`);
 }
-
-/** Whether a function such as `it.skip` or `t.test` defines a test, a suite or a hook. */
-export function definesTest(callee: string): boolean {
-  return /^(?:(?:test|it|describe|suite)(?:\.|$)|t\.test$|(?:before|after)(?:Each|All)?$)/.test(callee);
-}

@@ -143,7 +143,6 @@ export function purposeOf(name: string): Purpose {
   const owner = name.slice(0, name.lastIndexOf('.') + 1);
   if (owner === '' && namesPause(name)) return 'pause';
   if (startsWithWord(name, 'assertion')) return 'assertion';
-
   if (startsWithWord(name, 'backgroundVerb') || hasWord(name, 'background')) return 'background';
   if (startsWithWord(name, 'setup')) return 'setup';
   return startsWithWord(name, 'change') || endsWithWord(owner, 'database') ? 'change' : 'unknown';

@@ -52,6 +52,13 @@ await Promise.race(entries.map(({ promise }) => promise));`;
   expect(diffMarkdown(report)).toMatch(/^1\. The race at app.mjs:3 had another winner. In A, promise 1 won.* In B, promise 2 won/m);
 });
 
+it('diff names a hook that threw in only one run', async () => {
+  const hooked = (fails: boolean): string => `const before = (hook) => hook().catch(() => {});
+await before(async () => { await 0; if (${fails}) throw new Error('no database'); });`;
+  const { stdout } = await runCli(makeFolder(), 'diff', ...(await Promise.all([false, true].map(hooked).map(record))));
+  expect(stdout).toMatch(/In B, before.* at app.mjs:2 threw an error/);
+});
+
 it('diff exits with code 2 unless it gets two traces', async () => {
   expect(await runCli(makeFolder(), 'diff', 'one.ctrace')).toMatchObject({
     code: 2,

@@ -1,6 +1,5 @@
 // Reports calls that threw in only one run, HTTP responses with another status, and races with another winner.
 
-import { definesTest } from '../../model/testRunners.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
@@ -8,6 +7,9 @@ import { aggregateModes, outcomes } from '../../model/vocabulary.ts';
 import { statusOfEvent } from '../requests/statusOfEvent.ts';
 import { describeStep, lineOf, nameOf, placeOf } from './describeStep.ts';
 import { type Divergence, groupByLabel, happenedInBoth, type MatchedStep, type Run, type RunStep } from './step.ts';
+
+/** The error of a test's own function is already a finding. That of a hook is not. */
+const testCallee = /^(?:test|it)(?:\.|$)/;
 
 export function compareOutcomes(a: Run, b: Run): readonly Divergence[] {
   return [...findRejections(a), ...findRejections(b), ...compareStatuses(a)];
@@ -22,8 +24,7 @@ function findRejections({ steps }: Run): readonly Divergence[] {
     const { kind, cause } = lastSteps.get(task)!;
     return kind === 'call' || cause === null || cause.task === task || !lastSteps.has(cause.task);
   });
-  // The error of a test's own function is already a finding.
-  return groupByLabel(origins.filter(({ run, source }) => !definesTest(factsAt(run.trace, source).passedTo ?? ''))).map((alike) => {
+  return groupByLabel(origins.filter(({ run, source }) => !testCallee.test(factsAt(run.trace, source).passedTo ?? ''))).map((alike) => {
     const [call] = alike;
     const threw = translatableText('{0} at {1} threw an error', nameOf(call), lineOf(call));
     const returned = translatableText('{0} at {1} returned', nameOf(call), lineOf(call.twin));

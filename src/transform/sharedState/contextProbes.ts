@@ -3,7 +3,7 @@
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
-import { definesTest } from '../../model/testRunners.ts';
+import { testRunners } from '../../model/testRunners.ts';
 import { hasWord } from '../../model/words.ts';
 import { type Bindings, originsOf } from '../bindings.ts';
 import { visitCall } from '../calls.ts';
@@ -90,13 +90,20 @@ function probeCallback(callback: Path, storage: Node | undefined, walk: Walk): v
   const operand = storage ? operandOf(storage, call) : '[]';
   if (!is(call.node, 'CallExpression') || creator === undefined || !isFunction(creator.node) || operand === undefined) return;
   // `node:test` prints the column of such a call, which a probe before it would move.
-  if (definesTest(calleeName(call.node.callee))) return;
+  if (definesTest(call.node, walk.bindings)) return;
   if (hasWord(lastName(call.node.callee), 'otherContext') || operandOf(receiverOf(call.node.callee), call) === operand) return;
   const site = walk.edits.site('access', describeExpression(call.node.callee), call.node);
   const variable = `${G}t${site}`;
   const { statements } = walk;
   statements.add('before', statementOf(call), statements.statement(probe('pass', site, operand, '0', walk), variable));
   statements.addFirst(callback, statements.statement(probe('call', site, operand, variable, walk)));
+}
+
+/** Whether a call defines a test, a suite or a hook. The name decides only for globals and for subtests, such as `t.test`. */
+function definesTest(call: CallNode, { imports, values }: Bindings): boolean {
+  const owner = ownerOf(call);
+  if (imports.has(owner)) return testRunners.some(({ module }) => module === imports.get(owner)?.module);
+  return !values.has(owner) && /^(?:test|it|describe|suite|\w+\.test|(?:before|after)(?:Each|All)?)(?:\.|$)/.test(calleeName(call.callee));
 }
 
 /** A loop is a batch if it answers each job. `calls`: sorted by their start. */

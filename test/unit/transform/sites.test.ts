@@ -47,9 +47,16 @@ describe('transform, for the sites of async functions without a name', () => {
     expect(sites.map((site) => site.replace(/^\d+:\d+ async (function|generator) /, ''))).toEqual([name]);
   });
 
-  it('inserts nothing before the definition of a test, whose column node:test prints', () => {
-    const source = "import { load } from './shop.ts';\ndescribe('shop', () => {\nit('loads', async () => { await load(); });\n});";
-    expect(instrument(source)).toContain("\nit('loads'");
+  it.each([
+    ['', 'it', true],
+    ["import { it as spec } from 'node:test';", 'spec', true],
+    ["import * as runner from 'node:test';", 'runner.it', true],
+    ['', 'context.test', true],
+    ['function after(job) {}', 'after', false],
+    ["import { after } from 'next/server';", 'after', false],
+  ])('keeps the column of a call that defines a test, and only of that: %s %s', (head, callee, isTest) => {
+    const source = `import { load } from './shop.ts';${head}\nfunction shop(context) {\n${callee}(async () => { await load(); });\n}`;
+    expect(instrument(source).includes(`\n${callee}(`)).toBe(isTest);
   });
 
   it('masks the password of a URL in the name and in the facts', () => {
