@@ -99,11 +99,12 @@ function probeCallback(callback: Path, storage: Node | undefined, walk: Walk): v
   statements.addFirst(callback, statements.statement(probe('call', site, operand, variable, walk)));
 }
 
-/** Whether a call defines a test, a suite or a hook. The name decides only for globals and for subtests, such as `t.test`. */
-function definesTest(call: CallNode, { imports, values }: Bindings): boolean {
-  const owner = ownerOf(call);
+/** Whether a call defines a test, a suite or a hook. Programs have functions named `after` too, so a hook is a global or a runner's export. */
+function definesTest(call: CallNode, { imports, values, parameters }: Bindings): boolean {
+  const [owner, name] = [ownerOf(call), calleeName(call.callee)];
+  if (/^(?:test|it|describe|suite|\w+\.test)(?:\.|$)/.test(name)) return true;
   if (imports.has(owner)) return testRunners.some(({ module }) => module === imports.get(owner)?.module);
-  return !values.has(owner) && /^(?:test|it|describe|suite|\w+\.test|(?:before|after)(?:Each|All)?)(?:\.|$)/.test(calleeName(call.callee));
+  return !values.has(owner) && !parameters.has(owner) && /^(?:before|after)(?:Each|All)?$/.test(name);
 }
 
 /** A loop is a batch if it answers each job. `calls`: sorted by their start. */

@@ -51,7 +51,10 @@ describe('transform, for the sites of async functions without a name', () => {
     ['', 'it', true],
     ["import { it as spec } from 'node:test';", 'spec', true],
     ["import * as runner from 'node:test';", 'runner.it', true],
-    ['', 'context.test', true],
+    ["import { test } from './fixtures.ts';", 'test', true],
+    ['const point = { context: 1 };', 'context.test', true],
+    ['', 'after', true],
+    ['const setup = (after) => 1;', 'after', false],
     ['function after(job) {}', 'after', false],
     ["import { after } from 'next/server';", 'after', false],
   ])('keeps the column of a call that defines a test, and only of that: %s %s', (head, callee, isTest) => {
