@@ -7,7 +7,7 @@ import { type TranslatableText, translatableText } from '../model/texts/translat
 import { type SourceLocation, shortLocation } from '../model/trace/sourceLocation.ts';
 
 /** The place of the result is relative to the project. `isNumbered`: whether to say which call at its line it belongs to. */
-export function describeStep(thread: ThreadSchedule, step: Step, isNumbered = false): DecidingEvent {
+export function describeScheduleStep(thread: ThreadSchedule, step: Step, isNumbered = false): DecidingEvent {
   const operation = describeOperation(thread, step.id, isNumbered);
   const subject = isContinued(thread, step) ? translatableText('a part of {0}', operation) : operation;
   return { ...eventOf(thread, step.id, stepTraits[step.kind].clause(subject)), lineage: step.lineage };

@@ -2,7 +2,7 @@
 
 import type { DecidingEvent } from '../model/schedule/report.ts';
 import { maxSteps, type Schedule, userSteps } from '../model/schedule/schedule.ts';
-import { describeAlike, describeStep } from './describeStep.ts';
+import { describeAlike, describeScheduleStep } from './describeStep.ts';
 
 export interface Divergence {
   /** Counts the steps of its thread from 1. */
@@ -28,9 +28,9 @@ export function findDivergence(recording: Schedule, replay: Schedule): Divergenc
       {
         step: index + 1,
         steps: expected.length,
-        expected: describeStep(recorded, expected[index]!, isNumbered),
-        found: found[index] === undefined ? null : describeStep(replayed, found[index], isNumbered),
-        otherData: changed === undefined ? null : describeStep(recorded, changed),
+        expected: describeScheduleStep(recorded, expected[index]!, isNumbered),
+        found: found[index] === undefined ? null : describeScheduleStep(replayed, found[index], isNumbered),
+        otherData: changed === undefined ? null : describeScheduleStep(recorded, changed),
       },
     ];
   });

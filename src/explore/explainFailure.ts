@@ -4,7 +4,7 @@ import type { DecidingEvent, FailureExplanation } from '../model/schedule/report
 import { beforeStart, type Schedule } from '../model/schedule/schedule.ts';
 import { translatableText } from '../model/texts/translatableText.ts';
 import { findDecidingPair, findJoinedChunk } from './decidingPair.ts';
-import { describeAlike, describeOperation, describeStep, eventOf } from './describeStep.ts';
+import { describeAlike, describeOperation, describeScheduleStep, eventOf } from './describeStep.ts';
 import type { Run } from './run.ts';
 import { type Delay, delaysOf, isPause } from './shrink.ts';
 
@@ -28,8 +28,10 @@ export function explainFailure(failing: Run, passing: Run, samples: readonly Run
   // Calls are numbered as in the passing run.
   const usualFirst = pair.passing.steps.find(({ lineage }) => lineage === pair.first.lineage);
   const first =
-    usualFirst === undefined ? describeStep(pair.failing, pair.first, isNumbered) : describeStep(pair.passing, usualFirst, isNumbered);
-  const order = [first, describeStep(pair.passing, pair.second, isNumbered)] as const;
+    usualFirst === undefined
+      ? describeScheduleStep(pair.failing, pair.first, isNumbered)
+      : describeScheduleStep(pair.passing, usualFirst, isNumbered);
+  const order = [first, describeScheduleStep(pair.passing, pair.second, isNumbered)] as const;
   return { sentence: translatableText('It fails when {0} before {1}.', order[0].text, order[1].text), order, delays };
 }
 

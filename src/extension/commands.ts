@@ -8,7 +8,7 @@ import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
 import type { Timelines } from './editor/timelines.ts';
 import { exploreCommands } from './explore/exploreCommands.ts';
 import { findingCommands } from './findings/findingCommands.ts';
-import { chooseNode } from './programs/chooseNode.ts';
+import { chooseNodeInEditor } from './programs/chooseNode.ts';
 import { newFromTemplate } from './programs/newFromTemplate.ts';
 import { pickNpmScript } from './programs/npmScripts.ts';
 import { pickProcess } from './programs/pickProcess.ts';
@@ -50,7 +50,7 @@ export function commandHandlers(
       if (newest === null) return showNoRuns(dependencies);
       await openWideTimeline(newest, timelines.find(newest) === undefined ? { viewColumn: columnBesideEditor() } : {});
     },
-    chooseNode,
+    chooseNodeInEditor,
     async openManual() {
       await vscode.commands.executeCommand('markdown.showPreview', vscode.Uri.joinPath(context.extensionUri, 'docs/editor.md'));
     },

@@ -37,7 +37,7 @@ export function arrangeActivities(trace: Trace, byThread: readonly ThreadSpans[]
     const known = lanes.get(lane) ?? { spans: [], rowEnds: [], failed: 0 };
     lanes.set(lane, known);
     known.spans.push(span);
-    if (hasFailed(trace, span)) known.failed++;
+    if (isFailedActivity(trace, span)) known.failed++;
     return takeRow(known.rowEnds, spans.startNs.at(span), spans.endNs.at(span));
   };
   for (const { items } of byThread) {
@@ -58,7 +58,7 @@ function takeRow(rowEnds: number[], startNs: number, endNs: number): number {
   return row;
 }
 
-export function hasFailed({ spans }: Trace, span: SpanIndex): boolean {
+export function isFailedActivity({ spans }: Trace, span: SpanIndex): boolean {
   return activityOutcomes[spans.outcome[span]] === 'failed';
 }
 

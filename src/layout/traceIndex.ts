@@ -3,7 +3,7 @@
 import type { EventIndex, LaneIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
-import { isUserLane } from '../model/userCode.ts';
+import { isUserSource, topLevelName } from '../model/userCode.ts';
 import { codeOf, eventKinds, outcomes } from '../model/vocabulary.ts';
 import { type ActivityRows, arrangeActivities } from './activityRows.ts';
 import { SliceTracks } from './calls/sliceTracks.ts';
@@ -13,7 +13,7 @@ import { CounterTracks } from './counters/counterTracks.ts';
 import { huesOf } from './hue.ts';
 import { MessageLookup } from './threads/messageLookup.ts';
 import { isPointEvent, ThreadMarks } from './threads/threadMarks.ts';
-import { spansByThread, type ThreadSpans } from './threads/threadSpans.ts';
+import { drawnSpansByThread, type ThreadSpans } from './threads/threadSpans.ts';
 import { UserSlices } from './threads/userSlices.ts';
 import { GrowingTrack } from './tracks/growingTrack.ts';
 import type { Intervals, Track } from './tracks/track.ts';
@@ -65,7 +65,9 @@ export class TraceIndex implements TaskIntervals {
     this.waits = { start: waits.startNs, end: waits.endNs, weightFrom: waits.readyNs, openEnd: header.durationNs };
     this.children = childrenOf(trace);
     this.hueOfLane = base?.hueOfLane.length === trace.lanes.length ? base.hueOfLane : huesOf(trace);
-    this.isUserLane = Uint8Array.from(trace.lanes, (lane) => Number(isUserLane(trace, lane)));
+    this.isUserLane = Uint8Array.from(trace.lanes, ({ source, name }) =>
+      Number(source === 0 ? name === topLevelName : isUserSource(trace, source)),
+    );
     this.groups = base?.groups ?? new Map();
     this.rejections = base?.rejections ?? new Map();
     const positions = base?.positionInGroup ?? new Uint32Array(tasks.count);
@@ -78,7 +80,7 @@ export class TraceIndex implements TaskIntervals {
           marks: new ThreadMarks(),
         },
     );
-    this.spans = base?.trace.spans === trace.spans ? base.spans : spansByThread(trace);
+    this.spans = base?.trace.spans === trace.spans ? base.spans : drawnSpansByThread(trace);
     this.sliceTracks = base?.sliceTracks ?? new SliceTracks();
     this.activities = base?.trace.spans === trace.spans ? base.activities : arrangeActivities(trace, this.spans);
     this.messages = base?.trace.messages === trace.messages ? base.messages : new MessageLookup(trace);

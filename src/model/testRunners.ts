@@ -25,6 +25,16 @@ export interface TestRunner {
   readonly timeout: RegExp;
 }
 
+/** What test files call, as parts of regular expressions. Programs use the rare names for other things too. */
+export const testCalls = {
+  test: 'test|it',
+  rareTest: 'fit|specify',
+  suite: 'describe|suite',
+  rareSuite: 'fdescribe|context',
+  setup: 'before(?:Each|All)?',
+  teardown: 'after(?:Each|All)?',
+} as const;
+
 const none = { hasGlobals: false, commands: [], internals: [], evaluators: [], coverage: [] };
 
 export const testRunners: readonly TestRunner[] = [

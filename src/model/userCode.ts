@@ -1,7 +1,7 @@
 // Defines user code: the top-level code of a thread, and everything with a source location outside of installed packages.
 
 import type { SourceIndex, TaskIndex } from './trace/indexes.ts';
-import type { Lane, Trace } from './trace/trace.ts';
+import type { Trace } from './trace/trace.ts';
 import { codeOf, taskKinds } from './vocabulary.ts';
 
 /** The name of the task of kind `root`, and of its lane. */
@@ -28,11 +28,6 @@ export function isUserTask(trace: Trace, task: TaskIndex): boolean {
 /** User code other than top-level code. */
 export function isUserCall(trace: Trace, task: TaskIndex): boolean {
   return isUserSource(trace, trace.tasks.source[task]!);
-}
-
-/** Whether its tasks are user code. */
-export function isUserLane(trace: Trace, { source, name }: Lane): boolean {
-  return source === 0 ? name === topLevelName : isUserSource(trace, source);
 }
 
 /** Whether it is a call of the synchronous listener of a port, socket or server. Its parent is the callback of that handle. */

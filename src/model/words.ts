@@ -21,6 +21,9 @@ const lists = {
   connection: 'sock socket websocket conn connection client ws conexion conexao cliente',
   output: 'res response stdout stderr respuesta resposta',
   error: 'e err error errors erro',
+  /** The parameters of a handler. */
+  request: 'req request solicitud peticion requisicao',
+  response: 'res response reply respuesta resposta',
   cleanup: 'release unlock close end destroy disconnect dispose quit terminate cleanup clean_up rm unlink',
   /** Of a flag that is meant for the synchronous part of a call. */
   synchronous: 'batch batching depth level nesting indent tracking rendering dispatching emitting lote profundidad profundidade nivel',

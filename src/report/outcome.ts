@@ -22,7 +22,7 @@ export function describeOutcome(header: TraceHeader, path: readonly PathPart[]):
   // A part without a location is in Node.js or a library, and says little about the program.
   const isUseful = part !== undefined && part.location !== null && part.ns >= durationNs * minPart;
   const where = isUseful ? `, of which ${describePart(part)}` : '';
-  return `${endOf(ended)} after ${formatDuration(durationNs)}${where}.`;
+  return `${describeExit(ended)} after ${formatDuration(durationNs)}${where}.`;
 }
 
 /** `Saved because GET /cart took 812 ms, 41 s after the start of the run` */
@@ -31,7 +31,7 @@ export function describeSave(trigger: Trigger): string {
 }
 
 /** `Exit code 1` */
-export function endOf(ended: TraceHeader['ended']): string {
+export function describeExit(ended: TraceHeader['ended']): string {
   if (ended === null) return 'No exit status';
   const status = describeStatus(ended);
   return status[0].toUpperCase() + status.slice(1);

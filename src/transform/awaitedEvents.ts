@@ -2,7 +2,7 @@
 
 import { escapeNonAscii } from './editList.ts';
 import { planHandlerProbe } from './listeners.ts';
-import { pathOf } from './locks/lockCall.ts';
+import { accessPathOf } from './locks/lockCall.ts';
 import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
@@ -45,7 +45,7 @@ export function visitExpressionStatement(node: NodeOf<'ExpressionStatement'>, _p
 }
 
 function operandsOf(emitter: Node, event: string, walk: Walk): string | null {
-  const path = pathOf(emitter, walk);
+  const path = accessPathOf(emitter, walk);
   return path === null ? null : escapeNonAscii(`[${path}],${JSON.stringify(event)}`);
 }
 

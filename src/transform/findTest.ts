@@ -1,12 +1,13 @@
 // Finds the test at a line of a source file.
 
 import type { FindTest, TestLocation } from '../model/source/testLocation.ts';
+import { testCalls } from '../model/testRunners.ts';
 import { lastSegment } from './names.ts';
 import { parse } from './parse.ts';
 import { forEachChild, is, type Node } from './syntax.ts';
 
-const suiteCall = /^(?:f?describe|suite|context|(?:test|it)\.describe)\b/;
-const testCall = /^(?:f?it|test|specify)\b(?!\.(?:before|after|step))/;
+const suiteCall = new RegExp(`^(?:${testCalls.suite}|${testCalls.rareSuite}|(?:${testCalls.test})\\.describe)\\b`);
+const testCall = new RegExp(`^(?:${testCalls.test}|${testCalls.rareTest})\\b(?!\\.(?:before|after|step))`);
 /** In the title of `test.each`: `%s`, `$name`. */
 const placeholder = /%[\w#$%]|\$[\w.#]+/;
 

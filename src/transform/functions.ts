@@ -10,7 +10,7 @@ import { hasAwaitUsing } from './cleanups.ts';
 import { wrapDebuggedBody } from './debuggedFunctions.ts';
 import { canBeBlock } from './declarations.ts';
 import { findInstantProbes } from './instantProbes.ts';
-import { factsOfCallback, functionName, lastSegment } from './names.ts';
+import { declaredName, factsOfCallback, lastSegment } from './names.ts';
 import { planObstacleProbe } from './obstacles.ts';
 import type { FunctionNode } from './syntax.ts';
 import { forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
@@ -32,12 +32,12 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   if (!walk.isDebugged || is(node.body, 'BlockStatement')) planObstacleProbe(node, parent, walk);
   if (walk.compiled.generators.has(node) && !walk.isLibrary(node))
     walk.edits.skip(
-      functionName(node, parent, scope.className, walk.source),
+      declaredName(node, parent, scope.className, walk.source),
       node,
       'it is an async generator compiled for a target before ES2018',
     );
   if (!node.async || walk.isLibrary(node)) return walk.visit(node.body, node, inner);
-  const name = functionName(node, parent, scope.className, walk.source);
+  const name = declaredName(node, parent, scope.className, walk.source);
   if (!canBeBlock(node.body)) {
     walk.edits.skip(name, node, 'it declares the name of an inner function twice');
     return walk.visit(node.body, node, inner);

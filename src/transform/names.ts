@@ -13,15 +13,15 @@ interface Named {
 }
 
 /** The declared name, else the name of the variable or property that the node is assigned to, else `<anonymous>`. */
-export function nameOf(node: Node & Named, parent: Node, source: string): string {
+export function nameOfNode(node: Node & Named, parent: Node, source: string): string {
   if (is(node.id, 'Identifier')) return node.id.name;
   if (node.key !== undefined) return keyName(node.key, node.computed === true, source);
   return assignedName(parent, source);
 }
 
 /** `Class.method` for a method; for an anonymous callback the call that it is passed to, such as `app.get('/', async …)`. */
-export function functionName(node: Node & Named, parent: Node, className: string, source: string): string {
-  const name = nameOf(node, parent, source);
+export function declaredName(node: Node & Named, parent: Node, className: string, source: string): string {
+  const name = nameOfNode(node, parent, source);
   return (name === anonymous && passedName(node, parent, source)) || memberName(className, name);
 }
 
@@ -43,7 +43,7 @@ function assignedName(parent: Node, source: string): string {
 /** For an anonymous callback: the call that gets it. */
 export function factsOfCallback(node: Node & Named, parent: Node, source: string): SiteFacts {
   const isPassed = is(parent, 'CallExpression', 'OptionalCallExpression', 'NewExpression') && unwrap(parent.callee) !== node;
-  if (!isPassed || nameOf(node, parent, source) !== anonymous) return {};
+  if (!isPassed || nameOfNode(node, parent, source) !== anonymous) return {};
   const [first] = parent.arguments;
   return { passedTo: calleeName(parent.callee), ...(is(first, 'StringLiteral') && { event: firstLine(first.value) }) };
 }

@@ -1,12 +1,10 @@
 // Recognizes the role of a function by what it does with its parameters: a request handler, or a callback that gets an error first.
 
-import { hasWord, wordsOf } from '../model/words.ts';
+import { hasWord, isWord, wordsOf } from '../model/words.ts';
 import { lastSegment } from './names.ts';
 import type { FunctionNode } from './syntax.ts';
 import { type FunctionParts, forEachChild, is, type Node } from './syntax.ts';
 
-/** As the documentation of Node.js, Express and Fastify writes them. */
-const handlerParameters = /^(?:_?e\w*,)?(?:_|_?req(?:uest)?),(_?(?:res|response|reply))(?:,\w+)?$/;
 const takesHandler = /^(?:get|post|put|patch|delete|all|use|create(?:Secure)?Server)$/;
 const responseMember = /(?<![\w$.])([\w$]+)\.(?:writeHead|setHeader|statusCode|sendStatus|(?:status|json|redirect|end)(?=\())\b/g;
 const takesNodeCallback =
@@ -16,7 +14,10 @@ const takesNodeCallback =
 export function responseOf(node: FunctionNode, parent: Node, source: string): string | undefined {
   if (node.params.length < 2 || node.params.length > 4) return undefined;
   const names = node.params.map((each) => (is(each, 'Identifier') ? each.name : '?'));
-  const response = handlerParameters.exec(names.join())?.[1];
+  const isRequest = (each = ''): boolean => each === '_' || isWord(each, 'request');
+  // In Express, an error can come first.
+  const at = isWord(names[0]!, 'error') ? 1 : 0;
+  const response = isRequest(names[at]) && isWord(names[at + 1] ?? '', 'response') ? names[at + 1] : undefined;
   const name = names[names.length === 4 ? 2 : 1]!;
   if (response !== undefined || name === '?') return response;
   const answers = (): boolean => [...source.slice(node.start, node.end).matchAll(responseMember)].some(([, owner]) => owner === name);

@@ -1,7 +1,7 @@
 // Visitors of classes, properties, identifiers and blocks: they maintain names and scopes for the other visitors.
 
 import { hasAwaitUsing, hasUsing, resumeAfter } from './cleanups.ts';
-import { nameOf } from './names.ts';
+import { nameOfNode } from './names.ts';
 import { is, isErased, isFunction, type Node, type NodeOf } from './syntax.ts';
 import { collectMergedDeclarations } from './typescript/namespaces.ts';
 import { desugarParameterProperties } from './typescript/parameterProperties.ts';
@@ -20,7 +20,7 @@ export function visitClass(node: NodeOf<'ClassDeclaration' | 'ClassExpression'>,
   for (const decorator of node.decorators ?? []) walk.visit(decorator, node, scope);
   if (node.superClass) walk.visit(node.superClass, node, scope);
   const suffixes = walk.desugar ? desugarParameterProperties(node, walk) : null;
-  const inner = classScope(nameOf(node, parent, walk.source), scope);
+  const inner = classScope(nameOfNode(node, parent, walk.source), scope);
   for (const member of node.body.body) {
     walk.visit(member, node.body, inner);
     const suffix = suffixes?.get(member);

@@ -1,7 +1,7 @@
 // Names the callbacks of timers that are synchronous functions with a name. Async functions are tasks anyway.
 
 import { boundNames } from './declarations.ts';
-import { lastSegment, nameOf } from './names.ts';
+import { lastSegment, nameOfNode } from './names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
@@ -34,8 +34,8 @@ export function findPlainFunctions(program: Node, source: string): ReadonlySet<s
   const visit = (node: Node, parent: Node): void => {
     if (isFunction(node)) {
       others.push(...node.params.flatMap(boundNames));
-      if (node.async || node.generator) others.push(nameOf(node, parent, source));
-      else names.add(nameOf(node, parent, source));
+      if (node.async || node.generator) others.push(nameOfNode(node, parent, source));
+      else names.add(nameOfNode(node, parent, source));
     } else if (is(node, 'ImportSpecifier', 'ImportDefaultSpecifier')) names.add(node.local.name);
     else if (is(node, 'VariableDeclarator') && !(node.init && isFunction(node.init))) others.push(...boundNames(node.id));
     forEachChild(node, (child) => visit(child, node));

@@ -27,7 +27,7 @@ import type { OpenTrace } from './openTrace.ts';
 import { overviewOf } from './overview.ts';
 import { summarizeArea } from './statistics/areaSummary.ts';
 import { summarizeLane } from './statistics/laneSummary.ts';
-import { scopeOf, wholeScope } from './statistics/scope.ts';
+import { statisticsScopeOf, wholeScope } from './statistics/scope.ts';
 import { siteTimings } from './statistics/siteTimings.ts';
 import { statisticsOf } from './statistics/statisticsOf.ts';
 
@@ -44,7 +44,8 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
   const checked = (selection: Selection): Selection => checkSelection(current().index.trace, selection);
   const matches = () =>
     shown?.layout.options.filter ? current().search(shown.layout.options.filter).highlights(current().index, shown.layout) : undefined;
-  const scope = (area: Area | null) => (area === null ? wholeScope(current().index.trace) : scopeOf(current().index.trace, layout(), area));
+  const scope = (area: Area | null) =>
+    area === null ? wholeScope(current().index.trace) : statisticsScopeOf(current().index.trace, layout(), area);
   // All methods are async, so that errors reject the promise and are never thrown synchronously.
   return {
     whenComplete: async () => false,

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { tasksOfActivity } from '../../src/analysis/activities/taskActivities.ts';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
-import { handlerCalls } from '../../src/analysis/requests/handlerCalls.ts';
 import { slowAwait } from '../../src/analysis/rules/slow-await/rule.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
@@ -37,6 +37,6 @@ describe('concurrent requests at level watch', () => {
 
   it.each(['/shared', '/callback'])('are not connected to the calls of others: %s', (path) => {
     expect(request(path)).toBeGreaterThanOrEqual(0);
-    expect(handlerCalls(trace, request(path))).toEqual([]);
+    expect(tasksOfActivity(trace, request(path))).toEqual([]);
   });
 });

@@ -38,7 +38,7 @@ export function isDuring({ failedIn, span }: ChangedTest, step: RunStep): boolea
   const { spans, threads } = failedIn.trace;
   const near = nearestIn(failedIn, step);
   if (near === null || ![near.thread, threads[near.thread].creator].includes(spans.thread[span])) return false;
-  return timeOf(near) >= spans.startNs.at(span) && !(timeOf(near) > spans.endNs.at(span));
+  return timeOfTest(near) >= spans.startNs.at(span) && !(timeOfTest(near) > spans.endNs.at(span));
 }
 
 /** The step as `run` has it, or else its cause. */
@@ -47,6 +47,6 @@ export function nearestIn(run: Run, step: RunStep): RunStep | null {
 }
 
 /** For a step that has not happened, the start of the wait for it. */
-export function timeOf({ run: { trace }, hasHappened, position, wait }: RunStep): Nanoseconds {
+export function timeOfTest({ run: { trace }, hasHappened, position, wait }: RunStep): Nanoseconds {
   return hasHappened ? trace.events.timeNs.at(position) : trace.waits.startNs.at(wait);
 }

@@ -8,10 +8,10 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isListener } from '../../model/userCode.ts';
 import { eventKinds, markKinds, outcomes, taskKinds, transports, waitReasons } from '../../model/vocabulary.ts';
 import { requestNameIn } from '../../model/wire/responses.ts';
+import { testAt } from '../activities/taskActivities.ts';
 import { actorOf } from '../causes/waits.ts';
 import { runHas } from '../coverage.ts';
 import { statusOfEvent } from '../requests/statusOfEvent.ts';
-import { createTestFinder } from '../tests.ts';
 import type { ThreadIdentity } from './identifyThreads.ts';
 import { identifyThreads } from './identifyThreads.ts';
 import type { Identities } from './identities.ts';
@@ -116,13 +116,13 @@ interface StepKeys {
 function createStepKeys({ trace, sites }: Run, identities: Identities, threads: readonly ThreadIdentity[]): StepKeys {
   const { tasks, spans, strings } = trace;
   const next = identities.createCounter();
-  const findTest = createTestFinder(trace);
+
   /** By task: its key if it is user code other than a listener; otherwise that of the message that it handles, or 0. */
   const owners = new Uint32Array(tasks.count);
 
   /** Owns the code that libraries call, because their own tasks differ from run to run. */
   function scopeOf(thread: ThreadIndex, atNs: Nanoseconds): number {
-    const test = findTest(thread, atNs);
+    const test = testAt(trace, thread, atNs);
     return test < 0 ? threads[thread].key : identities.of('test', identities.stableText(strings[spans.name[test]]));
   }
 

@@ -1,7 +1,7 @@
 // Reports what happened in only one run, or more often in one.
 
 import { translatableText } from '../../model/texts/translatableText.ts';
-import { describeStep, placeOf } from './describeStep.ts';
+import { describeRunStep, placeOfRunStep } from './describeStep.ts';
 import { type Divergence, groupByLabel, happenedInBoth, type Run, type RunStep } from './step.ts';
 
 /** Reports only the first of the additional steps that follow from each other. @param reported - the steps of other differences */
@@ -39,10 +39,10 @@ function describeCount(step: RunStep, [inA, inB]: readonly number[]): Divergence
   return {
     kind: 'count',
     message: isInBoth
-      ? translatableText('The runs differ in how often {0}: {1} in A, {2} in B.', describeStep(step), { count: inA }, { count: inB })
-      : translatableText('Only in {0}: {1}.', step.run.name, describeStep(step)),
+      ? translatableText('The runs differ in how often {0}: {1} in A, {2} in B.', describeRunStep(step), { count: inA }, { count: inB })
+      : translatableText('Only in {0}: {1}.', step.run.name, describeRunStep(step)),
     count: isInBoth ? 1 : inA + inB,
-    places: other === null ? [placeOf(step)] : [placeOf(step), placeOf(other)],
+    places: other === null ? [placeOfRunStep(step)] : [placeOfRunStep(step), placeOfRunStep(other)],
     steps: [step],
     isCommon: isInBoth && step.kind !== 'call',
   };

@@ -1,7 +1,7 @@
 // Reports steps that swapped their order, once for each pair of source lines.
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
-import { describeStep, nameOf, placeOf } from './describeStep.ts';
+import { describeRunStep, nameOfRunStep, placeOfRunStep } from './describeStep.ts';
 import type { Divergence, Run, RunStep } from './step.ts';
 import { happenedInBoth, isMatched, type MatchedStep } from './step.ts';
 
@@ -43,13 +43,13 @@ function describeSwap(swap: Swap, ordinals: Uint32Array): Omit<Divergence, 'coun
   const { tasks } = first.run.trace;
   const isSameFunction = tasks.source[first.task] === tasks.source[second.task];
   const describe = (step: RunStep, inA: RunStep = step): TranslatableText =>
-    isSameFunction && first.kind === second.kind ? describeCall(step, ordinals[inA.task]) : describeStep(step);
+    isSameFunction && first.kind === second.kind ? describeCall(step, ordinals[inA.task]) : describeRunStep(step);
   return {
     kind: 'order',
     message: swapText(swap, describe),
     places: [
-      ...swap.map((step) => placeOf(step, describe(step))),
-      ...[second, first].map((step) => placeOf(step.twin, describe(step.twin, step))),
+      ...swap.map((step) => placeOfRunStep(step, describe(step))),
+      ...[second, first].map((step) => placeOfRunStep(step.twin, describe(step.twin, step))),
     ],
     steps: [first, second, first.twin, second.twin],
   };
@@ -67,10 +67,10 @@ function swapText([first, second]: Swap, describe: (step: RunStep, inA?: RunStep
 
 /** Distinguishes calls of the same function. */
 function describeCall(step: RunStep, ordinal: number): TranslatableText {
-  if (ordinal === 0 || step.source === 0) return describeStep(step);
-  const text = describeStep(step, translatableText('{0} (call {1})', nameOf(step), { count: ordinal }));
+  if (ordinal === 0 || step.source === 0) return describeRunStep(step);
+  const text = describeRunStep(step, translatableText('{0} (call {1})', nameOfRunStep(step), { count: ordinal }));
   const { cause } = step;
-  return cause?.kind === 'response' || cause?.kind === 'message' ? translatableText('{0} (after {1})', text, describeStep(cause)) : text;
+  return cause?.kind === 'response' || cause?.kind === 'message' ? translatableText('{0} (after {1})', text, describeRunStep(cause)) : text;
 }
 
 /** By task: its ordinal among those with the same source, from 1; 0 without a source. */

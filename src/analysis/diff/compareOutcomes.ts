@@ -5,7 +5,7 @@ import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import { aggregateModes, outcomes } from '../../model/vocabulary.ts';
 import { statusOfEvent } from '../requests/statusOfEvent.ts';
-import { describeStep, lineOf, nameOf, placeOf } from './describeStep.ts';
+import { describeRunStep, lineOf, nameOfRunStep, placeOfRunStep } from './describeStep.ts';
 import { type Divergence, groupByLabel, happenedInBoth, type MatchedStep, type Run, type RunStep } from './step.ts';
 
 /** The error of a test's own function is already a finding. That of a hook is not. */
@@ -26,13 +26,13 @@ function findRejections({ steps }: Run): readonly Divergence[] {
   });
   return groupByLabel(origins.filter(({ run, source }) => !testCallee.test(factsAt(run.trace, source).passedTo ?? ''))).map((alike) => {
     const [call] = alike;
-    const threw = translatableText('{0} at {1} threw an error', nameOf(call), lineOf(call));
-    const returned = translatableText('{0} at {1} returned', nameOf(call), lineOf(call.twin));
+    const threw = translatableText('{0} at {1} threw an error', nameOfRunStep(call), lineOf(call));
+    const returned = translatableText('{0} at {1} returned', nameOfRunStep(call), lineOf(call.twin));
     return {
       kind: 'outcome',
       message: translatableText('In {0}, {1}. In {2}, it returned.', call.run.name, threw, call.twin.run.name),
       count: alike.length,
-      places: [placeOf(call, threw), placeOf(call.twin, returned)],
+      places: [placeOfRunStep(call, threw), placeOfRunStep(call.twin, returned)],
       steps: [lastSteps.get(call.task)!],
       isCommon: false,
     };
@@ -53,7 +53,7 @@ function compareStatuses(a: Run): readonly Divergence[] {
       kind: 'outcome',
       message: translatableText('In A, {0}. In B, {1} instead.', ...steps.map(describe)),
       count: alike.length,
-      places: steps.map((step) => placeOf(step.effect ?? step, describe(step))),
+      places: steps.map((step) => placeOfRunStep(step.effect ?? step, describe(step))),
       steps,
       isCommon: false,
     };
@@ -80,7 +80,7 @@ export function compareRaces(a: Run): readonly Divergence[] {
         ...steps.map(describeWinner),
       ),
       count: alike.length,
-      places: steps.map((step) => placeOf(step, describeWinner(step))),
+      places: steps.map((step) => placeOfRunStep(step, describeWinner(step))),
       steps,
       isCommon: false,
     };
@@ -102,6 +102,6 @@ function winnerOf({ run: { trace }, wait }: RunStep): number {
 function describeWinner(step: RunStep): TranslatableText {
   const text = translatableText('promise {0} won', { count: winnerOf(step) });
   return step.cause?.effect === step && step.cause.task !== step.task
-    ? translatableText('{0} (after {1})', text, describeStep(step.cause))
+    ? translatableText('{0} (after {1})', text, describeRunStep(step.cause))
     : text;
 }

@@ -5,7 +5,7 @@ import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLoc
 import { runHas } from '../coverage.ts';
 import { collectFindings, compareRank } from '../findings/collectFindings.ts';
 import type { Finding } from '../findings/finding.ts';
-import { type ChangedTest, findChangedTests, isDuring, nearestIn, timeOf } from './changedTests.ts';
+import { type ChangedTest, findChangedTests, isDuring, nearestIn, timeOfTest } from './changedTests.ts';
 import { collectSteps, maxSteps } from './collectSteps.ts';
 import { compareCounts } from './compareCounts.ts';
 import { compareOrder } from './compareOrder.ts';
@@ -139,7 +139,7 @@ function sortByStart(divergences: readonly Divergence[], run: Run): readonly Div
   const startOf = ({ steps }: Divergence): number => {
     const near = steps.map((step) => nearestIn(run, step) ?? step);
     const happened = near.filter(({ hasHappened }) => hasHappened);
-    return Math.min(...(happened.length > 0 ? happened : near).map(timeOf));
+    return Math.min(...(happened.length > 0 ? happened : near).map(timeOfTest));
   };
   return divergences
     .map((divergence) => ({ divergence, startNs: startOf(divergence) }))

@@ -2,7 +2,7 @@
 
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { lineOf, nameOf, placeOf } from './describeStep.ts';
+import { lineOf, nameOfRunStep, placeOfRunStep } from './describeStep.ts';
 import type { Difference } from './difference.ts';
 import { groupByLabel, happenedInBoth, type MatchedStep, type Run, type RunStep } from './step.ts';
 
@@ -32,7 +32,7 @@ function isSignificant(steps: readonly MatchedStep[], growthNs: Nanoseconds): bo
 
 function describeWaits(steps: readonly MatchedStep[]): Difference {
   const worst = steps.reduce((most, step) => (growthOf(step) > growthOf(most) ? step : most));
-  const describe = (step: RunStep, ns: Nanoseconds) => translatableText('{0} waited {1} at {2}', nameOf(step), { ns }, lineOf(step));
+  const describe = (step: RunStep, ns: Nanoseconds) => translatableText('{0} waited {1} at {2}', nameOfRunStep(step), { ns }, lineOf(step));
   const before = { ns: sum(steps, ({ twin }) => durationOf(twin)) };
   return {
     kind: 'wait',
@@ -44,7 +44,7 @@ function describeWaits(steps: readonly MatchedStep[]): Difference {
       before,
     ),
     count: steps.length,
-    places: [worst, worst.twin].map((step) => placeOf(step, describe(step, durationOf(step)))),
+    places: [worst, worst.twin].map((step) => placeOfRunStep(step, describe(step, durationOf(step)))),
   };
 }
 

@@ -23,11 +23,11 @@ const clauses: Readonly<Record<StepKind, Clause>> = {
 };
 
 /** `save resumed at store.ts:12` */
-export function describeStep(step: RunStep, name: TextValue = nameOf(step)): TranslatableText {
+export function describeRunStep(step: RunStep, name: TextValue = nameOfRunStep(step)): TranslatableText {
   return clauses[step.kind](name, lineOf(step));
 }
 
-export function nameOf({ kind, name }: RunStep): TextValue {
+export function nameOfRunStep({ kind, name }: RunStep): TextValue {
   return kind === 'output' ? name : functionName(name.replace(/, async …\)$/, ')'));
 }
 
@@ -37,7 +37,7 @@ export function lineOf({ run, source }: RunStep): string {
   return location === null ? '' : shortLocation(location);
 }
 
-export function placeOf(step: RunStep, message: TranslatableText = describeStep(step)): Place {
+export function placeOfRunStep(step: RunStep, message: TranslatableText = describeRunStep(step)): Place {
   return {
     run: step.run.name,
     message: step.hasHappened ? message : translatableText('did not happen: {0}', message),

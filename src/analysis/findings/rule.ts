@@ -2,6 +2,7 @@
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { topLevelName } from '../../model/userCode.ts';
 import type { Coverage } from '../coverage.ts';
 import type { Evidence, Finding, Severity } from './finding.ts';
 
@@ -57,5 +58,5 @@ export function capitalizedFunctionName(name: string): TranslatableText | string
 }
 
 function isTopLevel(name: string): boolean {
-  return name === 'top-level code' || name === '';
+  return name === topLevelName || name === '';
 }

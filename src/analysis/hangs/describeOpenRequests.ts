@@ -8,9 +8,9 @@ import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { ThreadGap, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { tasksOfActivity } from '../activities/taskActivities.ts';
 import { findingId, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
-import { tasksOfActivity } from '../requests/taskActivities.ts';
 import { nameOfTask } from './describeWaits.ts';
 import { longWaitNs } from './overdue.ts';
 

@@ -6,8 +6,9 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
+import { activitiesOf } from '../activities/activityLink.ts';
+import { activityOfTask } from '../activities/taskActivities.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { activitiesOf, activityOfTask } from '../requests/taskActivities.ts';
 import { seenUntil } from '../traceEnd.ts';
 
 interface ThreadSpans {

@@ -4,13 +4,13 @@ import type { SourceIndex, SpanIndex, ThreadIndex, WaitIndex } from '../../model
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
+import { activitiesOf } from '../activities/activityLink.ts';
 import { chainOf, waitOfHandler } from '../hangs/describeOpenRequests.ts';
 import { openObstacles } from '../hangs/lastingObstacles.ts';
 import { hasLastingCall } from '../hangs/obstacleVictims.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Point, pointOfTask, pointOfThread } from '../path/blocks.ts';
 import { seenUntil } from '../traceEnd.ts';
-import { activitiesOf } from './taskActivities.ts';
 
 export function isUnanswered({ spans }: Trace, span: SpanIndex): boolean {
   return spanKinds[spans.kind[span]] === 'request' && activityOutcomes[spans.outcome[span]] === 'unfinished' && spans.status[span] === 0;

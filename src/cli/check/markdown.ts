@@ -2,7 +2,7 @@
 
 import { baseName } from '../../model/trace/sourceLocation.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
-import { joinBlocks, markdownPlace, markdownText, section } from '../output/markdownText.ts';
+import { joinBlocks, markdownPlace, markdownSection, markdownText } from '../output/markdownText.ts';
 import { estimateTokens, fitList } from '../output/tokenBudget.ts';
 import { type CheckReport, failedRequestsText, type ReportedFinding, type ReportedStep, withoutFindings } from './checkReport.ts';
 import { predictionText } from './checkText.ts';
@@ -47,23 +47,23 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
     .map((each) => predictionText(each, markdownPlace(each.place).trim()))
     .join('');
   const text = estimateTokens(whatIf) < spaceAfter(main) ? joinBlocks(main, whatIf) : main;
-  return joinBlocks(text, section('Longest steps of the critical path', stepList(report.criticalPath, spaceAfter(text))));
+  return joinBlocks(text, markdownSection('Longest steps of the critical path', stepList(report.criticalPath, spaceAfter(text))));
 }
 
 function failedList({ failedRequests }: CheckReport): string {
   const list = fitList(failedRequests, limits.failed, (each) => `- ${markdownText(failedRequestsText(each), limits.command)}`);
-  return section('Failed requests', list);
+  return markdownSection('Failed requests', list);
 }
 
 function waitingList({ waiting = [] }: CheckReport): string {
   const unusual = waiting.filter(({ mayBeIdle }) => !mayBeIdle);
   const list = fitList(unusual, limits.waiting, ({ message }) => `- ${markdownText(message, limits.name)}`);
-  return section('Waiting now', list);
+  return markdownSection('Waiting now', list);
 }
 
 export function missingList(missing: readonly string[]): string {
   const list = fitList(missing, limits.missing, (text) => `- ${markdownText(text, limits.gap)}`);
-  return section('Missing from the trace', list);
+  return markdownSection('Missing from the trace', list);
 }
 
 function findingList(report: CheckReport, { offset, describeNext }: MarkdownPage, maxTokens: number): string {

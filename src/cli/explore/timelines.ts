@@ -10,7 +10,7 @@ import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { orderElement } from '../../protocol/pageElements.ts';
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
-import { timelinePage } from '../output/htmlExport.ts';
+import { standalonePage } from '../output/htmlExport.ts';
 import { writeOutput } from '../output/output.ts';
 
 /** The files are next to the schedule's `path`. Returns null if the run doesn't fail while it is traced. */
@@ -35,7 +35,7 @@ export async function recordTimelines(
 }
 
 async function* pageAtOrder(installation: Installation, trace: string): AsyncGenerator<Uint8Array, void> {
-  yield* timelinePage(installation.timelinePage, readRecordedRun(trace));
+  yield* standalonePage(installation.timelinePage, readRecordedRun(trace));
   yield Buffer.from(orderElement);
 }
 

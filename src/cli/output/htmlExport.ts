@@ -15,7 +15,7 @@ const tracePlaceholder = '<!--trace-->';
 const maxRecords = 50_000_000;
 
 /** Yields the page at `template` with a trace; of a very long run, with its end. For errors, see {@link htmlParts} and {@link packRun}. */
-export function timelinePage(template: string, run: RecordedRun): AsyncGenerator<Uint8Array, void> {
+export function standalonePage(template: string, run: RecordedRun): AsyncGenerator<Uint8Array, void> {
   return htmlParts(template, packRun(endOfRun(run, maxRecords)));
 }
 

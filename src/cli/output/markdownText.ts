@@ -37,6 +37,6 @@ export function joinBlocks(...blocks: readonly string[]): string {
 }
 
 /** Empty if `body` is. */
-export function section(title: string, body: string): string {
+export function markdownSection(title: string, body: string): string {
   return body === '' ? '' : `${title}:\n${body}`;
 }

@@ -16,7 +16,7 @@ import { traceArgument } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
 import { exportHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
-import { timelinePage } from '../output/htmlExport.ts';
+import { standalonePage } from '../output/htmlExport.ts';
 import { blocksOf, writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { warnOfDamage, warnOfUnreadRecords } from '../terminal/warnings.ts';
@@ -70,6 +70,6 @@ function* convertedParts(path: string, range: TimeRange, convert: (trace: Trace)
 
 async function* pageParts(path: string, range: TimeRange, installation: Installation): AsyncGenerator<Uint8Array, void> {
   const run = readRecordedRun(path);
-  yield* timelinePage(installation.timelinePage, excerptOf(run, range));
+  yield* standalonePage(installation.timelinePage, excerptOf(run, range));
   warnOfDamage(path, run.damage);
 }

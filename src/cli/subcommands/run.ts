@@ -19,7 +19,7 @@ import { failureOf } from '../exitCodes.ts';
 import { runHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
 import { switchedFlag } from '../nodes/switchNode.ts';
-import { timelinePage } from '../output/htmlExport.ts';
+import { standalonePage } from '../output/htmlExport.ts';
 import { writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { hasTrace, type RunWithTrace, reportRun } from '../summary/runReport.ts';
@@ -73,7 +73,7 @@ function checkWritable(file: string): void {
 
 async function tryExportPage(html: string, result: RunWithTrace, installation: Installation): Promise<string | null> {
   try {
-    await writeOutput(html, timelinePage(installation.timelinePage, readRecordedRun(result.trace)), 0o600);
+    await writeOutput(html, standalonePage(installation.timelinePage, readRecordedRun(result.trace)), 0o600);
     return html;
   } catch (error) {
     printNotice(describe(error));

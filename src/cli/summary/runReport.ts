@@ -11,7 +11,7 @@ import { endOfRun } from '../../model/trace/excerpt.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { hasEndedWell } from '../../report/ending.ts';
 import { describeEmptyRun, missingTexts } from '../../report/missing.ts';
-import { endOf } from '../../report/outcome.ts';
+import { describeExit } from '../../report/outcome.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { type CheckReport, createCheckReport } from '../check/checkReport.ts';
 import { failedRequestLines } from '../check/checkText.ts';
@@ -81,7 +81,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
 
 function outcomeLines(header: TraceHeader, report: CheckReport, { colors, width }: TextStyle): readonly string[] {
   const [first, ...more] = wrap(printable(report.outcome), width);
-  const end = endOf(header.ended);
+  const end = describeExit(header.ended);
   return [`${colors[hasEndedWell(header.ended) ? 'good' : 'bad'](end)}${first!.slice(end.length)}`, ...more];
 }
 

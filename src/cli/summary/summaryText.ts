@@ -3,7 +3,7 @@
 import type { FunctionSummary, MachineUse, NeverSettled, StallSummary, Summary, TransportSummary } from '../../analysis/summary/summary.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { hasEndedWell } from '../../report/ending.ts';
-import { describeSave, endOf } from '../../report/outcome.ts';
+import { describeExit, describeSave } from '../../report/outcome.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../../text/format.ts';
 import type { Colors } from '../terminal/colors.ts';
 import { printable } from '../terminal/printable.ts';
@@ -62,7 +62,7 @@ function excerptLines({ excerpt }: Summary): readonly string[] {
 function exitText({ ended, durationNs }: Summary, colors: Colors): string {
   const duration = formatDuration(durationNs);
   if (ended === null) return `No exit status after ${duration}: still running, or the launcher was killed`;
-  return `${colors[hasEndedWell(ended) ? 'good' : 'bad'](printable(endOf(ended)))} after ${duration}`;
+  return `${colors[hasEndedWell(ended) ? 'good' : 'bad'](printable(describeExit(ended)))} after ${duration}`;
 }
 
 function threadSection({ threads, level }: Summary, style: TextStyle): readonly string[] {

@@ -7,7 +7,7 @@ import { aggregateOfWait, openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { historyOfWait } from '../../viewmodel/detail/history.ts';
-import { joinBlocks, section } from '../output/markdownText.ts';
+import { joinBlocks, markdownSection } from '../output/markdownText.ts';
 import { fitList } from '../output/tokenBudget.ts';
 import { phraseText, waitItem } from './phraseText.ts';
 import { filterRows, findWaits } from './target.ts';
@@ -22,11 +22,11 @@ export function explainWait(index: TraceIndex, target: string): string {
   const totalNs = waits.reduce((sum: number, wait) => sum + waitLength(index.trace, wait), 0);
   const title = waits.length === 1 ? 'The wait' : `The longest of ${formatCount(waits.length)} waits, ${formatDuration(totalNs)} in total`;
   return joinBlocks(
-    section(title, waitItem(index, longest)),
+    markdownSection(title, waitItem(index, longest)),
     Number.isNaN(index.trace.waits.endNs.at(longest))
-      ? section('It depends on', listWaits(index, findBlockers(index.trace, longest), maxChainTokens))
-      : section('Causes, the latest first', listCauses(index, longest)),
-    section('Other waits', listWaits(index, waits.slice(1))),
+      ? markdownSection('It depends on', listWaits(index, findBlockers(index.trace, longest), maxChainTokens))
+      : markdownSection('Causes, the latest first', listCauses(index, longest)),
+    markdownSection('Other waits', listWaits(index, waits.slice(1))),
   );
 }
 

@@ -12,7 +12,7 @@ import { formatCount, formatInstant, microsecond } from '../../text/format.ts';
 import { sourceOfEvent } from '../../viewmodel/detail/description.ts';
 import { eventPhrases } from '../../viewmodel/detail/history.ts';
 import { threadPhrase } from '../../viewmodel/labels.ts';
-import { joinBlocks, markdownPlace, section } from '../output/markdownText.ts';
+import { joinBlocks, markdownPlace, markdownSection } from '../output/markdownText.ts';
 import { fitList } from '../output/tokenBudget.ts';
 import { listWaits } from './explainWait.ts';
 import { phraseText } from './phraseText.ts';
@@ -29,10 +29,10 @@ export function findConcurrent(index: TraceIndex, target: string): string {
   const event = matches[0]!;
   const suspended = listWaits(index, findSuspended(trace, event));
   return joinBlocks(
-    section(`The event, in ${threadText(index, threadOfEvent(trace, event))}`, listEvents(index, [event])),
+    markdownSection(`The event, in ${threadText(index, threadOfEvent(trace, event))}`, listEvents(index, [event])),
     listThreads(index, event) || 'No event of another thread is concurrent with it.',
-    section('Calls of its own thread that were suspended at that time (some may depend on it)', suspended),
-    section('Other events that match', listEvents(index, matches.slice(1))),
+    markdownSection('Calls of its own thread that were suspended at that time (some may depend on it)', suspended),
+    markdownSection('Other events that match', listEvents(index, matches.slice(1))),
   );
 }
 
@@ -49,7 +49,7 @@ function listThreads(index: TraceIndex, event: EventIndex): string {
     const { before, concurrent } = ranges[thread]!;
     const events = Array.from({ length: concurrent }, (_, at) => eventAt(trace.threads[thread]!, before + at + 1));
     const title = `Concurrent events in ${threadText(index, thread)}: ${formatCount(events.length)}`;
-    return `${section(`${title}. The nearest at each place`, listEvents(index, nearestByPlace(trace, events, event))) || title}\n`;
+    return `${markdownSection(`${title}. The nearest at each place`, listEvents(index, nearestByPlace(trace, events, event))) || title}\n`;
   };
   return fitList(threads, maxThreadsTokens, format, (count) => `Threads not searched: ${formatCount(count)}`);
 }

@@ -23,7 +23,7 @@ import { diffMarkdown } from '../diff/diffText.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { explorationMarkdown } from '../explore/explorationText.ts';
 import { exploreCommand } from '../explore/exploreCommand.ts';
-import { joinBlocks, markdownCode, section } from '../output/markdownText.ts';
+import { joinBlocks, markdownCode, markdownSection } from '../output/markdownText.ts';
 import { showPath } from '../terminal/style.ts';
 import { explainWait, listOpenWaits } from './explainWait.ts';
 import { findConcurrent } from './findConcurrent.ts';
@@ -56,8 +56,8 @@ async function record(input: ToolInputs['record'], options: ToolOptions): Promis
     describeEmptyRun(trace) ?? '',
     stillRunning.length === 0 ? '' : `The program left processes running: ${stillRunning.join(', ')}.`,
     text,
-    isTimedOut ? section('Waiting when it was stopped', listOpenWaits(new TraceIndex(trace))) : '',
-    section('End of the output', output),
+    isTimedOut ? markdownSection('Waiting when it was stopped', listOpenWaits(new TraceIndex(trace))) : '',
+    markdownSection('End of the output', output),
   );
 }
 
@@ -108,7 +108,7 @@ async function exploreProgram(input: ToolInputs['explore'], { tracesFolder, inst
   return joinBlocks(
     report.isCanceled && timeLimit.aborted ? timeLimitText(report, seed) : '',
     explorationMarkdown(report),
-    section('End of the output', outputBlock(outputOf(report))),
+    markdownSection('End of the output', outputBlock(outputOf(report))),
   );
 }
 

@@ -5,7 +5,7 @@ import type { RunName } from '../../analysis/diff/difference.ts';
 import { formatCount } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { readRunAt } from '../runs/readRun.ts';
-import { nameOf, type RunsView } from '../runs/runsView.ts';
+import { nameOfRun, type RunsView } from '../runs/runsView.ts';
 import type { ComparedFiles, ShownComparison, ShownDifference, ShownPlace } from './shownComparison.ts';
 
 export class ComparisonRow extends vscode.TreeItem {
@@ -44,7 +44,7 @@ function runRow(name: RunName, file: string, runs: RunsView): ComparisonRow {
   const run = readRunAt(file);
   if (run === null) return new ComparisonRow(`${name}: ${file}`, 'file');
   const { description, iconPath, tooltip, command } = runs.getTreeItem({ kind: 'run', run });
-  return Object.assign(new ComparisonRow(`${name}: ${nameOf(run)}`, 'file'), { description, iconPath, tooltip, command });
+  return Object.assign(new ComparisonRow(`${name}: ${nameOfRun(run)}`, 'file'), { description, iconPath, tooltip, command });
 }
 
 function differenceRow({ kind, message, count, places }: ShownDifference, files: ComparedFiles, isExpanded: boolean): ComparisonRow {

@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { type ListedRun, readRunAt } from '../runs/readRun.ts';
-import { nameOf, type RunsView } from '../runs/runsView.ts';
+import { nameOfRun, type RunsView } from '../runs/runsView.ts';
 import type { ComparedFiles } from './shownComparison.ts';
 
 /** Asks for the runs that `selected` lacks. A is the run that succeeded, or else the older one. Resolves to null if the user cancels. */
@@ -32,14 +32,14 @@ function pickPartner(view: RunsView, first: ListedRun): Promise<ListedRun | null
   };
   const others = view.all().filter(({ file }) => file !== first.file);
   others.sort((a, b) => rankOf(a) - rankOf(b));
-  return pickRun(view, others, vscode.l10n.t('Select the run to compare with {0}', nameOf(first)));
+  return pickRun(view, others, vscode.l10n.t('Select the run to compare with {0}', nameOfRun(first)));
 }
 
 async function pickRun(view: RunsView, runs: readonly ListedRun[], placeHolder: string): Promise<ListedRun | null> {
   const title = vscode.l10n.t('Compare Traces');
   const items = runs.map((run) => {
     const { description, iconPath } = view.getTreeItem({ kind: 'run', run });
-    return { run, label: nameOf(run), description: String(description), iconPath: iconPath as vscode.ThemeIcon };
+    return { run, label: nameOfRun(run), description: String(description), iconPath: iconPath as vscode.ThemeIcon };
   });
   const browse = { run: null, label: vscode.l10n.t('Browse…'), iconPath: new vscode.ThemeIcon('folder-opened'), alwaysShow: true };
   const picked = await vscode.window.showQuickPick([...items, browse], { title, placeHolder, matchOnDescription: true });

@@ -3,7 +3,7 @@
 import { normalize } from 'node:path';
 import * as vscode from 'vscode';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
-import { findWorkspaceFile, pathOf } from '../findings/workspaceFile.ts';
+import { findWorkspaceFile, workspacePathOf } from '../findings/workspaceFile.ts';
 import { completeStep } from '../walkthrough.ts';
 import { realPath } from '../workspacePath.ts';
 
@@ -13,7 +13,7 @@ export async function revealSource(
   timelineColumn: vscode.ViewColumn | undefined,
   column?: vscode.ViewColumn,
 ): Promise<void> {
-  const path = pathOf(location.file);
+  const path = workspacePathOf(location.file);
   if (path === null) {
     void vscode.window.showWarningMessage(vscode.l10n.t('{0} is built into Node.js and has no source file to open.', location.file));
     return;

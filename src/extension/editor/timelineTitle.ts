@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { readRunAt } from '../runs/readRun.ts';
-import { nameOf } from '../runs/runsView.ts';
+import { nameOfRun } from '../runs/runsView.ts';
 
 const maxNameLength = 40;
 
@@ -12,7 +12,7 @@ const maxNameLength = 40;
 export function timelineTitle(trace: vscode.Uri): string {
   const run = trace.scheme === 'file' && hasGeneratedName(trace.fsPath) ? readRunAt(trace.fsPath) : null;
   if (run?.manifest == null) return basename(trace.path);
-  const name = nameOf(run);
+  const name = nameOfRun(run);
   const time = new Date(run.manifest.startedAt).toLocaleTimeString(vscode.env.language, { timeStyle: 'short' });
   return vscode.l10n.t('Timeline: {0} ({1})', name.length > maxNameLength ? `${name.slice(0, maxNameLength)}…` : name, time);
 }

@@ -11,7 +11,7 @@ import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { formatCount } from '../../text/format.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
-import { chooseTracePath } from '../runs/startRun.ts';
+import { tracePathInWorkspace } from '../runs/startRun.ts';
 import { readSettings } from '../settings.ts';
 import type { Exploration, ExploreOptions } from './exploration.ts';
 
@@ -25,7 +25,7 @@ export async function startExploration(request: ExploreRequest, context: vscode.
   if (node === null) return null;
   await vscode.workspace.saveAll();
   const options = { runs: exploreRuns, seed: 0, ...request, isInPlace: exploreInPlace, environment, node: node.path };
-  const out = chooseTracePath(program, context).replace(/\.ctrace$/, scheduleExtension);
+  const out = tracePathInWorkspace(program, context).replace(/\.ctrace$/, scheduleExtension);
   // A notification would turn `[text](command:id)` in the name of a test into a link.
   const title = program.name.replaceAll('](', '] (');
   return withCancelableProgress(title, async (signal, shown) => {

@@ -11,7 +11,7 @@ import { activeTrace } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { readRunAt } from '../runs/readRun.ts';
 import { newestTrace } from '../runs/runCommands.ts';
-import { nameOf, type RunNode, type RunsView } from '../runs/runsView.ts';
+import { nameOfRun, type RunNode, type RunsView } from '../runs/runsView.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { readRepeatedly } from './followFindings.ts';
 import { keyOf } from './watchFindings.ts';
@@ -111,7 +111,7 @@ async function showProgress(analysis: Promise<void>, stop: () => void): Promise<
 /** The display name of the run. */
 function nameOfTrace(trace: vscode.Uri): string {
   const run = trace.scheme === 'file' ? readRunAt(trace.fsPath) : null;
-  return run === null ? basename(trace.path, '.ctrace') : nameOf(run);
+  return run === null ? basename(trace.path, '.ctrace') : nameOfRun(run);
 }
 
 /** Time limit for document symbols, because the language server may still be starting. */

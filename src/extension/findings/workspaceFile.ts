@@ -16,7 +16,7 @@ export function includeFolder(path: string): void {
 
 /** Returns the workspace file for an absolute path or URL; null if it is outside the workspace. */
 export function findWorkspaceFile(file: string): vscode.Uri | null {
-  const path = pathOf(file);
+  const path = workspacePathOf(file);
   if (path === null) return null;
   const folders = [
     ...(vscode.workspace.workspaceFolders ?? []).map(({ uri }) => uri).filter(({ scheme }) => scheme === 'file'),
@@ -39,7 +39,7 @@ export function namesOf(file: vscode.Uri): readonly string[] {
 }
 
 /** Returns null for other names, such as `node:fs`. */
-export function pathOf(file: string): string | null {
+export function workspacePathOf(file: string): string | null {
   const path = file.startsWith('file:') ? valueOrNull(() => fileURLToPath(file)) : file;
   return path !== null && isAbsolute(path) ? path : null;
 }

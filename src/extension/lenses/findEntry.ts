@@ -2,7 +2,7 @@
 //
 // Assumes that top-level code is not indented, and that definitions start with a keyword.
 
-import { testRunners } from '../../model/testRunners.ts';
+import { testCalls, testRunners } from '../../model/testRunners.ts';
 
 /** A file for `node:test` also runs as a program. */
 const needsRunner = new Set([...testRunners.filter(({ script }) => script !== null).map(({ module }) => module), 'bun:test']);
@@ -12,7 +12,7 @@ const awaits = /^(?:(?:export\s+)?(?:const|let|var)\b[^=]*=\s*|[\w$.[\]]+\s*=\s*
 const calls =
   /^(?:void\s+)?(?!(?:if|for|while|switch|catch|function|class|return|throw|import|export|super|with)\b)[\w$]+(?:\.[\w$]+)*\s*(?:<[^()]*>)?\(/;
 const invoked = /^[;!+]?\((?:async\b|function\b|\(\s*\)\s*=>|\(\)\s*=>)/;
-const tests = /^(?:describe|it|test|suite|before|after|beforeAll|afterAll|beforeEach|afterEach|jest|vi)\b/;
+const tests = new RegExp(`^(?:${testCalls.test}|${testCalls.suite}|${testCalls.setup}|${testCalls.teardown}|jest|vi)\\b`);
 /** Calls that only define or configure something. */
 const registrations =
   /^(?:require|define|Object\.(?:defineProperty|assign|freeze|setPrototypeOf)|customElements\.define|dotenv\.config|process\.(?:on|once))\s*\(/;

@@ -6,7 +6,7 @@ import type { SiteTiming } from '../../protocol/siteTiming.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { readRepeatedly } from '../findings/followFindings.ts';
-import { namesOf, pathOf } from '../findings/workspaceFile.ts';
+import { namesOf, workspacePathOf } from '../findings/workspaceFile.ts';
 import type { ActiveRuns } from '../runs/activeRuns.ts';
 import { settingsSection } from '../settings.ts';
 
@@ -51,7 +51,7 @@ export class LastTimings implements vscode.Disposable {
   async #read(trace: vscode.Uri, source: TimelineSource): Promise<void> {
     await source.whenComplete();
     const [{ startedAt, excerpt }, all] = await Promise.all([source.overview(), source.siteTimings()]);
-    for (const [path, sites] of Map.groupBy(all, ({ location }) => pathOf(location.file))) {
+    for (const [path, sites] of Map.groupBy(all, ({ location }) => workspacePathOf(location.file))) {
       if (path !== null)
         this.#files.set(vscode.Uri.file(path).fsPath, { trace, startedAtMs: Date.parse(startedAt), isExcerpt: excerpt !== null, sites });
     }

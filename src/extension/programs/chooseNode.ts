@@ -28,7 +28,7 @@ export async function findNodeToRun(configured: string, project: string): Promis
 }
 
 /** Asks for an executable and saves it in the settings if its version is supported. */
-export async function chooseNode(): Promise<void> {
+export async function chooseNodeInEditor(): Promise<void> {
   const title = vscode.l10n.t('Select the Node.js that runs traced programs');
   const [picked] = (await vscode.window.showOpenDialog({ title, canSelectMany: false })) ?? [];
   if (picked === undefined) return;
@@ -49,7 +49,7 @@ async function offerNode({ wanted, tried }: NoNode, project: string | null): Pro
   const message = vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', wanted, tried.join(', '));
   const buttons = [use ?? download, choose, settings].filter((button) => button !== undefined);
   const answer = await vscode.window.showErrorMessage(message, ...buttons);
-  if (answer === choose) await chooseNode();
+  if (answer === choose) await chooseNodeInEditor();
   else if (answer === settings) await vscode.commands.executeCommand('workbench.action.openSettings', `${settingsSection}.node`);
   else if (answer !== undefined) return installed ?? downloadWithProgress(build!, project ?? process.cwd());
   return null;

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { openCacheFolder } from '../../host/files/cacheFolder.ts';
-import { findOwnCommand } from '../../host/traces/runHistory.ts';
+import { findRecordedCommand } from '../../host/traces/runHistory.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { mask } from '../../model/texts/secrets.ts';
 import { type Program, programOf } from '../programs/program.ts';
@@ -17,7 +17,7 @@ export async function programToRepeat({ manifest }: ListedRun): Promise<Program 
     return null;
   }
   const history = openCacheFolder(process.env);
-  const ownCommand = history === null ? null : findOwnCommand(history, manifest);
+  const ownCommand = history === null ? null : findRecordedCommand(history, manifest);
   if (ownCommand === null && !(await confirmCommand(manifest))) return null;
   const args = await enterSecrets(ownCommand ?? manifest.command);
   return args === null ? null : { ...programOf(manifest), args };

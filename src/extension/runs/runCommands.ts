@@ -14,7 +14,7 @@ import type { ListedRun } from './readRun.ts';
 import { readRunAt } from './readRun.ts';
 import { programToRepeat, showNoCommand } from './runAgain.ts';
 import type { RunNode, RunsView } from './runsView.ts';
-import { nameOf } from './runsView.ts';
+import { nameOfRun } from './runsView.ts';
 import { type RunDependencies, startRun } from './startRun.ts';
 
 type RunAction = (node: RunNode & { kind: 'run' }) => Promise<void>;
@@ -129,7 +129,7 @@ async function setPaused(activeRuns: ActiveRuns, isPaused: boolean, node?: RunNo
 /** Asks for a new name and renames the trace file. Never overwrites an existing file. */
 async function renameRun(run: ListedRun): Promise<void> {
   const name = await vscode.window.showInputBox({
-    title: vscode.l10n.t('Rename {0}', nameOf(run)),
+    title: vscode.l10n.t('Rename {0}', nameOfRun(run)),
     prompt: vscode.l10n.t('Renamed runs are not deleted automatically.'),
     value: basename(run.file, '.ctrace'),
     validateInput: (value) =>
@@ -143,7 +143,7 @@ async function renameRun(run: ListedRun): Promise<void> {
   edit.renameFile(vscode.Uri.file(run.file), target, { overwrite: false });
   if (!(await vscode.workspace.applyEdit(edit)))
     void vscode.window.showErrorMessage(
-      vscode.l10n.t('Could not rename {0}. A file with this name already exists, or the folder is not writable.', nameOf(run)),
+      vscode.l10n.t('Could not rename {0}. A file with this name already exists, or the folder is not writable.', nameOfRun(run)),
     );
 }
 
@@ -151,7 +151,7 @@ async function renameRun(run: ListedRun): Promise<void> {
 async function deleteRun(run: ListedRun): Promise<void> {
   const remove = vscode.l10n.t('Delete');
   const path = run.kind === 'unfinished' ? runFolderOf(run.file) : run.file;
-  const message = vscode.l10n.t('Delete the trace of {0}?', nameOf(run));
+  const message = vscode.l10n.t('Delete the trace of {0}?', nameOfRun(run));
   // The name comes from the trace, so the path is shown too.
   if ((await vscode.window.showWarningMessage(message, { modal: true, detail: path }, remove)) !== remove) return;
   const uri = vscode.Uri.file(path);

@@ -152,7 +152,7 @@ function isOfWorkspace(tracesFolder: string): boolean {
 }
 
 /** Display name of a run: the file name if the user has renamed it, else its command. */
-export function nameOf({ file, manifest }: ListedRun): string {
+export function nameOfRun({ file, manifest }: ListedRun): string {
   const name = cleanText(basename(file, '.ctrace'));
   const [command, ...rest] = manifest?.command ?? [];
   if (command === undefined || !/^\d{4}-\d\d-\d\dT/.test(name)) return name;
@@ -168,13 +168,13 @@ function runItem(
   durationNs: number | undefined,
 ): vscode.TreeItem {
   const { run } = node;
-  const item = new vscode.TreeItem(nameOf(run), vscode.TreeItemCollapsibleState.None);
+  const item = new vscode.TreeItem(nameOfRun(run), vscode.TreeItemCollapsibleState.None);
   item.id = run.file;
   item.contextValue = `run ${state}`;
   item.iconPath = (state === 'ended' || state === 'stopped' ? iconOfFindings(findings) : null) ?? iconOf(state);
   item.description = [...countText(findings.length), describe(run, state, durationNs)].join(' · ');
   item.tooltip = tooltipOf(run, state);
-  item.accessibilityInformation = { label: `${nameOf(run)}, ${stateText(state)}, ${item.description}` };
+  item.accessibilityInformation = { label: `${nameOfRun(run)}, ${stateText(state)}, ${item.description}` };
   item.command = { command: 'traceConcurrency.openRun', title: vscode.l10n.t('Open Timeline'), arguments: [node] };
   return item;
 }

@@ -40,7 +40,7 @@ export async function startRun(program: Program, dependencies: RunDependencies):
   const settings = readSettings(program.folder?.uri);
   const node = await findNodeToRun(settings.node, program.cwd);
   if (node === null) return;
-  const file = chooseTracePath(program, context);
+  const file = tracePathInWorkspace(program, context);
   const dist = join(context.extensionPath, 'dist');
   const recording = recordingOf(settings);
   for (const name of recording.invalid) void showInvalidLimit(name, settings.limits[name]);
@@ -87,7 +87,7 @@ async function showInvalidLimit(name: keyof Settings['limits'], text: string): P
 }
 
 /** Chooses a path in the traces folder. If that can't be written, shows a warning and uses the extension's storage. */
-export function chooseTracePath(program: Program, context: vscode.ExtensionContext): string {
+export function tracePathInWorkspace(program: Program, context: vscode.ExtensionContext): string {
   const folder = program.folder === undefined ? join(program.cwd, tracesFolderName) : tracesFolderOf(program.folder);
   // Masked, because the last argument can be a secret.
   const name = maskCommand(program.args).at(program.kind === 'program' ? 0 : -1) ?? program.name;

@@ -1,5 +1,7 @@
 // Finds the lines where tests start, with regular expressions instead of a parser, which would be too slow for a code lens.
 
+import { testCalls } from '../../model/testRunners.ts';
+
 export interface TestLine {
   /** Starts at 0. */
   readonly line: number;
@@ -7,7 +9,9 @@ export interface TestLine {
   readonly isAsync: boolean;
 }
 
-const testStart = /^\s*(?:await )?(?:it|test|specify)(?:\.(?:only|concurrent|sequential))*(?:\(\s*(?:['"`]|$)|\.(?:each|for)\b)/;
+const testStart = new RegExp(
+  `^\\s*(?:await )?(?:${testCalls.test}|${testCalls.rareTest})(?:\\.(?:only|concurrent|sequential))*(?:\\(\\s*(?:['"\`]|$)|\\.(?:each|for)\\b)`,
+);
 const waits = /\b(?:async|await|done|Promise|then|resolves|rejects|setTimeout|setImmediate)\b/;
 
 /** O(n) in the length of the text. */

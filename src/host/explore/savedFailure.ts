@@ -10,7 +10,7 @@ import { writePrivateFile } from '../files/atomicFile.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
 import { createFolders } from '../files/createFolders.ts';
 import { makeRunId } from '../launch/prepareRun.ts';
-import { findOwnCommand, rememberRun } from '../traces/runHistory.ts';
+import { findRecordedCommand, rememberRun } from '../traces/runHistory.ts';
 import { makeTracesFolder, traceNameOf } from '../traces/tracesFolder.ts';
 
 const maxFileBytes = 200e6;
@@ -53,5 +53,5 @@ export function readFailure(path: string): ScheduleFile {
 /** Returns null unless this user has explored this command on this machine: a file from elsewhere must not choose what runs. */
 export function findExploredCommand(file: ScheduleFile): readonly string[] | null {
   const history = openCacheFolder(process.env);
-  return history === null ? null : findOwnCommand(history, file);
+  return history === null ? null : findRecordedCommand(history, file);
 }

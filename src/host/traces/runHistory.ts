@@ -25,7 +25,7 @@ export function rememberRun(folder: string, { runId, cwd, command }: RecordedCom
 }
 
 /** Returns the command as it was run; null if this user has not run it on this machine, or the trace was changed. */
-export function findOwnCommand(folder: string, trace: RecordedCommand): readonly string[] | null {
+export function findRecordedCommand(folder: string, trace: RecordedCommand): readonly string[] | null {
   const start = JSON.stringify([trace.runId]).slice(0, -1);
   const line = [fileName, `${fileName}.old`].flatMap((name) => readLines(join(folder, name))).find((each) => each.startsWith(start));
   if (line === undefined) return null;

@@ -32,7 +32,7 @@ export class ThreadSpans {
 }
 
 /** O(spans). */
-export function spansByThread(trace: Trace): readonly ThreadSpans[] {
+export function drawnSpansByThread(trace: Trace): readonly ThreadSpans[] {
   const { spans } = trace;
   const byThread = Map.groupBy(orderByTime(spans.startNs, indexes(0, spans.count)), (span) => spans.thread[span]);
   const none = new ThreadSpans(trace, new Uint32Array(0));

@@ -3,7 +3,7 @@
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { LaneIndex, SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
-import { hasFailed } from '../activityRows.ts';
+import { isFailedActivity } from '../activityRows.ts';
 import { FloatColumn } from '../columns.ts';
 import { fairLimit } from '../fairLimit.ts';
 import type { Tile } from '../geometry.ts';
@@ -85,7 +85,7 @@ function spansByRow(index: TraceIndex, layout: RowLayout, window: TileWindow): R
 /** Returns `limit` spans, failed ones and then the longest, in their original order. */
 function keepLongest(index: TraceIndex, spans: readonly number[], limit: number): readonly number[] {
   if (spans.length <= limit) return spans;
-  const failed = (span: SpanIndex): number => Number(hasFailed(index.trace, span));
+  const failed = (span: SpanIndex): number => Number(isFailedActivity(index.trace, span));
   const kept = new Set(spans.toSorted((a, b) => failed(b) - failed(a) || lengthOf(index, b) - lengthOf(index, a)).slice(0, limit));
   return spans.filter((span) => kept.has(span));
 }

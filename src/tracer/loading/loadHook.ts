@@ -7,7 +7,7 @@ import { isJsxFile, isTypeScriptFile, type ModuleFormat } from '../../model/sour
 import { isInPackage } from '../../model/userCode.ts';
 import type { CompileHook } from './compileHook.ts';
 import type { ModuleSource, SourceFile } from './prepareSource.ts';
-import { readSource, textOf } from './sourceFiles.ts';
+import { readSource, sourceTextOf } from './sourceFiles.ts';
 
 export interface LoadHookOptions {
   /** See `LaunchContract.replacesTool`. */
@@ -50,7 +50,7 @@ function prepareUserFile(
   options: LoadHookOptions,
 ): LoadFnOutput {
   const { path, isImported } = file;
-  const source = textOf(loaded.source);
+  const source = sourceTextOf(loaded.source);
   // An asynchronous hook leaves the file to the CommonJS loader, which then calls no hooks.
   if ((source === undefined && isCommonJs(loaded.format)) || loaded.format === 'commonjs-sync') options.compileHook.install();
   if (source === undefined || !isScript(loaded.format)) return loaded;

@@ -12,7 +12,7 @@ export function readSource(path: string): string | undefined {
   }
 }
 
-export function textOf(source: LoadFnOutput['source']): string | undefined {
+export function sourceTextOf(source: LoadFnOutput['source']): string | undefined {
   if (typeof source === 'string') return source;
   if (source === undefined || source === null) return undefined;
   return new TextDecoder('utf-8', { ignoreBOM: true }).decode(source as Uint8Array);

@@ -73,7 +73,7 @@ function findFastifyRoute(fastify: Fastify, method: unknown, path: string): stri
 // Names for the lanes of requests: few, and without ids, tokens or query strings.
 
 /** The path of a request target. A request to a proxy has a complete URL, which can contain a password. */
-export function pathOf(target: string): string {
+export function urlPathOf(target: string): string {
   return /^(?:\w+:\/\/[^/?#]*)?([^?#;]*)/.exec(target)![1] || '/';
 }
 

@@ -7,7 +7,7 @@ import { dataProperty } from '../messages/transferList.ts';
 import type { Obstacles } from '../obstacles/obstacles.ts';
 import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
 import { Connection, type Exchange, type OpenRequest } from './connection.ts';
-import { createNameLimit, FrameworkRoutes, normalizePath, pathOf } from './frameworkRoutes.ts';
+import { createNameLimit, FrameworkRoutes, normalizePath, urlPathOf } from './frameworkRoutes.ts';
 import { OmittedRequests, RequestBudget } from './requestBudget.ts';
 import { traceIdOf } from './traceContext.ts';
 
@@ -124,7 +124,7 @@ export class Requests {
   }
 
   #startNow({ method, url }: Exchange['request']): Activity {
-    return this.#recorder.startActivity('request', this.#provisionalName(method!, normalizePath(pathOf(url!))));
+    return this.#recorder.startActivity('request', this.#provisionalName(method!, normalizePath(urlPathOf(url!))));
   }
 
   #finish({ request, socket }: Exchange): void {
@@ -148,7 +148,7 @@ export class Requests {
   }
 
   #nameOf({ exchange: { request, response, server }, url }: OpenRequest): string {
-    const path = pathOf(url);
+    const path = urlPathOf(url);
     const route = this.#routes.find(request, path, server) ?? (response.statusCode === 404 ? '(not found)' : undefined);
     return route === undefined ? this.#pathName(request.method!, normalizePath(path)) : this.#routeName(request.method!, route);
   }

@@ -1,6 +1,7 @@
 // Collects how the code of one function uses the results of its calls, and selects the suspect ones.
 
 import type { SiteUse } from '../../model/facts/sites.ts';
+import { testCalls } from '../../model/testRunners.ts';
 import { startsWithWord } from '../../model/words.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
@@ -33,7 +34,8 @@ export interface Context {
 
 /** Calls that return no promise, or one that is not meant to be awaited. */
 const harmless = [
-  /^(?:console|process|performance|path|Math|JSON|Object|Array|Number|String|Date|Buffer|Atomics|test|it|describe|suite)(?:\.|$)/,
+  /^(?:console|process|performance|path|Math|JSON|Object|Array|Number|String|Date|Buffer|Atomics)(?:\.|$)/,
+  new RegExp(`^(?:${testCalls.test}|${testCalls.suite})(?:\\.|$)`),
   /(?:^|\.)(?:then|catch|finally|on|off|emit|push|forEach|map|filter|slice|split|join|includes|resolve|reject|require|assert|ok|…)$/,
   /^(?:set|clear)(?:Timeout|Interval|Immediate)$|^queueMicrotask$|Sync$|[eE]qual$|^__/,
 ];

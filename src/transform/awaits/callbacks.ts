@@ -1,5 +1,6 @@
 // Recognizes the callbacks of array methods, servers and test runners.
 
+import { testCalls } from '../../model/testRunners.ts';
 import { calleeName } from '../names.ts';
 import { responseOf, usersOf } from '../parameters.ts';
 import type { FunctionNode } from '../syntax.ts';
@@ -30,10 +31,12 @@ export function namedCallback(call: CallNode, isDropped: boolean): string | null
   return takesPredicate(call) || (isDropped && /\b(?:forEach|map)$/.test(calleeName(call.callee))) ? calleeName(callback) : null;
 }
 
+const testOrSetup = new RegExp(`^(?:${testCalls.test}|${testCalls.setup})$`);
+
 /** A request handler, a test or a hook. A test with `done` waits in its own way. */
 export function isEntryPoint(node: FunctionNode, parent: Node, source: string): boolean {
   if (responseOf(node, parent, source) !== undefined) return true;
-  if (!is(parent, 'CallExpression') || !/^(?:test|it|before(?:Each|All)?)$/.test(calleeName(parent.callee))) return false;
+  if (!is(parent, 'CallExpression') || !testOrSetup.test(calleeName(parent.callee))) return false;
   const context = node.params.map(calleeName).join();
   return context === 't' || (node.params.length < 2 && usersOf(context, node).every((user) => is(user, 'MemberExpression')));
 }

@@ -16,7 +16,7 @@ export interface Effects {
 }
 
 /** Of nested functions, only reads and changes count. O(nodes). */
-export function effectsOf(code: Node): Effects {
+export function sideEffectsOf(code: Node): Effects {
   const effects: Effects = { read: new Set(), declared: new Set(), changed: new Set(), awaits: [], types: new Set(), hasCommand: false };
   const targets = new Set<Node>();
   const visit = (node: Node, isNested: boolean): void => {

@@ -2,11 +2,11 @@
 
 import type { SiteUse } from '../../model/facts/sites.ts';
 import { hasWord, startsWithWord } from '../../model/words.ts';
-import { calleeName, nameOf } from '../names.ts';
+import { calleeName, nameOfNode } from '../names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { type Body, type Context, isHarmless, noteDestructuring, noteUse, suspectCalls, switchedBy } from './bodies.ts';
 import { isEntryPoint, namedCallback, resultCall, takesPredicate } from './callbacks.ts';
-import { effectsOf } from './effects.ts';
+import { sideEffectsOf } from './effects.ts';
 import { canBeQuoted, type ResultUse, useOfChild } from './resultUse.ts';
 
 /** O(program). */
@@ -35,7 +35,7 @@ export function findIgnoredCalls(program: Node, source: string): ReadonlyMap<Nod
       if (is(node, 'CallExpression')) noteDestructuring(node, parent, context.body);
       forEachChild(node, (child) => visit(child, node, useOfChild(child, node, use), contextOfChild(child, node, context)));
     } else if (node.body) {
-      if (node.async) asyncNames.add(nameOf(node, parent, source));
+      if (node.async) asyncNames.add(nameOfNode(node, parent, source));
       const result = node.async ? 'passed' : useOfCallback(parent, context.body);
       visit(
         node.body,
@@ -82,15 +82,15 @@ function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>, 
   const calls = final.filter((node) => is(node, 'CallExpression'));
   const cleanups = calls.filter(({ callee }) => startsWithWord(calleeName(callee), 'cleanup'));
   const unlocks = calls.some((call) => isUnlock(call, held));
-  const released = new Set(cleanups.flatMap((call) => [...effectsOf(call.arguments[0] ?? call.callee).read]));
+  const released = new Set(cleanups.flatMap((call) => [...sideEffectsOf(call.arguments[0] ?? call.callee).read]));
   released.delete('this');
   const resets = final.map((node) => switchedBy(node, false)).some((name) => held.has(`${name}=`) && !hasWord(name, 'synchronous'));
   // After an await, the work that the flag stands for may be done.
-  const flaggedUntil = resets ? effectsOf(block).awaits.reduce((first, { start }) => Math.min(first, start), block.end) : 0;
+  const flaggedUntil = resets ? sideEffectsOf(block).awaits.reduce((first, { start }) => Math.min(first, start), block.end) : 0;
   return ownNodes(block).flatMap((node): [CallNode, SiteUse][] => {
     const call = is(node, 'ReturnStatement') ? node.argument : null;
     if (!is(call, 'CallExpression')) return [];
-    const { read, awaits } = effectsOf(call);
+    const { read, awaits } = sideEffectsOf(call);
     if (awaits.length === 0 && (unlocks || call.end <= flaggedUntil || !read.isDisjointFrom(released)))
       return [[call, 'returned before cleanup']];
     return handler ? [[call, 'returned in try']] : [];

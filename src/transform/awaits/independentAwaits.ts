@@ -10,7 +10,7 @@ import { boundNames } from '../declarations.ts';
 import { calleeName } from '../names.ts';
 import type { FunctionNode } from '../syntax.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
-import { type Effects, effectsOf } from './effects.ts';
+import { type Effects, sideEffectsOf } from './effects.ts';
 import { isPromisedTimer } from './pauses.ts';
 
 export interface AwaitRole {
@@ -57,7 +57,7 @@ export function findIndependentAwaits(program: Node, source: string): ReadonlyMa
 /** `outerLoop`: one whose iterations may depend on each other. Only another await in it shows where they end. */
 function markLoop(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, outerLoop: Node | null, file: QueryFile, roles: Roles): void {
   const { source } = file;
-  const body = effectsOf(loop.body);
+  const body = sideEffectsOf(loop.body);
   const awaits = body.awaits.sort((a, b) => a.end - b.end);
   const first = awaits[0] === undefined || roles.has(awaits[0]) ? null : queryOf(awaits[0].argument, file);
   if (first === null || observers.test(textOf(loop, source)) || !hasIndependentIterations(loop, body)) return;
@@ -70,7 +70,7 @@ function markLoop(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, outerLoop: No
 const awaitCounts = new WeakMap<Node, number>();
 
 function countAwaits(loop: Node): number {
-  return entryOf(awaitCounts, loop, () => effectsOf(loop).awaits.length);
+  return entryOf(awaitCounts, loop, () => sideEffectsOf(loop).awaits.length);
 }
 
 function hasIndependentIterations(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, body: Effects): boolean {
@@ -78,9 +78,9 @@ function hasIndependentIterations(loop: NodeOf<'ForOfStatement' | 'ForStatement'
   if (!variable || !range || (is(loop, 'ForOfStatement') ? loop.await : !is(loop.update, 'UpdateExpression'))) return false;
   const exits = ['BreakStatement', 'ReturnStatement', 'YieldExpression', 'WhileStatement', 'DoWhileStatement', 'ForStatement'];
   if (body.hasCommand || exits.some((type) => body.types.has(type))) return false;
-  const local = effectsOf(variable).declared.union(body.declared);
+  const local = sideEffectsOf(variable).declared.union(body.declared);
   const carried = body.changed.difference(local);
-  return carried.isDisjointFrom(body.read.union(effectsOf(range).read)) && !effectsOf(body.awaits[0]!).read.isDisjointFrom(local);
+  return carried.isDisjointFrom(body.read.union(sideEffectsOf(range).read)) && !sideEffectsOf(body.awaits[0]!).read.isDisjointFrom(local);
 }
 
 function markStatements(statements: readonly Node[], file: QueryFile, roles: Roles): void {
@@ -97,7 +97,7 @@ function markStatements(statements: readonly Node[], file: QueryFile, roles: Rol
         continue;
       }
       const query = queryOf(node.argument, file);
-      const needs = effectsOf(node.argument);
+      const needs = sideEffectsOf(node.argument);
       if (!query?.isCertain || calls.has(textOf(node, source)) || needs.awaits.length > 0 || !needs.read.isDisjointFrom(results))
         calls.clear();
       if (calls.size === 0) results.clear();
@@ -119,7 +119,7 @@ function plainEffects(statement: Node, source: string): Effects | null {
     (text.startsWith('console.') && !text.includes('await')) ||
     (isAssignment && text.includes('await'));
   if (!isPlain || observers.test(text)) return null;
-  const effects = effectsOf(statement);
+  const effects = sideEffectsOf(statement);
   if (effects.awaits.length > maxAwaitsPerStatement) return null;
   return effects.types.has('ConditionalExpression') || effects.types.has('LogicalExpression') ? null : effects;
 }
@@ -162,7 +162,7 @@ function workIn({ body, params }: FunctionNode, file: QueryFile, depth: number):
   for (const node of nodes) forEachChild(node, (child) => nodes.push(child));
   const inner = new Set(nodes.filter(isFunction).flatMap((node) => node.params.flatMap(boundNames)));
   const locals = inner.union(new Set(nodes.flatMap((node) => (is(node, 'VariableDeclarator') ? boundNames(node.id) : []))));
-  const { changed, read, awaits } = effectsOf(body);
+  const { changed, read, awaits } = sideEffectsOf(body);
   if (!changed.isSubsetOf(locals) || awaits.some(({ argument }) => !is(unwrap(argument), 'CallExpression', 'NewExpression')))
     return 'other';
   const found = nodes.flatMap((node): Work | [] => {

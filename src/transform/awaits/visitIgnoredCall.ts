@@ -9,7 +9,7 @@ import { calleeName } from '../names.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Scope, Walk } from '../walk.ts';
 import { namedCallback } from './callbacks.ts';
-import { effectsOf } from './effects.ts';
+import { sideEffectsOf } from './effects.ts';
 import { isPromisedTimer } from './pauses.ts';
 
 /** `save(order);` → `j(site,save(order));`, and `list.forEach(save)` → `J(I(site),list.forEach(save))` */
@@ -36,14 +36,14 @@ export function visitIgnoredCall(node: CallNode, parent: Node, scope: Scope, wal
 
 function catchesErrors(callee: Node): boolean {
   const [first, other] = isFunction(callee) && is(callee.body, 'BlockStatement') ? callee.body.body : [];
-  return other === undefined && is(first, 'TryStatement') && !!first.handler && !effectsOf(first.handler).types.has('ThrowStatement');
+  return other === undefined && is(first, 'TryStatement') && !!first.handler && !sideEffectsOf(first.handler).types.has('ThrowStatement');
 }
 
 /** `const { rows } = query()` → `const {}=I(site),{ rows } = query(),{}=rows===void 0&&J(site,0)`: a promise has none of the properties. */
 export function visitDeclarator(node: NodeOf<'VariableDeclarator'>, _parent: Node, scope: Scope, walk: Walk): void {
   const { id, init } = node;
   const isSuspect = is(id, 'ObjectPattern') && is(init, 'CallExpression') && walk.ignoredCalls.has(init) && !walk.isLibrary(init);
-  if (!isSuspect || scope.namespace !== null || effectsOf(node).awaits.length > 0) return walk.visitChildren(node, scope);
+  if (!isSuspect || scope.namespace !== null || sideEffectsOf(node).awaits.length > 0) return walk.visitChildren(node, scope);
   const names = boundNames(id);
   // An error is missing from most results.
   if (names.every((name) => hasWord(name, 'error'))) return walk.visitChildren(node, scope);

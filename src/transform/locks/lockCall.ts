@@ -68,10 +68,10 @@ function namesIn(wrapped: Node): string {
 export function pathToLock(call: LockCall, mayHaveKey: boolean, walk: Walk): string | null {
   const { node, receiver, text } = call;
   // `this.limit(job)` calls the lock itself.
-  const lock = pathOf(receiver === null || isLimiter(call, walk) ? node.callee : receiver, walk);
+  const lock = accessPathOf(receiver === null || isLimiter(call, walk) ? node.callee : receiver, walk);
   const key = node.arguments[0];
   const hasKey = mayHaveKey && key !== undefined && key.type !== 'ObjectExpression' && (namesMutex(cluesOf(call)) || text === 'acquire');
-  const path = hasKey ? append(lock, pathOf(key, walk)) : lock;
+  const path = hasKey ? append(lock, accessPathOf(key, walk)) : lock;
   return path === null ? null : escapeNonAscii(`[${path}]`);
 }
 
@@ -87,22 +87,22 @@ export function isLimiter({ method }: LockCall, { bindings }: Walk): boolean {
 }
 
 /** Without the outer brackets. */
-export function pathOf(wrapped: Node, walk: Walk): string | null {
+export function accessPathOf(wrapped: Node, walk: Walk): string | null {
   const node = unwrap(wrapped);
   if (is(node, 'Identifier')) return walk.prefixes.has(node) ? null : node.name;
   if (is(node, 'StringLiteral', 'NumericLiteral')) return JSON.stringify(node.value);
-  if (is(node, 'SequenceExpression')) return pathOf(node.expressions.at(-1)!, walk);
+  if (is(node, 'SequenceExpression')) return accessPathOf(node.expressions.at(-1)!, walk);
   if (is(node, 'CallExpression')) return pathOfResult(node, walk);
   if (!is(node, 'MemberExpression')) return node.type === 'ThisExpression' ? 'this' : null;
   const name = lastSegment(node)?.name;
   if (name?.startsWith('#') && is(node.object, 'ThisExpression') && !/\bget\s*#/.test(walk.source)) return `this.${name}`;
-  return append(pathOf(node.object, walk), node.computed ? pathOf(node.property, walk) : JSON.stringify(name));
+  return append(accessPathOf(node.object, walk), node.computed ? accessPathOf(node.property, walk) : JSON.stringify(name));
 }
 
 /** `locks.get(id)` and `lockFor(id)` are taken to return the same lock for the same argument. */
 function pathOfResult({ callee, arguments: args }: CallNode, walk: Walk): string | null {
   const isLookup = is(callee, 'MemberExpression') && lastSegment(callee)?.name === 'get';
-  return args.reduce((path, each) => append(path, pathOf(each, walk)), pathOf(isLookup ? callee.object : callee, walk));
+  return args.reduce((path, each) => append(path, accessPathOf(each, walk)), accessPathOf(isLookup ? callee.object : callee, walk));
 }
 
 function append(path: string | null, key: string | null): string | null {

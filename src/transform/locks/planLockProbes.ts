@@ -8,7 +8,7 @@ import { planAcquisitions } from './acquisitions.ts';
 import { indexFunctions } from './functionIndex.ts';
 import { planJob } from './jobs.ts';
 import { planCallbackLease } from './leases.ts';
-import { addLockSite, describeCall, pathOf } from './lockCall.ts';
+import { accessPathOf, addLockSite, describeCall } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
 /** The promise of `add` or `enqueue` often only says that the job was stored. */
@@ -31,8 +31,8 @@ function planWorkerQueues(walk: Walk): void {
   for (const [name, value] of all) {
     if (!is(value, 'CallExpression', 'NewExpression') || value.arguments.length === 0) continue;
     // A worker function comes with the number of its slots.
-    const isQueue = value.arguments.some((each) => is(each, 'NumericLiteral')) || hasWord(pathOf(value.callee, walk) ?? '', 'queue');
-    const queue = isQueue ? pathOf(name, walk) : null;
+    const isQueue = value.arguments.some((each) => is(each, 'NumericLiteral')) || hasWord(accessPathOf(value.callee, walk) ?? '', 'queue');
+    const queue = isQueue ? accessPathOf(name, walk) : null;
     const worker = value.arguments
       .map((each) => (is(each, 'Identifier') ? (values.get(each.name)?.at(-1) ?? each) : each))
       .find(isFunction);
@@ -47,7 +47,7 @@ function planNestedJobs(parent: Node, isAwaited: boolean, queue: string, walk: W
     planNestedJobs(node, isAwaited || is(node, 'AwaitExpression', 'ReturnStatement'), queue, walk);
     if (!isAwaited || !is(node, 'CallExpression') || !canSurroundChild(parent) || walk.lockProbes.has(node)) return;
     const call = describeCall(node, walk);
-    if (call.receiver !== null && addsJob.test(call.method) && pathOf(call.receiver, walk) === queue)
+    if (call.receiver !== null && addsJob.test(call.method) && accessPathOf(call.receiver, walk) === queue)
       planProbe(node, 'nestedJobQueued', addLockSite(call, node, walk), '', walk);
   });
 }

@@ -10,7 +10,7 @@ import { is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { type Access, isCall, type Write } from './accesses.ts';
 import { findHazards } from './findHazards.ts';
-import { calledAs, type Flow, lastName, qualifiedCallee, suspends } from './flows.ts';
+import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, suspends } from './flows.ts';
 import { memberOperand, operandOf } from './operands.ts';
 import { closest, consumerOf, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, placeOperands } from './places.ts';
@@ -47,7 +47,7 @@ function nameOf({ access, since }: Hazard): string {
 
 function scopeOperand(access: Access | Write, { statements }: Walk): string | undefined {
   if (access.owner !== undefined) return '[0]';
-  const scope = scopeOf('target' in access ? lastName(access.target) : access.name, access.path);
+  const scope = scopeOf('target' in access ? lastNameOfNode(access.target) : access.name, access.path);
   return scope && (is(scope.node, 'Program') ? '[\0]' : statements.identify(scope));
 }
 

@@ -2,7 +2,7 @@
 
 import { startsWithWord, wordsOf } from '../../model/words.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
-import { lastName, receiverOf } from './flows.ts';
+import { lastNameOfNode, receiverOf } from './flows.ts';
 import { consumerOf, type Path } from './paths.ts';
 
 export interface Access {
@@ -62,13 +62,13 @@ export function readAt(path: Path): Access | undefined {
   if (is(node, 'CallExpression')) {
     const row = rowAt(node, path);
     if (row !== undefined) return row.operator === 'select' ? row : undefined;
-    const [verb, noun] = meaningOf(lastName(node.callee));
+    const [verb, noun] = meaningOf(lastNameOfNode(node.callee));
     return verb === 'get' ? { path, owner: receiverOf(node.callee), name: `()${noun}`, keys: searchKeys(node) } : undefined;
   }
   if (is(node, 'BinaryExpression')) return { path, owner: node.right, name: '', keys: [node.left] };
   const declarator = parent?.parent?.node;
   if (is(node, 'ObjectProperty') && is(declarator, 'VariableDeclarator') && declarator.id === parent?.node && declarator.init) {
-    return node.computed ? undefined : { path, owner: declarator.init, name: lastName(node.key), keys: [] };
+    return node.computed ? undefined : { path, owner: declarator.init, name: lastNameOfNode(node.key), keys: [] };
   }
   return isAssigned(path) ? undefined : placeAt(node, path);
 }
@@ -91,7 +91,7 @@ export function writeAt(path: Path): Write | undefined {
 function writingCall(node: NodeOf<'CallExpression'>, path: Path): Write | undefined {
   const row = rowAt(node, path);
   if (row !== undefined) return row.operator === 'select' ? undefined : row;
-  const [operator, noun] = meaningOf(lastName(node.callee));
+  const [operator, noun] = meaningOf(lastNameOfNode(node.callee));
   const args = operator === undefined || operator === 'get' ? [] : dataArguments(node);
   if (operator === undefined || args.length === 0 || (operator === 'write' && noun === '' && args.length === 1)) return undefined;
   const hasValue = !/add|delete|push|insert|create/.test(operator);
@@ -123,7 +123,7 @@ function dataArguments(call: NodeOf<'CallExpression'>): readonly Node[] {
 export function placeAt(node: Node, path: Path): Access | undefined {
   if (is(node, 'Identifier')) return { path, owner: undefined, name: node.name, keys: [] };
   if (!is(node, 'MemberExpression', 'OptionalMemberExpression')) return undefined;
-  return { path, owner: node.object, name: lastName(node), keys: node.computed ? [node.property] : [] };
+  return { path, owner: node.object, name: lastNameOfNode(node), keys: node.computed ? [node.property] : [] };
 }
 
 export function isCall({ name }: Access): boolean {

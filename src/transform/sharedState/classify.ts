@@ -4,7 +4,7 @@ import type { AccessKind } from '../../model/kinds/accessKinds.ts';
 import { is, isFunction, unwrap } from '../syntax.ts';
 import { isCall, type Write } from './accesses.ts';
 import { isAnyIn } from './dataFlow.ts';
-import { lastName, suspends } from './flows.ts';
+import { lastNameOfNode, suspends } from './flows.ts';
 import { guardAt, invalidates, isInCondition } from './guards.ts';
 import { closest, consumerOf, contains, type Path, scopeOf } from './paths.ts';
 
@@ -35,12 +35,14 @@ export function empties({ value }: Write): boolean {
 /** `update(id, { greeting: user.name })` replaces only a field that was not read. */
 function isPatch({ operator, value }: Write, uses: readonly Path[]): boolean {
   if (operator !== 'update' || !is(value, 'ObjectExpression')) return false;
-  const fields = uses.flatMap((use) => [lastName(use.node), lastName(consumerOf(use).node)]);
-  return value.properties.every((each) => is(each, 'ObjectProperty') && (!isAnyIn(uses, each) || !fields.includes(lastName(each.key))));
+  const fields = uses.flatMap((use) => [lastNameOfNode(use.node), lastNameOfNode(consumerOf(use).node)]);
+  return value.properties.every(
+    (each) => is(each, 'ObjectProperty') && (!isAnyIn(uses, each) || !fields.includes(lastNameOfNode(each.key))),
+  );
 }
 
 function readsColumn(column: string, steps: readonly Path[]): boolean {
-  return steps.some(({ node }) => lastName(node) === column);
+  return steps.some(({ node }) => lastNameOfNode(node) === column);
 }
 
 function isAct(write: Write, uses: readonly Path[], steps: readonly Path[]): boolean {
@@ -67,5 +69,5 @@ function isFlag(write: Write): boolean {
 export function startsWork({ node }: Path): boolean {
   if (!is(node, 'AwaitExpression')) return true;
   const call = unwrap(node.argument);
-  return is(call, 'CallExpression', 'NewExpression') && !/^Import$|^__.*[iI]mport/.test(lastName(call.callee) || call.callee.type);
+  return is(call, 'CallExpression', 'NewExpression') && !/^Import$|^__.*[iI]mport/.test(lastNameOfNode(call.callee) || call.callee.type);
 }

@@ -3,7 +3,7 @@
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
-import { testRunners } from '../../model/testRunners.ts';
+import { testCalls, testRunners } from '../../model/testRunners.ts';
 import { hasWord } from '../../model/words.ts';
 import { type Bindings, originsOf } from '../bindings.ts';
 import { visitCall } from '../calls.ts';
@@ -11,7 +11,7 @@ import { declaredNames } from '../declarations.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Scope, Walk } from '../walk.ts';
-import { calledAs, type Flow, lastName, qualifiedCallee, receiverOf } from './flows.ts';
+import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, receiverOf } from './flows.ts';
 import { operandOf } from './operands.ts';
 import { closest, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression } from './places.ts';
@@ -42,7 +42,7 @@ export function addContextProbes(flows: readonly Flow[], walk: Walk): void {
 /** `new AsyncLocalStorage()` → `C(site,[create,[new AsyncLocalStorage()]])[1][0]` */
 export function visitNew(node: CallNode, parent: Node, scope: Scope, walk: Walk): void {
   const isStorage =
-    lastName(node.callee) === 'AsyncLocalStorage' && is(parent, 'VariableDeclarator', 'ClassProperty', 'AssignmentExpression');
+    lastNameOfNode(node.callee) === 'AsyncLocalStorage' && is(parent, 'VariableDeclarator', 'ClassProperty', 'AssignmentExpression');
   if (!isStorage || walk.isDebugged || walk.isLibrary(node)) return visitCall(node, parent, scope, walk);
   walk.edits.insert(
     node.start,
@@ -62,7 +62,7 @@ function probeKnownReads(calls: readonly Call[], probed: Set<Path>, walk: Walk):
     const loop = closest(call, (node) => isFunction(node) || is(node, 'ForOfStatement'))!;
     if (callback && !probed.has(callback)) probeCallback(callback, storage, walk);
     if (!probed.has(loop) && probeBatch(loop, call, storage, sorted, jobParts, walk)) batchStorage = storage;
-    if (lastName(call.node.callee) === 'getStore') probeRead(call, storage, walk);
+    if (lastNameOfNode(call.node.callee) === 'getStore') probeRead(call, storage, walk);
     probed.add(loop).add(callback ?? loop);
   }
   if (batchStorage !== undefined) for (const call of calls) probeEnqueue(call, batchStorage, walk);
@@ -80,7 +80,7 @@ function callbackAround(call: Call): Path | undefined {
 }
 
 function keepsContext({ parent }: Path): boolean {
-  return is(parent?.node, 'CallExpression', 'NewExpression') && keepingCallee.test(lastName(parent.node.callee));
+  return is(parent?.node, 'CallExpression', 'NewExpression') && keepingCallee.test(lastNameOfNode(parent.node.callee));
 }
 
 /** `storage`: undefined if it is in another file. */
@@ -91,7 +91,7 @@ function probeCallback(callback: Path, storage: Node | undefined, walk: Walk): v
   if (!is(call.node, 'CallExpression') || creator === undefined || !isFunction(creator.node) || operand === undefined) return;
   // `node:test` prints the column of such a call, which a probe before it would move.
   if (definesTest(call.node, walk.bindings)) return;
-  if (hasWord(lastName(call.node.callee), 'otherContext') || operandOf(receiverOf(call.node.callee), call) === operand) return;
+  if (hasWord(lastNameOfNode(call.node.callee), 'otherContext') || operandOf(receiverOf(call.node.callee), call) === operand) return;
   const site = walk.edits.site('access', describeExpression(call.node.callee), call.node);
   const variable = `${G}t${site}`;
   const { statements } = walk;
@@ -99,12 +99,15 @@ function probeCallback(callback: Path, storage: Node | undefined, walk: Walk): v
   statements.addFirst(callback, statements.statement(probe('call', site, operand, variable, walk)));
 }
 
+const testOrSuite = new RegExp(`^(?:${testCalls.test}|${testCalls.suite}|\\w+\\.test)(?:\\.|$)`);
+const hook = new RegExp(`^(?:${testCalls.setup}|${testCalls.teardown})$`);
+
 /** Whether a call defines a test, a suite or a hook. Programs have functions named `after` too, so a hook is a global or a runner's export. */
 function definesTest(call: CallNode, { imports, values, parameters }: Bindings): boolean {
   const [owner, name] = [ownerOf(call), calleeName(call.callee)];
-  if (/^(?:test|it|describe|suite|\w+\.test)(?:\.|$)/.test(name)) return true;
+  if (testOrSuite.test(name)) return true;
   if (imports.has(owner)) return testRunners.some(({ module }) => module === imports.get(owner)?.module);
-  return !values.has(owner) && !parameters.has(owner) && /^(?:before|after)(?:Each|All)?$/.test(name);
+  return !values.has(owner) && !parameters.has(owner) && hook.test(name);
 }
 
 /** A loop is a batch if it answers each job. `calls`: sorted by their start. */
@@ -113,7 +116,7 @@ function probeBatch(loop: Path, read: Call, storage: Node, calls: readonly Call[
   if (!is(node, 'ForOfStatement')) return false;
   const [operand, jobs] = [operandOf(storage, loop), operandOf(withoutCopy(node.right), loop)];
   const indexAt = (offset: number): number => countBefore(calls.length, (at) => calls[at]!.node.start < offset);
-  const names = calls.slice(indexAt(node.start), indexAt(node.end)).map((call) => lastName(call.node.callee));
+  const names = calls.slice(indexAt(node.start), indexAt(node.end)).map((call) => lastNameOfNode(call.node.callee));
   if (!operand || !jobs || names.includes('enterWith') || !names.some((name) => answersJob(name, node, jobParts))) return false;
   const site = walk.edits.site('access', describeExpression(node.right), read.node);
   walk.statements.add('before', loop, walk.statements.statement(probe('batch', site, operand, jobs, walk)));
@@ -122,23 +125,25 @@ function probeBatch(loop: Path, read: Call, storage: Node, calls: readonly Call[
 
 /** Whether a function comes with the job: it is a part of what the file pushes, or a job that the loop takes out of its list. */
 function answersJob(name: string, { left, right }: NodeOf<'ForOfStatement'>, jobParts: ReadonlySet<string>): boolean {
-  const isTaken = is(right, 'CallExpression') && lastName(right.callee) === 'splice';
+  const isTaken = is(right, 'CallExpression') && lastNameOfNode(right.callee) === 'splice';
   return name === 'resolve' || jobParts.has(name) || (isTaken && declaredNames(left).includes(name));
 }
 
 /** `a` and `b` for `list.push([a, b])` and for `list.push({ a, b })`. */
 function pushedNames({ node: { callee, arguments: args } }: Call): readonly string[] {
-  const job = lastName(callee) === 'push' ? args[0] : undefined;
-  if (is(job, 'ArrayExpression')) return job.elements.flatMap((each) => (each ? [lastName(each)] : []));
-  return is(job, 'ObjectExpression') ? job.properties.flatMap((each) => (is(each, 'ObjectProperty') ? [lastName(each.key)] : [])) : [];
+  const job = lastNameOfNode(callee) === 'push' ? args[0] : undefined;
+  if (is(job, 'ArrayExpression')) return job.elements.flatMap((each) => (each ? [lastNameOfNode(each)] : []));
+  return is(job, 'ObjectExpression')
+    ? job.properties.flatMap((each) => (is(each, 'ObjectProperty') ? [lastNameOfNode(each.key)] : []))
+    : [];
 }
 
 function withoutCopy(jobs: Node): Node | undefined {
-  return is(jobs, 'CallExpression') && /^sp?lice$/.test(lastName(jobs.callee)) ? receiverOf(jobs.callee) : jobs;
+  return is(jobs, 'CallExpression') && /^sp?lice$/.test(lastNameOfNode(jobs.callee)) ? receiverOf(jobs.callee) : jobs;
 }
 
 function probeEnqueue(call: Call, storage: Node, walk: Walk): void {
-  if (lastName(call.node.callee) !== 'push') return;
+  if (lastNameOfNode(call.node.callee) !== 'push') return;
   const [operand, jobs] = [operandOf(storage, call), operandOf(receiverOf(call.node.callee), call)];
   if (!operand || !jobs || !is(call.parent?.node, 'ExpressionStatement')) return;
   const site = walk.edits.site('access', describeExpression(call.node.callee), call.node);
@@ -158,9 +163,9 @@ function findStoreReads(calls: readonly Call[]): ReadonlyMap<Call, Node> {
   const storageByFunction = new Map<string, Node>();
   for (let depth = 0; depth < maxCallDepth; depth++) {
     for (const call of calls) {
-      const [name, receiver] = [lastName(call.node.callee), receiverOf(call.node.callee)];
+      const [name, receiver] = [lastNameOfNode(call.node.callee), receiverOf(call.node.callee)];
       const storage = name === 'getStore' ? receiver : storageByFunction.get(qualifiedCallee(call.node));
-      if (storage === undefined || name === '' || lastName(receiver) === 'console') continue;
+      if (storage === undefined || name === '' || lastNameOfNode(receiver) === 'console') continue;
       reads.set(call, storage);
       storageByFunction.set(calledAs(closest(call, isFunction)!), storage);
     }
@@ -185,5 +190,5 @@ function findPossibleReads(calls: readonly Call[], bindings: Bindings): readonly
 function ownerOf({ callee }: CallNode): string {
   let owner = callee;
   for (let receiver = receiverOf(owner); receiver !== undefined; receiver = receiverOf(owner)) owner = receiver;
-  return lastName(owner);
+  return lastNameOfNode(owner);
 }

@@ -5,7 +5,7 @@ import { is, isFunction, unwrap } from '../syntax.ts';
 import { inserts, isCall, placeAt, readAt, type Write, writeAt } from './accesses.ts';
 import { startsWork } from './classify.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
-import { calledAs, type Flow, lastName, qualifiedCallee, receiverOf, suspends } from './flows.ts';
+import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, receiverOf, suspends } from './flows.ts';
 import { guardAt } from './guards.ts';
 import { findMiddlewareState } from './middlewareState.ts';
 import { type FlowsByName, findLateResult, findOverwrite, handlesMessages } from './overwrites.ts';
@@ -39,7 +39,7 @@ export function findHazards(flows: readonly Flow[]): readonly Hazard[] {
 }
 
 function canInterleave(flow: Flow): boolean {
-  const writesFile = ({ node }: Path): boolean => is(node, 'CallExpression') && lastName(node.callee) === 'writeFileSync';
+  const writesFile = ({ node }: Path): boolean => is(node, 'CallExpression') && lastNameOfNode(node.callee) === 'writeFileSync';
   return flow.steps.some(suspends) || handlesMessages(flow) || flow.steps.some(writesFile);
 }
 
@@ -53,7 +53,7 @@ function hazardsAt(index: number, flow: Flow, functions: FlowsByName): readonly 
 
 /** Accesses of different families are assumed to reach different places. */
 function familyOf(access: Hazard['access']): string {
-  return access.name === '' || isCall(access) ? `${lastName(access.owner)} ${access.name}` : access.name;
+  return access.name === '' || isCall(access) ? `${lastNameOfNode(access.owner)} ${access.name}` : access.name;
 }
 
 function sharedWriteAt(step: Path, flow: Flow): Write | undefined {
@@ -105,7 +105,7 @@ function blindWrites(flow: Flow): readonly Write[] {
 }
 
 function isInScope({ owner, name, path }: Write, at: Path): boolean {
-  const variable = owner === undefined ? name : lastName(owner);
+  const variable = owner === undefined ? name : lastNameOfNode(owner);
   const scope = scopeOf(variable, path);
   return (owner === undefined || is(owner, 'Identifier')) && scope !== undefined && scope === scopeOf(variable, at);
 }

@@ -48,7 +48,7 @@ export function findFlows(program: Node, isLibrary: (node: Node) => boolean): re
 function continuesCaller({ node, parent }: Path): boolean {
   const call = parent?.node;
   if (!isFunction(node) || !is(call, 'CallExpression', 'NewExpression')) return false;
-  const name = lastName(call.callee);
+  const name = lastNameOfNode(call.callee);
   if (/^(?:then|setTimeout|setImmediate|nextTick|Promise)$/.test(name)) return true;
   return node.params.length > 1 && isErrorFirst(node, name) && !/^(?:on|use|map|forEach)$/.test(name);
 }
@@ -59,11 +59,11 @@ export function suspends({ node, parent }: Path): boolean {
 }
 
 /** `c` for `a.b.c`; empty if an expression doesn't end with a name. */
-export function lastName(expression: Node | undefined): string {
+export function lastNameOfNode(expression: Node | undefined): string {
   const node = expression && withoutReceiver(expression);
   if (is(node, 'Identifier')) return node.name;
   if (is(node, 'PrivateName')) return `#${node.id.name}`;
-  return is(node, 'MemberExpression', 'OptionalMemberExpression') && !node.computed ? lastName(node.property) : '';
+  return is(node, 'MemberExpression', 'OptionalMemberExpression') && !node.computed ? lastNameOfNode(node.property) : '';
 }
 
 /** The object whose method is called. */
@@ -75,12 +75,12 @@ export function receiverOf(callee: Node): Node | undefined {
 /** `log` for a function, `.log` for a method. */
 export function calledAs({ node, parent }: Path): string {
   if (is(node, 'FunctionDeclaration')) return node.id?.name ?? '';
-  if (is(node, 'ClassMethod', 'ClassPrivateMethod', 'ObjectMethod')) return `.${lastName(node.key)}`;
-  if (is(parent?.node, 'ObjectProperty', 'ClassProperty')) return `.${lastName(parent.node.key)}`;
-  return is(parent?.node, 'VariableDeclarator') ? lastName(parent.node.id) : '';
+  if (is(node, 'ClassMethod', 'ClassPrivateMethod', 'ObjectMethod')) return `.${lastNameOfNode(node.key)}`;
+  if (is(parent?.node, 'ObjectProperty', 'ClassProperty')) return `.${lastNameOfNode(parent.node.key)}`;
+  return is(parent?.node, 'VariableDeclarator') ? lastNameOfNode(parent.node.id) : '';
 }
 
 /** See {@link calledAs}. Empty for anything but a call. */
 export function qualifiedCallee(node: Node): string {
-  return is(node, 'CallExpression') ? (receiverOf(node.callee) ? '.' : '') + lastName(node.callee) : '';
+  return is(node, 'CallExpression') ? (receiverOf(node.callee) ? '.' : '') + lastNameOfNode(node.callee) : '';
 }

@@ -2,7 +2,7 @@
 
 import { is, type Node, unwrap } from '../syntax.ts';
 import { inserts, type Write } from './accesses.ts';
-import { lastName } from './flows.ts';
+import { lastNameOfNode } from './flows.ts';
 import { closest, consumerOf, contains, exitOf, type Path } from './paths.ts';
 
 export interface Guard {
@@ -48,7 +48,7 @@ export function invalidates(write: Write, use: Path, guard: Guard): boolean {
 
 /** `result.rows.length` for `result`. */
 function countOfRows(result: Path): Path {
-  return closest(result, (_, { parent }) => !/^(?:rows|length|rowCount)$/.test(lastName(parent?.node)))!;
+  return closest(result, (_, { parent }) => !/^(?:rows|length|rowCount)$/.test(lastNameOfNode(parent?.node)))!;
 }
 
 function isPositiveCheck(node: Node): boolean {
@@ -57,7 +57,7 @@ function isPositiveCheck(node: Node): boolean {
 
 /** Null stands for `undefined` too, and the name for a constant such as `State.Open`. Undefined if the value is not constant. */
 function constantOf(node: Node | undefined): unknown {
-  const name = lastName(node);
+  const name = lastNameOfNode(node);
   if (is(node, 'NullLiteral') || name === 'undefined' || (is(node, 'UnaryExpression') && node.operator === 'void')) return null;
   if (is(node, 'StringLiteral', 'NumericLiteral', 'BooleanLiteral')) return node.value;
   return /^[A-Z]/.test(name) ? name : undefined;

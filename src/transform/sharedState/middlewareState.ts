@@ -6,9 +6,9 @@ import type { FunctionNode } from '../syntax.ts';
 import { is, type Node } from '../syntax.ts';
 import { type Write, writeAt } from './accesses.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
-import { calledAs, type Flow, lastName, qualifiedCallee, suspends } from './flows.ts';
+import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, suspends } from './flows.ts';
 import { type FlowsByName, findReadBack, holdsNewest } from './overwrites.ts';
-import { programOf, scopeOf } from './paths.ts';
+import { programNodeOf, scopeOf } from './paths.ts';
 import { describeExpression } from './places.ts';
 import { type Hazard, maxSteps } from './staleReads.ts';
 
@@ -32,12 +32,12 @@ export function findMiddlewareState(flows: readonly Flow[], functions: FlowsByNa
 function isMiddleware({ root, steps }: Flow): boolean {
   const { params } = root.node as FunctionNode;
   const name = calledAs(root);
-  const next = params.length > 1 && !/^\._?(?:write|transform)$/.test(name) ? lastName(params.at(-1)) : '';
+  const next = params.length > 1 && !/^\._?(?:write|transform)$/.test(name) ? lastNameOfNode(params.at(-1)) : '';
   // A callback, as opposed to `next`, gets a result or belongs to a stream.
   if (next !== '' && steps.some(({ node }) => is(node, 'CallExpression') && qualifiedCallee(node) === next && node.arguments.length === 0))
     return true;
   if (name === '') return registersHook(root.parent!.node);
-  return hookName.test(name) || usersOf(name, { body: programOf(root) }).some(registersHook);
+  return hookName.test(name) || usersOf(name, { body: programNodeOf(root) }).some(registersHook);
 }
 
 function registersHook(call: Node): boolean {

@@ -2,7 +2,7 @@
 
 import { escapeNonAscii } from '../editList.ts';
 import { is, type Node, unwrap } from '../syntax.ts';
-import { lastName, receiverOf } from './flows.ts';
+import { lastNameOfNode, receiverOf } from './flows.ts';
 import { closest, type Path, scopeOf } from './paths.ts';
 
 /** Under a debugger, probes are strict code. */
@@ -19,11 +19,11 @@ export function operandOf(expression: Node | undefined, at: Path): string | unde
   if (is(node, 'StringLiteral', 'NumericLiteral')) return literalOperand(node.value);
   if (is(node, 'Identifier'))
     return scopeOf(node.name, at) && !reservedNames.test(node.name) ? `[${escapeNonAscii(node.name)}]` : undefined;
-  if (is(node, 'CallExpression') && lastName(node.callee) === 'get') {
+  if (is(node, 'CallExpression') && lastNameOfNode(node.callee) === 'get') {
     return memberOperand(operandOf(receiverOf(node.callee), at), operandOf(node.arguments[0], at));
   }
   if (!is(node, 'MemberExpression', 'OptionalMemberExpression')) return undefined;
-  const name = lastName(node);
+  const name = lastNameOfNode(node);
   if (name.startsWith('#')) return is(node.object, 'ThisExpression') && isField(name, at) ? `[this.${escapeNonAscii(name)}]` : undefined;
   return memberOperand(operandOf(node.object, at), node.computed ? operandOf(node.property, at) : literalOperand(name));
 }
@@ -41,7 +41,7 @@ export function keyOperands(key: Node, at: Path): readonly (string | undefined)[
   if (is(node, 'ObjectProperty')) return ofParts([node.value]);
   if (is(node, 'TemplateLiteral'))
     return [literalOperand(node.quasis.map(({ value }) => value.cooked).join()), ...ofParts(node.expressions)];
-  if (is(node, 'CallExpression') && node.arguments.length > 0 && /^(?:join|resolve|String)$/.test(lastName(node.callee))) {
+  if (is(node, 'CallExpression') && node.arguments.length > 0 && /^(?:join|resolve|String)$/.test(lastNameOfNode(node.callee))) {
     return ofParts(node.arguments);
   }
   return [operandOf(node, at)];
@@ -49,5 +49,5 @@ export function keyOperands(key: Node, at: Path): readonly (string | undefined)[
 
 function isField(name: string, at: Path): boolean {
   const body = closest(at, (node) => is(node, 'ClassBody'))?.node;
-  return is(body, 'ClassBody') && body.body.some((member) => is(member, 'ClassPrivateProperty') && lastName(member.key) === name);
+  return is(body, 'ClassBody') && body.body.some((member) => is(member, 'ClassPrivateProperty') && lastNameOfNode(member.key) === name);
 }

@@ -7,9 +7,9 @@ import { is, isFunction, type Node } from '../syntax.ts';
 import { readAt, type Write } from './accesses.ts';
 import { empties } from './classify.ts';
 import { isAnyIn, usesOf, usesOfParameters } from './dataFlow.ts';
-import { calledAs, type Flow, lastName, qualifiedCallee, receiverOf, suspends } from './flows.ts';
+import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, receiverOf, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
-import { closest, consumerOf, contains, isLoop, type Path, programOf, scopeOf, statementOf } from './paths.ts';
+import { closest, consumerOf, contains, isLoop, type Path, programNodeOf, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, isSamePlace } from './places.ts';
 import { checksSharedState, type Hazard, isShared, maxSteps } from './staleReads.ts';
 
@@ -36,7 +36,9 @@ function belongsToCall(write: Write, { root, steps }: Flow): boolean {
   const { name, keys, path } = write;
   if (empties(write)) {
     const index = steps.indexOf(path);
-    return steps.slice(index, index + maxSteps).some((step) => lastName(step.parent?.node) === 'push' && isSamePlace(readAt(step), write));
+    return steps
+      .slice(index, index + maxSteps)
+      .some((step) => lastNameOfNode(step.parent?.node) === 'push' && isSamePlace(readAt(step), write));
   }
   return keys.length === 0 && !holdsNewest(name, calledAs(root));
 }
@@ -62,7 +64,7 @@ export function findReadBack(write: Write, { steps }: Flow, functions: FlowsByNa
   const index = steps.indexOf(write.path);
   const later = steps.slice(index + 1, index + maxSteps);
   const suspension = later.findIndex(suspends);
-  const variable = write.owner === undefined ? write.name : lastName(write.owner);
+  const variable = write.owner === undefined ? write.name : lastNameOfNode(write.owner);
   const isRead = (step: Path) => isSamePlace(readAt(step), write) && scopeOf(variable, step) === scopeOf(variable, write.path);
   const readsAt = (step: Path) => [step, ...(functions.get(qualifiedCallee(step.node))?.steps.slice(0, maxSteps) ?? [])].filter(isRead);
   const readers = suspension < 0 ? [] : later.slice(suspension).filter((step) => readsAt(step).length > 0);
@@ -75,7 +77,7 @@ export function findReadBack(write: Write, { steps }: Flow, functions: FlowsByNa
 /** Some frameworks call the methods `onMessage` and `handleMessage`. */
 export function handlesMessages({ root }: Flow): boolean {
   const name = calledAs(root).replace('.', '');
-  const { messageListeners } = bindingsOf(programOf(root));
+  const { messageListeners } = bindingsOf(programNodeOf(root));
   return (
     /^(?:on|handle)Message$/.test(name) || messageListeners.some((each) => each === root.node || (name !== '' && calledBy(each) === name))
   );
@@ -84,6 +86,6 @@ export function handlesMessages({ root }: Flow): boolean {
 /** `receive` for the listeners `receive`, `this.receive.bind(this)` and `(message) => receive(message)`. */
 function calledBy(listener: Node): string {
   const target = isFunction(listener) && listener.body ? onlyExpression(listener.body) : listener;
-  if (!is(target, 'CallExpression')) return lastName(target);
-  return lastName(lastName(target.callee) === 'bind' ? receiverOf(target.callee) : target.callee);
+  if (!is(target, 'CallExpression')) return lastNameOfNode(target);
+  return lastNameOfNode(lastNameOfNode(target.callee) === 'bind' ? receiverOf(target.callee) : target.callee);
 }

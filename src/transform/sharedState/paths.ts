@@ -15,7 +15,7 @@ export function closest(path: Path | undefined, matches: (node: Node, path: Path
   return at;
 }
 
-export function programOf(path: Path): Node {
+export function programNodeOf(path: Path): Node {
   return closest(path, (_, { parent }) => parent === undefined)!.node;
 }
 

@@ -2,7 +2,7 @@
 
 import { is, type Node, unwrap } from '../syntax.ts';
 import type { Access } from './accesses.ts';
-import { lastName } from './flows.ts';
+import { lastNameOfNode } from './flows.ts';
 import { keyOperands, literalOperand, operandOf } from './operands.ts';
 import type { Path } from './paths.ts';
 
@@ -14,12 +14,13 @@ export function placeOperands({ path, owner, name, keys }: Access): string | und
 
 /** Vite and esbuild turn an imported name into a getter of the module, so the module and the name stand for its value. */
 function ownerOperands(owner: Node | undefined, at: Path): readonly (string | undefined)[] {
-  if (is(owner, 'MemberExpression') && hasGetters(owner.object)) return [operandOf(owner.object, at), literalOperand(lastName(owner))];
+  if (is(owner, 'MemberExpression') && hasGetters(owner.object))
+    return [operandOf(owner.object, at), literalOperand(lastNameOfNode(owner))];
   return [owner ? operandOf(owner, at) : '[0]'];
 }
 
 function hasGetters(node: Node): boolean {
-  return /^(?:__vi(?:te_ssr)?_)?import_/.test(lastName(node));
+  return /^(?:__vi(?:te_ssr)?_)?import_/.test(lastNameOfNode(node));
 }
 
 /** Whether it is the object in which a compiler keeps imported or exported names. TypeScript numbers them. */
@@ -38,6 +39,6 @@ export function describeExpression(expression: Node): string {
   const node = unwrap(expression);
   if (is(node, 'ThisExpression')) return 'this';
   if (is(node, 'CallExpression')) return `${describeExpression(node.callee)}(${node.arguments.length > 0 ? '…' : ''})`;
-  if (!is(node, 'MemberExpression', 'OptionalMemberExpression') || isModule(node.object)) return lastName(node);
-  return describeExpression(node.object) + (node.computed ? '[…]' : `.${lastName(node)}`);
+  if (!is(node, 'MemberExpression', 'OptionalMemberExpression') || isModule(node.object)) return lastNameOfNode(node);
+  return describeExpression(node.object) + (node.computed ? '[…]' : `.${lastNameOfNode(node)}`);
 }

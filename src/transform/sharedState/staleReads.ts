@@ -5,7 +5,7 @@ import { is } from '../syntax.ts';
 import { type Access, inserts, readAt, type Write, writeAt } from './accesses.ts';
 import { classify, empties } from './classify.ts';
 import { definitionAt, isAnyIn, usesOf } from './dataFlow.ts';
-import { type Flow, lastName, suspends } from './flows.ts';
+import { type Flow, lastNameOfNode, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
 import { closest, contains, isLoop, type Path, reaches, scopeOf, statementOf } from './paths.ts';
 import { isSamePlace, placeOperands } from './places.ts';
@@ -21,13 +21,14 @@ export interface Hazard {
 /** `steps`: those before the write. */
 export function findStaleRead(write: Write, steps: readonly Path[], flow: Flow): Hazard | undefined {
   // Other processes can run at any time.
-  const isBlocking = lastName(write.target).endsWith('Sync');
+  const isBlocking = lastNameOfNode(write.target).endsWith('Sync');
   const suspension = isBlocking ? steps.length : steps.findLastIndex(suspends);
   const reads = steps.filter((step) => isSamePlace(readAt(step), write));
   if (reads.length === 0 || checksSharedState(steps.slice(suspension + 1), write, flow)) return undefined;
   const fresh = reads.filter((read) => steps.indexOf(read) > suspension).flatMap((read) => usesOf(read, steps));
   if (fresh.some(isInCondition)) return undefined;
-  const isMerged = isAnyIn(fresh, write.path.node) || (empties(write) && fresh.some((use) => lastName(use.parent?.node) !== 'length'));
+  const isMerged =
+    isAnyIn(fresh, write.path.node) || (empties(write) && fresh.some((use) => lastNameOfNode(use.parent?.node) !== 'length'));
   for (const read of reads.filter((each) => steps.indexOf(each) < suspension).reverse()) {
     if (!isCurrent(read, write, steps)) return undefined;
     const kind = classify(write, usesOf(read, steps), steps.slice(steps.indexOf(read)));
@@ -38,12 +39,12 @@ export function findStaleRead(write: Write, steps: readonly Path[], flow: Flow):
 
 /** A condition such as `if (version !== this.version)` shows that the code expects concurrent changes. */
 export function checksSharedState(steps: readonly Path[], write: Write, flow: Flow): boolean {
-  const owner = lastName(write.owner);
+  const owner = lastNameOfNode(write.owner);
   return steps.some(
     (step) =>
       isInCondition(step) &&
-      !/^[A-Z]/.test(lastName(step.node)) &&
-      (isShared(step, flow) || ['aborted', owner || write.name].includes(lastName(step.node))),
+      !/^[A-Z]/.test(lastNameOfNode(step.node)) &&
+      (isShared(step, flow) || ['aborted', owner || write.name].includes(lastNameOfNode(step.node))),
   );
 }
 

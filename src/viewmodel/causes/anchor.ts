@@ -1,10 +1,10 @@
 // Finds the moment that represents an item in questions about causes and order.
 
+import { lastEventOfRequest } from '../../analysis/activities/linksFromEnd.ts';
+import { isAnsweredAtWatch } from '../../analysis/activities/taskActivities.ts';
 import type { Code } from '../../analysis/causes/findEffects.ts';
 import { arrivalStep, type ChainStep, eventStep, momentOfPoint, resumeStep } from '../../analysis/causes/step.ts';
-import { isWatched } from '../../analysis/coverage.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread } from '../../analysis/path/blocks.ts';
-import { lastEventOfRequest } from '../../analysis/requests/handlerCalls.ts';
 import { isUnanswered, lastPointOfRequest } from '../../analysis/requests/unanswered.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -12,7 +12,6 @@ import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { EventIndex, SliceIndex, SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { firstSliceAfter, lastSliceBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import { eventOfItem } from './eventOfItem.ts';
 
@@ -94,9 +93,7 @@ function lastPointOfSpan(index: TraceIndex, span: SpanIndex): Point | null {
 
 /** At level `watch`, a callback without records may have answered a request. The last recorded code then belongs to another one. */
 function hasUnknownEnd(trace: Trace, span: SpanIndex): boolean {
-  const { kind, outcome } = trace.spans;
-  const isAnswered = spanKinds[kind[span]] === 'request' && activityOutcomes[outcome[span]] !== 'unfinished';
-  return isAnswered && isWatched(trace, span) && lastEventOfRequest(trace, span) < 0;
+  return isAnsweredAtWatch(trace, span) && lastEventOfRequest(trace, span) < 0;
 }
 
 function restOfBlock({ slices }: Trace, start: Point | null): Anchor['code'] {

@@ -10,7 +10,7 @@ import type { EventIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Selection } from '../../protocol/timelineSource.ts';
 import { displayName } from '../../text/displayName.ts';
-import { matchLanes, matchNames, matchSources } from './matchNames.ts';
+import { matchLanes, matchNames, searchSources } from './matchNames.ts';
 import { limitsDuration, type Query, type SearchKind } from './parseQuery.ts';
 
 /** The matches in one table. */
@@ -43,7 +43,7 @@ const scans: Readonly<Record<SearchKind, readonly [MatchList['kind'], (scan: Sca
 export function findMatches(index: TraceIndex, query: Query): readonly MatchList[] {
   const names = matchNames(index.trace, query.words);
   const lanes = matchLanes(index.trace.lanes, query.lanes);
-  const sources = matchSources(index.trace, query.location);
+  const sources = searchSources(index.trace, query.location);
   return query.kinds.map((searched) => {
     const [kind, scan] = scans[searched];
     const found = new IntegerColumn();

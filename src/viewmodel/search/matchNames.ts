@@ -17,7 +17,7 @@ export function matchNames(trace: Trace, words: readonly string[]): Uint8Array {
 }
 
 /** By source: 1 if it is at the location, or if there is no location. */
-export function matchSources(trace: Trace, location: Query['location']): Uint8Array {
+export function searchSources(trace: Trace, location: Query['location']): Uint8Array {
   const matches = new Uint8Array(trace.sources.count).fill(location === null ? 1 : 0);
   if (location !== null)
     for (const source of sourcesIn(trace, location.file)) matches[source] = Number(trace.sources.line[source] === location.line);

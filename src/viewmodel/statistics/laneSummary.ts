@@ -1,6 +1,6 @@
 // Summarizes the calls of a function, the activities with one name, or the work of a thread.
 
-import { hasFailed } from '../../layout/activityRows.ts';
+import { isFailedActivity } from '../../layout/activityRows.ts';
 import { maxOverlap } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
@@ -42,7 +42,7 @@ function summarizeFunction(index: TraceIndex, spent: LaneTimes, lane: LaneIndex,
 function summarizeActivities(index: TraceIndex, lane: LaneIndex, items: readonly SpanIndex[]): LaneSummary {
   const { spans, strings } = index.trace;
   const nameOf = (span: SpanIndex): string => strings[spans.name[span]];
-  const failed = items.filter((span) => hasFailed(index.trace, span));
+  const failed = items.filter((span) => isFailedActivity(index.trace, span));
   const failures = measureItems(
     index,
     lane,

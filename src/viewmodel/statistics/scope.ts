@@ -24,7 +24,7 @@ export function wholeScope({ lanes, laneOrder }: Trace): Scope {
 }
 
 /** A collapsed row stands for the rows that it hides, and an activity for its thread. Rows without code, such as CPU, stand for all. */
-export function scopeOf(trace: Trace, layout: RowLayout, { fromNs, toNs, rows }: Area): Scope {
+export function statisticsScopeOf(trace: Trace, layout: RowLayout, { fromNs, toNs, rows }: Area): Scope {
   const keys = new Set(rows);
   const chosen = new Set<LaneIndex>();
   trace.lanes.forEach(({ kind, thread }, lane) => {

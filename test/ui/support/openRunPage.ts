@@ -6,7 +6,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { timelinePage } from '../../../src/cli/output/htmlExport.ts';
+import { standalonePage } from '../../../src/cli/output/htmlExport.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import type { RecordedRun } from '../../../src/model/stored/recordedRun.ts';
 import type { Translations } from '../../../src/text/translate.ts';
@@ -29,7 +29,7 @@ export async function openRunPage(fixture: UiFixture, run: RecordedRun, choices:
   const [template, file] = ['run', randomUUID()].map((name) => join(fixture.folder, `${name}.html`));
   const { buildTimeline } = await import(new URL('../../../scripts/buildWebview.mjs', import.meta.url).href);
   if (!existsSync(template)) await buildTimeline({ entry: 'test/ui/support/runEntry.ts', worker: null, outfile: template });
-  await writeFile(file, timelinePage(template, run));
+  await writeFile(file, standalonePage(template, run));
   const { page } = await fixture.openAddress(`${pathToFileURL(file)}#${encodeURIComponent(JSON.stringify(choices))}`);
   await page.waitForSelector(choices.hold === 'overview' ? '.view' : '.view:not([aria-busy])');
   await waitForPaint(page);

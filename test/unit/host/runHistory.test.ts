@@ -3,7 +3,7 @@
 import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { findOwnCommand, rememberRun } from '../../../src/host/traces/runHistory.ts';
+import { findRecordedCommand, rememberRun } from '../../../src/host/traces/runHistory.ts';
 import { cleanText } from '../../../src/model/texts/cleanText.ts';
 import { makeTemporaryFolder } from './recordedFolder.ts';
 
@@ -15,7 +15,7 @@ it('findOwnCommand returns the command of a remembered run, exactly as it was ru
   const folder = makeTemporaryFolder();
   rememberRun(folder, { ...run, runId: 'b', command: ['other.ts'] });
   rememberRun(folder, run);
-  expect(findOwnCommand(folder, trace)).toEqual(run.command);
+  expect(findRecordedCommand(folder, trace)).toEqual(run.command);
   if (process.platform !== 'win32') expect(statSync(join(folder, 'history.ndjson')).mode & 0o777).toBe(0o600);
 });
 
@@ -25,9 +25,9 @@ it.each([
   ['another folder', { ...trace, cwd: '/' }],
 ])('findOwnCommand returns null for %s', (_, changed) => {
   const folder = makeTemporaryFolder();
-  expect(findOwnCommand(folder, changed)).toBeNull();
+  expect(findRecordedCommand(folder, changed)).toBeNull();
   rememberRun(folder, run);
-  expect(findOwnCommand(folder, changed)).toBeNull();
+  expect(findRecordedCommand(folder, changed)).toBeNull();
 });
 
 it('rememberRun limits the size of the history, and keeps the newest runs', () => {
@@ -36,5 +36,5 @@ it('rememberRun limits the size of the history, and keeps the newest runs', () =
   writeFileSync(join(folder, 'history.ndjson'), `${'x'.repeat(1 << 20)}\n`, { flag: 'a' });
   rememberRun(folder, { ...run, runId: 'b' });
   expect(statSync(join(folder, 'history.ndjson')).size).toBeLessThan(1000);
-  expect([findOwnCommand(folder, trace), findOwnCommand(folder, { ...trace, runId: 'b' })]).toEqual([run.command, run.command]);
+  expect([findRecordedCommand(folder, trace), findRecordedCommand(folder, { ...trace, runId: 'b' })]).toEqual([run.command, run.command]);
 });

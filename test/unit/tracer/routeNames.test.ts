@@ -1,7 +1,7 @@
 // The names of request lanes if no framework knows the route.
 
 import { describe, expect, it } from 'vitest';
-import { createNameLimit, normalizePath, pathOf } from '../../../src/tracer/requests/frameworkRoutes.ts';
+import { createNameLimit, normalizePath, urlPathOf } from '../../../src/tracer/requests/frameworkRoutes.ts';
 
 describe('route names', () => {
   it.each([
@@ -15,7 +15,7 @@ describe('route names', () => {
     ['/_next/static/a.js', '/_next/*'],
     ['/a/b/c/d/e/f/g/h', '/a/b/c/d/e/f/*'],
   ])('%s is normalized to %s', (target, name) => {
-    expect(normalizePath(pathOf(target))).toBe(name);
+    expect(normalizePath(urlPathOf(target))).toBe(name);
   });
 
   it('keeps the first 100 routes, and gives all others one name', () => {

@@ -8,13 +8,13 @@ import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
+import { activitiesOf } from '../../activities/activityLink.ts';
 import { nearestUserCode } from '../../causes/nearestUserCode.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { mergeAlike } from '../../hangs/describeWaits.ts';
 import { isOverdue } from '../../hangs/overdue.ts';
 import { observationsOf } from '../../observations.ts';
-import { activitiesOf } from '../../requests/taskActivities.ts';
 import { seenUntil } from '../../traceEnd.ts';
 
 export const closeWaits: Rule = {

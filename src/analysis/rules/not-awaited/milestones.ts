@@ -6,8 +6,8 @@ import type { EventIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../../mod
 import type { IgnoredPromise } from '../../../model/trace/promiseFacts.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
+import { testAt } from '../../activities/taskActivities.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
-import { createTestFinder } from '../../tests.ts';
 
 const failureMarks = [codeOf(markKinds, 'uncaughtException'), codeOf(markKinds, 'unhandledRejection')];
 const missingValue = /Cannot read properties of (?:undefined|null)/;
@@ -33,7 +33,6 @@ export const marksOf: (trace: Trace) => Marks = oncePerTrace(({ events, tasks, s
   }
   return { exits, missingValueNs, prints: Map.groupBy(prints, (event) => events.task[event]) };
 });
-const testFinderOf = oncePerTrace(createTestFinder);
 
 /** What the caller printed next, if the call was still pending then. */
 export function printedMeanwhile(trace: Trace, { caller, returnedNs, settledNs }: IgnoredPromise): string | null {
@@ -61,7 +60,7 @@ export function isCutOff(trace: Trace, { caller, settledNs }: IgnoredPromise): b
 
 /** The test in which the call was made; −1 if there is none. */
 export function testOf(trace: Trace, { caller, returnedNs }: IgnoredPromise): SpanIndex {
-  return testFinderOf(trace)(trace.tasks.thread[caller], returnedNs);
+  return testAt(trace, trace.tasks.thread[caller], returnedNs);
 }
 
 /** The task and its callers, up to the first one that is not an async function. */

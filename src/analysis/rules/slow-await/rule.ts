@@ -5,12 +5,12 @@ import type { SpanIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
+import { tasksOfActivity } from '../../activities/taskActivities.ts';
 import { isWatched, runHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { criticalPath } from '../../path/criticalPath.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
-import { handlerCalls } from '../../requests/handlerCalls.ts';
 import { testsOf } from '../../tests.ts';
 import { findLockQueues } from './lockQueues.ts';
 import { type SlowLine, slowestLine } from './slowestLine.ts';
@@ -79,9 +79,9 @@ function findInActivity(trace: Trace, span: SpanIndex): Found | null {
 }
 
 function findInWatchedRequest(trace: Trace, request: SpanIndex, ns: number): Found | null {
-  const [route, calls] = [trace.strings[trace.spans.name[request]], handlerCalls(trace, request)];
+  const [route, calls] = [trace.strings[trace.spans.name[request]], tasksOfActivity(trace, request)];
   const line = slowestWatchedLine(trace, request, calls, Math.max(ns / 2, minNs.request));
-  if (line === null || !calls[0].mayBeChance) return line && findingOf(trace, line, route, ns);
+  if (line === null || calls[0].basis !== 'possible') return line && findingOf(trace, line, route, ns);
   return {
     id: findingId('slowAwait', null, route),
     severity: 'information',

@@ -5,18 +5,19 @@ import { lastWaitEndedBy } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { type SpanKind, spanKinds, waitReasons } from '../../../model/vocabulary.ts';
+import type { ActivityLink } from '../../activities/activityLink.ts';
 import { extendChain, type WaitChain } from '../../path/pathSteps.ts';
-import type { HandlerCall } from '../../requests/handlerCalls.ts';
 import { dominantLine, type SlowLine, withoutWrappers } from './slowestLine.ts';
 
 const maxWaits = 500;
 
 /** Null if there is none, or if stalls explain most of the wait. O(spans). */
-export function slowestWatchedLine(trace: Trace, request: SpanIndex, calls: readonly HandlerCall[], minNs: Nanoseconds): SlowLine | null {
+export function slowestWatchedLine(trace: Trace, request: SpanIndex, calls: readonly ActivityLink[], minNs: Nanoseconds): SlowLine | null {
   const fromNs = trace.spans.startNs.at(request);
   const found: SlowLine[] = [];
   const budget = { waits: maxWaits };
-  for (const { task, untilNs } of calls) found.push(...innermostWaits(trace, task, fromNs, untilNs, null, budget));
+  for (const { task, untilNs = trace.spans.endNs.at(request) } of calls)
+    found.push(...innermostWaits(trace, task, fromNs, untilNs, null, budget));
   const line = dominantLine(trace, found, minNs);
   if (line === null) return null;
   const timeIn = (...kinds: readonly SpanKind[]): Nanoseconds => timeInSpans(trace, request, kinds, line);

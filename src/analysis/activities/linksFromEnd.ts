@@ -1,4 +1,4 @@
-// Finds the calls that led to the response of a slow request at level `watch`, backwards from its end.
+// Links the calls that led to the response of a slow request at level `watch`, backwards from its end.
 // See docs/decisions/0034-level-watch.md.
 
 import { functionCodes } from '../../model/codes.ts';
@@ -10,15 +10,9 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, eventKinds, spanKinds } from '../../model/vocabulary.ts';
 import { isThrottled } from '../coverage.ts';
-import { statusOfEvent } from './statusOfEvent.ts';
-import { activitiesOf, activityOfTask } from './taskActivities.ts';
-
-/** The part of a call that came before the response. */
-export interface HandlerCall {
-  readonly task: TaskIndex;
-  readonly untilNs: Nanoseconds;
-  readonly mayBeChance?: boolean;
-}
+import { statusOfEvent } from '../requests/statusOfEvent.ts';
+import { type ActivityLink, activitiesOf } from './activityLink.ts';
+import { linkOfTask } from './linksFromStart.ts';
 
 /** Code without records, such as a framework, may take this long between two steps: a time, or a part of the request. */
 const maxBreak = { ns: 10e6, part: 1 / 10 };
@@ -31,22 +25,22 @@ const minAgreeingRequests = 3;
 const maxSearchedEvents = 500;
 
 /** Of an answered request: the last call first, then its callers and the hooks that ran before them. Empty if none fits. O(spans). */
-export function handlerCalls(trace: Trace, request: SpanIndex): readonly HandlerCall[] {
+export function linksFromEnd(trace: Trace, request: SpanIndex): readonly ActivityLink[] {
   if (!isThrottled(trace, request)) return adjacentCalls(trace, request);
   const task = spanningCall(trace, request);
-  return task < 0 ? [] : [{ task, untilNs: trace.spans.endNs.at(request), mayBeChance: !excludesChance(trace, request, task) }];
+  return task < 0 ? [] : [{ task, span: request, basis: excludesChance(trace, request, task) ? 'presumed' : 'possible' }];
 }
 
 /** Empty unless the last call has sent the response, or the first one began with the request. */
-function adjacentCalls(trace: Trace, request: SpanIndex): readonly HandlerCall[] {
+function adjacentCalls(trace: Trace, request: SpanIndex): readonly ActivityLink[] {
   const { tasks, events, spans } = trace;
   const last = lastEventOfRequest(trace, request);
   if (last < 0) return [];
   const startNs = spans.startNs.at(request);
   const isOwn = (task: TaskIndex): boolean => isCall(trace, task) && tasks.createdNs.at(task) >= startNs;
-  const calls: HandlerCall[] = [];
+  const calls: ActivityLink[] = [];
   for (let call = { task: events.task[last], untilNs: events.timeNs.at(last) }; isOwn(call.task) && calls.length < maxCalls; ) {
-    calls.push(call);
+    calls.push({ ...call, span: request, basis: 'presumed' });
     const untilNs = tasks.createdNs.at(call.task);
     if (isOwn(tasks.parent[call.task])) {
       call = { task: tasks.parent[call.task], untilNs };
@@ -102,7 +96,7 @@ function hasSentResponse(trace: Trace, request: SpanIndex, last: EventIndex): bo
 }
 
 /** How many of the first calls are connected by records. */
-function countCallers({ tasks }: Trace, calls: readonly HandlerCall[]): number {
+function countCallers({ tasks }: Trace, calls: readonly ActivityLink[]): number {
   return calls.findIndex(({ task }, at) => tasks.parent[task] !== calls[at + 1]?.task) + 1;
 }
 
@@ -119,7 +113,7 @@ function spanningCall(trace: Trace, request: SpanIndex): TaskIndex {
     const call = outermostCall(trace, events.task[event]);
     const delayNs = call < 0 ? -1 : tasks.createdNs.at(call) - spans.startNs.at(request);
     if (delayNs < 0 || delayNs > throttledCallNs) continue;
-    const nearest = activityOfTask(trace, call).span;
+    const nearest = linkOfTask(trace, call).span;
     if (nearest < 0 || spans.name[nearest] === spans.name[request]) found.add(call);
   }
   const calls = [...found].sort((a, b) => tasks.createdNs.at(a) - tasks.createdNs.at(b));

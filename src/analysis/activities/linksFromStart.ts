@@ -1,38 +1,22 @@
-// Assigns each task the test or request that it was started for, once per trace. No record connects the two, so each link has its basis.
+// Links the tasks that were created right after the start of a test or request, once per trace.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { isThrottled, threadHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { spansByThread } from '../time/spansByThread.ts';
-
-/**
- * - `certain`: the task was created right after the start, and the thread records everything that could have come between
- * - `presumed`: the same, but other work may lack records
- * - `possible`: the activity was the last one to start and still open, but other work came between
- */
-type Basis = 'certain' | 'presumed' | 'possible';
-
-export interface TaskActivity {
-  readonly task: TaskIndex;
-  /** −1 if there is none, or if an async function has called the task. */
-  readonly span: SpanIndex;
-  readonly basis: Basis;
-}
+import { type ActivityLink, activitiesOf } from './activityLink.ts';
 
 /** A throttled thread has no records of most other work in between. */
 const maxDelayNs = { throttled: 300_000, other: 1e9 };
 
-/** By thread, in the order of their starts. */
-export const activitiesOf: ReturnType<typeof spansByThread> = spansByThread('test', 'request');
-
 /** The links that are better than `possible`. O(events of the threads with activities). */
 const linksOf = oncePerTrace((trace) => {
-  const links = { byTask: new Map<TaskIndex, TaskActivity>(), bySpan: new Map<SpanIndex, TaskActivity[]>() };
+  const links = { byTask: new Map<TaskIndex, ActivityLink>(), bySpan: new Map<SpanIndex, ActivityLink[]>() };
   for (const thread of trace.threads.keys()) {
     for (const link of linksInThread(trace, thread)) {
       links.byTask.set(link.task, link);
@@ -43,7 +27,7 @@ const linksOf = oncePerTrace((trace) => {
 });
 
 /** The tasks that were created after the start of an activity, before anything else arrived or resumed. */
-function* linksInThread(trace: Trace, thread: ThreadIndex): Generator<TaskActivity> {
+function* linksInThread(trace: Trace, thread: ThreadIndex): Generator<ActivityLink> {
   const { events, spans, tasks, threads } = trace;
   const own = activitiesOf(trace)[thread];
   const basis = threadHas(trace, thread, 'level full') ? 'certain' : 'presumed';
@@ -65,15 +49,21 @@ function canBelongTo({ spans, tasks }: Trace, task: TaskIndex, span: SpanIndex):
   return !(spans.endNs.at(span) < tasks.createdNs.at(task)) && taskKinds[tasks.kind[tasks.parent[task]]] !== 'async function';
 }
 
-export function activityOfTask(trace: Trace, task: TaskIndex): TaskActivity {
+/** Without a better link: the activity that was the last one to start, and was still open. */
+export function linkOfTask(trace: Trace, task: TaskIndex): ActivityLink {
   const link = linksOf(trace).byTask.get(task);
   if (link !== undefined) return link;
-  const own = activitiesOf(trace)[trace.tasks.thread[task]];
-  const last = own[countBefore(own.length, (at) => trace.spans.startNs.at(own[at]) <= trace.tasks.createdNs.at(task)) - 1];
-  return { task, span: last !== undefined && canBelongTo(trace, task, last) ? last : -1, basis: 'possible' };
+  const last = lastOpenAt(trace, activitiesOf(trace)[trace.tasks.thread[task]], trace.tasks.createdNs.at(task));
+  return { task, span: last >= 0 && canBelongTo(trace, task, last) ? last : -1, basis: 'possible' };
 }
 
-/** Those that are certain or presumed, in the order of their creation. */
-export function tasksOfActivity(trace: Trace, span: SpanIndex): readonly TaskActivity[] {
+/** The last of `sorted` that has started by a time; −1 if there is none, or it has ended before. */
+export function lastOpenAt({ spans }: Trace, sorted: readonly SpanIndex[], atNs: Nanoseconds): SpanIndex {
+  const last = sorted[countBefore(sorted.length, (at) => spans.startNs.at(sorted[at]) <= atNs) - 1];
+  return last === undefined || spans.endNs.at(last) < atNs ? -1 : last;
+}
+
+/** In the order of their creation. */
+export function linksFromStart(trace: Trace, span: SpanIndex): readonly ActivityLink[] {
   return linksOf(trace).bySpan.get(span) ?? [];
 }
