@@ -1,20 +1,14 @@
-// Keeps the URLs of paused origins in a temporary file, so that the input can be read past them.
+// Keeps the URLs of paused origins aside, so that the input can be read past them.
 
-import { DatabaseSync } from 'node:sqlite';
-import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import type { Paused } from './fetcher.ts';
+import { Spool } from './spool.ts';
 import type { Range } from './urls.ts';
 
 export class Backlog {
-  /** Without a name, SQLite creates a file that disappears with the process. A crash loses nothing, because these URLs are not done. */
-  readonly #database = new DatabaseSync('');
+  readonly #spool = new Spool();
   /** The rows of each origin, in the order of the input. */
   readonly #rows = new Map<string, number[]>();
   size = 0;
-
-  constructor() {
-    this.#database.exec('PRAGMA journal_mode = OFF; CREATE TABLE ranges (id INTEGER PRIMARY KEY, data BLOB)');
-  }
 
   /** Returns the entries that are not set aside. */
   setAside(range: Range, paused: Paused): Range {
@@ -25,9 +19,8 @@ export class Backlog {
     });
     for (const [origin, entries] of groups) {
       if (origin === '') continue;
-      const row = this.#database.prepare('INSERT INTO ranges (data) VALUES (?)').run(zstdCompressSync(JSON.stringify(entries)));
       if (!this.#rows.has(origin)) this.#rows.set(origin, []);
-      this.#rows.get(origin)!.push(Number(row.lastInsertRowid));
+      this.#rows.get(origin)!.push(this.#spool.put(entries));
       this.size += entries.length;
     }
     return groups.get('') ?? [];
@@ -37,9 +30,8 @@ export class Backlog {
   take(paused: Paused): Range | undefined {
     for (const [origin, ids] of this.#rows) {
       if (origin in paused) continue;
-      const { data } = this.#database.prepare('DELETE FROM ranges WHERE id = ? RETURNING data').get(ids.shift()!)!;
+      const range = this.#spool.take(ids.shift()!);
       if (ids.length === 0) this.#rows.delete(origin);
-      const range = JSON.parse(String(zstdDecompressSync(data as Uint8Array))) as Range;
       this.size -= range.length;
       return range;
     }
@@ -47,6 +39,6 @@ export class Backlog {
   }
 
   close(): void {
-    this.#database.close();
+    this.#spool.close();
   }
 }

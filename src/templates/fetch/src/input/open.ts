@@ -3,8 +3,9 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
-import { fromIterable, type Input, isUrl, type Ranges } from '../urls.ts';
-import { findDuplicates } from './duplicates.ts';
+import { Spool } from '../spool.ts';
+import { type Entry, fromIterable, type Input, isUrl, type Ranges } from '../urls.ts';
+import { findDuplicates, isAscending } from './duplicates.ts';
 import type { ListOptions } from './list.ts';
 import { columnsIn, fromPattern, type Pattern, parsePattern } from './pattern.ts';
 import { Notes } from './rows.ts';
@@ -64,23 +65,29 @@ async function openList(path: string, pattern: Pattern | undefined, options: Inp
   };
   const stats = path === '-' ? undefined : await stat(path).catch(explain);
   if (stats?.isDirectory()) throw new Error(`${path}: expected a file, found a folder.`);
-  const read = () => readList(name, path === '-' ? process.stdin : createReadStream(path), pattern, options);
-  const list = await read();
-  const first = openOnce(list.ranges, `Reading ${name} as ${list.describe()}.`, options);
-  if (!stats?.isFile()) return { ...first, notes: list.notes };
-  const { total, notes } = await check(first.ranges, name);
-  const duplicates = first.duplicates();
+  const list = await readList(name, path === '-' ? process.stdin : createReadStream(path), pattern, options);
+  if (!stats?.isFile()) return { ...openOnce(list.ranges, `Reading ${name} as ${list.describe()}.`, options), notes: list.notes };
+  // What is fetched is what was checked, even if the file changes.
+  const checked = new Spool();
+  const { rows, notes, isSorted } = await check(list.ranges, name, checked);
+  let duplicates = 0;
+  if (!isSorted) for await (const _ of findDuplicates(checked.all(), false, (count) => (duplicates += count)));
   if (duplicates > 0) notes.push(`${counted(duplicates, 'duplicate')} ${options.unique ? 'dropped' : 'kept (--unique drops them)'}`);
-  const { ranges } = await read();
+  const total = options.unique ? rows - duplicates : rows;
   const description = `Read ${name} as ${list.describe()}: ${[counted(total, 'URL'), ...notes].join(', ')}.`;
-  return { ranges: options.unique ? openOnce(ranges, '', options).ranges : ranges, total, description, duplicates: () => duplicates };
+  const ranges = total < rows ? findDuplicates(checked.all(), true, () => {}) : checked.all();
+  return { ranges, total, description, duplicates: () => duplicates };
 }
 
-async function check(ranges: Ranges, name: string): Promise<{ total: number; notes: string[] }> {
+async function check(ranges: Ranges, name: string, checked: Spool): Promise<{ rows: number; notes: string[]; isSorted: boolean }> {
   const [notes, invalid] = [new Notes(), 'without https:// or http://'];
-  let total = 0;
+  let [total, isSorted] = [0, true];
+  let last: Entry | undefined;
   for await (const range of ranges) {
     total += range.length;
+    isSorted &&= isAscending(range, last);
+    last = range.at(-1) ?? last;
+    checked.put(range);
     for (const { url, line } of range) {
       if (!isUrl(url)) notes.add(invalid, line);
       else if (url.includes(' ')) notes.add('with a space, which is sent as %20', line);
@@ -88,5 +95,5 @@ async function check(ranges: Ranges, name: string): Promise<{ total: number; not
   }
   if (total === 0) throw new Error(`Can't use ${name}: it has a header and no rows.`);
   if (total === notes.get(invalid)?.count) throw new Error(`Can't use ${name}: no URL in it starts with https:// or http://.`);
-  return { total, notes: Array.from(notes, ([text, { count, line }]) => `${count} ${text} (first in line ${line})`) };
+  return { rows: total, isSorted, notes: Array.from(notes, ([text, { count, line }]) => `${count} ${text} (first in line ${line})`) };
 }
