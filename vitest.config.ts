@@ -5,13 +5,15 @@ import { defineConfig } from 'vitest/config';
 export default defineConfig({
   test: {
     include: ['**/*.test.ts'],
-    exclude: ['**/node_modules/**', 'test/programs/**', 'test/fixtures/**'],
+    exclude: ['**/node_modules/**', 'test/programs/**', 'test/fixtures/**', ...(process.env.TEST_THOROUGH === 'true' ? [] : ['**/*.slow.test.ts'])],
     setupFiles: ['test/support/setup.ts'],
     // Long enough for a slow machine that is busy with other work.
     testTimeout: 180_000,
     hookTimeout: 300_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
+    // Both cores are busy, so further threads of the garbage collector would only wait for each other.
+    execArgv: ['--single-threaded-gc', '--min-semi-space-size=16'],
     // Files that run in the same worker share their modules, because loading them again takes a third of the CPU time of unit tests.
     // The tests in VS Code share their window this way.
     isolate: false,

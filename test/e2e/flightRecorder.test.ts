@@ -17,7 +17,7 @@ import { findMatches } from '../../src/viewmodel/search/findMatches.ts';
 import { parseQuery, type Query } from '../../src/viewmodel/search/parseQuery.ts';
 import { allNodes } from '../support/nodes.ts';
 import { isCausedBySlowMachine } from '../support/slowMachine.ts';
-import { onlyThorough } from '../support/thorough.ts';
+import { onlyThorough, isThorough } from '../support/thorough.ts';
 import { commandLine, makeFolder, type Running, runCli, start, startCli, traces } from '../unit/cli/commandLine.ts';
 import { programs } from './support/runs.ts';
 
@@ -166,7 +166,7 @@ describe('a program under register', () => {
     },
   );
 
-  it('reports a request that was open before a pause', async () => {
+  if (isThorough) it('reports a request that was open before a pause', async () => {
     const cwd = makeFolder(files);
     const server = startRegistered(cwd, '');
     void request(server, '/hang');

@@ -1,5 +1,6 @@
 // Partial recordings, by age, size or rate limits or by pausing: programs behave the same when traced, and the trace reports the gaps.
 
+import { onlyThorough } from '../support/thorough.ts';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, writeFileSync } from 'node:fs';
@@ -68,9 +69,7 @@ function findWrongMatches(lines: readonly Line[]): readonly Line[] {
 
 describe.each(nodes)('limits under Node $version', ({ path }) => {
   // The time to keep must be much longer than it takes to end the threads, or it contains no messages.
-  it.each([
-    ['--keep=5s', 75],
-    ['--limit=1MB', 0],
+  it.each<readonly [string, number]>([['--keep=5s', 75], ...onlyThorough(['--limit=1MB', 0]),
     ['--rate=20k', 15],
   ])('with %s, the trace reports its gaps and matches the remaining messages correctly', async (option, slowRounds) => {
     const ending = await record([option, 'program.mjs', String(slowRounds)], { node: path, cwd: createFolder(program) });

@@ -58,7 +58,7 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
     expect(maxOf(lines, 'memory', 'memory')).toBeGreaterThan(10e6);
   });
 
-  it('counts runnable threads if there are more threads than CPUs', async () => {
+  if (isThorough) it('counts runnable threads if there are more threads than CPUs', async () => {
     const lines = exportLines((await record(['machine/crowd.mjs'], { node: path })).trace);
     expect(maxOf(lines, 'CPU', 'runnable')).toBeGreaterThan(0.5);
   });

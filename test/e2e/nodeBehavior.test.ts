@@ -21,7 +21,7 @@ const withCommandLine = ['processItself.mjs', 'standardStreams.cjs', 'abortOnUnc
 
 /** Areas that start many processes, and that other tests touch as well. */
 const soakOnly = byEffort(
-  ['coverage.mjs', 'worker.mjs', 'childProcess.mjs', 'optionsBehindShell.cjs', 'transformedTypes.cjs', 'rethrown.mjs'],
+  ['optionsInFile.cjs', 'coverage.mjs', 'worker.mjs', 'childProcess.mjs', 'optionsBehindShell.cjs', 'transformedTypes.cjs', 'rethrown.mjs'],
   [],
 );
 

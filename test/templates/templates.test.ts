@@ -40,8 +40,8 @@ const stressTests = [
 ];
 /** Their examples take long, so they run only once, traced. */
 const longExamples = isThorough ? [] : ['raft', 'fetch'];
-/** Between them, they use threads, processes, sockets and TLS. The others are tested only when they have changed. */
-const alwaysTraced = ['rpc', 'raft', 'fetch', 'threads'];
+/** Between them, they use threads, processes and sockets. The others are tested only when they have changed. */
+const alwaysTraced = ['rpc', 'raft', 'threads'];
 
 const catalog = readCatalog(join(root, 'dist/templates.json'));
 const changed = catalog.filter((template) => isThorough || !isVerified(template));

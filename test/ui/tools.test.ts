@@ -128,7 +128,7 @@ if (isThorough)
     expect(await page.getByRole('treeitem', { name: 'watchForChanges' }).count()).toBe(0);
   });
 
-it('a restored tab shows its selected area and its two compared items', async () => {
+if (isThorough) it('a restored tab shows its selected area and its two compared items', async () => {
   const { startedAt, numbering } = await openRun(sampleRun, async () => {})().overview();
   const place = { window: { fromNs: 0, toNs: 1e9 }, scrollTop: 0, following: false, rowOptions: defaultRowOptions };
   const selected = {

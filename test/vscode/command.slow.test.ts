@@ -6,7 +6,6 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from
 import { tmpdir } from 'node:os';
 import { basename, delimiter, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { isThorough } from '../support/thorough.ts';
 import { launchBrowser } from '../support/vscode/browser.ts';
 import { packExtension } from '../support/vscode/packedExtension.ts';
 import { root } from '../support/vscode/server.ts';
@@ -91,7 +90,6 @@ describe.runIf(process.platform !== 'win32')('npm run vscode', () => {
   });
 
   // It builds and packages once more, and loads a window with all built-in extensions.
-  if (isThorough)
     it('builds the extension, and opens the sample with it at the printed URL', async ({ onTestFinished }) => {
       const browser = await launchBrowser();
       onTestFinished(() => browser.close());

@@ -7,7 +7,6 @@ import type { Frame } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
 import { isRunning } from '../../src/host/runFolder/writers.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { isThorough } from '../support/thorough.ts';
 import { findProcesses } from '../support/vscode/processes.ts';
 import { root } from '../support/vscode/server.ts';
 import { closeEditors, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
@@ -26,7 +25,6 @@ useSharedWorkbench((shared) => {
 
 describe('external runs', () => {
   // A second window costs as much as ten other tests.
-  if (isThorough)
     it('with two windows, each shows the run of the other but can’t stop it', async ({ onTestFinished }) => {
       await workbench.open('family.ts');
       await workbench.command('Trace Concurrency: Run Current File');

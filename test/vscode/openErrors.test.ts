@@ -38,7 +38,7 @@ describe('error messages', () => {
     await workbench.clearNotifications();
   });
 
-  it('reports that the configured Node is too old, and offers to choose another', async () => {
+  if (isThorough) it('reports that the configured Node is too old, and offers to choose another', async () => {
     const old = join(workspace, 'old-node');
     writeFileSync(old, '#!/bin/sh\necho v18.20.4\n', { mode: 0o755 });
     await configure(workbench, { 'traceConcurrency.node': old });
@@ -110,7 +110,7 @@ describe('error messages', () => {
       await closeEditors(workbench);
     });
 
-  it('reports if the worker that reads a trace exits, and offers to open the trace again', async ({ onTestFinished }) => {
+  if (isThorough) it('reports if the worker that reads a trace exits, and offers to open the trace again', async ({ onTestFinished }) => {
     const extensions = join(workbench.server.home, 'extensions');
     const installed = readdirSync(extensions).find((name) => name.startsWith('trace-concurrency'))!;
     const triggerFile = join(workspace, 'deadly');

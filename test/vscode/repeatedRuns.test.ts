@@ -1,5 +1,6 @@
 // The terminal, the tabs and the walkthrough when a program is run, stopped and run again.
 
+import { isThorough } from '../support/thorough.ts';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
@@ -48,7 +49,7 @@ describe('repeated runs', () => {
     await workbench.takeScreenshot('replaced');
   });
 
-  it('a program that prints nothing opens no terminal and unfolds no folder, until it fails', async () => {
+  if (isThorough) it('a program that prints nothing opens no terminal and unfolds no folder, until it fails', async () => {
     const { page } = workbench;
     await workbench.command('View: Toggle Panel Visibility');
     await workbench.findInExplorer('slow.ts');

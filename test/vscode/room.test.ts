@@ -1,5 +1,6 @@
 // The timeline on a laptop, beside the source and between the side bar and the terminal: while a program runs, afterwards, and at a stop.
 
+import { isThorough } from '../support/thorough.ts';
 import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
@@ -87,7 +88,7 @@ it('takes the room of the source when it is maximized, and returns it', async ()
   await poll(() => timeline.evaluate(() => innerWidth)).toBeLessThan(700);
 });
 
-it('continues with F5 from the timeline, and leaves the time at the first stop out of the second one', async () => {
+if (isThorough) it('continues with F5 from the timeline, and leaves the time at the first stop out of the second one', async () => {
   await toggleBreakpoint(workbench, 16);
   await workbench.command('Debug Current File with Timeline');
   timeline = await workbench.timeline('.debug-bar li:first-child:has-text("book #1")');
@@ -105,7 +106,7 @@ it('continues with F5 from the timeline, and leaves the time at the first stop o
   await workbench.takeScreenshot('room-stop');
 });
 
-it('gives the lanes their room at a stop, where the step buttons cover no label', async () => {
+if (isThorough) it('gives the lanes their room at a stop, where the step buttons cover no label', async () => {
   expect((await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
   const covered = await timeline.evaluate(() => {
     const boxes = (selector: string): DOMRect[] => Array.from(document.querySelectorAll(selector), (each) => each.getBoundingClientRect());

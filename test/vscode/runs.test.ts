@@ -119,7 +119,7 @@ describe('runs and traces', () => {
     await workbench.clearNotifications();
   });
 
-  it('the export button of the timeline editor writes an HTML file', async () => {
+  if (isThorough) it('the export button of the timeline editor writes an HTML file', async () => {
     await closeEditors(workbench);
     await workbench.open('one.ctrace');
     await workbench.timeline();

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { readRun } from '../../src/model/stored/recordedRun.ts';
-import { isThorough } from '../support/thorough.ts';
 import { root } from '../support/vscode/server.ts';
 import { closeEditors, useSharedWorkbench } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
@@ -52,7 +51,6 @@ afterAll(async () => {
 });
 
 describe('workspaces', () => {
-  if (isThorough)
     it('with several folders, each run uses the settings of its folder, and the Runs view groups runs by folder', async () => {
       for (const { name, path: folderPath } of configuredFolders) {
         const program = await workbench.findInExplorer(`${name}.ts`);
@@ -73,7 +71,6 @@ describe('workspaces', () => {
     });
 
   // The first test also runs a program in that folder, and so do all tests of the extension host.
-  if (isThorough)
     it('with special characters in its path, programs run, and the timeline opens their source', async () => {
       await workbench.open('two words.ts');
       await workbench.command('Trace Concurrency: Run Current File');

@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { chunkKinds, containerHeaderBytes, containerMagic } from '../../../src/model/stored/container.ts';
 import { encodeContainer, endChunk, manifestChunk } from '../../../src/model/stored/encodeContainer.ts';
 import { testManifest } from '../../support/recordStream.ts';
-import { byEffort, isThorough } from '../../support/thorough.ts';
+import { byEffort, isThorough, onlyThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
 
 const work = 'async function step(n) { await null; return n }\nfor (let i = 0; i < 4000; i++) await step(i);\nsetTimeout(() => {}, 30)';
@@ -81,10 +81,9 @@ describe('info and export, without a readable trace', () => {
 });
 
 describe('info and export, with a damaged trace', () => {
-  it.each([
-    ['truncated', () => validTrace.subarray(0, validTrace.length - 300)],
+  it.each<readonly [string, () => Uint8Array]>([['truncated', () => validTrace.subarray(0, validTrace.length - 300)],
     ['damaged in the middle', () => damaged((bytes) => bytes.fill(0xff, bytes.length - 400, bytes.length - 390))],
-    ['followed by other bytes', () => Buffer.concat([validTrace, Buffer.from('more')])],
+    ...onlyThorough(['followed by other bytes', () => Buffer.concat([validTrace, Buffer.from('more')])]),
   ])('read a trace that is %s up to the damage, with a warning and exit code 0', async (_, content) => {
     const { folder, info, exported } = await runInfoAndExport(content());
     for (const result of [info, exported]) {

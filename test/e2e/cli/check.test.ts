@@ -1,5 +1,6 @@
 // `check` with a recorded program: its formats and its exit code.
 
+import { isThorough } from '../../support/thorough.ts';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, mkdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
@@ -178,7 +179,7 @@ const server = createServer((_, response) => response.writeHead(500).end()).list
     }
   });
 
-  it('reports a handled error as a warning with --to, and says in every format what was not checked', async () => {
+  if (isThorough) it('reports a handled error as a warning with --to, and says in every format what was not checked', async () => {
     const { folder, check } = await record(`process.on('unhandledRejection', () => {}); Promise.reject(new Error('x'));`);
     const toMs = Math.floor(readRecordedRun(join(folder, 'a.ctrace')).manifest.ended!.atNs / 1e6) - 1;
     for (const format of [[], ['--json'], ['--sarif'], ['--markdown']]) {

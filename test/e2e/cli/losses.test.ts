@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { onlyThorough } from '../../support/thorough.ts';
+import { onlyThorough, isThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, runCli, start, startCli } from '../../unit/cli/commandLine.ts';
 
 interface Info {
@@ -38,7 +38,7 @@ describe.each(['mapped', ...onlyThorough('buffered')])('run, with %s recording',
     expect(lost).toBe(0);
   });
 
-  it('counts the records after the maximum size of the file was reached', async () => {
+  if (isThorough) it('counts the records after the maximum size of the file was reached', async () => {
     const source = 'async function work() { await null; }\nfor (let call = 0; call < 100_000; call++) await work();\nprocess.exitCode = 7;';
     const folder = makeFolder({ 'app.mjs': source });
     const limited = ['sh', '-c', 'ulimit -f 1000; exec "$@"', 'sh', process.execPath, 'app.mjs'];

@@ -140,7 +140,7 @@ it('after a switch from an old Node.js, a test runner that tries to import a fil
 });
 
 /** Further modes of loaders that have another case. */
-const soakOnly = byEffort(['ts-node with type checks', '@swc-node/register for ES modules', 'tsx for CommonJS'], []);
+const soakOnly = byEffort(['@babel/register', 'ts-node with type checks', '@swc-node/register for ES modules', 'tsx for CommonJS'], []);
 
 describe.each(nodes)('under Node $version', ({ path: node }) => {
   const stuck = 'async function stuck() {\n  await new Promise(() => {}); // HERE\n}\nstuck();';

@@ -8,11 +8,13 @@ import { LimitedReader } from '../../support/fuzz/limitedReader.ts';
 import { type RawRecord, RecordBytes } from '../../support/fuzz/recordFormat.ts';
 import { threadRecord, traceBytes } from '../../support/fuzz/traceBytes.ts';
 import { byEffort } from '../../support/thorough.ts';
+import { without } from '../support/variants.ts';
 
 /** `npm test` reads smaller traces, in less time. */
 const scaled = (count: number): number => count / byEffort(10, 1);
 
 /** At least four times the CPU time that any of these traces needs. */
+const soakOnly = byEffort(['thousands of sleeps with thousands of tasks on the stack', 'ports that are transferred in a circle'], []);
 const reader = new LimitedReader({ cpuMs: byEffort(3000, 10_000), mb: 1500 });
 afterAll(() => reader.close());
 
@@ -233,7 +235,7 @@ it('activities share a lane when a trace has too many names', () => {
 });
 
 describe('every reader finishes a small trace with', () => {
-  it.each(Object.entries(traces))('%s', async (_, create) => {
+  it.each(without(Object.entries(traces), soakOnly))('%s', async (_, create) => {
     expect(await reader.read(traceBytes(create()))).toEqual([]);
   });
 });

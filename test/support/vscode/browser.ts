@@ -9,6 +9,7 @@ const launchArguments = [
   '--disable-gpu',
   // Without WebGL, the terminal draws with the DOM. Emulated WebGL is so slow that messages from the server queue up for minutes.
   '--disable-3d-apis',
+  '--js-flags=--single-threaded-gc',
   '--disable-quic',
   '--no-first-run',
   '--disable-background-networking',
