@@ -1,7 +1,6 @@
 // Builds a tile: everything to draw in a window of rows and time, at the level of detail of its resolution.
 
 import type { Nanoseconds } from '../model/units.ts';
-import { gatherCalls } from './calls/gatherCalls.ts';
 import { gatherCharts } from './calls/gatherCharts.ts';
 import { gatherFailures } from './calls/gatherFailures.ts';
 import { labelWaits } from './calls/labelWaits.ts';
@@ -15,10 +14,12 @@ import { gatherMarks } from './tiles/gatherMarks.ts';
 import { gatherRow } from './tiles/gatherRow.ts';
 import { gatherSpans } from './tiles/gatherSpans.ts';
 import type { Highlights } from './tiles/highlights.ts';
-import { SliceColumns, StripColumns, WaitColumns } from './tiles/rectangles.ts';
+import { CallColumns, SliceColumns, StripColumns, WaitColumns } from './tiles/rectangles.ts';
 import { TileNames } from './tiles/tileNames.ts';
 import type { TileWindow } from './tiles/tileWindow.ts';
 import type { TraceIndex } from './traceIndex.ts';
+import { endOf } from './tracks/track.ts';
+import { walkTrack } from './tracks/walkTrack.ts';
 
 /** Maximum width in pixels: wider than any screen. Limits the memory that a request can use. */
 const maxColumns = 32_768;
@@ -80,4 +81,28 @@ function windowOf(layout: RowLayout, request: TileRequest): TileWindow {
     firstRow: clampRow(request.firstRow),
     endRow: clampRow(request.endRow),
   };
+}
+
+/** A pixel with several nested slices counts if they fill most of it. O(pixels of the slices × log slices). */
+function gatherCalls(index: TraceIndex, layout: RowLayout, window: TileWindow, shown: Tile['slices']): Tile['calls'] {
+  const { slices, tasks } = index.trace;
+  const calls = new CallColumns(window);
+  shown.slice.forEach((slice, at) => {
+    const row = shown.row[at];
+    if (layout.rows[row].kind !== 'tasks' && layout.contents[row] !== 'runtime') return;
+    const nested = index.sliceTracks.atDepth(index, tasks.thread[slices.task[slice]], slices.depth[slice] + 1);
+    if (nested === undefined) return;
+    const startNs = Math.max(window.fromNs, slices.startNs.at(slice));
+    const endNs = Math.min(window.toNs, endOf(index.slices, slice));
+    const add = (item: number, from: number, to: number): void => {
+      // A recursive call can be on the same row, where it must not look like a pause of its function.
+      const isOnRow = layout.contents[row] === 'collapsed' && tasks.lane[slices.task[item]] === layout.rows[row].lane;
+      if (!isOnRow && from < endNs && to > startNs) calls.add(row, shown.hue[at], Math.max(from, startNs), Math.min(to, endNs));
+    };
+    walkTrack(nested, startNs, endNs, window.stepNs, {
+      single: add,
+      merged: (from, to, weight, longest) => weight > (to - from) / 2 && add(longest, from, to),
+    });
+  });
+  return calls.take();
 }

@@ -17,11 +17,11 @@ import {
 } from './structure.ts';
 import { visitAwait, visitForOf, visitLabeled, visitReturn, visitTry, visitYield } from './suspensions.ts';
 import type { Node, NodeOf, NodeType } from './syntax.ts';
-import { visitTypeAssertion } from './typescript/assertions.ts';
+import { skipTrivia } from './syntax.ts';
 import { visitEnum } from './typescript/enums.ts';
 import { visitExport, visitExportAssignment, visitImport, visitImportEquals } from './typescript/modules.ts';
 import { visitNamespace } from './typescript/namespaces.ts';
-import type { Visitor } from './walk.ts';
+import type { Scope, Visitor, Walk } from './walk.ts';
 
 type Visitors = { readonly [Type in NodeType]?: Visitor<NodeOf<Type>> };
 
@@ -71,4 +71,13 @@ const visitors: Visitors = {
 
 export function visitorOf(node: Node): Visitor<Node> | undefined {
   return (visitors as Readonly<Record<string, Visitor<Node>>>)[node.type];
+}
+
+function visitTypeAssertion(node: NodeOf<'TSTypeAssertion'>, parent: Node, scope: Scope, walk: Walk): void {
+  if (!walk.desugar) return walk.visit(node.expression, parent, scope);
+  const close = skipTrivia(walk.source, node.typeAnnotation.end);
+  // Without parentheses, `return <T>⏎x` would return undefined, and `() => <T>{}` would have an empty body.
+  walk.edits.replace(node.start, close + 1, '(');
+  walk.visit(node.expression, parent, scope);
+  walk.edits.insert(node.end, ')');
 }

@@ -1,15 +1,16 @@
 // The process in the integrated terminal: runs the command line, ends it with the terminal, and keeps the terminal open afterwards.
 
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, fstatSync, futimesSync, readFileSync, renameSync, rmSync, writeFileSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { lifelineVariable } from '../../host/launch/lifeline.ts';
 import { isRunning } from '../../host/runFolder/writers.ts';
 import { findProcess } from '../../host/system/processes.ts';
+import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { RunReport, TerminalRun } from './terminalRun.ts';
-import { watchOutput } from './watchOutput.ts';
 
+const resetColors = '\u001b[0m';
 const run = JSON.parse(process.argv[2] ?? '{}') as TerminalRun;
 const watchIntervalMs = 500;
 const pollMs = 50;
@@ -107,3 +108,21 @@ child.on('error', (error) => {
   clearInterval(outputPoll);
   report({ code: 125, signal: null });
 });
+
+/**
+ * Returns a function that checks whether any process has written to the terminal since this call. It uses the modification time of the
+ * device. Where writing does not change that time, as on Windows, the function always returns true.
+ */
+function watchOutput(descriptor: number): () => boolean {
+  const hasOutput = (): boolean => fstatSync(descriptor).mtimeMs !== 0;
+  try {
+    futimesSync(descriptor, 0, 0);
+    writeSync(descriptor, resetColors);
+    if (!hasOutput()) return () => true;
+    futimesSync(descriptor, 0, 0);
+  } catch {
+    return () => true;
+  }
+  // It throws once the terminal is closed.
+  return () => valueOrNull(hasOutput) ?? false;
+}
