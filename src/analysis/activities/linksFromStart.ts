@@ -1,4 +1,4 @@
-// Links the tasks that were created right after the start of a test or request, once per trace.
+// Links the tasks that were created right after the start of a test or request, once per trace. No record connects the two.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
@@ -9,7 +9,26 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { isThrottled, threadHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { type ActivityLink, activitiesOf } from './activityLink.ts';
+import { spansByThread } from '../time/spansByThread.ts';
+
+/**
+ * - `certain`: the task was created right after the start, and the thread records everything that could have come between
+ * - `presumed`: its time fits, and no recorded work contradicts
+ * - `possible`: its time fits, but other work came between, or could fit as well
+ */
+type Basis = 'certain' | 'presumed' | 'possible';
+
+export interface ActivityLink {
+  readonly task: TaskIndex;
+  /** −1 if there is none, or if an async function has called the task. */
+  readonly span: SpanIndex;
+  readonly basis: Basis;
+  /** If only a first part of the task belongs to the activity: the end of that part. */
+  readonly untilNs?: Nanoseconds;
+}
+
+/** By thread, in the order of their starts. */
+export const activitiesOf: ReturnType<typeof spansByThread> = spansByThread('test', 'request');
 
 /** A throttled thread has no records of most other work in between. */
 const maxDelayNs = { throttled: 300_000, other: 1e9 };

@@ -7,11 +7,10 @@ import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { isWatched } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../time/spansByThread.ts';
-import type { ActivityLink } from './activityLink.ts';
 import { linksFromEnd } from './linksFromEnd.ts';
-import { lastOpenAt, linksFromStart } from './linksFromStart.ts';
+import { type ActivityLink, lastOpenAt, linksFromStart } from './linksFromStart.ts';
 
-export { linkOfTask as activityOfTask } from './linksFromStart.ts';
+export { type ActivityLink, activitiesOf, linkOfTask as activityOfTask } from './linksFromStart.ts';
 
 /** At level `watch`, the start of a request may lack records, so the search for an answered one begins at its end. */
 export function tasksOfActivity(trace: Trace, span: SpanIndex): readonly ActivityLink[] {

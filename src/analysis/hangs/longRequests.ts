@@ -7,7 +7,7 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
-import { activitiesOf } from '../activities/activityLink.ts';
+import { activitiesOf } from '../activities/taskActivities.ts';
 import { isUnanswered, type LastHandler, lastHandlersOf, openWaitOfRequest, requestOf } from '../requests/unanswered.ts';
 import { placeOf } from './describeWaits.ts';
 import { isLong, type LongWait, timeSince, usualFactor } from './longWait.ts';

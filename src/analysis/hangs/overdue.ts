@@ -6,8 +6,7 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
-import { activitiesOf } from '../activities/activityLink.ts';
-import { activityOfTask } from '../activities/taskActivities.ts';
+import { activitiesOf, activityOfTask } from '../activities/taskActivities.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { seenUntil } from '../traceEnd.ts';
 

@@ -4,7 +4,7 @@ import type { SourceIndex, SpanIndex, ThreadIndex, WaitIndex } from '../../model
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
-import { activitiesOf } from '../activities/activityLink.ts';
+import { activitiesOf } from '../activities/taskActivities.ts';
 import { chainOf, waitOfHandler } from '../hangs/describeOpenRequests.ts';
 import { openObstacles } from '../hangs/lastingObstacles.ts';
 import { hasLastingCall } from '../hangs/obstacleVictims.ts';

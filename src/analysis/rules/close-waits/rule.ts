@@ -8,7 +8,7 @@ import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
-import { activitiesOf } from '../../activities/activityLink.ts';
+import { activitiesOf } from '../../activities/taskActivities.ts';
 import { nearestUserCode } from '../../causes/nearestUserCode.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';

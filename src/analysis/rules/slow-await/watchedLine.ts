@@ -5,7 +5,7 @@ import { lastWaitEndedBy } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { type SpanKind, spanKinds, waitReasons } from '../../../model/vocabulary.ts';
-import type { ActivityLink } from '../../activities/activityLink.ts';
+import type { ActivityLink } from '../../activities/taskActivities.ts';
 import { extendChain, type WaitChain } from '../../path/pathSteps.ts';
 import { dominantLine, type SlowLine, withoutWrappers } from './slowestLine.ts';
 
