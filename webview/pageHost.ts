@@ -26,6 +26,7 @@ export function createPageHost(page: () => BlobPart[]): ViewHost {
     },
     saveNote: async (change) => localStorage.setItem(notesKey, JSON.stringify(applyNoteChange(readStorage(), change))),
     sharing: createPageSharing(page),
+    saveSvg: (text) => download([text], 'image/svg+xml', '.svg'),
     compare: null,
     lookCloser: null,
     editor: null,
@@ -65,16 +66,19 @@ function createPageSharing(page: () => BlobPart[]): Sharing {
   const linked = (): string | null => new URLSearchParams(location.hash.slice(1)).get('view');
   return {
     linkTo: (view) => new URL(`#${new URLSearchParams({ view })}`, location.href).href,
-    saveFile(view) {
-      const href = URL.createObjectURL(new Blob([...page(), viewElement(view)], { type: 'text/html' }));
-      const name = /([\w.-]+?)(-shared)?\.html$/.exec(location.pathname.replaceAll('%20', '-'))?.[1] ?? 'timeline';
-      element('a', { href, download: `${name}-shared.html` }).click();
-      URL.revokeObjectURL(href);
-    },
+    saveFile: (view) => download([...page(), viewElement(view)], 'text/html', '-shared.html'),
     onView(show) {
       const showIfPresent = (view: string | null): void => void (view !== null && show(view));
       showIfPresent(linked() ?? document.getElementById('view')?.textContent ?? null);
       addEventListener('hashchange', () => showIfPresent(linked()));
     },
   };
+}
+
+/** The file has the name of the page, with another ending. */
+function download(parts: BlobPart[], type: string, ending: string): void {
+  const href = URL.createObjectURL(new Blob(parts, { type }));
+  const name = /([\w.-]+?)(-shared)?\.html$/.exec(location.pathname.replaceAll('%20', '-'))?.[1] ?? 'timeline';
+  element('a', { href, download: name + ending }).click();
+  URL.revokeObjectURL(href);
 }

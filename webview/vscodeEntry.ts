@@ -84,6 +84,7 @@ function createEditorHost(live: LiveSource | null, { notes: savedNotes, canStop 
     savedNotes,
     saveNote: async (change) => post({ kind: 'saveNote', change }),
     sharing: { linkTo: () => null, saveFile: (shared) => post({ kind: 'share', view: shared }), onView: () => undefined },
+    saveSvg: (text) => post({ kind: 'saveSvg', text }),
     compare: () => post({ kind: 'compare' }),
     lookCloser: () => post({ kind: 'lookCloser' }),
     editor: { canStop, run: (kind) => post({ kind }) },

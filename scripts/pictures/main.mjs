@@ -11,11 +11,11 @@ import { ensureChromium } from '../ensureChromium.mjs';
 import { editorPictures } from './editorPictures.mjs';
 import { deleteRecordings } from './recordings.mjs';
 import { samplePictures } from './samplePictures.mjs';
-import { templatePictures } from './templatePictures.mjs';
+import { election, templatePictures } from './templatePictures.mjs';
 import { toWebp } from './toWebp.mjs';
 
 /** Each function takes the browser, and resolves to a PNG. */
-const pictures = { ...samplePictures, ...editorPictures, ...templatePictures };
+const pictures = { ...samplePictures, ...editorPictures, ...templatePictures, election };
 
 const { values, positionals } = parseArgs({ options: { reuse: { type: 'boolean' } }, allowPositionals: true });
 const names = positionals.length > 0 ? positionals : Object.keys(pictures);

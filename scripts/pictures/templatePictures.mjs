@@ -1,7 +1,7 @@
 // The picture of each template: the threads of its example, during the story in its README.
 
 import { recordTemplate } from './recordings.mjs';
-import { openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
+import { openMessages, openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
 
 const threadRows = '.row[data-kind=thread]';
 const marks = ({ mark }) => mark === 'performance.mark';
@@ -31,3 +31,11 @@ async function showThreads(browser, name) {
 }
 
 export const templatePictures = Object.fromEntries(Object.keys(subjects).map((name) => [name, (browser) => showThreads(browser, name)]));
+
+/** The picture of docs/nodes.md. */
+export async function election(browser) {
+  const page = await openMessages(browser, recordTemplate('raft'), { width: 1400, height: 680 });
+  await page.locator('.diagram-tools input').fill('leader · term 2');
+  await page.keyboard.press('Enter');
+  return takeScreenshot(page);
+}

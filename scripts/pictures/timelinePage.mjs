@@ -23,6 +23,14 @@ export async function openTimeline(browser, trace, { width, height, scale = 1, z
   return page;
 }
 
+/** For a run that opens with the Messages view. */
+export async function openMessages(browser, trace, viewport) {
+  const page = await browser.newPage({ viewport, colorScheme: 'dark', reducedMotion: 'reduce' });
+  await page.goto(pathToFileURL(exportTrace(trace, 'html')).href);
+  await page.locator('.message-names').waitFor();
+  return page;
+}
+
 function viewOf(trace, isShown) {
   const lines = readFileSync(exportTrace(trace, 'ndjson'), 'utf8').trim().split('\n');
   const [{ startedAt }, ...items] = lines.map((line) => JSON.parse(line));

@@ -31,11 +31,29 @@ export function familyKey(trace: ThreadTables, thread: ThreadIndex): string {
   return `${trace.threads[thread].threadId === 0 ? 'process' : 'worker'} ${familyName(trace, thread)}`;
 }
 
-/** The program's process comes first. Threads often start in another order than the program has created and numbered them. */
-export function inOrderOfCreation({ threads }: ThreadTables): readonly ThreadIndex[] {
+/**
+ * The program's process comes first. Threads often start in another order than the program has created and numbered them.
+ * A restarted node follows its earlier thread.
+ */
+export function inOrderOfCreation(trace: ThreadTables): readonly ThreadIndex[] {
+  const { threads } = trace;
+  const lives = livesOf(trace);
   const rank = (thread: ThreadIndex): number => (threads[thread].pid === threads[0].pid ? -1 : threads[thread].pid);
-  return [...threads.keys()].sort((a, b) => rank(a) - rank(b) || threads[a].threadId - threads[b].threadId);
+  const compare = (a: ThreadIndex, b: ThreadIndex): number => rank(a) - rank(b) || threads[a].threadId - threads[b].threadId || a - b;
+  return [...threads.keys()].sort((a, b) => compare(lives[a].first, lives[b].first) || lives[a].restarts - lives[b].restarts);
 }
+
+/** By thread: the first thread of its node, and the number of restarts since. */
+export const livesOf: (trace: ThreadTables) => readonly { readonly first: ThreadIndex; readonly restarts: number }[] = oncePerTrace(
+  ({ threads }: ThreadTables) => {
+    const lives = threads.map((_, first) => ({ first, restarts: 0 }));
+    for (const thread of [...threads.keys()].sort((a, b) => threads[a].startNs - threads[b].startNs)) {
+      const before = lives[threads[thread].node?.predecessor ?? -1];
+      if (before !== undefined) lives[thread] = { first: before.first, restarts: before.restarts + 1 };
+    }
+    return lives;
+  },
+);
 
 /** Without the suffix that makes the names of lanes unique. */
 function recordedName({ lanes, threads, header }: ThreadTables, thread: ThreadIndex): string {
@@ -53,10 +71,12 @@ function isTestRunner(command: readonly string[]): boolean {
 }
 
 const namesOf = oncePerTrace((trace: ThreadTables): readonly string[] => {
-  const names = trace.threads.map((_, thread) => recordedName(trace, thread));
+  const names = trace.threads.map(({ node }, thread) => node?.name || recordedName(trace, thread));
+  const lives = livesOf(trace);
+  const firsts = inOrderOfCreation(trace).filter((thread) => lives[thread].restarts === 0);
   const taken = new Set(names);
   const lastOrdinals = new Map<string, number>();
-  for (const [name, threads] of Map.groupBy(inOrderOfCreation(trace), (thread) => names[thread])) {
+  for (const [name, threads] of Map.groupBy(firsts, (thread) => names[thread])) {
     if (threads.length === 1) continue;
     const stem = name.replace(extension, '');
     const prefix = /\d$/.test(stem) ? `${stem} #` : `${stem} `;
@@ -67,5 +87,5 @@ const namesOf = oncePerTrace((trace: ThreadTables): readonly string[] => {
       names[thread] = prefix + ordinal;
     }
   }
-  return names;
+  return lives.map(({ first, restarts }) => (restarts === 0 ? names[first] : `${names[first]} (restart ${restarts})`));
 });

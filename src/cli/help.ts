@@ -76,7 +76,8 @@ Options (must come before the program)
   --level L      full, watch (requests, long waits, stalls and errors), or auto
                  (default: full, then watch in threads that stay very busy).
   --no-output    Do not record what the program prints, nor the messages of
-                 its errors
+                 its errors. Includes --no-names
+  --no-names     Do not record the names of messages, nor annotations
   --write-mode mapped|buffered
                  If the program is killed, "mapped" loses no records, and
                  "buffered" loses up to 64 KiB per thread. Default: mapped, or
@@ -116,7 +117,8 @@ Options
   --live-edit  Also record functions that are already loaded, where V8 can
                replace them. Blocks the process for seconds, and may crash it
 
---level, --no-output, --write-mode, --keep, --limit, --rate, --save-on and
+--level, --no-output, --no-names, --write-mode, --keep, --limit, --rate,
+--save-on and
 --paused work as for "run".
 `;
 
@@ -144,6 +146,9 @@ the report also lists what has been waiting unusually long.
   --sarif      Print a SARIF 2.1.0 log, for example for GitHub code scanning
   --markdown   Print at most 2,000 tokens of Markdown, for CI or a coding agent
   --ignore A,B Do not report the findings of these rules
+  --invariants FILE
+               Also check the functions that FILE exports, on each consistent
+               cut of the states that the nodes have published
   --what-if FILE:LINE
                Predict how much earlier the run would end if the waits at
                this line were half as long

@@ -28,6 +28,10 @@ export interface Settings {
   readonly startPaused: boolean;
   /** Whether to record what programs print. */
   readonly recordOutput: boolean;
+  /** Whether to record the names of messages, and annotations. */
+  readonly recordNames: boolean;
+  /** The file with the invariants, relative to the workspace folder; empty if not set. */
+  readonly invariants: string;
   /** The number of schedules that a search for a failure tries. */
   readonly exploreRuns: number;
   /** Whether these schedules run in the project's folder instead of in copies. */
@@ -53,6 +57,8 @@ export function parseSettings(getValue: (name: string) => unknown): Settings {
     limits: { keep: text('keep'), limit: text('limit'), rate: text('rate') },
     startPaused: getValue('startPaused') === true,
     recordOutput: getValue('recordOutput') !== false,
+    recordNames: getValue('recordNames') !== false,
+    invariants: text('invariants'),
     exploreRuns: asCount(getValue('explore.runs')) || defaultRuns,
     exploreInPlace: getValue('explore.inPlace') === true,
   };

@@ -12,6 +12,8 @@ interface ExportFormat {
 const rows = {
   html: { label: 'HTML', extension: 'html', description: 'Interactive timeline in one file that opens in a browser' },
   ndjson: { label: 'NDJSON', extension: 'ndjson', description: 'One JSON object per line, with vector clocks' },
+  svg: { label: 'SVG', extension: 'svg', description: 'Picture of the nodes and their messages' },
+  mermaid: { label: 'Mermaid', extension: 'mmd', description: 'Sequence diagram of the messages, for Markdown' },
 } as const;
 
 export type ExportFormatName = keyof typeof rows;

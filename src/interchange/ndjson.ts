@@ -22,13 +22,14 @@ import {
 } from '../model/vocabulary.ts';
 import { eventsByTime } from './eventsByTime.ts';
 import { NdjsonText } from './ndjsonText.ts';
+import { nodeLines } from './nodeLines.ts';
 
 /** Of the export, which only gains lines and fields. */
 const ndjsonVersion = 1;
 
 /**
  * Yields the export line by line, including line breaks: the trace, lanes (parents first), tasks, slices, waits, events in order
- * of time with their vector clocks, messages, spans, observations, counters, other texts. O(events × threads in the past of an event).
+ * of time with their vector clocks, messages, nodes, spans, observations, counters, other texts. O(events × threads in the past of an event).
  */
 export function* exportNdjson(trace: Trace): Generator<string, void> {
   const text = new NdjsonText(trace);
@@ -39,6 +40,7 @@ export function* exportNdjson(trace: Trace): Generator<string, void> {
   yield* waitLines(trace, text);
   yield* eventLines(trace, text);
   yield* messageLines(trace, text);
+  yield* nodeLines(trace, text);
   yield* spanLines(trace, text);
   yield* observationLines(trace, text);
   yield* counterLines(trace, text);
@@ -146,7 +148,7 @@ function* messageLines(trace: Trace, text: NdjsonText): Generator<string, void> 
     yield `{"type":"message","id":"m${message}","transport":"${transports[messages.transport[message]]}"` +
       `,"send":${text.event(messages.send[message])},"receive":${text.event(messages.receive[message])}` +
       `,"bytes":${bytes < 0 ? 'null' : bytes},"name":${text.string(messages.name[message])}${statusField(messages.status[message])}` +
-      `,"reason":"${unmatchedReasons[messages.reason[message]]}","peer":${text.string(messages.peer[message])}}\n`;
+      `,"reason":"${unmatchedReasons[messages.reason[message]]}","peer":${text.string(messages.peer[message])},"basis":"connection"}\n`;
   }
 }
 

@@ -22,6 +22,7 @@ export type ViewMessage =
   | { readonly kind: 'saveNote'; readonly change: NoteChange }
   /** Exports an HTML file that opens with this view, which is JSON. */
   | { readonly kind: 'share'; readonly view: string }
+  | { readonly kind: 'saveSvg'; readonly text: string }
   | { readonly kind: 'compare' }
   | { readonly kind: 'lookCloser' }
   | { readonly kind: 'stop' }
@@ -70,6 +71,7 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   shown: shape({ id: isIndex, at: isIndex, total: isIndex }),
   saveNote: shape({ change: isNoteChange }),
   share: shape({ view: text(10_000_000) }),
+  saveSvg: shape({ text: text(10_000_000) }),
   compare: isRecord,
   lookCloser: isRecord,
   stop: isRecord,

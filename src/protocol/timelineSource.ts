@@ -5,6 +5,7 @@
 
 import type { Comparison } from '../analysis/diff/difference.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
+import type { Diagram, DiagramOptions, DiagramSlice, Extent } from '../layout/diagram/diagram.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
 import { maxPinnedRows, type RowOptions } from '../layout/rows/rowLayout.ts';
 import type { DebugPosition, TaskAddress } from '../model/contract/debugging.ts';
@@ -32,6 +33,7 @@ import {
   text,
 } from './checks.ts';
 import type { BreakpointOffer } from './debugMessages.ts';
+import { type DiagramFocus, type FocusTarget, type InvariantLine, isDiagramOptions, isFocusTarget } from './diagramFocus.ts';
 import type { RunStory } from './runStory.ts';
 import { isSelection, type Phrase, type Selection } from './selection.ts';
 import type { SiteTiming } from './siteTiming.ts';
@@ -93,6 +95,11 @@ export interface TimelineSource {
   runStory(): Promise<RunStory>;
   /** The tasks and waits at a source location: the first `limit` in order of time. */
   findBySource(range: SourceRange, limit: number): Promise<SourceMatches>;
+  /** The space-time diagram of the Messages view. Its points have other indexes after the trace has grown. */
+  diagram(options: DiagramOptions): Promise<Diagram & { readonly invariants: readonly InvariantLine[] }>;
+  diagramSlice(options: DiagramOptions, range: Extent): Promise<DiagramSlice>;
+  /** Null if there is no such point. */
+  diagramFocus(options: DiagramOptions, target: FocusTarget): Promise<DiagramFocus | null>;
 }
 
 const directions = ['next', 'previous'] as const;
@@ -140,6 +147,9 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   siteTimings: [],
   findings: [],
   runStory: [],
+  diagram: [isDiagramOptions],
+  diagramSlice: [isDiagramOptions, shape({ fromX: isNumber, toX: isNumber })],
+  diagramFocus: [isDiagramOptions, isFocusTarget],
   findBySource: [
     shape({ files: listOf(text(), 10), line: isIndex, body: nullOr(shape({ firstLine: isIndex, lastLine: isIndex })) }),
     isLimit,
@@ -167,6 +177,8 @@ export interface Overview {
     readonly lost: number;
     readonly lostAtMost: number;
   };
+  /** Set if a new view opens with the Messages view. */
+  readonly isAboutMessages?: true;
   /** The event that saved the trace; null if there is none. */
   readonly trigger: Trigger | null;
   /** True while only the first part of the trace has been loaded. */

@@ -3,6 +3,9 @@
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { Occasion } from '../analysis/findings/rule.ts';
 import { isStop } from '../analysis/handles/stoppedProcesses.ts';
+import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
+import { graphOf } from '../analysis/nodes/graphOf.ts';
+import { fateCode } from '../analysis/nodes/nodeGraph.ts';
 import { isIdleServer } from '../analysis/path/endsArbitrarily.ts';
 import { totalTime } from '../analysis/path/pathParts.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
@@ -41,7 +44,12 @@ export function headlineOf(trace: Trace, findings: readonly Finding[], parts: re
   if (passed > 0) return describePassed(trace, translateCount(passed, 'test passed', 'tests passed'));
   const requests = wasInterrupted(trace) ? describeRequests(trace) : describeFailedRequests(trace, minFailedShare);
   // A wrong result matters more than where the time went.
-  return headlineFor('result', trace, findings.filter(needsAction)) ?? requests ?? explainDuration(duration, durationNs, parts);
+  return (
+    headlineFor('result', trace, findings.filter(needsAction)) ??
+    describeMessages(trace) ??
+    requests ??
+    explainDuration(duration, durationNs, parts)
+  );
 }
 
 function describePassed(trace: Trace, tests: string): string {
@@ -106,10 +114,28 @@ function describeStop(trace: Trace, findings: readonly Finding[]): string | null
   const duration = formatDuration(trace.header.durationNs);
   return (
     headlineFor('stop', trace, findings.filter(needsAction)) ??
+    describeMessages(trace) ??
     describeRequests(trace) ??
     headlineFor('wait', trace, findings) ??
     (isIdleServer(trace) ? t('Listened without a request, and was stopped after {0}', duration) : null)
   );
+}
+
+/** Null unless the run is about its messages. Counts those that have a name, as the Messages view does at first. */
+function describeMessages(trace: Trace): string | null {
+  if (!isAboutMessages(trace)) return null;
+  const { messages } = graphOf(trace);
+  const nodes = new Set<number>();
+  let [count, lost] = [0, 0];
+  for (let message = 0; message < messages.count; message++) {
+    if (messages.name[message] === 0) continue;
+    nodes.add(messages.from[message]).add(messages.to[message]).delete(-1);
+    count++;
+    if (messages.fate[message] === fateCode.lost) lost++;
+  }
+  if (count === 0) return null;
+  const lead = t('{0} among {1}', translateCount(count, 'message', 'messages'), translateCount(nodes.size, 'node', 'nodes'));
+  return lost === 0 ? lead : t('{0}, {1} not delivered', lead, formatCount(lost));
 }
 
 function describeRequests(trace: Trace): string | null {

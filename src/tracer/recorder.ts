@@ -151,7 +151,7 @@ export class Recorder extends TaskRecorder {
     return writer.endpoints;
   }
 
-  /** `site`: where the error was created; 0 if unknown, or if the mark is about something else. */
+  /** `site`: where the mark was made, or its error was created; 0 if unknown. */
   mark(kind: number, text: string, site = 0): void {
     const short = truncate(text);
     if (site !== 0) this.begin().createdAt(site);

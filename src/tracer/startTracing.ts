@@ -20,7 +20,9 @@ import { installPerformanceMarks } from './marks/performanceMarks.ts';
 import { installMessages } from './messages/installMessages.ts';
 import { Listeners } from './messages/listeners.ts';
 import type { SharedMemoryTracker } from './messages/messageRecorder.ts';
+import { MessageNames } from './messages/names/messageNames.ts';
 import { stdioFileIds } from './messages/pipeIdentity.ts';
+import { installNodes } from './nodes/installNodes.ts';
 import { withObstacles } from './obstacles/obstacleProbe.ts';
 import { Obstacles } from './obstacles/obstacles.ts';
 import { guarded } from './patching/patchMethod.ts';
@@ -84,6 +86,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     afterActivity: () => {
       stacks?.handles.recordChanges();
       obstacles.recordChanges();
+      recordTitle?.();
       const awaitsResponse = requests?.checkOpen() === true;
       levels?.update();
       counters?.sample();
@@ -127,7 +130,9 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   if (contract.limits.saveOn !== undefined) attempt('user changes', () => installUserChange(contract.folder, note, registerPatch));
   attempt('cancelled timers', () => installTimerCancels(recorder, timeout, registerPatch));
   if (contract.recordsOutput) attempt('output', () => installOutputMarks(recorder, registerPatch));
-  attempt('performance marks', () => installPerformanceMarks(recorder, registerPatch, contract.recordsOutput));
+  const currentSite = (key: string): number => stacks?.currentSite(key) ?? 0;
+  attempt('performance marks', () => installPerformanceMarks(recorder, registerPatch, contract.recordsOutput, currentSite));
+  const recordTitle = contract.recordsNames ? attempt('annotations', () => installNodes(recorder, currentSite)) : undefined;
   attempt('failures', () =>
     installFailureMarks(recorder, registerPatch, createFailureHandlers(loading, obstacles), contract.recordsOutput),
   );
@@ -162,6 +167,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
       registerPatch,
       memory: memory ?? untracedMemory,
       listeners,
+      names: contract.recordsNames ? new MessageNames(recorder) : undefined,
       externalPipes,
       onStreamClose: (handle) => requests?.closing(handle),
       onConnectionEnd: (handle, key) => stacks?.onConnectionEnd(handle, key),
@@ -173,6 +179,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   );
   recorder.beforeEnd = () => {
     requests?.end();
+    guarded(() => recordTitle?.());
     // At level `watch`, only this sample shows the work of the last callbacks.
     if (recorder.journal !== undefined) guarded(() => counters?.sample());
   };

@@ -19,6 +19,7 @@ import { outlineOf } from './causes/outline.ts';
 import { checkSelection } from './checkSelection.ts';
 import { asyncStackOf, findTask, findThread, latestStepOf } from './debugTasks.ts';
 import { describe } from './detail/describe.ts';
+import { createDiagramSource } from './diagram/diagramSource.ts';
 import { findBySource } from './findBySource.ts';
 import { locateSelection } from './locate.ts';
 import { minimapOf } from './minimap.ts';
@@ -48,6 +49,7 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     area === null ? wholeScope(current().index.trace) : statisticsScopeOf(current().index.trace, layout(), area);
   // All methods are async, so that errors reject the promise and are never thrown synchronously.
   return {
+    ...createDiagramSource(current),
     whenComplete: async () => false,
     load: async () => null,
     overview: async () => overviewOf(current().index.trace, current().origin),

@@ -4,6 +4,7 @@ import type { ClockIndex } from '../analysis/clocks/clocks.ts';
 import { indexClocks } from '../analysis/clocks/clocks.ts';
 import { Computation } from '../analysis/pausable.ts';
 import { TraceIndex } from '../layout/traceIndex.ts';
+import type { Invariant } from '../model/trace/nodes.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Findings } from './findings.ts';
 import { createFindings } from './findings.ts';
@@ -19,6 +20,13 @@ interface Analyses {
   searches?: readonly Search[];
 }
 
+let invariants: readonly Invariant[] = [];
+
+/** For all traces that this thread opens afterwards. */
+export function setInvariants(predicates: readonly Invariant[]): void {
+  invariants = predicates;
+}
+
 export class OpenTrace {
   readonly index: TraceIndex;
   readonly origin: TraceOrigin;
@@ -27,7 +35,7 @@ export class OpenTrace {
 
   /** @param earlier - an earlier snapshot of the same trace, which can't be used afterwards */
   constructor(trace: Trace, origin: TraceOrigin, earlier?: OpenTrace) {
-    this.index = new TraceIndex(trace, earlier?.index);
+    this.index = new TraceIndex(invariants.length === 0 ? trace : Object.assign(trace, { invariants }), earlier?.index);
     this.origin = origin;
     // Analyses read all rows, as matching messages does. They are repeated only as often as that.
     this.#analyses = earlier?.index.trace.messages === trace.messages ? earlier.#analyses : {};

@@ -1,5 +1,6 @@
 // The overview of a trace: title, counts, how the program ended, and missing data.
 
+import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
 import { baseName } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { LaneKind } from '../model/vocabulary.ts';
@@ -35,6 +36,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
       lost: header.lost,
       lostAtMost: header.lostAtMost,
     },
+    ...(isAboutMessages(trace) && { isAboutMessages: true }),
     trigger: header.trigger ?? null,
     isPartial,
     numbering,

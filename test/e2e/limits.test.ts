@@ -1,6 +1,5 @@
 // Partial recordings, by age, size or rate limits or by pausing: programs behave the same when traced, and the trace reports the gaps.
 
-import { onlyThorough } from '../support/thorough.ts';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, writeFileSync } from 'node:fs';
@@ -8,6 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { RecordCount } from '../../src/host/runFolder/countRecords.ts';
 import { nodes } from '../support/nodes.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { record } from './support/record.ts';
 import { commandLine, exportLinesOf, type Line, makeFolder, run } from './support/runs.ts';
 
@@ -69,21 +69,22 @@ function findWrongMatches(lines: readonly Line[]): readonly Line[] {
 
 describe.each(nodes)('limits under Node $version', ({ path }) => {
   // The time to keep must be much longer than it takes to end the threads, or it contains no messages.
-  it.each<readonly [string, number]>([['--keep=5s', 75], ...onlyThorough(['--limit=1MB', 0]),
-    ['--rate=20k', 15],
-  ])('with %s, the trace reports its gaps and matches the remaining messages correctly', async (option, slowRounds) => {
-    const ending = await record([option, 'program.mjs', String(slowRounds)], { node: path, cwd: createFolder(program) });
-    expect({ stdout: ending.stdout, stderr: ending.stderr, code: ending.code }).toEqual({ stdout: expectedOutput, stderr: '', code: 0 });
-    const lines = exportLinesOf(ending.trace, 'trace', 'task', 'event', 'message');
-    const header = lines[0];
-    expect(header.lost ?? header.lostAtMost).toBeLessThanOrEqual(65_536);
-    expect(Number(header.dropped)).toBeGreaterThan(10_000);
-    expect(header.gaps).toContainEqual(expect.stringMatching(/^The main thread .*: \d+ records .* were dropped/));
-    expect(linesOfType(lines, 'message').some(({ send, receive }) => send !== null && receive !== null)).toBe(true);
-    expect(findWrongMatches(lines)).toEqual([]);
-    const named = linesOfType(lines, 'task').filter((task) => task.name === 'think');
-    expect(named.length).toBeGreaterThan(100);
-  });
+  it.each<readonly [string, number]>([['--keep=5s', 75], ...onlyThorough(['--limit=1MB', 0]), ['--rate=20k', 15]])(
+    'with %s, the trace reports its gaps and matches the remaining messages correctly',
+    async (option, slowRounds) => {
+      const ending = await record([option, 'program.mjs', String(slowRounds)], { node: path, cwd: createFolder(program) });
+      expect({ stdout: ending.stdout, stderr: ending.stderr, code: ending.code }).toEqual({ stdout: expectedOutput, stderr: '', code: 0 });
+      const lines = exportLinesOf(ending.trace, 'trace', 'task', 'event', 'message');
+      const header = lines[0];
+      expect(header.lost ?? header.lostAtMost).toBeLessThanOrEqual(65_536);
+      expect(Number(header.dropped)).toBeGreaterThan(10_000);
+      expect(header.gaps).toContainEqual(expect.stringMatching(/^The main thread .*: \d+ records .* were dropped/));
+      expect(linesOfType(lines, 'message').some(({ send, receive }) => send !== null && receive !== null)).toBe(true);
+      expect(findWrongMatches(lines)).toEqual([]);
+      const named = linesOfType(lines, 'task').filter((task) => task.name === 'think');
+      expect(named.length).toBeGreaterThan(100);
+    },
+  );
 });
 
 describe('pause and resume', () => {

@@ -58,10 +58,11 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
     expect(maxOf(lines, 'memory', 'memory')).toBeGreaterThan(10e6);
   });
 
-  if (isThorough) it('counts runnable threads if there are more threads than CPUs', async () => {
-    const lines = exportLines((await record(['machine/crowd.mjs'], { node: path })).trace);
-    expect(maxOf(lines, 'CPU', 'runnable')).toBeGreaterThan(0.5);
-  });
+  if (isThorough)
+    it('counts runnable threads if there are more threads than CPUs', async () => {
+      const lines = exportLines((await record(['machine/crowd.mjs'], { node: path })).trace);
+      expect(maxOf(lines, 'CPU', 'runnable')).toBeGreaterThan(0.5);
+    });
 
   it('eight tasks in the libuv thread pool occupy its four threads, and four are queued', async () => {
     const { trace } = await record(['machine/pool.mjs'], { node: path });

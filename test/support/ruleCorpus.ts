@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import type { Finding } from '../../src/analysis/findings/finding.ts';
+import { loadInvariants } from '../../src/host/traces/loadInvariants.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { LevelOption } from '../../src/model/contract/levels.ts';
 import { translateText } from '../../src/text/translate.ts';
@@ -25,6 +26,7 @@ export const corpus: readonly string[] = readdirSync(corpusFolder).flatMap((rule
 
 /** The first line of a program that needs options. */
 const nodeOptions = /^\/\/ NODE_OPTIONS=(?<NODE_OPTIONS>.*)/;
+const invariantsOption = /^\/\/ --invariants ([^\s,]+)/;
 /** What a program prints when it hangs. */
 const stopRequest = 'stop me';
 /** After a program has asked to be stopped. Rules ignore shorter waits when a program is stopped. */
@@ -106,7 +108,11 @@ export async function findingsOf(
   const env = { ...process.env, ...nodeOptions.exec(source)?.groups };
   const args = ['--level', level, file];
   const trace = isStopped ? await recordUntilStopped(args, node, cwd) : (await record(args, { node, cwd, env })).trace;
-  const findings = collectFindings(loadTrace(trace).trace);
+  const invariants = invariantsOption
+    .exec(source)
+    ?.slice(1)
+    .flatMap((path) => loadInvariants(join(corpusFolder, dirname(program), path)));
+  const findings = collectFindings(Object.assign(loadTrace(trace).trace, { invariants }));
   for (const folder of [cwd, dirname(trace)]) rmSync(folder, { recursive: true, force: true });
   return findings;
 }

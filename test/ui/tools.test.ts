@@ -128,15 +128,16 @@ if (isThorough)
     expect(await page.getByRole('treeitem', { name: 'watchForChanges' }).count()).toBe(0);
   });
 
-if (isThorough) it('a restored tab shows its selected area and its two compared items', async () => {
-  const { startedAt, numbering } = await openRun(sampleRun, async () => {})().overview();
-  const place = { window: { fromNs: 0, toNs: 1e9 }, scrollTop: 0, following: false, rowOptions: defaultRowOptions };
-  const selected = {
-    range: { fromNs: 1e8, toNs: 3e8, rows: null },
-    reference: { kind: 'slice', index: 1 },
-    selection: { kind: 'slice', index: 2 },
-  } as const;
-  const page = await openRunPage(fixture, sampleRun, { savedView: { ...place, ...selected, startedAt, numbering, version: 2 } });
-  await page.getByRole('button', { name: 'Stop comparing' }).waitFor();
-  await page.locator('[data-page=area]', { hasText: '200 ms of all threads' }).waitFor({ state: 'attached' });
-});
+if (isThorough)
+  it('a restored tab shows its selected area and its two compared items', async () => {
+    const { startedAt, numbering } = await openRun(sampleRun, async () => {})().overview();
+    const place = { window: { fromNs: 0, toNs: 1e9 }, scrollTop: 0, following: false, rowOptions: defaultRowOptions };
+    const selected = {
+      range: { fromNs: 1e8, toNs: 3e8, rows: null },
+      reference: { kind: 'slice', index: 1 },
+      selection: { kind: 'slice', index: 2 },
+    } as const;
+    const page = await openRunPage(fixture, sampleRun, { savedView: { ...place, ...selected, startedAt, numbering, version: 2 } });
+    await page.getByRole('button', { name: 'Stop comparing' }).waitFor();
+    await page.locator('[data-page=area]', { hasText: '200 ms of all threads' }).waitFor({ state: 'attached' });
+  });

@@ -25,44 +25,44 @@ useSharedWorkbench((shared) => {
 
 describe('external runs', () => {
   // A second window costs as much as ten other tests.
-    it('with two windows, each shows the run of the other but can’t stop it', async ({ onTestFinished }) => {
-      await workbench.open('family.ts');
-      await workbench.command('Trace Concurrency: Run Current File');
-      await isRecording(await workbench.timeline());
-      await closeEditors(workbench);
-      const pids = await waitForPids(workspace);
+  it('with two windows, each shows the run of the other but can’t stop it', async ({ onTestFinished }) => {
+    await workbench.open('family.ts');
+    await workbench.command('Trace Concurrency: Run Current File');
+    await isRecording(await workbench.timeline());
+    await closeEditors(workbench);
+    const pids = await waitForPids(workspace);
 
-      const other = await workbench.openWorkspace(workspace);
-      onTestFinished(() => other.page.close());
-      const listed = (await other.runs()).filter({ hasText: 'family.ts' });
-      await listed.waitFor();
-      expect(await listed.getAttribute('aria-label')).toContain('recording');
-      const offered = await other.listMenuItems(listed);
-      expect(offered).toContain('Open Timeline');
-      for (const item of ['Stop Program', 'Delete', 'Rename…']) expect(offered).not.toContain(item);
-      await listed.click();
-      await isRecording(await other.timeline());
-      await other.takeScreenshot('run-of-another-window');
+    const other = await workbench.openWorkspace(workspace);
+    onTestFinished(() => other.page.close());
+    const listed = (await other.runs()).filter({ hasText: 'family.ts' });
+    await listed.waitFor();
+    expect(await listed.getAttribute('aria-label')).toContain('recording');
+    const offered = await other.listMenuItems(listed);
+    expect(offered).toContain('Open Timeline');
+    for (const item of ['Stop Program', 'Delete', 'Rename…']) expect(offered).not.toContain(item);
+    await listed.click();
+    await isRecording(await other.timeline());
+    await other.takeScreenshot('run-of-another-window');
 
-      await other.command('View: Close All Editors');
-      await other.open('two words.ts');
-      await other.command('Trace Concurrency: Run Current File');
-      await waitFor(() => tracesIn(workspace).length === 1, 'the trace of the other window');
-      const hosts = findProcesses(workbench.server, '--type=extensionHost');
-      // Unlike closing the page, this lets VS Code deactivate its extensions.
-      await other.page.goto('about:blank');
-      await waitFor(() => !hosts.every(isRunning), 'the extension host of the other window to end');
-      expect(pids.filter(isRunning)).toEqual(pids);
+    await other.command('View: Close All Editors');
+    await other.open('two words.ts');
+    await other.command('Trace Concurrency: Run Current File');
+    await waitFor(() => tracesIn(workspace).length === 1, 'the trace of the other window');
+    const hosts = findProcesses(workbench.server, '--type=extensionHost');
+    // Unlike closing the page, this lets VS Code deactivate its extensions.
+    await other.page.goto('about:blank');
+    await waitFor(() => !hosts.every(isRunning), 'the extension host of the other window to end');
+    expect(pids.filter(isRunning)).toEqual(pids);
 
-      await workbench.command('Trace Concurrency: Stop Program');
-      await waitFor(() => !pids.some(isRunning), 'the processes to end');
-      await waitFor(() => tracesIn(workspace).length === 2, 'both traces');
-      const found = tracesIn(workspace).map((name) => {
-        const { trace } = loadTrace(join(workspace, '.trace-concurrency', name));
-        return `${basename(trace.header.command[0])}: ${trace.lanes.filter(({ kind }) => kind === 'process').length}`;
-      });
-      expect(found.sort()).toEqual(['family.ts: 3', 'two words.ts: 1']);
+    await workbench.command('Trace Concurrency: Stop Program');
+    await waitFor(() => !pids.some(isRunning), 'the processes to end');
+    await waitFor(() => tracesIn(workspace).length === 2, 'both traces');
+    const found = tracesIn(workspace).map((name) => {
+      const { trace } = loadTrace(join(workspace, '.trace-concurrency', name));
+      return `${basename(trace.header.command[0])}: ${trace.lanes.filter(({ kind }) => kind === 'process').length}`;
     });
+    expect(found.sort()).toEqual(['family.ts: 3', 'two words.ts: 1']);
+  });
 
   it('shows a live run that was started from the command line, and takes a closer look at it', async () => {
     const outside = spawn(process.execPath, [join(root, 'dist/cli.cjs'), 'run', '--quiet', '--level', 'watch', 'slow.ts'], {

@@ -38,19 +38,20 @@ describe('error messages', () => {
     await workbench.clearNotifications();
   });
 
-  if (isThorough) it('reports that the configured Node is too old, and offers to choose another', async () => {
-    const old = join(workspace, 'old-node');
-    writeFileSync(old, '#!/bin/sh\necho v18.20.4\n', { mode: 0o755 });
-    await configure(workbench, { 'traceConcurrency.node': old });
-    await workbench.open('slow.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
-    const toast = workbench.page.locator('.notification-toast', { hasText: 'No supported Node.js' });
-    await toast.waitFor();
-    const message = await toast.innerText();
-    for (const part of ['Expected 22.18', 'old-node: 18.20.4', 'Choose Node.js…', 'Open Settings']) expect(message).toContain(part);
-    expect(existsSync(join(workspace, '.trace-concurrency'))).toBe(false);
-    await workbench.takeScreenshot('old-node');
-  });
+  if (isThorough)
+    it('reports that the configured Node is too old, and offers to choose another', async () => {
+      const old = join(workspace, 'old-node');
+      writeFileSync(old, '#!/bin/sh\necho v18.20.4\n', { mode: 0o755 });
+      await configure(workbench, { 'traceConcurrency.node': old });
+      await workbench.open('slow.ts');
+      await workbench.command('Trace Concurrency: Run Current File');
+      const toast = workbench.page.locator('.notification-toast', { hasText: 'No supported Node.js' });
+      await toast.waitFor();
+      const message = await toast.innerText();
+      for (const part of ['Expected 22.18', 'old-node: 18.20.4', 'Choose Node.js…', 'Open Settings']) expect(message).toContain(part);
+      expect(existsSync(join(workspace, '.trace-concurrency'))).toBe(false);
+      await workbench.takeScreenshot('old-node');
+    });
 
   if (isThorough)
     it('runs programs with the Node that the user chooses in the error message', async () => {
@@ -110,25 +111,26 @@ describe('error messages', () => {
       await closeEditors(workbench);
     });
 
-  if (isThorough) it('reports if the worker that reads a trace exits, and offers to open the trace again', async ({ onTestFinished }) => {
-    const extensions = join(workbench.server.home, 'extensions');
-    const installed = readdirSync(extensions).find((name) => name.startsWith('trace-concurrency'))!;
-    const triggerFile = join(workspace, 'deadly');
-    const exitOnTrigger = `setInterval(() => require('node:fs').existsSync(${JSON.stringify(triggerFile)}) && process.exit(7), 50);`;
-    const worker = join(extensions, installed, 'dist/timelineWorker.cjs');
-    onTestFinished(() => cpSync(join(root, 'dist/timelineWorker.cjs'), worker));
-    appendFileSync(worker, `\n${exitOnTrigger}\n`);
-    await workbench.open('given.ctrace');
-    await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
-    writeFileSync(triggerFile, '');
-    const timeline = await workbench.timeline('[data-state=unreadable]');
-    expect(await timeline.locator('.box').innerText()).toMatch(/exited unexpectedly with code 7[\s\S]*open it again/);
-    await workbench.takeScreenshot('reader-died');
-    rmSync(triggerFile);
-    await timeline.locator('.retry').click();
-    await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
-    await closeEditors(workbench);
-  });
+  if (isThorough)
+    it('reports if the worker that reads a trace exits, and offers to open the trace again', async ({ onTestFinished }) => {
+      const extensions = join(workbench.server.home, 'extensions');
+      const installed = readdirSync(extensions).find((name) => name.startsWith('trace-concurrency'))!;
+      const triggerFile = join(workspace, 'deadly');
+      const exitOnTrigger = `setInterval(() => require('node:fs').existsSync(${JSON.stringify(triggerFile)}) && process.exit(7), 50);`;
+      const worker = join(extensions, installed, 'dist/timelineWorker.cjs');
+      onTestFinished(() => cpSync(join(root, 'dist/timelineWorker.cjs'), worker));
+      appendFileSync(worker, `\n${exitOnTrigger}\n`);
+      await workbench.open('given.ctrace');
+      await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
+      writeFileSync(triggerFile, '');
+      const timeline = await workbench.timeline('[data-state=unreadable]');
+      expect(await timeline.locator('.box').innerText()).toMatch(/exited unexpectedly with code 7[\s\S]*open it again/);
+      await workbench.takeScreenshot('reader-died');
+      rmSync(triggerFile);
+      await timeline.locator('.retry').click();
+      await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
+      await closeEditors(workbench);
+    });
 
   it.each([
     ['broken.ctrace', /expected a trace[\s\S]*Run the program again/],

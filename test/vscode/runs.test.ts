@@ -119,17 +119,18 @@ describe('runs and traces', () => {
     await workbench.clearNotifications();
   });
 
-  if (isThorough) it('the export button of the timeline editor writes an HTML file', async () => {
-    await closeEditors(workbench);
-    await workbench.open('one.ctrace');
-    await workbench.timeline();
-    await workbench.page.locator('.editor-actions a[aria-label^="Export"]').click();
-    await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'HTML' }).click();
-    await workbench.enterPath(join(workspace, 'one.html'));
-    await (await workbench.waitForNotification('Exported to one.html')).waitFor();
-    expect(readFileSync(join(workspace, 'one.html'), 'utf8')).toMatch(/^<!doctype html>/i);
-    await workbench.clearNotifications();
-  });
+  if (isThorough)
+    it('the export button of the timeline editor writes an HTML file', async () => {
+      await closeEditors(workbench);
+      await workbench.open('one.ctrace');
+      await workbench.timeline();
+      await workbench.page.locator('.editor-actions a[aria-label^="Export"]').click();
+      await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'HTML' }).click();
+      await workbench.enterPath(join(workspace, 'one.html'));
+      await (await workbench.waitForNotification('Exported to one.html')).waitFor();
+      expect(readFileSync(join(workspace, 'one.html'), 'utf8')).toMatch(/^<!doctype html>/i);
+      await workbench.clearNotifications();
+    });
 
   it('a note is still there when the trace is opened again', async () => {
     const timeline = await workbench.timeline();

@@ -51,45 +51,45 @@ afterAll(async () => {
 });
 
 describe('workspaces', () => {
-    it('with several folders, each run uses the settings of its folder, and the Runs view groups runs by folder', async () => {
-      for (const { name, path: folderPath } of configuredFolders) {
-        const program = await workbench.findInExplorer(`${name}.ts`);
-        await workbench.chooseFromMenu(program, 'Run Current File');
-        await waitFor(() => tracesIn(folderPath, 'traces').length > 0, `the trace in ${name}`);
-        expect(JSON.parse(readFileSync(join(folderPath, 'report.json'), 'utf8'))).toMatchObject({ words: [`of ${name}`] });
-        await closeEditors(workbench);
-      }
-      const runs = await workbench.runs();
-      await waitFor(async () => (await runs.count()) === 4, 'two folders with a run each');
-      expect((await runs.allInnerTexts()).map((text) => text.split('\n')[0])).toEqual([
-        'odd',
-        expect.stringContaining('odd.ts'),
-        'plain',
-        expect.stringContaining('plain.ts'),
-      ]);
-      await workbench.takeScreenshot('multi-root');
-    });
+  it('with several folders, each run uses the settings of its folder, and the Runs view groups runs by folder', async () => {
+    for (const { name, path: folderPath } of configuredFolders) {
+      const program = await workbench.findInExplorer(`${name}.ts`);
+      await workbench.chooseFromMenu(program, 'Run Current File');
+      await waitFor(() => tracesIn(folderPath, 'traces').length > 0, `the trace in ${name}`);
+      expect(JSON.parse(readFileSync(join(folderPath, 'report.json'), 'utf8'))).toMatchObject({ words: [`of ${name}`] });
+      await closeEditors(workbench);
+    }
+    const runs = await workbench.runs();
+    await waitFor(async () => (await runs.count()) === 4, 'two folders with a run each');
+    expect((await runs.allInnerTexts()).map((text) => text.split('\n')[0])).toEqual([
+      'odd',
+      expect.stringContaining('odd.ts'),
+      'plain',
+      expect.stringContaining('plain.ts'),
+    ]);
+    await workbench.takeScreenshot('multi-root');
+  });
 
   // The first test also runs a program in that folder, and so do all tests of the extension host.
-    it('with special characters in its path, programs run, and the timeline opens their source', async () => {
-      await workbench.open('two words.ts');
-      await workbench.command('Trace Concurrency: Run Current File');
-      const timeline = await workbench.timeline();
-      await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
-      await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
-      const [trace] = tracesIn(specialFolder, 'traces').filter((name) => name.includes('two-words'));
-      expect(readRun(readFileSync(join(specialFolder, 'traces', trace))).manifest.command[0]).toBe(join(specialFolder, 'two words.ts'));
-      await waitFor(async () => {
-        await timeline.locator('.timeline').press('ArrowDown');
-        return /two words\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
-      }, 'details with a source location');
-      await timeline
-        .locator('[data-page=selection] .link', { hasText: /two words\.ts:\d/ })
-        .first()
-        .click();
-      await workbench.page.locator('.statusbar-item', { hasText: /^Ln \d+, Col/ }).waitFor();
-      await workbench.takeScreenshot('odd-path');
-    });
+  it('with special characters in its path, programs run, and the timeline opens their source', async () => {
+    await workbench.open('two words.ts');
+    await workbench.command('Trace Concurrency: Run Current File');
+    const timeline = await workbench.timeline();
+    await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
+    await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
+    const [trace] = tracesIn(specialFolder, 'traces').filter((name) => name.includes('two-words'));
+    expect(readRun(readFileSync(join(specialFolder, 'traces', trace))).manifest.command[0]).toBe(join(specialFolder, 'two words.ts'));
+    await waitFor(async () => {
+      await timeline.locator('.timeline').press('ArrowDown');
+      return /two words\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
+    }, 'details with a source location');
+    await timeline
+      .locator('[data-page=selection] .link', { hasText: /two words\.ts:\d/ })
+      .first()
+      .click();
+    await workbench.page.locator('.statusbar-item', { hasText: /^Ln \d+, Col/ }).waitFor();
+    await workbench.takeScreenshot('odd-path');
+  });
 
   it('if the traces folder can’t be written, a notification names the folder that is used instead', async () => {
     await closeEditors(workbench);

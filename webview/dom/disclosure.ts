@@ -14,6 +14,6 @@ export function updatePage(page: HTMLElement, ...content: readonly Child[]): voi
   replaceChildren(page, ...content);
   for (const summary of page.querySelectorAll('summary')) summary.parentElement?.toggleAttribute('open', open.has(keyOf(summary)));
   if (focused === null) return;
-  const controls = [...page.querySelectorAll<HTMLElement>('button, summary')];
+  const controls = [...page.querySelectorAll<HTMLElement>('button, summary, input')];
   controls.find((control) => keyOf(control) === keyOf(focused))?.focus({ preventScroll: true });
 }

@@ -49,6 +49,7 @@ export type CommandId =
   | 'pause'
   | 'lookCloser'
   | 'panel'
+  | 'messages'
   | 'legend'
   | 'theme'
   | 'measure'
@@ -106,6 +107,7 @@ export const commands: readonly Command[] = [
   { id: 'pause', title: translatable('Pause live updates'), group: 'View', keys: ['u'], scope: 'page' },
   { id: 'lookCloser', title: translatable('Look closer for a few seconds'), group: 'View', keys: ['k'], scope: 'page' },
   { id: 'panel', title: translatable('Show or hide the panel'), group: 'View', keys: ['v'], scope: 'page' },
+  { id: 'messages', title: translatable('Switch between the timeline and the messages'), group: 'View', keys: ['Shift+t'], scope: 'page' },
   { id: 'legend', title: translatable('Legend'), group: 'View', keys: ['l'], scope: 'page' },
   { id: 'theme', title: translatable('Change theme'), group: 'View', keys: ['t'], scope: 'page' },
   { id: 'measure', title: translatable('Measure between two points'), group: 'Select', keys: ['m'], scope: 'page' },

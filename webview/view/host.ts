@@ -38,6 +38,7 @@ export interface ViewHost {
   readonly savedNotes: readonly RunNotes[];
   saveNote(change: NoteChange): Promise<void>;
   readonly sharing: Sharing;
+  saveSvg(text: string): void;
   /** Lets the user compare the run with another one. Null if the view has to do this itself. */
   readonly compare: (() => void) | null;
   /** Makes the running program record in full detail for a while. Null if the host can't reach it. */

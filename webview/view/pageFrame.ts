@@ -23,6 +23,8 @@ export interface PageFrame {
   readonly element: HTMLElement;
   /** Updates the layout when the trace was loaded or has changed. `live`: the program still runs. */
   show(overview: Overview, live: boolean): void;
+  /** Shows another view in the place of the timeline and its panel; null shows them again. */
+  cover(other: HTMLElement | null): void;
 }
 
 /** Until {@link PageFrame.show} is called, the view is inert and shows that the trace is being opened. */
@@ -46,8 +48,15 @@ export function createFrame(parts: FrameParts): PageFrame {
     .filter((part) => !part.contains(lanes));
   for (const part of inertParts) part.inert = true;
   lanes.append(placeholder);
+  let cover: HTMLElement | null = null;
   return {
     element: view,
+    cover(other) {
+      cover?.remove();
+      cover = other;
+      if (other !== null) workspace.append(other);
+      view.classList.toggle('covered', other !== null);
+    },
     show(overview, live) {
       for (const part of inertParts) part.inert = false;
       view.removeAttribute('aria-busy');

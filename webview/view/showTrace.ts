@@ -7,6 +7,7 @@ import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { listenToKeys } from '../input/keyboard.ts';
 import type { SerialQueue } from '../state/serialQueue.ts';
 import { revealInterval, wholeRun, windowFrom } from '../state/timeWindow.ts';
+import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { CurrentTrace } from './currentTrace.ts';
 import type { TimelineArea } from './lanes/timelineArea.ts';
 import type { LiveMode } from './live/liveMode.ts';
@@ -26,6 +27,7 @@ export interface ViewParts {
   readonly painter: Painter;
   readonly frame: PageFrame;
   readonly timings: Timings;
+  readonly theme: CurrentTheme;
   /** Loads one excerpt of a long run at a time. */
   readonly excerptLoads: SerialQueue;
 }

@@ -6,7 +6,6 @@ import { createFooter } from '../panels/footer.ts';
 import { createOutline } from '../panels/selection/outline.ts';
 import { createSerialQueue } from '../state/serialQueue.ts';
 import { followTheme } from '../theme/currentTheme.ts';
-import type { ViewTools } from './commands/runCommand.ts';
 import { CurrentTrace } from './currentTrace.ts';
 import { hostCommandsOf, type ViewHost } from './host.ts';
 import { createTimelineArea } from './lanes/timelineArea.ts';
@@ -34,17 +33,20 @@ export async function startView(
   host: ViewHost,
 ): Promise<ViewParts & { readonly notebook: Notebook }> {
   const opening = openView(source, host);
-  const parts: ViewParts = buildView(root, source, host, () => tools);
+  let tools: Tools | undefined;
+  const parts: ViewParts = buildView(root, source, host, () => tools!);
   showOpenedTrace(parts, await opening);
-  const tools = addViewTools(parts);
+  tools = addViewTools(parts);
   parts.panels.toolbar.showHostCommands(hostCommandsOf(host, parts.live.updates?.state.live ?? false));
   const { rowControl, onError } = parts.context;
   followViewHeight((height) => void rowControl.setViewHeight(height).catch(onError));
   return { ...parts, notebook: tools.notebook };
 }
 
+type Tools = ReturnType<typeof addViewTools>;
+
 /** Builds the page without data. */
-function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, tools: () => ViewTools): ViewParts {
+function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, tools: () => Tools): ViewParts {
   const live = createLiveMode(() => showLiveState(parts));
   const context = createViewContext(source, host, live, () => area.lanes.scale().height);
   const { store, frames, navigation } = context;
@@ -52,6 +54,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
   const theme = followTheme(document.documentElement, () => {
     painter.paintAll();
     panels.applyTheme();
+    tools()?.paintMessages();
   });
   const area = createTimelineArea(context, () => frames.request(painter.paintScene));
   const panels = createViewPanels(context, area, theme, {
@@ -88,7 +91,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
   root.replaceChildren(frame.element);
   new ResizeObserver(painter.paintAll).observe(area.lanes.timeline);
   painter.paintAll();
-  const parts: ViewParts = { context, area, panels, trace, live, painter, frame, timings, excerptLoads: createSerialQueue() };
+  const parts: ViewParts = { context, area, panels, trace, live, painter, frame, timings, theme, excerptLoads: createSerialQueue() };
   const loadVisibleExcerpt = createExcerptLoader(parts);
   return parts;
 }

@@ -9,6 +9,7 @@ import { contextLost } from './context-lost/rule.ts';
 import { deadlock } from './deadlock/rule.ts';
 import { eventLoopBlocked } from './event-loop-blocked/rule.ts';
 import { exitedEarly } from './exited-early/rule.ts';
+import { invariantViolated } from './invariant-violated/rule.ts';
 import { keepsProcessOpen } from './keeps-process-open/rule.ts';
 import { messageRace } from './message-race/rule.ts';
 import { neverSettled } from './never-settled/rule.ts';
@@ -38,6 +39,7 @@ export const rules: readonly Rule[] = [
   exitedEarly,
   neverSettled,
   // The result may be wrong.
+  invariantViolated,
   notAwaited,
   readAwaitWrite,
   contextLost,

@@ -18,6 +18,7 @@ export const recordingOptions: OptionKinds = {
   'save-on': 'value',
   paused: 'flag',
   'no-output': 'flag',
+  'no-names': 'flag',
 };
 
 /** The default of `--keep` with `--save-on`. */
@@ -27,7 +28,7 @@ const savedNs = 30e9;
 export function readRecordingOptions({
   values,
   flags,
-}: ParsedOptions): Pick<RunRequest, 'level' | 'writeMode' | 'limits' | 'startPaused' | 'recordsOutput'> {
+}: ParsedOptions): Pick<RunRequest, 'level' | 'writeMode' | 'limits' | 'startPaused' | 'recordsOutput' | 'recordsNames'> {
   const level = parseLevel(values.get('level') ?? defaultLevel);
   if (level === undefined) throw new UsageError(`unknown level "${values.get('level')}", expected one of ${levelOptions.join(', ')}`);
   const quantity = readQuantity.bind(null, { values });
@@ -44,6 +45,7 @@ export function readRecordingOptions({
     limits,
     startPaused: flags.has('paused'),
     recordsOutput: !flags.has('no-output'),
+    recordsNames: !flags.has('no-names'),
   };
 }
 

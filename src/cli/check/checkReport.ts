@@ -5,6 +5,7 @@ import { timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import type { LongWait } from '../../analysis/hangs/longWait.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
+import { checkInvariants, type InvariantResult } from '../../analysis/nodes/checkInvariants.ts';
 import { criticalPath } from '../../analysis/path/criticalPath.ts';
 import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
@@ -38,6 +39,8 @@ export interface CheckReport {
   readonly criticalPath: readonly ReportedStep[];
   /** How much earlier the run would end if the waits at a line were half as long. */
   readonly whatIf: readonly Prediction[];
+  /** Only with `--invariants`. */
+  readonly invariants?: readonly (Pick<InvariantResult, 'name' | 'result' | 'cuts'> & { readonly message: string })[];
   /** What is missing from the trace, one text each. Problems may be missing too. */
   readonly missing: readonly string[];
 }
@@ -79,10 +82,15 @@ export interface ReportedStep {
 const maxEvidence = 100;
 
 /** For a report without findings. A trace with missing parts does not prove that there are no problems. */
-export function withoutFindings({ missing, waiting, failedRequests }: CheckReport): string {
+export function withoutFindings({ missing, waiting, failedRequests, invariants }: CheckReport): string {
   if (failedRequests.length > 0) return 'No findings that explain the failed requests';
-  if (missing.length > 0) return 'No findings in the checked part';
+  if (missing.length > 0 || invariants?.some(({ result }) => result === 'unknown')) return 'No findings in the checked part';
   return waiting === undefined ? 'No findings' : 'No findings so far';
+}
+
+/** The results of the invariants that are not findings. */
+export function invariantTexts({ invariants = [] }: CheckReport): readonly string[] {
+  return invariants.filter(({ result }) => result === 'holds' || result === 'unknown').map(({ message }) => message);
 }
 
 /** `2 requests to GET /cart failed with HTTP 500` */
@@ -96,6 +104,12 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
   const path = endsArbitrarily(trace) ? [] : condensePath(criticalPath(trace));
   const outcome = describeOutcome(trace.header, path);
   const findings = [...reportFindings(trace).values()];
+  const invariants = checkInvariants(trace).map(({ name, result, cuts, message }) => ({
+    name,
+    result,
+    cuts,
+    message: translateText(message),
+  }));
   return {
     version: 1,
     headline: findings[0]?.message ?? outcome,
@@ -105,6 +119,7 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
     ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),
     criticalPath: path.map(({ what, name, location, ns }) => ({ what, name, place: location, ns: Math.round(ns) })),
     whatIf: predictLongestWaits(trace, path),
+    ...(invariants.length > 0 && { invariants }),
     missing: missingFromAnalysis(trace, damage, trace.header.excerpt === null ? [] : uncheckedTexts(trace.header.excerpt, checkedFromNs)),
   };
 }

@@ -7,7 +7,7 @@ import { missingSection } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
-import { type CheckReport, failedRequestsText, type ReportedStep, withoutFindings } from './checkReport.ts';
+import { type CheckReport, failedRequestsText, invariantTexts, type ReportedStep, withoutFindings } from './checkReport.ts';
 import { findingLines } from './findingLines.ts';
 
 const maxSteps = 20;
@@ -26,6 +26,7 @@ export function checkLines(report: CheckReport, style: TextStyle): readonly stri
       ? [...outcomeLines, '', withoutFindings(report)]
       : [...findingLines(findings, style).flatMap((lines) => [...lines, '']), ...outcomeLines]),
     ...(report.failedRequests.length === 0 ? [] : ['', ...failedRequestLines(report, maxSteps, style)]),
+    ...invariantTexts(report).flatMap((text, at) => [...(at === 0 ? [''] : []), ...wrap(printable(text), style.width)]),
     ...waitingSection(report, false, style),
     ...waitingSection(report, true, style),
     ...pathSection(criticalPath, style),

@@ -4,7 +4,14 @@ import { baseName } from '../../model/trace/sourceLocation.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { joinBlocks, markdownPlace, markdownSection, markdownText } from '../output/markdownText.ts';
 import { estimateTokens, fitList } from '../output/tokenBudget.ts';
-import { type CheckReport, failedRequestsText, type ReportedFinding, type ReportedStep, withoutFindings } from './checkReport.ts';
+import {
+  type CheckReport,
+  failedRequestsText,
+  invariantTexts,
+  type ReportedFinding,
+  type ReportedStep,
+  withoutFindings,
+} from './checkReport.ts';
 import { predictionText } from './checkText.ts';
 
 export interface MarkdownPage {
@@ -38,7 +45,7 @@ const maxSteps = 5;
 export function checkMarkdown(report: CheckReport, command: readonly string[], page: MarkdownPage = firstPage): string {
   const title = `### ${markdownText(command.map(baseName).join(' '), limits.command)}`;
   const outcome = markdownText(report.outcome, limits.outcome);
-  const missing = joinBlocks(failedList(report), waitingList(report), missingList(report.missing));
+  const missing = joinBlocks(failedList(report), invariantList(report), waitingList(report), missingList(report.missing));
   const spaceAfter = (text: string): number => page.maxTokens - estimateTokens(text) - limits.minPath;
   const findings = findingList(report, page, spaceAfter(joinBlocks(title, outcome, missing)));
   const main = joinBlocks(title, outcome, findings, missing);
@@ -53,6 +60,13 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
 function failedList({ failedRequests }: CheckReport): string {
   const list = fitList(failedRequests, limits.failed, (each) => `- ${markdownText(failedRequestsText(each), limits.command)}`);
   return markdownSection('Failed requests', list);
+}
+
+function invariantList(report: CheckReport): string {
+  return markdownSection(
+    'Invariants',
+    fitList(invariantTexts(report), limits.failed, (text) => `- ${markdownText(text, limits.command)}`),
+  );
 }
 
 function waitingList({ waiting = [] }: CheckReport): string {

@@ -5,8 +5,10 @@ import { pathToFileURL } from 'node:url';
 import { type Prediction, predictLine } from '../../analysis/path/predictions.ts';
 import { canPredict } from '../../analysis/path/whatIf.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
+import { loadInvariants } from '../../host/traces/loadInvariants.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { excerptOf, maxLoadedRecords } from '../../model/trace/excerpt.ts';
+import type { Invariant } from '../../model/trace/nodes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { ruleNamed } from '../arguments/ruleNamed.ts';
@@ -38,7 +40,7 @@ const formats: Readonly<Record<string, Format>> = {
 
 export const checkSubcommand: Subcommand = {
   help: checkHelp,
-  options: { json: 'flag', sarif: 'flag', markdown: 'flag', ignore: 'value', 'what-if': 'value', ...timeRangeOptions },
+  options: { json: 'flag', sarif: 'flag', markdown: 'flag', ignore: 'value', invariants: 'value', 'what-if': 'value', ...timeRangeOptions },
   run: check,
 };
 
@@ -50,8 +52,11 @@ function check(parsed: ParsedOptions, installation: Installation): void {
   if (more.length > 0) throw new UsageError(`expected one format, found ${[...flags].map((flag) => `--${flag}`).join(' ')}`);
   const names = parsed.values.get('ignore')?.split(',') ?? [];
   const ignored = names.map((name) => ruleNamed(name.trim()).name);
+  const invariants = invariantsOption(parsed.values.get('invariants'));
   const run = excerptOf(readRunUntilNow(path), range);
-  const { report: whole, trace } = checkRun(run, maxLoadedRecords, (part) => replayRun(path, part));
+  const { report: whole, trace } = checkRun(run, maxLoadedRecords, (part) => Object.assign(replayRun(path, part), { invariants }));
+  const broken = whole.invariants?.find(({ result }) => result === 'broken');
+  if (broken !== undefined) throw new UsageError(printable(`--invariants: ${broken.message}`));
   const line = parsed.values.get('what-if');
   const report = withFindings(
     line === undefined ? whole : { ...whole, whatIf: [predictOption(trace, line)] },
@@ -63,6 +68,14 @@ function check(parsed: ParsedOptions, installation: Installation): void {
     format === undefined ? checkLines(report, styleFor(process.stdout)).join('\n') : formats[format]!(report, trace, installation);
   process.stdout.write(`${text}\n`);
   if (report.findings.some(({ severity }) => severity === 'error')) process.exitCode = exitCodes.foundError;
+}
+
+function invariantsOption(file: string | undefined): readonly Invariant[] {
+  try {
+    return file === undefined ? [] : loadInvariants(file);
+  } catch (error) {
+    throw new UsageError(printable((error as Error).message));
+  }
 }
 
 function sarifOf(report: CheckReport, { header, sources, strings }: Trace, version: string): object {

@@ -2,6 +2,7 @@
 
 import { loadTrace } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { exportDiagram } from '../../interchange/exportDiagram.ts';
 import type { ExportFormatName } from '../../interchange/exportFormats.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { exportNdjson } from '../../interchange/ndjson.ts';
@@ -32,7 +33,17 @@ type Exporter = (path: string, range: TimeRange, installation: Installation) => 
 const exporters: Readonly<Record<ExportFormatName, Exporter>> = {
   html: pageParts,
   ndjson: (path, range) => convertedParts(path, range, exportNdjson),
+  svg: (path, range) => convertedParts(path, range, (trace) => diagramText(path, trace, 'svg', range)),
+  mermaid: (path, range) => convertedParts(path, range, (trace) => diagramText(path, trace, 'mermaid', range)),
 };
+
+function diagramText(path: string, trace: Trace, format: 'svg' | 'mermaid', range: TimeRange): readonly string[] {
+  try {
+    return [exportDiagram(trace, format, range)];
+  } catch (error) {
+    throw error instanceof RangeError ? new UsageError(`${path}: ${error.message} The options --from and --to choose a part.`) : error;
+  }
+}
 
 async function exportTrace(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const trace = traceArgument(parsed.positionals);
@@ -49,7 +60,7 @@ function parseFormat(name: string | undefined): ExportFormatName {
   const format = exportFormats.find((known) => known.name === name);
   if (format !== undefined) return format.name;
   const near = suggest(name, names);
-  throw new UsageError(`unknown format "${name}"${near === null ? `, expected ${names.join(' or ')}` : `; did you mean ${near}?`}`);
+  throw new UsageError(`unknown format "${name}"${near === null ? `, expected ${names.join(', ')}` : `; did you mean ${near}?`}`);
 }
 
 /** @throws UsageError if the requested part is too long to be loaded */

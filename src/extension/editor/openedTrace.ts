@@ -3,6 +3,7 @@
 import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
 import { displayLanguage } from '../displayLanguage.ts';
+import { invariantsFileOf } from '../settings.ts';
 import type { FromWorker, ToWorker } from './workerMessages.ts';
 
 /** Receives the state of a trace and the answers to a view's requests. */
@@ -87,7 +88,10 @@ export class OpenedTrace implements vscode.CustomDocument {
 
   #start(): void {
     if (this.#worker !== null) return;
-    const worker = new Worker(this.#script, { name: 'timeline', workerData: displayLanguage() });
+    const worker = new Worker(this.#script, {
+      name: 'timeline',
+      workerData: { ...displayLanguage(), invariants: invariantsFileOf(this.uri) },
+    });
     this.#worker = worker;
     worker.on('message', (message: FromWorker) => this.#handleMessage(message));
     const onExit = (why: string): void => {

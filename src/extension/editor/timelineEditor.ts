@@ -5,7 +5,7 @@ import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { DebugState } from '../../protocol/debugMessages.ts';
 import { type DebugRequest, type EditorMessage, isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
 import { applyNoteChange, storedNotes } from '../../protocol/notes.ts';
-import { shareView } from '../runs/exportTrace.ts';
+import { saveSvg, shareView } from '../runs/exportTrace.ts';
 import { lookCloserAt } from '../runs/lookCloserAt.ts';
 import { completeStep } from '../walkthrough.ts';
 import { describeOpenError } from './openErrors.ts';
@@ -148,6 +148,8 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
           return void shareView(trace.uri, message.view, this.#context.asAbsolutePath('dist')).catch((error: Error) =>
             vscode.window.showErrorMessage(error.message),
           );
+        case 'saveSvg':
+          return void saveSvg(trace.uri, message.text).catch((error: Error) => vscode.window.showErrorMessage(error.message));
         case 'compare':
           return void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace.uri);
         case 'lookCloser':

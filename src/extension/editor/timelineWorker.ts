@@ -1,20 +1,38 @@
 // The worker that reads a trace and answers the requests of its views, so that they don't block the extension host.
 
 import { parentPort, workerData } from 'node:worker_threads';
+import { loadInvariants } from '../../host/traces/loadInvariants.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
+import type { Invariant } from '../../model/trace/nodes.ts';
+import { baseName } from '../../model/trace/sourceLocation.ts';
 import { packNumbers } from '../../protocol/jsonNumbers.ts';
 import type { LiveSource } from '../../protocol/liveSource.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
 import { setLocale } from '../../text/translate.ts';
 import { openBytes } from '../../viewmodel/openBytes.ts';
+import { setInvariants } from '../../viewmodel/openTrace.ts';
 import { serve } from '../../viewmodel/serve.ts';
 import type { displayLanguage } from '../displayLanguage.ts';
 import { type CreateSource, followTrace } from './followTrace.ts';
 import type { FromWorker, ToWorker } from './workerMessages.ts';
 
-const { texts, language } = workerData as ReturnType<typeof displayLanguage>;
+const { texts, language, invariants } = workerData as ReturnType<typeof displayLanguage> & { readonly invariants: string | null };
 setLocale(texts, language);
+if (invariants !== null) setInvariants(loadOrExplain(invariants));
+
+/** A file that can't be loaded must not keep the trace from opening. The Messages view then shows the error. */
+function loadOrExplain(file: string): readonly Invariant[] {
+  try {
+    return loadInvariants(file);
+  } catch (error) {
+    const holds = (): never => {
+      throw error;
+    };
+    return [{ name: baseName(file), holds }];
+  }
+}
+
 const port = parentPort!;
 const pause = (): Promise<void> => new Promise((resume) => setImmediate(resume));
 interface ChannelServer {

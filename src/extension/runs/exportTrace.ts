@@ -30,6 +30,14 @@ export async function shareView(trace: vscode.Uri, view: string, dist: string): 
   await showExported(out);
 }
 
+/** Asks for a file, then writes a picture that a view has made. */
+export async function saveSvg(trace: vscode.Uri, text: string): Promise<void> {
+  const out = await askForFile(trace, 'SVG', 'svg');
+  if (out === undefined) return;
+  await vscode.workspace.fs.writeFile(out, Buffer.from(text));
+  await showExported(out);
+}
+
 function askForFile(trace: vscode.Uri, label: string, extension: string): Thenable<vscode.Uri | undefined> {
   const defaultUri = trace.with({ path: trace.path.replace(/\.ctrace$/, `.${extension}`) });
   return vscode.window.showSaveDialog({ defaultUri, filters: { [label]: [extension] } });

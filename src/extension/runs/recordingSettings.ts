@@ -6,17 +6,17 @@ import { defaultLevel } from '../../model/contract/levels.ts';
 import { parseCount, parseDuration, parseSize } from '../../model/texts/quantities.ts';
 import type { Settings } from '../parseSettings.ts';
 
-type RecordingSettings = Pick<Settings, 'level' | 'limits' | 'startPaused' | 'recordOutput'>;
+type RecordingSettings = Pick<Settings, 'level' | 'limits' | 'startPaused' | 'recordOutput' | 'recordNames'>;
 
 export interface Recording {
-  readonly options: Pick<AutoRecording, 'level' | 'limits' | 'startPaused' | 'recordsOutput'>;
+  readonly options: Pick<AutoRecording, 'level' | 'limits' | 'startPaused' | 'recordsOutput' | 'recordsNames'>;
   /** The same for the command line, for example `['--keep', '30s', '--paused']`. */
   readonly args: readonly string[];
   /** The limits with invalid values, which are ignored. */
   readonly invalid: readonly (keyof Settings['limits'])[];
 }
 
-export function recordingOf({ level, limits, startPaused, recordOutput }: RecordingSettings): Recording {
+export function recordingOf({ level, limits, startPaused, recordOutput, recordNames }: RecordingSettings): Recording {
   const parsed = { keep: parseDuration(limits.keep), limit: parseSize(limits.limit), rate: parseCount(limits.rate) };
   const given = (['keep', 'limit', 'rate'] as const).filter((name) => limits[name] !== '');
   return {
@@ -25,12 +25,14 @@ export function recordingOf({ level, limits, startPaused, recordOutput }: Record
       limits: { keepNs: parsed.keep, bytes: parsed.limit ?? defaultLimits.bytes, recordsPerSecond: parsed.rate },
       startPaused,
       recordsOutput: recordOutput,
+      recordsNames: recordNames,
     },
     args: [
       ...(level === defaultLevel ? [] : ['--level', level]),
       ...given.flatMap((name) => (parsed[name] === null ? [] : [`--${name}`, limits[name]])),
       ...(startPaused ? ['--paused'] : []),
       ...(recordOutput ? [] : ['--no-output']),
+      ...(recordNames ? [] : ['--no-names']),
     ],
     invalid: given.filter((name) => parsed[name] === null),
   };

@@ -30,6 +30,8 @@ export interface RecordingOptions
   readonly startPaused?: boolean | undefined;
   /** Whether to record console, stdout and stderr lines. Default: true. */
   readonly recordsOutput?: boolean | undefined;
+  /** Whether to record the names of messages, and annotations. Default: true, but never without the output. */
+  readonly recordsNames?: boolean | undefined;
   /** Set if `cwd` is a copy of a folder. The trace then refers to the original. */
   readonly original?: Pick<RunManifest, 'command' | 'cwd'>;
   /** Default: {@link describeMachine}. */
@@ -60,6 +62,7 @@ export function prepareRun(
     level: options.level,
     nodeOptions: nodeOptions ?? null,
     recordsOutput: options.recordsOutput ?? true,
+    recordsNames: options.recordsOutput !== false && options.recordsNames !== false,
     writeMode: options.writeMode ?? 'mapped',
     limits: options.limits ?? defaultLimits,
     ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),

@@ -3,9 +3,10 @@
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { codeOf, eventKinds, isAlarm } from '../../model/vocabulary.ts';
+import { codeOf, eventKinds, isAlarm, markKinds } from '../../model/vocabulary.ts';
 
 const markCode = codeOf(eventKinds, 'mark');
+const stepCode = codeOf(markKinds, 'nodeStep');
 const abortCode = codeOf(eventKinds, 'abort');
 
 /** Whether events of this kind appear as points on the timeline: marks and aborts. */
@@ -34,6 +35,7 @@ export class ThreadMarks {
 
   /** Marks must be added in order of time. `kind` is a code in markKinds. */
   add(event: EventIndex, timeNs: Nanoseconds, kind: number, name: string): void {
+    if (kind === stepCode) return;
     const list = isAlarm(kind) ? this.alarms : this.others;
     list.events.push(event);
     list.timeNs.push(timeNs);

@@ -41,6 +41,8 @@ export interface LaunchContract {
   readonly nodeOptions: string | null;
   /** Whether to record console, stdout and stderr lines. They are truncated to {@link textLimit}. */
   readonly recordsOutput: boolean;
+  /** Whether to record the names of messages, and annotations. Absent means no. */
+  readonly recordsNames?: boolean;
   /** `mapped` falls back to `buffered` on platforms where mapping is not available. */
   readonly writeMode: WriteMode;
   readonly limits: RecordingLimits;

@@ -4,6 +4,7 @@
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
 import { handleKinds } from '../kinds/handleKinds.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
+import { annotationSteps } from '../trace/nodes.ts';
 import type { Nanoseconds } from '../units.ts';
 import { Fields, type Values } from './fields.ts';
 
@@ -83,6 +84,22 @@ const rows = {
   omittedRequests: { count: 'number', failed: 'number' },
   /** An HTTP server is being closed, and has to wait for the request that it received at `requestNs`. The site is that of its last handler. */
   serverClosing: { requestNs: 'time' },
+  // Replay turns the next four into names of messages and facts of nodes, so they are not among the observations of a trace.
+  /** Of a message in the send or write before it. `name`: the id of a string. `end`: its end within the write; 0 if that is the write's. */
+  messageName: { name: 'number', end: 'number' },
+  /** See `Annotation`. `isThread`: the thread itself is this node. `ownTime`: 1 more than the microseconds, or 0. */
+  annotation: {
+    step: annotationSteps as typeof annotationSteps,
+    node: 'text',
+    isThread: 'flag',
+    text: 'text',
+    id: 'text',
+    to: 'text',
+    ownTime: 'number',
+  },
+  /** A TCP server has begun to listen. */
+  listening: { address: 'text' },
+  processTitle: { title: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -6,6 +6,8 @@ interface MarkKindTraits {
   readonly label: string;
   /** Whether it reports an error that may end the thread. Alarms are red, and other marks never hide them. */
   readonly isAlarm: boolean;
+  /** Set if replay creates it from an annotation. Its code is then in no file. */
+  readonly isDerived?: true;
 }
 
 const rows = {
@@ -30,6 +32,10 @@ const rows = {
   /** The program ended the thread itself. */
   'process.exit': { label: 'process.exit', isAlarm: false },
   'process.abort': { label: 'process.abort', isAlarm: true },
+  /** A mark of a node, its crash or restart, or a partition. */
+  nodeMark: { label: 'mark of a node', isAlarm: false, isDerived: true },
+  /** A state or a message that the program has declared. They are too many to draw them on the timeline. */
+  nodeStep: { label: 'step of a node', isAlarm: false, isDerived: true },
 } as const;
 
 export const markTraits: Readonly<Record<keyof typeof rows, MarkKindTraits>> = rows;

@@ -29,6 +29,7 @@ import type {
   ThreadIndex,
   WaitIndex,
 } from './indexes.ts';
+import type { Invariant, ThreadNode } from './nodes.ts';
 import type { PendingPromiseTable } from './pendingPromise.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
 import type { Standstill } from './standstills.ts';
@@ -58,6 +59,8 @@ export interface Trace {
   /** Empty unless the trace reaches the end of the run, or the present. */
   readonly pendingPromises: PendingPromiseTable;
   readonly counters: CounterTable;
+  /** The predicates that the user wants to be checked. Never part of a file. */
+  readonly invariants?: readonly Invariant[];
 }
 
 export interface TraceHeader {
@@ -161,6 +164,8 @@ export interface Thread {
   /** In order of time, without overlaps. Only for times at level `watch`. */
   readonly unrecordedWork: readonly UnrecordedWork[];
   readonly writeMode: WriteMode;
+  /** Absent if the thread has no annotations, title or address, and does not continue another one. */
+  readonly node?: ThreadNode;
 }
 
 /** A time between two samples of the event loop utilization, in which the thread was busier than its slices show. */

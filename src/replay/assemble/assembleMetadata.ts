@@ -6,6 +6,7 @@ import type { Thread, TraceHeader } from '../../model/trace/trace.ts';
 import { SampledThreads } from '../counters/sampledThreads.ts';
 import { joinThreads, type ThreadJoins } from '../processes/joinThreads.ts';
 import { describeProcesses, groupProcesses, type KnownProcess, type KnownThread } from '../processes/processes.ts';
+import { describeMalformed, describeNodes } from '../processes/restarts.ts';
 import { threadEnds } from '../processes/threadEnds.ts';
 import { findUntraced } from '../processes/untracedProcesses.ts';
 import { countEvents } from '../rows/eventRows.ts';
@@ -99,7 +100,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
       ...describeRun(manifest, known, durationNs),
       ...countLosses(manifest, known, live),
       hasUnreadRecords: inputs.some(({ damage }) => damage !== null),
-      gaps,
+      gaps: [...gaps, ...describeMalformed(known)],
       processes: describeProcesses(processes),
       sampler: samplers[0]?.sampling ?? null,
     },
@@ -149,6 +150,7 @@ function describeThreads(
   ends: readonly number[],
   manifest: RunManifest,
 ): readonly Thread[] {
+  const nodes = describeNodes(threads, ends);
   return threads.map(({ replay, header }, thread) => ({
     lane: lanes.threadLane[thread],
     pid: header.pid,
@@ -166,6 +168,7 @@ function describeThreads(
     gaps: replay.gaps.list,
     unrecordedWork: replay.utilization.unrecorded.slice(),
     writeMode: header.writeMode,
+    ...(nodes[thread] && { node: nodes[thread] }),
   }));
 }
 

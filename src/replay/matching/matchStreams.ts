@@ -1,4 +1,4 @@
-// Matches messages on byte streams. A message is one write, and its receive is the read that contains the last byte.
+// Matches messages on byte streams. A message is one write, or a named part of one, and its receive is the read that contains the last byte.
 
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { transportTraits } from '../../model/kinds/transports.ts';
@@ -30,6 +30,8 @@ interface Piece {
   readonly row: number;
   readonly start: number;
   readonly end: number;
+  /** From its own bytes; empty if it has none. */
+  readonly name: string;
 }
 
 function matchDirection(from: StreamSide, to: StreamSide, conversation: Conversation, messages: MessageSink): void {
@@ -38,10 +40,11 @@ function matchDirection(from: StreamSide, to: StreamSide, conversation: Conversa
   const names = conversation.from(from);
   const peer = describePeer(from.threadEndpoints[0]);
   let next = 0;
-  for (const { endpoint, row, start, end } of writes) {
+  for (const write of writes) {
+    const { endpoint, row, start, end } = write;
     while (next < reads.length && reads[next].end < end) next++;
     const read = reads[next];
-    const facts = { ...names.within(endpoint, start, end), bytes: end - start, peer };
+    const facts = { ...nameOfPiece(write, names), bytes: end - start, peer };
     if (read === undefined || read.start >= end)
       messages.sent(endpoint, row, read === undefined ? unreadReason(to, endpoint, row) : 'lost', facts);
     else messages.pair(endpoint, row, read.endpoint, read.row, facts);
@@ -66,8 +69,9 @@ function addExcessReads(reads: readonly Piece[], written: number, names: Message
 function addUnmatchedSide(side: StreamSide, reason: UnmatchedReason, messages: MessageSink): void {
   const conversation = new Conversation(side, null);
   const [sent, received] = [conversation.from(side), conversation.from(null)];
-  for (const { endpoint, row, start, end } of piecesOf(side, 'out')) {
-    messages.sent(endpoint, row, reason, { ...sent.within(endpoint, start, end), bytes: end - start, peer: describePeer(endpoint) });
+  for (const write of piecesOf(side, 'out')) {
+    const { endpoint, row, start, end } = write;
+    messages.sent(endpoint, row, reason, { ...nameOfPiece(write, sent), bytes: end - start, peer: describePeer(endpoint) });
   }
   for (const { endpoint, row, start, end } of piecesOf(side, 'in')) {
     messages.received(endpoint, row, reason, {
@@ -78,15 +82,27 @@ function addUnmatchedSide(side: StreamSide, reason: UnmatchedReason, messages: M
   }
 }
 
+function nameOfPiece({ endpoint, start, end, name }: Piece, names: MessageNames): ReturnType<MessageNames['within']> {
+  const known = names.within(endpoint, start, end);
+  return name === '' || known.name !== '' ? known : { ...known, name };
+}
+
+const noParts: readonly never[] = [];
+
 function piecesOf(side: StreamSide, direction: 'out' | 'in'): readonly Piece[] {
   const pieces: Piece[] = [];
   for (const endpoint of side.threadEndpoints) {
-    const { start, bytes, kind } = endpoint.of.operations;
+    const { start, bytes, kind, names, parts } = endpoint.of.operations;
     const rows = endpoint[direction];
     for (let index = 0; index < rows.length; index++) {
       const row = rows[index];
       if (kind[row] !== operationCode.write && kind[row] !== operationCode.read) continue;
-      pieces.push({ endpoint, row, start: start[row], end: start[row] + bytes[row] });
+      let from = start[row];
+      for (const { name, end } of parts.get(row) ?? noParts) {
+        pieces.push({ endpoint, row, start: from, end: start[row] + end, name });
+        from = start[row] + end;
+      }
+      pieces.push({ endpoint, row, start: from, end: start[row] + bytes[row], name: names[row] ?? '' });
     }
   }
   return side.threadEndpoints.length === 1 ? pieces : pieces.sort((a, b) => a.start - b.start);

@@ -3,7 +3,7 @@
 import { entryOf } from '../../model/entryOf.ts';
 import { transportTraits } from '../../model/kinds/transports.ts';
 import type { Transport, UnmatchedReason } from '../../model/vocabulary.ts';
-import type { MatchedAccept, MatchedMessage, MessageEndpoint, ThreadMessages } from './messageOperations.ts';
+import { type MatchedAccept, type MatchedMessage, type MessageEndpoint, operationCode, type ThreadMessages } from './messageOperations.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
 export interface MessageFacts {
@@ -59,7 +59,7 @@ export class MessageCreator implements ConnectionSink {
       receiveThread: receiver.thread,
       receiveRow,
       bytes,
-      name,
+      name: nameOfSend(sender, sendRow, transport, name),
       status,
       reason: 'none',
       peer,
@@ -76,7 +76,7 @@ export class MessageCreator implements ConnectionSink {
       receiveThread: -1,
       receiveRow: -1,
       bytes,
-      name,
+      name: nameOfSend(sender, sendRow, transport, name),
       status,
       reason,
       peer,
@@ -93,6 +93,12 @@ export class MessageCreator implements ConnectionSink {
     const [receiveThread, serverPort] = [receiver.thread, this.#serverPorts.of(receiver)];
     this.#add({ transport, sendThread: -1, sendRow: -1, receiveThread, receiveRow, bytes, name, status, reason, peer, serverPort });
   }
+}
+
+/** The name in a broadcast follows that of its channel. Node.js has its own fields in the output of a worker. */
+function nameOfSend({ of }: ThreadEndpoint, row: number, transport: Transport, known: string): string {
+  const own = of.operations.kind[row] === operationCode.send && transport !== 'workerStdio' ? of.operations.names[row] : '';
+  return own && known ? `${known}: ${own}` : own || known;
 }
 
 /** Returns why a message that was sent at `timeNs` has no receive. */

@@ -61,6 +61,16 @@ interface MessageOperations {
   readonly ordinal: Uint32Array;
   /** By row: ids of the endpoints that were transferred with the message; 0 for an unknown one. */
   readonly moved: ReadonlyMap<number, readonly number[]>;
+  /** By row: the name of the message that ends with a send or write. Empty or missing if it has none. */
+  readonly names: readonly string[];
+  /** By row: the named messages that end within a write, in order. */
+  readonly parts: ReadonlyMap<number, readonly NamedPart[]>;
+}
+
+export interface NamedPart {
+  readonly name: string;
+  /** Counted from the start of the write. */
+  readonly end: number;
 }
 
 export interface ThreadMessages {
@@ -89,7 +99,7 @@ export interface MatchedMessage {
   readonly receiveRow: number;
   /** Null if unknown. */
   readonly bytes: number | null;
-  /** For example `GET /path`, `200 for GET /path` or the name of a broadcast channel; may be empty. */
+  /** For example `GET /path`, `requestVote` or the name of a broadcast channel; may be empty. */
   readonly name: string;
   /** Of an HTTP response. */
   readonly status?: number | undefined;

@@ -1,12 +1,14 @@
 // Collects the message records of one thread into the columns that message matching reads.
 
 import { firstRows } from '../../model/columns/firstRows.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
 import { empty, firstCapacity, grown } from '../rows/growableColumns.ts';
 import {
   type HttpName,
   type MessageEndpoint,
   type MessageOperationKind,
+  type NamedPart,
   type Opening,
   operationCode,
   type ThreadMessages,
@@ -45,10 +47,20 @@ export class MessageOperationsBuilder {
   /** By id: the index in {@link #endpoints}. Endpoints that were opened in a gap are added when they are used. */
   readonly #indexOf = new Map<number, number>();
   #lastId = 0;
+  readonly #names: string[] = [];
+  readonly #parts = new Map<number, NamedPart[]>();
+  #partCount = 0;
+  /** The row that the next name belongs to; −1 if there is none. */
+  #lastSend = -1;
 
   /** Number of rows, and the index of the next one. */
   get length(): number {
     return this.#length;
+  }
+
+  /** Number of rows, and of further messages in them. */
+  get size(): number {
+    return this.#length + this.#partCount;
   }
 
   get endpointCount(): number {
@@ -116,6 +128,24 @@ export class MessageOperationsBuilder {
     if (transportName !== undefined && known !== undefined) this.addHttp(known.http, { mark: transportName, ...facts });
   }
 
+  /** Names the last send or write. With an `end` other than 0, only its message that ends there. */
+  name(name: string, end: number): void {
+    const row = this.#lastSend;
+    if (row < 0) return;
+    if (end === 0) {
+      // An array with large holes would become a dictionary.
+      while (this.#names.length < row) this.#names.push('');
+      this.#names[row] = name;
+    } else if (end < this.#bytes[row] && end > (this.#parts.get(row)?.at(-1)?.end ?? 0)) {
+      entryOf(this.#parts, row, () => []).push({ name, end });
+      this.#partCount++;
+    }
+  }
+
+  forgetLastSend(): void {
+    this.#lastSend = -1;
+  }
+
   /** `to`: the names of the same endpoint so far. */
   protected addHttp(to: HttpName[], name: HttpName): void {
     to.push(name);
@@ -133,8 +163,10 @@ export class MessageOperationsBuilder {
   ): number {
     const index = this.#find(endpoint);
     const of = this.#endpoints[index];
+    this.#lastSend = -1;
     if (of === undefined || transports[of.code] === undefined) return -1;
     const row = this.#length++;
+    if (kind === 'send' || kind === 'write') this.#lastSend = row;
     if (row === this.#kind.length) this.#grow();
     this.#kind[row] = operationCode[kind];
     this.#timeNs[row] = timeNs;
@@ -167,6 +199,8 @@ export class MessageOperationsBuilder {
         bytes: firstRows(this.#bytes, length),
         ordinal: firstRows(this.#ordinal, length),
         moved: this.#moved,
+        names: this.#names,
+        parts: this.#parts,
       },
       ...thread,
     };

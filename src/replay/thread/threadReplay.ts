@@ -3,6 +3,7 @@
 import { eventCode, markCode, outcomeCode, spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import { type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
+import { observationTypes } from '../../model/facts/observations.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import type { SamplerDescription } from '../../model/stored/machine.ts';
 import { counterScale } from '../../model/trace/counters.ts';
@@ -28,6 +29,7 @@ import { Coroutines } from './coroutines.ts';
 import { IdToRow } from './idToRow.ts';
 import { Levels, throttledNote } from './levels.ts';
 import { LoopUtilization } from './loopUtilization.ts';
+import { NodeFacts } from './nodeFacts.ts';
 import { decodeObservation } from './observations.ts';
 import { Pauses } from './pauses.ts';
 import { Reactions } from './reactions.ts';
@@ -60,6 +62,7 @@ export interface ChildExit {
   readonly signal: string;
 }
 
+const nameCode = observationTypes.messageName.code;
 const bytesBetweenChecks = 4096;
 /** Exit codes of Node.js when nothing is left to do. */
 const idleExitCodes: ReadonlySet<number> = new Set([0, unsettledExitCode]);
@@ -94,6 +97,7 @@ export class ThreadReplay implements Records {
   /** Unique notes from the tracer about what it could not record. */
   readonly notes: Set<string> = new Set();
   readonly messages: MessageOperationsBuilder;
+  readonly node: NodeFacts;
   readonly counters: SegmentCounters = new SegmentCounters();
   readonly #reader = new RecordReader();
   readonly #settling: Settling;
@@ -127,6 +131,7 @@ export class ThreadReplay implements Records {
     this.#observations = rows.observations;
     this.budget = rows.budget;
     this.messages = messages;
+    this.node = new NodeFacts(state, rows.observations !== undefined);
     this.state = state;
     this.#settling = new Settling(state);
     this.#coroutines = new Coroutines(state, this.#settling);
@@ -177,7 +182,12 @@ export class ThreadReplay implements Records {
     return costOfRows({
       points: events.length + promises.length,
       intervals: tasks.length + slices.added + waits.added,
-      entries: (this.#observations?.length ?? 0) + texts.strings.length + this.messages.length + this.sharing.notifies.length,
+      entries:
+        (this.#observations?.length ?? 0) +
+        texts.strings.length +
+        this.messages.size +
+        this.sharing.notifies.length +
+        this.node.annotations.length,
       objects: definitions + spans + this.ignoredCalls.length + this.childExits.length,
       subjects: groups.own.length + this.spawns.length + this.#alarms + this.activities.testCount,
       threads: this.header === null ? 0 : 1,
@@ -395,6 +405,7 @@ export class ThreadReplay implements Records {
     const { state } = this;
     this.spans.push(createSpan(spanCode.gap, state.nowNs, time, state.texts.intern(text), -1));
     this.activities.skipGap(state.nowNs, time);
+    this.messages.forgetLastSend();
     this.pauses.end(state.nowNs);
     state.suspendAll();
     this.counters.resumedNs = time;
@@ -582,9 +593,10 @@ export class ThreadReplay implements Records {
 
   observation(time: number, kind: number, site: number, values: readonly StoredValue[]): void {
     this.state.nowNs = time;
-    if (this.#observations === undefined) return;
+    // Not decoded like the others, because there is one for each message.
+    if (kind === nameCode) return void this.messages.name(this.#ids.recorded(Number(values[0])), Number(values[1]) || 0);
     const observation = decodeObservation(this.state, this.#observedIds, kind, site, values);
-    if (observation === null) return;
+    if (observation === null || this.node.take(observation) || this.#observations === undefined) return;
     this.#observations.push(observation);
     if (observation.kind !== 'ignoredPromise') return;
     const { source, task: caller, newer, alternatives } = observation;

@@ -16,12 +16,17 @@ interface Entry {
 }
 
 /** Patches the functions instead of using an observer, which would get its entries in an immediate that the program could see. */
-export function installPerformanceMarks(recorder: Recorder, registerPatch: RegisterPatch, recordsDetails: boolean): void {
+export function installPerformanceMarks(
+  recorder: Recorder,
+  registerPatch: RegisterPatch,
+  recordsDetails: boolean,
+  siteOf: (key: string) => number,
+): void {
   const describe = recordsDetails ? describeEntry : nameEntry;
   const prototype = Object.getPrototypeOf(performance) as object;
   patchMethod(prototype, 'mark', registerPatch, (_self, _args, proceed) => {
     const entry = proceed();
-    guarded(() => recorder.mark(codeOf(markKinds, 'performance.mark'), describe(entry as Entry)));
+    guarded(() => recorder.mark(codeOf(markKinds, 'performance.mark'), describe(entry as Entry), siteOf((entry as Entry).name)));
     return entry;
   });
   patchMethod(prototype, 'measure', registerPatch, (_self, _args, proceed) => {

@@ -12,7 +12,7 @@ import { installContextMoves, installPorts } from './installPorts.ts';
 import { type FollowedStreams, installStreams, type StreamDependencies } from './installStreams.ts';
 import { followOwnStdio, followParent, installWorkers } from './installWorkers.ts';
 import type { SharedMemoryTracker } from './messageRecorder.ts';
-import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
+import { defineEndpoint } from './messageRecorder.ts';
 import { patchClass } from './patchClass.ts';
 import { childPipeIdentity } from './pipeIdentity.ts';
 import { Ports } from './ports.ts';
@@ -32,12 +32,12 @@ type Hook = Pick<AsyncResources, 'isEnabled'>;
 
 /** To be called before any code of the program and before `syncBuiltinESMExports`. A transport that can't be patched is skipped. */
 export function installMessages(dependencies: MessageDependencies): FollowedStreams | undefined {
-  const { recorder, resources, registerPatch, memory, listeners, givenStdio } = dependencies;
+  const { recorder, resources, registerPatch, memory, listeners, givenStdio, names } = dependencies;
   guarded(() => {
     const ports = new Ports(recorder, listeners);
-    installPorts(ports, recorder, registerPatch, memory);
+    installPorts(ports, recorder, registerPatch, memory, names);
     installContextMoves(ports, resources, registerPatch);
-    installBroadcast(ports, recorder, registerPatch, memory);
+    installBroadcast(ports, dependencies);
     installWorkers(ports, recorder, registerPatch, memory);
     followParent(ports, recorder);
     if (givenStdio.length > 0) followOwnStdio(ports, resources.current(), givenStdio, recorder, registerPatch);
@@ -55,7 +55,7 @@ export function installMessages(dependencies: MessageDependencies): FollowedStre
 }
 
 /** Records the messages that this thread sends and receives on BroadcastChannels. */
-function installBroadcast(ports: Ports, recorder: MessageRecorder, registerPatch: RegisterPatch, memory: SharedMemoryTracker): void {
+function installBroadcast(ports: Ports, { recorder, registerPatch, memory, names }: MessageDependencies): void {
   const endpoints = new WeakMap<object, number>();
   replaceFunction(workerThreads.BroadcastChannel.prototype, 'postMessage', registerPatch, () => ({
     apply(target, channel: object, args) {
@@ -68,6 +68,7 @@ function installBroadcast(ports: Ports, recorder: MessageRecorder, registerPatch
         const duration = Math.ceil(recorder.now() - time);
         memory.sending(args[0]);
         recorder.begin().send(time, endpoint, duration, []);
+        names?.record(names.ofValue(args[0]), 0);
       });
       return result;
     },

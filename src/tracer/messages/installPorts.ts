@@ -5,13 +5,20 @@ import { workerThreads } from '../patching/nodeModules.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { defineEndpoint, type MessageRecorder, noPorts, type SharedMemoryTracker } from './messageRecorder.ts';
+import type { MessageNames } from './names/messageNames.ts';
 import { patchClass } from './patchClass.ts';
 import { isOpen, observePorts } from './portEvents.ts';
 import { asyncIdOf, type Ports } from './ports.ts';
 import { describeThreadMessage } from './threadMessages.ts';
 import { dataProperty, transferredPorts } from './transferList.ts';
 
-export function installPorts(ports: Ports, recorder: MessageRecorder, registerPatch: RegisterPatch, memory: SharedMemoryTracker): void {
+export function installPorts(
+  ports: Ports,
+  recorder: MessageRecorder,
+  registerPatch: RegisterPatch,
+  memory: SharedMemoryTracker,
+  names: MessageNames | undefined,
+): void {
   observePorts(ports, registerPatch);
   let channels = 0;
   patchClass<MessageChannel>([workerThreads, globalThis], 'MessageChannel', registerPatch, ({ port1, port2 }) => {
@@ -21,21 +28,29 @@ export function installPorts(ports: Ports, recorder: MessageRecorder, registerPa
     ports.follow(port1, defineEndpoint(recorder, 'messagePort', `${key}a`));
     ports.follow(port2, defineEndpoint(recorder, 'messagePort', `${key}b`));
   });
-  patchPostMessage(ports, recorder, registerPatch, memory);
+  patchPostMessage(ports, recorder, registerPatch, memory, names);
   patchReceiveMessageOnPort(ports, registerPatch);
   patchStructuredClone(ports, registerPatch);
 }
 
 /** If `postMessage` throws, for example because a value can't be cloned, nothing is sent or recorded. */
-function patchPostMessage(ports: Ports, recorder: MessageRecorder, registerPatch: RegisterPatch, memory: SharedMemoryTracker): void {
+function patchPostMessage(
+  ports: Ports,
+  recorder: MessageRecorder,
+  registerPatch: RegisterPatch,
+  memory: SharedMemoryTracker,
+  names: MessageNames | undefined,
+): void {
   const recordSend = (endpoint: number, time: number, args: readonly unknown[]): void => {
     const value = args[0];
     const isThreadChannel = ports.isThreadChannel(endpoint);
     const code = isThreadChannel ? describeThreadMessage(value, ports, recorder) : 0;
     const moving = transferredPorts(args[1]);
     const moved = moving.length === 0 ? noPorts : ports.release(moving);
-    memory.sending(code === 0 ? value : dataProperty(value, 'value'));
+    const message = code === 0 ? value : dataProperty(value, 'value');
+    memory.sending(message);
     recorder.begin(moved.length * 2).send(time, endpoint, code, moved);
+    names?.record(names.ofValue(message), 0);
     ports.takeNewPorts(); // Discards the ports that Node creates to transfer a stream.
   };
   replaceFunction(workerThreads.MessagePort.prototype, 'postMessage', registerPatch, () => ({

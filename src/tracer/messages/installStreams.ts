@@ -6,8 +6,10 @@ import { HttpNames } from './httpNames.ts';
 import { isNodeInternal } from './ipcMessages.ts';
 import type { Listeners } from './listeners.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
+import type { MessageNames } from './names/messageNames.ts';
+import { nameWrite } from './names/nameWrite.ts';
 import { PipeIdentities } from './pipeIdentity.ts';
-import { tcpIdentity } from './socketIdentity.ts';
+import { type Address, formatAddress, tcpIdentity } from './socketIdentity.ts';
 import { type Identity, type Stream, type StreamHandle, Streams } from './streams.ts';
 import { WatchedHttp } from './watchedHttp.ts';
 
@@ -53,6 +55,8 @@ export interface StreamDependencies {
   readonly resources: AsyncResources;
   readonly registerPatch: RegisterPatch;
   readonly listeners: Listeners;
+  /** Undefined if names are not recorded. */
+  readonly names: MessageNames | undefined;
   /** Ids of the stdio pipes that connect the process with others outside the run. */
   readonly externalPipes: readonly string[];
   /** Called before the handle of a socket or pipe is closed. */
@@ -87,6 +91,7 @@ export function installStreams(dependencies: StreamDependencies): FollowedStream
   const recordedStream = (handle: object): Stream | undefined =>
     resources.isEnabled ? adopt(handle) : (streams.ofChannel(handle) ?? watched.streamOfWrite(handle));
   const patch = createPrototypePatcher({
+    names: dependencies.names,
     streams,
     isRecording,
     recordedStream,
@@ -135,7 +140,7 @@ function identifyHandle(handle: StreamHandle, kind: string | undefined, pipes: P
 /** The async ids of the handles of servers. */
 type Servers = WeakMap<object, number>;
 
-interface PatchDependencies {
+interface PatchDependencies extends Pick<StreamDependencies, 'names'> {
   readonly streams: Streams;
   /** A cheap check before {@link recordedStream}. */
   isRecording(handle: object): boolean;
@@ -164,18 +169,23 @@ function createPrototypePatcher(dependencies: PatchDependencies): (handle: objec
       patchShutdown(owner, dependencies);
       patchConnect(owner, dependencies);
       patchOpen(owner, dependencies);
+      patchListen(owner, dependencies);
     }
   };
 }
 
 function patchWrite(owner: object, name: string, dependencies: PatchDependencies): void {
-  const { streams, isRecording, recordedStream, recorder, registerPatch } = dependencies;
+  const { streams, isRecording, recordedStream, recorder, registerPatch, names } = dependencies;
   const measure = writtenBytes[name]!;
   const record = (handle: object, data: unknown, areBuffers: unknown): void =>
     guarded(() => {
       const stream = recordedStream(handle);
       if (stream === undefined) return;
-      streams.writing(stream, recorder.now(), measure(data, areBuffers), stream.identity?.transport === 'ipc' && isNodeInternal(data));
+      const bytes = measure(data, areBuffers);
+      const isInternal = stream.identity?.transport === 'ipc' && isNodeInternal(data);
+      const start = streams.writing(stream, recorder.now(), bytes, isInternal);
+      if (names !== undefined && start >= 0 && !isInternal && stream.identity?.transport !== 'http2')
+        nameWrite(names, stream, data, areBuffers === true, start, bytes);
     });
   wrapMethod(owner, name, registerPatch, (original) => {
     const methods = {
@@ -234,6 +244,20 @@ function patchOpen(owner: object, { streams, pipes, registerPatch }: PatchDepend
       const result = apply(target, handle, args);
       const fd: unknown = args[0];
       if (typeof fd === 'number' && streams.of(handle) !== undefined) guarded(() => pipes.opened(handle, fd));
+      return result;
+    },
+  }));
+}
+
+/** A later thread that listens on the same address is the same node. */
+function patchListen(owner: object, { recorder, registerPatch }: PatchDependencies): void {
+  replaceFunction(owner, 'listen', registerPatch, () => ({
+    apply(target, handle: { getsockname?(into: Address): number }, args) {
+      const result = apply(target, handle, args);
+      const address: Address = {};
+      guarded(() => {
+        if (result === 0 && handle.getsockname?.(address) === 0) recorder.observe('listening', 0, { address: formatAddress(address) });
+      });
       return result;
     },
   }));

@@ -4,6 +4,7 @@ import type { Transport } from '../../model/vocabulary.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
+import type { Framing } from './names/framings.ts';
 
 /** Node's internal handle of a socket or pipe. */
 export interface StreamHandle {
@@ -38,6 +39,10 @@ export interface Stream {
   isResponseNamed: boolean;
   /** The offset of the first byte read after `httpMessage` started. */
   responseStart: number;
+  /** Finds the messages in its writes. Undefined before the first one; null if they get no names. */
+  framing: Framing | null | undefined;
+  /** The offset up to which `framing` has seen the bytes. */
+  namedUntil: number;
   /** Async ids whose callbacks are observed. */
   readonly watched: number[];
 }
@@ -106,6 +111,8 @@ export class Streams {
       httpMessage: undefined,
       isResponseNamed: false,
       responseStart: 0,
+      framing: undefined,
+      namedUntil: 0,
       watched: [],
     };
     this.#streams.set(handle, stream);
@@ -147,13 +154,15 @@ export class Streams {
 
   /**
    * Records a write. To be called before the bytes are written, because the receiver may read them before the call returns.
+   * Returns the offset of the write; −1 if it has no record.
    */
-  writing(stream: Stream, timeNs: number, bytes: number, internal: boolean): void {
-    if (!(bytes > 0) || !this.ensureIdentified(stream)) return;
+  writing(stream: Stream, timeNs: number, bytes: number, internal: boolean): number {
+    if (!(bytes > 0) || !this.ensureIdentified(stream)) return -1;
     this.#skipUnobserved(stream);
     const start = stream.handle.bytesWritten;
     this.#listener.writing(stream, start, timeNs);
     this.#recorder.begin().write(timeNs, internal ? this.#internalEndpoint(stream) : stream.endpoint, start, bytes);
+    return start;
   }
 
   /** Records that the bytes from `start` on have been read just now. For use while the async hook is disabled. */

@@ -34,6 +34,8 @@ export interface StackRecords {
   readonly onConnectionEnd: OnConnectionEnd;
   /** To be called when an HTTP server has received a request. */
   onRequest(): void;
+  /** The line of the user's code that is running; 0 if it is unknown, or if too many were requested with this key. */
+  currentSite(key: string): number;
 }
 
 /** `key`: see `tcpIdentity`. */
@@ -58,7 +60,18 @@ export function installStacks(dependencies: StackDependencies): StackRecords | u
   watchResponses(obstacles, stacks);
   const onRequest = watchAnswers(recorder, stacks, loading.registerPatch);
   stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
-  return { handles, onRequest, onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };
+  return { handles, onRequest, currentSite: followCallers(stacks), onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };
+}
+
+/** Further keys share one budget. */
+const maxBudgets = 200;
+
+function followCallers(stacks: UserStacks): StackRecords['currentSite'] {
+  const captures = new Map([['', stacks.createCapture()]]);
+  return (key) => {
+    if (!captures.has(key) && captures.size < maxBudgets) captures.set(key, stacks.createCapture(10, 250e6));
+    return stacks.siteOf((captures.get(key) ?? captures.get('')!)()?.[0]);
+  };
 }
 
 /** Records which code closes a TCP connection first, and the clients that fail because of it. */

@@ -8,10 +8,6 @@ import type { Recorder } from '../recorder.ts';
 /** Returns the innermost frame in user code and its caller; undefined if the budget is used up. */
 export type CaptureStack = () => readonly Frame[] | undefined;
 
-/** Each budget allows a burst of stacks, and then one per interval. */
-const burst = 50;
-const intervalNs = 50e6;
-
 export class UserStacks {
   readonly #recorder: Recorder;
   readonly places: ErrorPlaces;
@@ -23,8 +19,8 @@ export class UserStacks {
     this.sites = new ErrorSites(recorder);
   }
 
-  /** Each result has its own budget, so that frequent calls don't take the stacks of rare ones. */
-  createCapture(): CaptureStack {
+  /** Each result has its own budget, so that frequent calls don't take the stacks of rare ones: a burst, and then one per interval. */
+  createCapture(burst = 50, intervalNs = 50e6): CaptureStack {
     const { clock } = this.#recorder;
     let refilledAtNs = 0;
     return () => {

@@ -81,7 +81,8 @@ describe('info and export, without a readable trace', () => {
 });
 
 describe('info and export, with a damaged trace', () => {
-  it.each<readonly [string, () => Uint8Array]>([['truncated', () => validTrace.subarray(0, validTrace.length - 300)],
+  it.each<readonly [string, () => Buffer]>([
+    ['truncated', () => validTrace.subarray(0, validTrace.length - 300)],
     ['damaged in the middle', () => damaged((bytes) => bytes.fill(0xff, bytes.length - 400, bytes.length - 390))],
     ...onlyThorough(['followed by other bytes', () => Buffer.concat([validTrace, Buffer.from('more')])]),
   ])('read a trace that is %s up to the damage, with a warning and exit code 0', async (_, content) => {

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { onlyThorough, isThorough } from '../../support/thorough.ts';
+import { isThorough, onlyThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, runCli, start, startCli } from '../../unit/cli/commandLine.ts';
 
 interface Info {
@@ -38,18 +38,20 @@ describe.each(['mapped', ...onlyThorough('buffered')])('run, with %s recording',
     expect(lost).toBe(0);
   });
 
-  if (isThorough) it('counts the records after the maximum size of the file was reached', async () => {
-    const source = 'async function work() { await null; }\nfor (let call = 0; call < 100_000; call++) await work();\nprocess.exitCode = 7;';
-    const folder = makeFolder({ 'app.mjs': source });
-    const limited = ['sh', '-c', 'ulimit -f 1000; exec "$@"', 'sh', process.execPath, 'app.mjs'];
-    const { stderr, code } = await runCli(folder, 'run', '--quiet', '--write-mode', writeMode, '--out', 'a.ctrace', '--', ...limited);
-    expect([stderr, code]).toEqual(['', 7]);
-    const { counts, lost, lostAtMost, gaps } = await readInfo(folder);
-    expect(lostAtMost).toBe(lost);
-    // Each call has at least five records.
-    expect(lost).toBeGreaterThanOrEqual((100_000 - counts.tasks) * 5);
-    expect(gaps).toEqual([expect.stringMatching(new RegExp(`: ${lost} records between .* were lost because writing them failed`))]);
-  });
+  if (isThorough)
+    it('counts the records after the maximum size of the file was reached', async () => {
+      const source =
+        'async function work() { await null; }\nfor (let call = 0; call < 100_000; call++) await work();\nprocess.exitCode = 7;';
+      const folder = makeFolder({ 'app.mjs': source });
+      const limited = ['sh', '-c', 'ulimit -f 1000; exec "$@"', 'sh', process.execPath, 'app.mjs'];
+      const { stderr, code } = await runCli(folder, 'run', '--quiet', '--write-mode', writeMode, '--out', 'a.ctrace', '--', ...limited);
+      expect([stderr, code]).toEqual(['', 7]);
+      const { counts, lost, lostAtMost, gaps } = await readInfo(folder);
+      expect(lostAtMost).toBe(lost);
+      // Each call has at least five records.
+      expect(lost).toBeGreaterThanOrEqual((100_000 - counts.tasks) * 5);
+      expect(gaps).toEqual([expect.stringMatching(new RegExp(`: ${lost} records between .* were lost because writing them failed`))]);
+    });
 
   it('ends with the exit code of the program if that deletes the folder of the run', async () => {
     const source = "import { rmSync } from 'node:fs';\nrmSync('.trace-concurrency', { recursive: true });\nprocess.exitCode = 7;";

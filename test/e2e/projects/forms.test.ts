@@ -32,7 +32,8 @@ async function runOwnTool({ tool, entry = 'app.ts', files }: Form, node: string)
 
 /** Forms that differ from another one only in the kind of module, or in the target. */
 const soakOnly = byEffort(
-  ['a child process', 
+  [
+    'a child process',
     'decorators with metadata in ES modules',
     'CommonJS with subpath imports',
     'the target ES5 of a project that tsc only checks',

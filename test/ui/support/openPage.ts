@@ -31,7 +31,14 @@ interface OpenPage {
   readonly requests: readonly string[];
 }
 
-const launchArguments = ['--headless', '--no-sandbox', '--disable-gpu', '--js-flags=--single-threaded-gc', '--disable-background-networking', '--force-color-profile=srgb'];
+const launchArguments = [
+  '--headless',
+  '--no-sandbox',
+  '--disable-gpu',
+  '--js-flags=--single-threaded-gc',
+  '--disable-background-networking',
+  '--force-color-profile=srgb',
+];
 
 /** Long enough for a busy machine. */
 export const timeoutMs = 90_000;

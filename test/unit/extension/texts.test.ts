@@ -24,6 +24,7 @@ const components = [
   'src/report',
   'src/viewmodel',
   'src/layout',
+  'src/interchange',
   'src/text',
   'src/protocol',
   'webview',

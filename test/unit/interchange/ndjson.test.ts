@@ -1,6 +1,7 @@
 // The NDJSON export: complete, in the documented order, with vector clocks that match an independent computation.
 
 import { describe, expect, it } from 'vitest';
+import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
 import { clockOf, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../../src/model/trace/threadEvents.ts';
@@ -42,6 +43,7 @@ describe('exportNdjson', () => {
       ['wait', trace.waits.count],
       ['event', trace.events.count],
       ['message', trace.messages.count],
+      ['node', graphOf(trace).nodes.length],
       ['span', trace.spans.count],
     ]);
   });

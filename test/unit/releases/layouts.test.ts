@@ -8,6 +8,7 @@ import { lookFileName, lookReasons } from '../../../src/model/contract/levels.ts
 import { triggerKinds } from '../../../src/model/contract/triggers.ts';
 import { observationKinds, observationTypes } from '../../../src/model/facts/observations.ts';
 import { siteFields, siteKinds } from '../../../src/model/facts/sites.ts';
+import { markTraits } from '../../../src/model/kinds/markKinds.ts';
 import { scheduleFileVersion } from '../../../src/model/schedule/scheduleFile.ts';
 import { chunkKinds, formatVersion } from '../../../src/model/stored/container.ts';
 import { encodeContainer } from '../../../src/model/stored/encodeContainer.ts';
@@ -100,7 +101,8 @@ function without(shape: Shape, field: string): Shape {
 async function describeTrace(): Promise<object> {
   const frameHeader = new Uint8Array(frameHeaderBytes);
   writeFrameHeader(frameHeader, 0, 1, 2 | openFrame);
-  const lists = { ...vocabulary, siteKinds, sequels, lookReasons, triggerKinds };
+  const markKinds = vocabulary.markKinds.filter((kind) => !markTraits[kind].isDerived);
+  const lists = { ...vocabulary, markKinds, siteKinds, sequels, lookReasons, triggerKinds };
   return {
     chunkKinds,
     container: hex(encodeContainer([{ kind: chunkKinds.frame, thread: 3, records: 4, startNs: 5, payload: Uint8Array.of(6) }])),

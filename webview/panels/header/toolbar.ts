@@ -34,6 +34,7 @@ export interface Toolbar {
     readonly canFitSelection: boolean;
   }): void;
   showHostCommands(shown: readonly HostCommand[]): void;
+  showMessagesShown(isShown: boolean): void;
   /** @param state - null hides the buttons for live traces */
   showRecordingState(state: { readonly following: boolean; readonly paused: boolean; readonly canLookCloser: boolean } | null): void;
 }
@@ -59,8 +60,35 @@ export function createToolbar(
     (id) => [id, iconButton(id, t(hostTitles[id]), () => runInHost(id), { class: 'outlined' })] as const,
   );
   const hostTools = element('div', { class: 'host-tools', hidden: true }, ...hostButtons.map(([, each]) => each));
+  const views = (
+    [
+      ['rows', t('Timeline')],
+      ['messages', t('Messages')],
+    ] as const
+  ).map(([name, label], at) => {
+    const attributes = { class: 'outlined', title: `${label} (Shift+T)`, 'aria-label': label, 'aria-pressed': String(at === 0) };
+    return button(
+      attributes,
+      (): unknown => views[at].ariaPressed === 'true' || run('messages'),
+      icon(name),
+      element('span', { class: 'label' }, label),
+    );
+  });
   return {
-    element: element('header', { class: 'toolbar' }, status, live, hostTools, search, main, menu.element),
+    showMessagesShown(isShown) {
+      for (const [at, each] of views.entries()) each.ariaPressed = String(isShown === (at === 1));
+    },
+    element: element(
+      'header',
+      { class: 'toolbar' },
+      status,
+      element('div', { class: 'views segments', role: 'group' }, ...views),
+      live,
+      hostTools,
+      search,
+      main,
+      menu.element,
+    ),
     showHostCommands(shown) {
       hostTools.hidden = shown.length === 0;
       for (const [id, each] of hostButtons) each.hidden = !shown.includes(id);

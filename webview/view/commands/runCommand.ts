@@ -24,6 +24,9 @@ export interface ViewTools {
   share(): void;
   compare(): void;
   lookCloser(): void;
+  toggleMessages(): void;
+  /** Returns false if the timeline is shown. */
+  showKeysOfMessages(): boolean;
 }
 
 export interface CommandDependencies extends TimelineContext {
@@ -78,13 +81,14 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     pause: dependencies.togglePause,
     lookCloser: () => tools().lookCloser(),
     panel: dependencies.togglePanel,
+    messages: () => tools().toggleMessages(),
     legend: dependencies.openLegend,
     theme: () => chooseNextTheme(dependencies),
     measure: () => tools().measure(),
     note: () => tools().addNote(),
     share: () => tools().share(),
     compare: () => tools().compare(),
-    help: dependencies.openHelp,
+    help: () => tools().showKeysOfMessages() || dependencies.openHelp(),
     search: dependencies.openSearch,
   };
   return (id) => actions[id]();

@@ -6,6 +6,7 @@ import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { nodeOf, trace } from '../src/annotations.ts';
 import type { ServerId } from '../src/core/messages.ts';
 import type { Observation, Observe } from '../src/observation.ts';
 import { findFreeAddresses } from '../test/support/freeAddresses.ts';
@@ -100,6 +101,8 @@ export class Cluster {
 
   /** Cuts the connections between these servers and the others. All other connections work. */
   async split(group: readonly ServerId[]): Promise<void> {
+    const others = this.ids.filter((id) => !group.includes(id));
+    trace.publish({ partition: group.length === 0 ? [] : [group.map(nodeOf), others.map(nodeOf)] });
     for (const from of this.ids) {
       for (const to of this.ids) this.#links.set(`${from} ${to}`, group.includes(from) === group.includes(to) ? perfect : cut);
     }

@@ -1,6 +1,7 @@
 // The process of one server of the example. It runs the real server, but the cluster can break its disk and its network.
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { nodeOf, trace } from '../src/annotations.ts';
 import type { ServerId } from '../src/core/messages.ts';
 import { serveHttp } from '../src/network/http.ts';
 import { connectPeers } from '../src/network/peers.ts';
@@ -41,6 +42,7 @@ const marksAll = process.env['MARKS'] === 'all';
 const reportEveryMs = 50;
 const slowSyncMs = 50;
 const { id, members, http, folder, ...settings } = JSON.parse(process.argv[2]!) as ServerSettings;
+trace.publish({ node: nodeOf(id) });
 let { faults } = settings;
 const faultyDisk = new FaultyDisk();
 const observations: Observation[] = [];
@@ -63,7 +65,7 @@ function limitSpace(): void {
 
 function send(message: PeerMessage, address: string | undefined): void {
   const { lossRate, delayMs } = faults.links[message.to]!;
-  if (Math.random() < lossRate) return;
+  if (Math.random() < lossRate) return trace.publish({ dropped: true, to: nodeOf(message.to), name: message.kind });
   if (delayMs === 0) peers.send(message, address);
   else setTimeout(peers.send, 2 * delayMs * Math.random(), message, address);
 }

@@ -2,6 +2,7 @@
 //
 // A command goes through the algorithm (core), is saved by a majority (storage), and changes the data (kv). Then it is answered.
 
+import { publishState } from './annotations.ts';
 import { realClock } from './clock.ts';
 import { type ClusterChange, transferToSuccessor } from './clusterChanges.ts';
 import type { Members, ServerId } from './core/messages.ts';
@@ -72,6 +73,7 @@ export class Server {
       send: (message) => this.#send(message),
       stepped: (output) => {
         observer?.stepped(this.node, output);
+        publishState(this.node);
         this.#leaderRequests.stepped(output);
       },
       applied: (entry, answer) => this.#leaderRequests.applied(entry, answer),
@@ -82,6 +84,7 @@ export class Server {
     // The others may have space.
     storage.becameFull = () => void transferToSuccessor(this.#replica);
     observer?.started(this.node);
+    publishState(this.node);
   }
 
   /** Executes it at most once, even if it is repeated with the same `once`. Rejects with a RequestError, like all requests. */

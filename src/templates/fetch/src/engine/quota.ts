@@ -22,7 +22,7 @@ const unitsMs: Record<string, number> = { h: 3_600_000, m: 60_000, s: 1000, ms: 
 /** Of several quotas, returns the one with the least left, and of those the one that ends last. */
 export function readQuota(headers: Headers): Quota | undefined {
   let hasLimit = false;
-  for (const name in headers) hasLimit ||=  name.includes('limit');
+  for (const name in headers) hasLimit ||= name.includes('limit');
   if (!hasLimit) return undefined;
   let tightest: Quota | undefined;
   function add(left: string | undefined, reset: string | undefined): void {

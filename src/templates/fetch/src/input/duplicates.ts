@@ -27,7 +27,7 @@ export async function* findDuplicates(ranges: Ranges, drops: boolean, onFound: (
     database.exec('PRAGMA journal_mode = OFF; PRAGMA cache_size = -8000; CREATE TABLE seen (key TEXT PRIMARY KEY) WITHOUT ROWID');
     database.exec('BEGIN');
     const insert = database.prepare(`INSERT OR IGNORE INTO seen SELECT value FROM json_each(?) ${drops ? 'RETURNING key' : ''}`);
-    
+
     for await (const range of ranges) {
       const keys = range.map(keyOf);
       const added = drops ? new Set(insert.all(JSON.stringify(keys)).map(({ key }) => key)) : undefined;

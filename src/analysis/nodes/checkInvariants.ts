@@ -1,0 +1,94 @@
+// Checks the user's predicates on the states of the nodes: in this run, and in every order that its messages allow.
+
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { Invariant } from '../../model/trace/nodes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { runHas } from '../coverage.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { graphOf } from './graphOf.ts';
+import { type Lattice, latticeOf, pointsOf, stateAt, visitCuts, visitRun } from './searchCuts.ts';
+
+export interface InvariantResult {
+  readonly name: string;
+  /** `possible`: violated only in another order. `broken`: the predicate has thrown, or returned no boolean. */
+  readonly result: 'violated' | 'possible' | 'holds' | 'unknown' | 'broken';
+  /** The number of cuts on which it was evaluated. */
+  readonly cuts: number;
+  readonly message: TranslatableText;
+  /** Of the earliest violation: the last change of each node, the latest first. */
+  readonly points: readonly number[];
+}
+
+/** For each invariant. A running program is checked again every few seconds. */
+const maxCuts = { ended: 1_000_000, running: 20_000 };
+
+/** O(points × nodes), and at most a million cuts for each invariant. Once per trace. */
+export const checkInvariants: (trace: Trace) => readonly InvariantResult[] = oncePerTrace((trace) => {
+  const { invariants = [], threads, header } = trace;
+  const hasStates = threads.some(({ node }) => node?.annotations.some(({ step }) => step === 'state'));
+  const lattice = invariants.length > 0 && hasStates ? latticeOf(graphOf(trace)) : null;
+  const why = hasStates ? translatableText('there are too many nodes and states') : translatableText('no node has published a state');
+  const unchecked = (name: string): InvariantResult =>
+    resultOf(name, 'unknown', 0, translatableText('{0} was not checked: {1}.', name, why));
+  // Without all messages, a cut may only seem to be consistent.
+  const hasAllEdges = runHas(trace, 'all records') && header.excerpt === null;
+  const budget = hasAllEdges ? maxCuts[header.isRunning ? 'running' : 'ended'] : 0;
+  return invariants.map((invariant) => (lattice === null ? unchecked(invariant.name) : checkInvariant(lattice, invariant, budget)));
+});
+
+/** `budget`: the most cuts of other orders; 0 if these can't be known. */
+export function checkInvariant(lattice: Lattice, { name, holds }: Invariant, budget: number): InvariantResult {
+  const search = (visitAll: typeof visitCuts, limit: number): { count: number; points: readonly number[]; isWhole: boolean } => {
+    const found = { count: 0, points: [] as readonly number[], isWhole: true };
+    visitAll(lattice, (cut) => {
+      found.isWhole = found.count < limit;
+      if (!found.isWhole) return false;
+      found.count++;
+      const answer = holds(stateAt(lattice, cut));
+      if (typeof answer !== 'boolean') throw new TypeError(`expected true or false, found ${typeof answer}`);
+      if (!answer) found.points = pointsOf(lattice, cut);
+      return answer;
+    });
+    return found;
+  };
+  try {
+    const run = search(visitRun, Number.POSITIVE_INFINITY);
+    if (run.points.length > 0)
+      return resultOf(name, 'violated', run.count, translatableText('{0} was violated in this run.', name), run.points);
+    if (budget === 0)
+      return resultOf(
+        name,
+        'unknown',
+        run.count,
+        translatableText('{0} held on the recorded states. Other orders were not checked, because records are missing.', name),
+      );
+    const { count, points, isWhole } = search(visitCuts, budget);
+    if (points.length > 0)
+      return resultOf(
+        name,
+        'possible',
+        count,
+        translatableText('{0} held in this run, but is violated in an order that its messages allow.', name),
+        points,
+      );
+    if (isWhole) return resultOf(name, 'holds', count, translatableText('{0} holds on all {1} consistent cuts.', name, { count }));
+    return resultOf(
+      name,
+      'unknown',
+      count,
+      translatableText('{0} held in this run, and on the earliest {1} consistent cuts. The search ended there.', name, { count }),
+    );
+  } catch (error) {
+    return resultOf(name, 'broken', 0, translatableText('{0} could not be checked: {1}', name, String(error).split('\n')[0]));
+  }
+}
+
+function resultOf(
+  name: string,
+  result: InvariantResult['result'],
+  cuts: number,
+  message: TranslatableText,
+  points: readonly number[] = [],
+): InvariantResult {
+  return { name, result, cuts, message, points };
+}

@@ -1,0 +1,141 @@
+// Derives the graph of nodes from a trace. See docs/decisions/0038-nodes-and-cuts.md.
+
+import { eventCode, markCode, transportCode } from '../../model/codes.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
+import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { unmatchedReasons } from '../../model/vocabulary.ts';
+import { findCrossThreadEdges } from '../clocks/crossThreadEdges.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { inOrderOfCreation, livesOf, threadName } from '../threadNames.ts';
+import { addAnnotations } from './addAnnotations.ts';
+import { GraphDraft } from './graphDraft.ts';
+import { fateCode, type NodeGraph, pointCode } from './nodeGraph.ts';
+
+/** Further peers that were not traced share one line. */
+const maxPeers = 8;
+const internal: ReadonlySet<number> = new Set([transportCode.ipcInternal, transportCode.atomics, transportCode.workerStdio]);
+
+/** O(events + points log points), once per trace. */
+export const graphOf: (trace: Trace) => NodeGraph = oncePerTrace((trace) => {
+  const draft = new GraphDraft();
+  const nodeOf = addThreads(trace, draft);
+  const declares = trace.threads.map(({ node }) => node?.annotations.some(({ step, id }) => id !== '' && step !== 'drop') ?? false);
+  const lastNs = addMessages(trace, draft, nodeOf, declares);
+  addMarks(trace, draft, nodeOf, declares);
+  addLinks(trace, draft, nodeOf);
+  addEnds(trace, draft, Math.max(lastNs, addAnnotations(trace, draft, nodeOf)));
+  return draft.finish();
+});
+
+/** Returns the node of each thread. */
+function addThreads(trace: Trace, draft: GraphDraft): Int32Array {
+  const nodeOf = new Int32Array(trace.threads.length);
+  const titles = Map.groupBy(new Set(livesOf(trace).map(({ first }) => first)), (thread) => trace.threads[thread].node?.title);
+  for (const thread of inOrderOfCreation(trace)) {
+    const { first, restarts } = livesOf(trace)[thread];
+    const { name = '', title = '' } = trace.threads[first].node ?? {};
+    const node = draft.nodeNamed(name || (titles.get(title)?.length === 1 && title) || threadName(trace, first));
+    draft.nodes[node].threads.push(thread);
+    nodeOf[thread] = node;
+    if (restarts > 0) draft.addPoint(node, pointCode.up, eventAt(trace.threads[thread], 1), trace.threads[thread].startNs);
+  }
+  return nodeOf;
+}
+
+/** Those of a thread that declares its messages only carry them, and are left out. Returns the time of the last named one. */
+function addMessages(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares: readonly boolean[]): number {
+  const { messages, events } = trace;
+  const threadOf = (event: EventIndex): ThreadIndex => (event < 0 ? -1 : threadOfEvent(trace, event));
+  const [nameOf, peerOf] = [createNames(trace, draft), createPeers(trace, draft, nodeOf)];
+  let lastNs = 0;
+  for (let row = 0; row < messages.count; row++) {
+    const [sent, received] = [messages.send[row], messages.receive[row]];
+    const [sender, receiver] = [threadOf(sent), threadOf(received)];
+    if (declares[sender] || declares[receiver]) continue;
+    const [from, to] = [sent < 0 ? peerOf(row) : nodeOf[sender], received < 0 ? peerOf(row) : nodeOf[receiver]];
+    const message = draft.messages.row.length;
+    const send = sent < 0 ? -1 : draft.addPoint(from, pointCode.send, sent, events.timeNs.at(sent), message);
+    const receive = received < 0 ? -1 : draft.addPoint(to, pointCode.receive, received, events.timeNs.at(received), message, send);
+    const reason = unmatchedReasons[messages.reason[row]];
+    const fate = reason === 'none' ? fateCode.delivered : reason === 'closed' && received < 0 ? fateCode.lost : fateCode.unknown;
+    draft.addMessage(send, receive, from, to, nameOf(row), fate, row);
+    if (received >= 0 && nameOf(row) > 0) lastNs = Math.max(lastNs, events.timeNs.at(received));
+  }
+  return lastNs;
+}
+
+/** Those of `performance.mark`. A thread that declares its messages may have other nodes, and another time. */
+function addMarks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares: readonly boolean[]): void {
+  const { count, kind, detail, name, timeNs } = trace.events;
+  for (let event = 0; event < count; event++) {
+    if (kind[event] !== eventCode.mark || detail[event] !== markCode['performance.mark']) continue;
+    const thread = threadOfEvent(trace, event);
+    if (!declares[thread])
+      draft.addPoint(nodeOf[thread], pointCode.mark, event, timeNs.at(event), draft.texts.push(trace.strings[name[event]]) - 1);
+  }
+}
+
+/** The requests to one route have one name. */
+function createNames({ messages, strings }: Trace, draft: GraphDraft): (row: MessageIndex) => number {
+  const known = new Map<number, number>();
+  return (row) => {
+    const [name, transport] = [messages.name[row], messages.transport[row]];
+    if (name === 0 || internal.has(transport)) return 0;
+    if (!known.has(name)) {
+      const isHttp = transport === transportCode.http || transport === transportCode.http2;
+      const text = isHttp ? strings[name].split('?')[0].replaceAll(/\/(?:\d+|[\da-f-]{8,})(?=\/|$)/gi, '/:id') : strings[name];
+      known.set(name, draft.nameOf(text, messages.status[row] > 0));
+    }
+    return known.get(name)!;
+  };
+}
+
+/** The function returns the node at the end of a message that has no record there; −1 if it is unknown. */
+function createPeers(trace: Trace, draft: GraphDraft, nodeOf: Int32Array): (row: MessageIndex) => number {
+  const { messages, strings } = trace;
+  const keyOf = (row: MessageIndex): number => messages.peer[row] * trace.threads.length + threadOfEvent(trace, messages.send[row]);
+  /** By sender and address: the node that has received its other messages; −1 if several have. */
+  const receivers = new Map<number, number>();
+  for (let row = 0; row < messages.count; row++) {
+    if (messages.peer[row] === 0 || messages.send[row] < 0 || messages.receive[row] < 0) continue;
+    const [key, node] = [keyOf(row), nodeOf[threadOfEvent(trace, messages.receive[row])]];
+    receivers.set(key, (receivers.get(key) ?? node) === node ? node : -1);
+  }
+  const peers = new Set<string>();
+  return (row) => {
+    if (unmatchedReasons[messages.reason[row]] !== 'peerNotTraced') return messages.send[row] < 0 ? -1 : (receivers.get(keyOf(row)) ?? -1);
+    const name = messages.serverPort[row] > 0 ? `→ :${messages.serverPort[row]}` : strings[messages.peer[row]];
+    if (peers.size < maxPeers) peers.add(name);
+    return name === '' ? -1 : draft.nodeNamed(peers.has(name) ? name : '…');
+  };
+}
+
+/** The edges between threads that are no messages, so that the order of the points is that of the vector clocks. */
+function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array): void {
+  const { into, from, fromThread } = findCrossThreadEdges(trace);
+  const { kind, timeNs } = trace.events;
+  for (let edge = 0; edge < into.length; edge++) {
+    if (kind[into[edge]] === eventCode.receive) continue;
+    const cause = draft.addPoint(nodeOf[fromThread[edge]], pointCode.link, from[edge], timeNs.at(from[edge]));
+    draft.addPoint(nodeOf[threadOfEvent(trace, into[edge])], pointCode.link, into[edge], timeNs.at(into[edge]), -1, cause);
+  }
+}
+
+/** A node is down if its thread has failed or was killed while others went on. In a gap, its state is unknown. */
+function addEnds(trace: Trace, draft: GraphDraft, lastNs: number): void {
+  const restarted = new Set(trace.threads.map(({ node }) => node?.predecessor));
+  for (const [node, { threads }] of draft.nodes.entries()) {
+    for (const index of threads) {
+      const thread = trace.threads[index];
+      const { endNs, exitCode, eventCount, gaps } = thread;
+      if (thread.node?.annotations.length)
+        for (const { fromNs } of gaps) draft.addPoint(node, pointCode.state, eventAt(thread, 1), fromNs + 1);
+      if (Number.isNaN(endNs)) continue;
+      const isDown = restarted.has(index) || (exitCode !== 0 && endNs < lastNs);
+      const text = exitCode === null ? translatableText('killed') : translatableText('exit code {0}', String(exitCode));
+      draft.addPoint(node, isDown ? pointCode.down : pointCode.end, eventAt(thread, eventCount), endNs, draft.texts.push(text) - 1);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+// The nodes of a run, the points on their lines, and the messages between them: the data of a space-time diagram.
+
+import type { TranslatableText } from '../../model/texts/translatableText.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { NodeState } from '../../model/trace/nodes.ts';
+
+/** `end`: a node has ended in an orderly way. `link`: an end of an edge that is no message, such as the start of a thread. */
+export const pointCode = { send: 0, receive: 1, state: 2, mark: 3, down: 4, up: 5, partition: 6, end: 7, link: 8 } as const;
+export type PointKind = keyof typeof pointCode;
+export const pointKinds = Object.keys(pointCode) as readonly PointKind[];
+
+/** `lost`: it certainly did not arrive. `unknown`: one of its ends has no record. */
+export const fateCode = { delivered: 0, lost: 1, unknown: 2 } as const;
+
+export interface GraphNode {
+  readonly name: string;
+  /** Several if it was restarted. Empty for a peer that was not traced, or a node that others have only named. */
+  readonly threads: ThreadIndex[];
+}
+
+/** A point comes after the earlier points of its node, and after its cause. */
+export interface Points {
+  readonly count: number;
+  readonly node: Int32Array;
+  /** See {@link pointCode}. */
+  readonly kind: Uint8Array;
+  /** In the program's own time, if the graph has one. Never before that of the cause. */
+  readonly timeNs: Float64Array;
+  /** In the trace. One event can have several points. */
+  readonly event: Int32Array;
+  /** The send of a receive, or the other end of a link; otherwise −1. */
+  readonly cause: Int32Array;
+  /** The index of its first message, its state (−1 if it has become unknown), its text or its partition. */
+  readonly detail: Int32Array;
+}
+
+/** The sends of a broadcast are one point. An end without a record is −1, and so is an unknown node. */
+export interface NodeMessages {
+  readonly count: number;
+  readonly send: Int32Array;
+  readonly receive: Int32Array;
+  readonly from: Int32Array;
+  readonly to: Int32Array;
+  /** Index in `names`. */
+  readonly name: Int32Array;
+  /** See {@link fateCode}. */
+  readonly fate: Uint8Array;
+  /** Its row in the messages of the trace; −1 if an annotation has declared it. */
+  readonly row: Int32Array;
+}
+
+export interface MessageName {
+  /** The first one is empty. */
+  readonly text: string;
+  /** Whether its status or its annotation says so. */
+  readonly isReply: boolean;
+}
+
+export interface NodeGraph {
+  readonly nodes: readonly GraphNode[];
+  readonly points: Points;
+  readonly messages: NodeMessages;
+  readonly names: readonly MessageName[];
+  readonly texts: readonly (string | TranslatableText)[];
+  readonly states: readonly NodeState[];
+  /** Each is a list of groups of nodes. Empty when all can reach each other again. */
+  readonly partitions: readonly (readonly (readonly number[])[])[];
+  readonly hasOwnTime: boolean;
+}

@@ -1,0 +1,22 @@
+// Loads the file with the user's invariants. It is the user's code, so only an option or a setting may name it, and never a trace.
+
+import { resolve } from 'node:path';
+import type { Invariant } from '../../model/trace/nodes.ts';
+
+/** Each exported function is one, also in a default export that is an object. @throws Error with one line that names the file */
+export function loadInvariants(file: string): readonly Invariant[] {
+  const path = resolve(file);
+  let exported: Readonly<Record<string, unknown>>;
+  try {
+    exported = process.getBuiltinModule('node:module').createRequire(path)(path);
+  } catch (error) {
+    throw new Error(`${file}: can't load the invariants: ${String(error instanceof Error ? error.message : error).split('\n')[0]}`);
+  }
+  const all = { ...exported, ...(typeof exported?.default === 'object' && exported.default) };
+  const found = Object.entries(all).flatMap(([name, holds]) =>
+    typeof holds === 'function' ? [{ name: name === 'default' ? holds.name : name, holds: holds as Invariant['holds'] }] : [],
+  );
+  if (found.length === 0)
+    throw new Error(`${file}: expected exported functions, such as "export const oneLeader = (nodes) => …", found none`);
+  return found;
+}

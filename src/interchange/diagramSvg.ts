@@ -1,0 +1,63 @@
+// Exports a part of the space-time diagram as SVG, in light colors. Names stay text.
+
+import type { Diagram, DiagramSlice, Order } from '../layout/diagram/diagram.ts';
+import { drawDiagram } from '../layout/diagram/drawDiagram.ts';
+import { type Frame, fontSize, heightOf, type Ink, type Shape } from '../layout/diagram/shapes.ts';
+
+const colors = { background: '#ffffff', foreground: '#1f2328', dim: '#59636e', alarm: '#c4161c', accent: '#0062b8' };
+const hues = ['#2e6cdb', '#8f6a00', '#2a7020', '#691a9b', '#0f7cc0', '#3d400b', '#70757d'];
+const opacities = { waiting: 0.28, idle: 0.11 };
+
+export function diagramSvg(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): string {
+  const [width, height] = [Math.ceil(frame.width), Math.ceil(heightOf(frame))];
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="sans-serif" font-size="${fontSize}">`,
+    `<title>${escapeText(diagram.nodes.join(', '))}</title>`,
+    `<pattern id="down" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="1.5" height="7" fill="${colors.dim}"/></pattern>`,
+    `<rect width="${width}" height="${height}" fill="${colors.background}"/>`,
+    ...drawDiagram(diagram, slice, frame, order).map(elementOf),
+    '</svg>\n',
+  ].join('\n');
+}
+
+function elementOf(shape: Shape): string {
+  const ink = paint(shape.ink);
+  switch (shape.kind) {
+    case 'line':
+      return `<polyline points="${shape.points.map(round).join(' ')}" fill="none" ${ink('stroke')} stroke-width="${shape.width}"${shape.isDashed ? ' stroke-dasharray="5 3"' : ''}/>`;
+    case 'polygon':
+      return `<polygon points="${shape.points.map(round).join(' ')}" ${ink('fill')}/>`;
+    case 'circle':
+      return `<circle cx="${round(shape.x)}" cy="${round(shape.y)}" r="${shape.radius}" ${paint(shape.fill)('fill')} ${ink('stroke')} stroke-width="1.4"/>`;
+    case 'box': {
+      const styles = {
+        filled: ink('fill'),
+        tinted: `${ink('fill')} opacity="0.1"`,
+        hatched: 'fill="url(#down)"',
+        dashed: `fill="none" ${ink('stroke')} stroke-dasharray="4 3"`,
+      };
+      return `<rect x="${round(shape.x)}" y="${round(shape.y)}" width="${round(shape.width)}" height="${round(shape.height)}" ${styles[shape.style]}/>`;
+    }
+    case 'text':
+      return `<text x="${round(shape.x)}" y="${round(shape.y + 4)}" ${ink('fill')} stroke="#ffffff" stroke-width="3" stroke-linejoin="round" paint-order="stroke"${shape.isBold ? ' font-weight="600"' : ''}>${escapeText(shape.text)}</text>`;
+  }
+}
+
+/** Not all programs for slides read colors with an alpha part. */
+function paint(ink: Ink): (attribute: 'fill' | 'stroke') => string {
+  if (typeof ink === 'string') return (attribute) => `${attribute}="${colors[ink]}"`;
+  return (attribute) =>
+    `${attribute}="${hues[ink.hue]}"${ink.strength === 'fill' ? '' : ` ${attribute}-opacity="${opacities[ink.strength]}"`}`;
+}
+
+function round(value: number): number {
+  return Math.round(value * 10) / 10;
+}
+
+/** XML has no form for the two noncharacters, or for half of a surrogate pair. */
+function escapeText(text: string): string {
+  return text
+    .toWellFormed()
+    .replaceAll(/[\ufffe\uffff]/g, '\ufffd')
+    .replaceAll(/[<>&]/g, (character) => `&#${character.charCodeAt(0)};`);
+}

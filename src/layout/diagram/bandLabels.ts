@@ -1,0 +1,49 @@
+// Decides what the band of a node says in each state, and which color it has.
+
+import { type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
+import type { NodeState } from '../../model/trace/nodes.ts';
+import { grayHue } from '../hue.ts';
+
+export interface BandLabel {
+  readonly text: string;
+  readonly hue: number;
+}
+
+const hues = [2, 1, 3, 4, 5];
+
+/**
+ * By the index of a state. The first field is the label, and the second one is added if it changes about as rarely, as a term does.
+ * The value that lasts longest is gray. O(points).
+ */
+export function labelStates({ points, states, nodes }: NodeGraph): readonly BandLabel[] {
+  const fields = states.map((state) => [fieldText(state, 0), fieldText(state, 1)]);
+  const changes = [0, 0];
+  const durations = new Map<string, number>();
+  const last = nodes.map(() => -1);
+  const leave = (point: number, atNs: number): void => {
+    const value = fields[points.detail[point]]?.[0];
+    if (value !== undefined) durations.set(value, (durations.get(value) ?? 0) + atNs - points.timeNs[point] + 1);
+  };
+  for (let point = 0; point < points.count; point++) {
+    const [kind, node] = [points.kind[point], points.node[point]];
+    if (kind !== pointCode.state && kind !== pointCode.down && kind !== pointCode.end) continue;
+    leave(last[node], points.timeNs[point]);
+    if (kind === pointCode.state)
+      for (const at of [0, 1]) if (fields[points.detail[point]]?.[at] !== fields[points.detail[last[node]]]?.[at]) changes[at]++;
+    last[node] = kind === pointCode.state ? point : -1;
+  }
+  for (const point of last) leave(point, points.timeNs[points.count - 1]);
+  const ranked = [...durations].sort(([, a], [, b]) => b - a).map(([value]) => value);
+  const hasSecond = changes[1] <= 2 * changes[0] + 4;
+  return fields.map(([first, second]) => ({
+    text: hasSecond && second !== '' ? `${first} · ${second}` : first,
+    hue: (ranked.length <= 2 * hues.length ? hues[ranked.indexOf(first) - 1] : undefined) ?? grayHue,
+  }));
+}
+
+/** `leader`, `term 2`. A word in the first field speaks for itself. */
+function fieldText(state: NodeState, at: number): string {
+  const [name, value] = Object.entries(state)[at] ?? [];
+  if (name === undefined || (at > 0 && value === null)) return '';
+  return at === 0 && typeof value === 'string' && value !== '' ? value : `${name} ${value ?? '–'}`;
+}

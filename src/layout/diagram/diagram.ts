@@ -1,0 +1,126 @@
+// The types of the space-time diagram. A position `x` is a column in logical time, and nanoseconds in real time.
+
+import type { PointKind } from '../../analysis/nodes/nodeGraph.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+
+export const diagramAxes = ['logical', 'real'] as const;
+
+export interface DiagramOptions {
+  readonly axis: (typeof diagramAxes)[number];
+  /** The names that are hidden although they are shown at first, and the reverse. */
+  readonly toggled: readonly string[];
+  /** Whether routine stretches are folded, in logical time. */
+  readonly folds: boolean;
+  /** A time in each stretch that is not folded. */
+  readonly unfolded: readonly Nanoseconds[];
+}
+
+export const defaultDiagramOptions: DiagramOptions = { axis: 'logical', toggled: [], folds: true, unfolded: [] };
+
+export interface Extent {
+  readonly fromX: number;
+  readonly toX: number;
+}
+
+export interface DiagramName {
+  /** Empty for the messages without a name. */
+  readonly text: string;
+  readonly count: number;
+  readonly lost: number;
+  /** A reply has the hue of its request. */
+  readonly hue: number;
+  readonly isReply: boolean;
+  readonly isHidden: boolean;
+}
+
+/** What does not depend on the visible range. */
+export interface Diagram extends Extent {
+  readonly axis: DiagramOptions['axis'];
+  /** One for each row. */
+  readonly nodes: readonly string[];
+  /** The number of nodes that have no row, because there are too many. */
+  readonly omittedNodes: number;
+  /** By the index of a name. */
+  readonly names: readonly DiagramName[];
+  /** Of the first thing after the start-up that is not routine. */
+  readonly startX: number;
+  readonly fromNs: Nanoseconds;
+  readonly toNs: Nanoseconds;
+  readonly hasOwnTime: boolean;
+  /** For the overview: the times in which a node was in an unusual state, such as that of the leader. */
+  readonly highlights: readonly { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds; readonly text: string; readonly hue: number }[];
+  /** For the overview: the times of crashes and partitions. */
+  readonly faults: readonly Nanoseconds[];
+}
+
+export interface Dot {
+  readonly point: number;
+  readonly row: number;
+  readonly x: number;
+  readonly timeNs: Nanoseconds;
+  readonly kind: PointKind;
+  /** Of a send: the index of its name; otherwise −1. */
+  readonly name: number;
+  readonly text: string;
+}
+
+/** A row is −1 if the node is unknown. */
+export interface Arrow extends Extent {
+  readonly fromRow: number;
+  readonly toRow: number;
+  readonly name: number;
+  /** Points; −1 if the end has no record. */
+  readonly send: number;
+  readonly receive: number;
+  readonly isLost: boolean;
+  /** Set if its receiver was traced, but has no record of it. */
+  readonly isInDoubt: boolean;
+}
+
+/** A part of a node's line in which the first field of its state is the same. */
+export interface Band extends Extent {
+  readonly row: number;
+  readonly text: string;
+  readonly hue: number;
+  readonly isDown: boolean;
+}
+
+export interface Fold extends Extent {
+  readonly atNs: Nanoseconds;
+  readonly ns: Nanoseconds;
+  readonly count: number;
+  readonly lost: number;
+  /** The most frequent name. */
+  readonly text: string;
+}
+
+export interface Partition extends Extent {
+  /** Those that are not in the largest group. Empty if the network has healed. */
+  readonly rows: readonly number[];
+  readonly text: string;
+}
+
+/** Everything to draw in a range. */
+export interface DiagramSlice extends Extent {
+  /** From left to right. Without sends and receives if there is a `density`. */
+  readonly dots: readonly Dot[];
+  readonly arrows: readonly Arrow[];
+  readonly bands: readonly Band[];
+  readonly folds: readonly Fold[];
+  /** The times in which nothing happened. */
+  readonly breaks: readonly { readonly x: number; readonly ns: Nanoseconds }[];
+  readonly partitions: readonly Partition[];
+  /** If there are too many messages to draw them: for each row, the sends and receives in equal parts of the range. */
+  readonly density: readonly (readonly number[])[] | null;
+}
+
+/** The order of all points relative to a selected one. */
+export interface Order {
+  readonly point: number;
+  readonly clock: readonly number[];
+  /** By row: the last point in its past, and the first one in its future. */
+  readonly past: readonly number[];
+  readonly future: readonly number[];
+  /** By row: where the line of the cut crosses it. */
+  readonly cutX: readonly number[];
+}

@@ -1,0 +1,70 @@
+// What a picture of a diagram consists of, for the canvas and for SVG. Positions are in pixels.
+
+import type { Extent } from './diagram.ts';
+
+/** A color of the theme, or a strength of a hue. */
+export type Ink =
+  | 'background'
+  | 'foreground'
+  | 'dim'
+  | 'alarm'
+  | 'accent'
+  | { readonly hue: number; readonly strength: 'fill' | 'waiting' | 'idle' };
+
+export type Shape =
+  /** `points`: x and y of each. */
+  | { readonly kind: 'line'; readonly points: readonly number[]; readonly ink: Ink; readonly width: number; readonly isDashed?: boolean }
+  | { readonly kind: 'polygon'; readonly points: readonly number[]; readonly ink: Ink }
+  | { readonly kind: 'circle'; readonly x: number; readonly y: number; readonly radius: number; readonly fill: Ink; readonly ink: Ink }
+  | ({ readonly kind: 'box'; readonly ink: Ink; readonly style: 'filled' | 'tinted' | 'hatched' | 'dashed' } & Box)
+  /** `x` is its left end, and `y` its middle. */
+  | { readonly kind: 'text'; readonly x: number; readonly y: number; readonly text: string; readonly ink: Ink; readonly isBold?: boolean };
+
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The range from `fromX` to `toX` is drawn from `left` to `width`. */
+export interface Frame extends Extent {
+  readonly left: number;
+  readonly width: number;
+  readonly rowHeight: number;
+  readonly rows: number;
+}
+
+export const fontSize = 11;
+/** Above the first row, for times, and below the last one, for the counts of folds. */
+export const margins = { top: 24, bottom: 32 } as const;
+export const minRowHeight = 46;
+/** In logical time, until the user zooms. */
+export const columnWidth = 20;
+
+export function pixelOf({ fromX, toX, left, width }: Frame, x: number): number {
+  return left + ((x - fromX) / (toX - fromX)) * (width - left);
+}
+
+export function middleOf({ rowHeight }: Frame, row: number): number {
+  return margins.top + (row + 0.5) * rowHeight;
+}
+
+export function heightOf({ rows, rowHeight }: Frame): number {
+  return margins.top + rows * rowHeight + margins.bottom;
+}
+
+/** An estimate, because an export has no fonts to measure. */
+export function textWidth(text: string): number {
+  return text.length * fontSize * 0.6;
+}
+
+export function shorten(text: string, width: number): string {
+  const length = Math.floor(width / textWidth(' '));
+  return text.length <= length ? text : length < 4 ? '' : `${text.slice(0, length - 1)}…`;
+}
+
+/** The room for the names of the nodes. */
+export function labelWidth(nodes: readonly string[], width: number): number {
+  return Math.min(Math.max(56, ...nodes.map((name) => textWidth(name) * 1.1 + 20)), Math.max(80, width * 0.22));
+}

@@ -1,0 +1,55 @@
+// What a thread has recorded about the nodes of a distributed algorithm, and the user's predicates on their states.
+
+import type { Nanoseconds } from '../units.ts';
+import type { EventIndex, ThreadIndex } from './indexes.ts';
+
+/** The position of a name is its code in files, so only append. */
+export const annotationSteps = [
+  'name',
+  'state',
+  'send',
+  'reply',
+  'receive',
+  'drop',
+  'down',
+  'up',
+  'partition',
+  'mark',
+  'malformed',
+] as const;
+export type AnnotationStep = (typeof annotationSteps)[number];
+
+/** What a program has published on the channel `trace-concurrency`. */
+export interface Annotation {
+  readonly step: Exclude<AnnotationStep, 'name' | 'malformed'>;
+  readonly event: EventIndex;
+  /** Empty for the node that the thread itself is. */
+  readonly node: string;
+  /** Connects a send with its receives, or with its drop. Empty for a message that was dropped instead of sent. */
+  readonly id: string;
+  readonly to: string;
+  /** The name of a message, the text of a mark, or the reason of a crash. For a state or a partition, its JSON. */
+  readonly text: string;
+  /** In the program's own time, such as that of a simulation; NaN if it has given none. */
+  readonly ownNs: Nanoseconds;
+}
+
+export interface ThreadNode {
+  /** From an annotation; empty if there is none. */
+  readonly name: string;
+  /** Empty unless the program has set `process.title`. */
+  readonly title: string;
+  readonly addresses: readonly string[];
+  /** The thread that was the same node before a restart; −1 if there is none. */
+  readonly predecessor: ThreadIndex;
+  /** In order of time. */
+  readonly annotations: readonly Annotation[];
+}
+
+export type NodeState = Readonly<Record<string, string | number | boolean | null>>;
+
+/** A predicate of the user. `nodes` has the state of each node that is up, and has published one. */
+export interface Invariant {
+  readonly name: string;
+  readonly holds: (nodes: Readonly<Record<string, NodeState>>) => unknown;
+}

@@ -1,0 +1,32 @@
+// Records the names of the messages in a write to a socket, a pipe or an IPC channel.
+
+import type { Stream } from '../streams.ts';
+import { type Chunk, Framing } from './framings.ts';
+import type { MessageNames } from './messageNames.ts';
+
+const encode: (text: string) => Uint8Array = TextEncoder.prototype.encode.bind(new TextEncoder());
+const { byteLength } = Buffer;
+
+/** `data`: a string, a buffer, or the chunks of `writev`. `start`, `bytes`: its place in the stream. */
+export function nameWrite(names: MessageNames, stream: Stream, data: unknown, areBuffers: boolean, start: number, bytes: number): void {
+  if (stream.framing === null) return;
+  // After bytes that were not seen, only an IPC channel is known to be at the start of a message.
+  const isInStep = start === stream.namedUntil;
+  if (!isInStep || stream.framing === undefined)
+    stream.framing = isInStep || stream.identity?.transport === 'ipc' ? new Framing(names) : null;
+  const { framing } = stream;
+  stream.namedUntil = start + bytes;
+  if (framing === null) return;
+  let offset = 0;
+  if (!Array.isArray(data)) offset = read(framing, data as Chunk, 0, bytes);
+  else for (let at = 0; at < data.length; at += areBuffers ? 1 : 2) offset = read(framing, data[at], offset, bytes);
+  // A string may have had another encoding than UTF-8.
+  if (framing.isUnknown || offset !== bytes) stream.framing = null;
+}
+
+function read(framing: Framing, data: Chunk, offset: number, total: number): number {
+  if (framing.isUnknown) return total;
+  const chunk = typeof data !== 'string' || data.length === total || byteLength(data) === data.length ? data : encode(data);
+  if (offset + chunk.length <= total) framing.read(chunk, offset, total);
+  return offset + chunk.length;
+}

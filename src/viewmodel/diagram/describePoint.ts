@@ -1,0 +1,149 @@
+// Describes a point of a diagram: what happened, what became of it, and the states at its cut.
+
+import { nearestUserCode } from '../../analysis/causes/nearestUserCode.ts';
+import { pastOf, type Status, statusesAt } from '../../analysis/nodes/cuts.ts';
+import { fateCode, type NodeGraph, pointCode, pointKinds } from '../../analysis/nodes/nodeGraph.ts';
+import { type Arrangement, describePartition, textOfPoint } from '../../layout/diagram/arrange.ts';
+import { shownCode } from '../../layout/diagram/choosePoints.ts';
+import { orderOf } from '../../layout/diagram/orderOf.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { DiagramFocus } from '../../protocol/diagramFocus.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
+
+const maxFields = 8;
+const maxListed = 4;
+
+/** `points`: the selected one, and others whose past belongs to the cut. O(points of the graph). */
+export function describePoint(trace: Trace, arrangement: Arrangement, points: readonly number[]): DiagramFocus {
+  const { graph, x, rowOf, shown } = arrangement;
+  const [point] = points;
+  const { node, event: events, timeNs, kind } = graph.points;
+  const cut = pastOf(graph, points);
+  const statuses = statusesAt(graph, cut);
+  const before = statusesAt(graph, cut.with(node[point], point - 1))[node[point]];
+  const after =
+    kind[point] === pointCode.receive
+      ? statusesAt(graph, cut.with(node[point], lastEffect(graph, point)))[node[point]]
+      : statuses[node[point]];
+  const event = events[point];
+  const isOfThread = kind[point] === pointCode.down || kind[point] === pointCode.up;
+  const near = isOfThread ? null : nearestUserCode(trace, trace.events.task[event], trace.events.timeNs.at(event)).location;
+  return {
+    ...orderOf(arrangement, point, cut),
+    event,
+    row: rowOf[node[point]],
+    x: x[point],
+    timeNs: timeNs[point],
+    isFolded:
+      shown[point] === shownCode.folded ||
+      (shown[point] === shownCode.hidden && arrangement.folds.some(({ fromX, toX }) => x[point] > fromX && x[point] < toX)),
+    title: titleOf(arrangement, point),
+    sentences: [...describeFates(graph, point), ...describeChanges(before, after)],
+    source: sourceLocation(trace, trace.events.source[event]) ?? near,
+    states: tableOf(arrangement.nodes.map((each) => statuses[each])),
+  };
+}
+
+/** The last change of state that follows a receive before its node does anything else; the receive itself if there is none. */
+function lastEffect({ points: { count, node, kind } }: NodeGraph, receive: number): number {
+  let last = receive;
+  for (let point = receive + 1; point < count; point++) {
+    if (node[point] !== node[receive] || kind[point] === pointCode.mark) continue;
+    if (kind[point] !== pointCode.state) break;
+    last = point;
+  }
+  return last;
+}
+
+function messagesOf({ messages }: NodeGraph, point: number): readonly number[] {
+  const found: number[] = [];
+  for (let message = 0; message < messages.count; message++)
+    if (messages.send[message] === point || messages.receive[message] === point) found.push(message);
+  return found;
+}
+
+function listNodes({ nodes }: NodeGraph, indexes: readonly number[]): string {
+  const names = [...new Set(indexes)].map((node) => nodes[node]?.name ?? t('an unknown node'));
+  return names.length > maxListed ? t('{0} nodes', formatCount(names.length)) : names.join(', ');
+}
+
+function titleOf({ graph, labels }: Arrangement, point: number): string {
+  const { points, messages, names, nodes, states } = graph;
+  const [who, detail] = [nodes[points.node[point]].name, points.detail[point]];
+  const name = (): string => names[messages.name[detail]].text || t('a message');
+  switch (pointKinds[points.kind[point]]) {
+    case 'send':
+      return t(
+        '{0} sent {1} to {2}',
+        who,
+        name(),
+        listNodes(
+          graph,
+          messagesOf(graph, point).map((message) => messages.to[message]),
+        ),
+      );
+    case 'receive':
+      return t('{0} received {1} from {2}', who, name(), listNodes(graph, [messages.from[detail]]));
+    case 'state':
+      return states[detail] === undefined
+        ? t('The state of {0} is unknown, because records are missing', who)
+        : `${who}: ${labels[detail].text}`;
+    case 'down':
+      return t('{0} went down', who) + (textOfPoint(graph, point) && `: ${textOfPoint(graph, point)}`);
+    case 'up':
+      return t('{0} came back', who);
+    case 'partition':
+      return describePartition(graph, point);
+    default:
+      return `${who}: ${textOfPoint(graph, point)}`;
+  }
+}
+
+/** In lower case. O(1), so it has only the first receiver of a broadcast. */
+export function searchText(arrangement: Arrangement, point: number): string {
+  const { points, messages, names, nodes } = arrangement.graph;
+  if (points.kind[point] > pointCode.receive) return titleOf(arrangement, point).toLowerCase();
+  const message = points.detail[point];
+  const fate = messages.fate[message] === fateCode.lost ? t('not delivered') : '';
+  return `${nodes[points.node[point]].name} ${names[messages.name[message]].text} ${fate}`.toLowerCase();
+}
+
+function describeFates(graph: NodeGraph, point: number): readonly string[] {
+  const { messages, points } = graph;
+  if (points.kind[point] === pointCode.receive) {
+    const send = points.cause[point];
+    return [
+      send < 0
+        ? t('Its send was not recorded.')
+        : t('It was sent {0} earlier.', formatDuration(points.timeNs[point] - points.timeNs[send])),
+    ];
+  }
+  const own = points.kind[point] === pointCode.send ? messagesOf(graph, point) : [];
+  const to = (fate: number): readonly number[] =>
+    own.filter((message) => messages.fate[message] === fate).map((message) => messages.to[message]);
+  const [lost, unknown] = [to(fateCode.lost), to(fateCode.unknown)];
+  return [
+    ...(lost.length > 0 ? [t('It was not delivered to {0}.', listNodes(graph, lost))] : []),
+    ...(unknown.length > 0 ? [t('Its arrival at {0} was not recorded.', listNodes(graph, unknown))] : []),
+  ];
+}
+
+function describeChanges(before: Status, after: Status): readonly string[] {
+  if (before === null || after === null || before === 'down' || after === 'down') return [];
+  const changed = Object.keys(after).filter((field) => after[field] !== before[field]);
+  return changed.map((field) => t('{0} changed from {1} to {2}.', field, String(before[field] ?? '–'), String(after[field] ?? '–')));
+}
+
+function tableOf(statuses: readonly Status[]): DiagramFocus['states'] {
+  const fields = [...new Set(statuses.flatMap((status) => (status === null || status === 'down' ? [] : Object.keys(status))))].slice(
+    0,
+    maxFields,
+  );
+  const rowOf = (status: Status): readonly string[] | string => {
+    if (status === null || status === 'down') return status === null ? '' : t('down');
+    return fields.map((field) => (Object.hasOwn(status, field) ? String(status[field] ?? '–') : ''));
+  };
+  return { fields, rows: statuses.map(rowOf) };
+}

@@ -1,0 +1,46 @@
+// Answers the requests of the Messages view.
+
+import { checkInvariants } from '../../analysis/nodes/checkInvariants.ts';
+import { graphOf } from '../../analysis/nodes/graphOf.ts';
+import { type Arrangement, arrange } from '../../layout/diagram/arrange.ts';
+import type { DiagramOptions } from '../../layout/diagram/diagram.ts';
+import { sliceDiagram } from '../../layout/diagram/sliceDiagram.ts';
+import type { InvariantLine } from '../../protocol/diagramFocus.ts';
+import type { TimelineSource } from '../../protocol/timelineSource.ts';
+import { translateText } from '../../text/translate.ts';
+import type { OpenTrace } from '../openTrace.ts';
+import { describePoint } from './describePoint.ts';
+import { findPoints } from './findPoint.ts';
+
+/** A slice is three times as wide as the view. */
+const maxDots = 2400;
+
+/** Only `diagram` takes the newest trace, so the other answers fit the points that the view has. */
+export function createDiagramSource(current: () => OpenTrace): Pick<TimelineSource, 'diagram' | 'diagramSlice' | 'diagramFocus'> {
+  let last: { readonly key: string; readonly arrangement: Arrangement } | undefined;
+  function arranged(options: DiagramOptions, graph = last?.arrangement.graph ?? graphOf(current().index.trace)): Arrangement {
+    const key = JSON.stringify(options);
+    if (last?.key !== key || last.arrangement.graph !== graph) last = { key, arrangement: arrange(graph, options) };
+    return last.arrangement;
+  }
+  return {
+    async diagram(options) {
+      const { trace } = current().index;
+      const { diagram, graph } = arranged(options, graphOf(trace));
+      const invariants = checkInvariants(trace).map(
+        ({ message, points }): InvariantLine => ({
+          text: translateText(message),
+          isViolated: points.length > 0,
+          items: points.map((point) => ({ kind: 'event', index: graph.points.event[point] })),
+        }),
+      );
+      return { ...diagram, invariants };
+    },
+    diagramSlice: async (options, range) => sliceDiagram(arranged(options), range, maxDots),
+    async diagramFocus(options, target) {
+      const { index } = current();
+      const points = findPoints(index, arranged(options), target);
+      return points.length === 0 ? null : describePoint(index.trace, arranged(options), points);
+    },
+  };
+}

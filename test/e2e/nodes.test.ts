@@ -1,0 +1,83 @@
+// Named messages, nodes and annotations of a real program, through the command line.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { threadName } from '../../src/analysis/threadNames.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { exportNdjson } from '../../src/interchange/ndjson.ts';
+import { onlyThorough } from '../support/thorough.ts';
+import { record } from './support/record.ts';
+import { commandLine, makeFolder, programs, run } from './support/runs.ts';
+
+const cwd = join(programs, 'nodes');
+const linesOf = (file: string) => Array.from(exportNdjson(loadTrace(file).trace), (line) => JSON.parse(line));
+const cli = (...args: string[]) => run(process.execPath, [commandLine, ...args], { cwd });
+let trace: string;
+
+beforeAll(async () => {
+  const ended = await record(['transports.mjs'], { node: process.execPath, cwd });
+  expect(ended).toMatchObject({ code: 0, stderr: '' });
+  ({ trace } = ended);
+});
+
+it('messages on ports, IPC and sockets have names, also several in one write, and no content is recorded', () => {
+  const messages = linesOf(trace).filter(({ type, name }) => type === 'message' && name !== '');
+  const life = ['ipc ready', 'tcp hello', 'tcp vote', 'tcp voteReply'];
+  expect(messages.map(({ transport, name }) => `${transport} ${name}`)).toEqual([...life, ...life, 'worker add', 'worker done']);
+  expect(messages.slice(1, 3)).toMatchObject([34, 16].map((bytes) => ({ bytes, reason: 'none', basis: 'connection' })));
+  expect(readFileSync(trace, 'latin1')).not.toMatch(/cret|hunter/);
+});
+
+it('a process that listens on the address of a killed one is the same node', () => {
+  const loaded = loadTrace(trace).trace;
+  expect(loaded.threads.map((_, thread) => threadName(loaded, thread))).toEqual([
+    'boss',
+    'helper',
+    'transports.mjs',
+    'transports.mjs (restart 1)',
+  ]);
+  const nodes = linesOf(trace).filter(({ type }) => type === 'node');
+  expect(nodes.map(({ name, threads }) => `${name} ${threads.length}`)).toEqual(['boss 1', 'helper 1', 'transports.mjs 2']);
+});
+
+it('a state is recorded when it changes, marks have their lines, and malformed annotations are counted', () => {
+  const lines = linesOf(trace);
+  const states = lines.filter(({ type }) => type === 'state');
+  expect(states.map(({ values }) => values)).toEqual([{ count: 1 }, { count: 2 }]);
+  const lineOf = (has: (line: { id: string; name: string }) => boolean) => lines.find(has).source.line;
+  expect([lineOf(({ name }) => name === 'the end'), lineOf(({ id }) => id === states[0].event)]).toEqual([30, 33]);
+  expect(lines[0].gaps).toContainEqual(expect.stringMatching(/^2 annotations were malformed and ignored: "state" must have/));
+});
+
+it.each(['--no-names', ...onlyThorough('--no-output')])('%s records no names and no annotations', async (option) => {
+  const ended = await record([option, 'transports.mjs'], { node: process.execPath, cwd });
+  expect(readFileSync(ended.trace, 'latin1')).not.toMatch(/voteReply|boss|"count"/);
+});
+
+it('check --invariants reports each result, and refuses a predicate that throws', async () => {
+  const [file, broken] = ['invariants.cjs', 'broken.mjs'].map((name) => join(makeFolder(), name));
+  writeFileSync(file, 'module.exports = { small: ({ boss }) => boss?.count !== 2, known: (nodes) => Object.keys(nodes).length < 2 };');
+  writeFileSync(broken, 'export const careless = ({ nobody }) => nobody.count > 0;');
+  const [checked, refused] = await Promise.all([
+    cli('check', trace, '--json', '--invariants', file),
+    cli('check', trace, '--invariants', broken),
+  ]);
+  const { findings, invariants } = JSON.parse(checked.stdout);
+  expect([checked.code, findings[0], invariants]).toMatchObject([
+    1,
+    { rule: 'invariant-violated', severity: 'error', place: { line: 33 } },
+    [
+      { name: 'small', result: 'violated' },
+      { name: 'known', result: 'holds', cuts: 3 },
+    ],
+  ]);
+  expect(refused).toMatchObject({ code: 2, stdout: '', stderr: expect.stringContaining('careless could not be checked: TypeError') });
+});
+
+it('export writes the crash and the restart as a sequence diagram', async () => {
+  const { stdout } = await cli('export', trace, '--format', 'mermaid', '-o', '-');
+  expect(stdout).toMatch(
+    /n0->>n2: vote\n {2}n2-->>n0: voteReply\n(?:.*….*\n)* {2}Note over n2: killed\n(?:.*….*\n)* {2}Note over n2: restarted\n/,
+  );
+});

@@ -1,0 +1,169 @@
+// The space-time diagram: its order, its cuts, its positions and its folds.
+
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { happensBefore, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
+import { pastOf } from '../../../src/analysis/nodes/cuts.ts';
+import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
+import { pointCode } from '../../../src/analysis/nodes/nodeGraph.ts';
+import { exportDiagram } from '../../../src/interchange/exportDiagram.ts';
+import { type Arrangement, arrange } from '../../../src/layout/diagram/arrange.ts';
+import { shownCode } from '../../../src/layout/diagram/choosePoints.ts';
+import { defaultDiagramOptions, diagramAxes } from '../../../src/layout/diagram/diagram.ts';
+import { orderOf } from '../../../src/layout/diagram/orderOf.ts';
+import { sliceDiagram } from '../../../src/layout/diagram/sliceDiagram.ts';
+import { allTime } from '../../../src/viewmodel/statistics/laneTimes.ts';
+import { arbitrarySteps, type NodeStep, traceOfAnnotations, traceOfThreads } from '../../support/nodeRuns.ts';
+
+const toggled = fc.subarray(['ping', 'pong', '']);
+const drawnPoints = ({ shown }: Arrangement) => [...shown.keys()].filter((point) => shown[point] >= shownCode.drawn);
+const whole = (arrangement: Arrangement, maxDots = 1e6) => sliceDiagram(arrangement, { fromX: -1e9, toX: 1e12 }, maxDots);
+const exchange = (from: string, to: string, id: string, text = 'ping') => [
+  { step: 'send', node: from, to, id, text },
+  { step: 'receive', node: to, id },
+];
+const routine = (count: number) => Array.from({ length: count }, (_, id) => exchange('a', 'b', `${id}`)).flat();
+
+describe('properties', () => {
+  it('the readable clocks order the drawn events exactly as the full ones do, also through hidden messages', () => {
+    const property = fc.property(arbitrarySteps(4, 60), toggled, (steps, names) => {
+      const trace = traceOfThreads(4, steps);
+      const [graph, full] = [graphOf(trace), indexClocks(trace)];
+      const arrangement = arrange(graph, { ...defaultDiagramOptions, toggled: names });
+      const points = drawnPoints(arrangement);
+      const clocks = points.map((point) => orderOf(arrangement, point, pastOf(graph, [point])));
+      const wrong = clocks.flatMap((a) =>
+        clocks.filter((b) => {
+          const isBefore = a !== b && a.clock.every((value, row) => value <= b.clock[row]);
+          return isBefore !== happensBefore(full, graph.points.event[a.point], graph.points.event[b.point]);
+        }),
+      );
+      expect(wrong).toEqual([]);
+      for (const { point, counts } of clocks) {
+        const after = points.filter((other) => happensBefore(full, graph.points.event[point], graph.points.event[other]));
+        expect([counts.after, counts.before + counts.concurrent + counts.after]).toEqual([after.length, points.length - 1]);
+      }
+    });
+    fc.assert(property, { numRuns: 60 });
+  });
+
+  it('every cut is consistent: it has the send of each of its receives', () => {
+    const property = fc.property(arbitrarySteps(4, 80), fc.array(fc.nat(), { minLength: 1, maxLength: 3 }), (steps, picks) => {
+      const graph = graphOf(traceOfThreads(4, steps));
+      const { count, node } = graph.points;
+      const cut = pastOf(
+        graph,
+        picks.map((pick) => pick % count),
+      );
+      const isIn = (point: number) => point <= cut[node[point]];
+      const { send, receive } = graph.messages;
+      expect([...receive.keys()].filter((at) => receive[at] >= 0 && isIn(receive[at]) && !isIn(send[at]))).toEqual([]);
+    });
+    fc.assert(property);
+  });
+
+  it('no arrow points backwards, even if the clocks of the threads differ', () => {
+    const skews = fc.array(fc.nat(20_000), { minLength: 4, maxLength: 4 });
+    const property = fc.property(arbitrarySteps(4, 120), skews, toggled, fc.constantFrom(...diagramAxes), (steps, skew, names, axis) => {
+      const { arrows } = whole(arrange(graphOf(traceOfThreads(4, steps, skew)), { ...defaultDiagramOptions, axis, toggled: names }));
+      expect(arrows.filter(({ fromX, toX }) => (axis === 'logical' ? toX <= fromX : toX < fromX))).toEqual([]);
+    });
+    fc.assert(property);
+  });
+
+  it('folding hides no change of a band, and each message is drawn or counted', () => {
+    let folds = 0;
+    const states = fc.array(fc.tuple(fc.nat(900), fc.nat(2), fc.constantFrom('a', 'b', 'c')), { maxLength: 8 });
+    const property = fc.property(arbitrarySteps(3, 900, 0), states, (messages, changes) => {
+      const steps: NodeStep[] = [...messages];
+      for (const [at, node, role] of changes) steps.splice(at, 0, { kind: 'state', node, state: { role } });
+      const graph = graphOf(traceOfThreads(3, steps));
+      const [folded, open] = [true, false].map((isFolded) => whole(arrange(graph, { ...defaultDiagramOptions, folds: isFolded })));
+      const changesIn = ({ dots }: typeof open) =>
+        dots
+          .filter(({ kind }) => kind === 'state')
+          .map(({ point, text }) => `${point} ${text}`)
+          .sort();
+      expect(changesIn(folded)).toEqual(changesIn(open));
+      const isOutside = (x: number) => folded.folds.every(({ fromX, toX }) => x < fromX || x > toX);
+      expect(folded.bands.filter(({ fromX }) => !isOutside(fromX))).toEqual([]);
+      const counted = folded.folds.reduce((sum, { count }) => sum + count, 0);
+      expect(counted + folded.arrows.filter(({ fromX }) => isOutside(fromX)).length).toBe(open.arrows.length);
+      folds += folded.folds.length;
+    });
+    fc.assert(property, { numRuns: 40 });
+    expect(folds).toBeGreaterThan(10);
+  });
+});
+
+describe('declared messages', () => {
+  const arrowsOf = (annotations: readonly object[]) => {
+    const arrangement = arrange(graphOf(traceOfAnnotations(annotations)), defaultDiagramOptions);
+    const { nodes, names } = arrangement.diagram;
+    return whole(arrangement).arrows.map(
+      ({ fromRow, toRow, name, isLost }) => `${nodes[fromRow]} ${isLost ? '✕' : '→'} ${nodes[toRow]} ${names[name].text}`,
+    );
+  };
+
+  it('are lost if they are dropped or never received, and a duplicate arrives twice', () => {
+    const annotations = [
+      ...exchange('a', 'b', '1'),
+      { step: 'receive', node: 'b', id: '1' },
+      { step: 'send', node: 'b', to: 'a', id: '1', text: 'never' },
+      { step: 'drop', node: 'a', to: 'c', text: 'dropped' },
+      { step: 'receive', node: 'c', id: 'unknown' },
+    ];
+    expect(arrowsOf(annotations)).toEqual(['a → b ping', 'a → b ping', 'b ✕ a never', 'a ✕ c dropped']);
+  });
+
+  it('a broadcast is one event', () => {
+    const sends = ['b', 'c', 'b'].map((to, id) => ({ step: 'send', node: 'a', to, id: `${id}`, text: 'hello' }));
+    const { kind, count } = graphOf(traceOfAnnotations(sends)).points;
+    expect(kind.subarray(0, count).filter((code) => code === pointCode.send)).toHaveLength(2);
+  });
+
+  it('have the time of their simulation', () => {
+    const [send, receive] = exchange('a', 'b', '1');
+    const graph = graphOf(
+      traceOfAnnotations([
+        { ...send, ownTime: 5001 },
+        { ...receive, ownTime: 90_001 },
+      ]),
+    );
+    expect(whole(arrange(graph, { ...defaultDiagramOptions, axis: 'real' })).arrows).toMatchObject([{ fromX: 5e6, toX: 90e6 }]);
+  });
+});
+
+describe('a long run', () => {
+  const annotations = [...routine(300), { step: 'down', node: 'b', text: 'crashed' }, { step: 'up', node: 'b' }, ...routine(300)];
+  const arrangement = arrange(graphOf(traceOfAnnotations(annotations)), defaultDiagramOptions);
+
+  it('opens at the first fault, between two folds, and its node is hatched until it is back', () => {
+    const { dots, folds, bands } = whole(arrangement);
+    const [down, up] = dots.filter(({ kind }) => kind === 'down' || kind === 'up');
+    expect([arrangement.diagram.startX, folds.map(({ toX }) => toX < down.x)]).toEqual([down.x, [true, false]]);
+    expect(bands.filter(({ isDown }) => isDown)).toMatchObject([{ fromX: down.x, toX: up.x, text: 'crashed' }]);
+  });
+
+  it('counts the events of a range that has too many to draw', () => {
+    const { density, arrows, dots } = whole(arrange(arrangement.graph, { ...defaultDiagramOptions, folds: false }), 100);
+    expect([density!.flat().reduce((sum, count) => sum + count), arrows, dots.map(({ kind }) => kind)]).toEqual([1200, [], ['down', 'up']]);
+  });
+});
+
+describe('exports', () => {
+  const trace = traceOfAnnotations(exchange('<b>&; end', 'wrap:x', '1', '</text>#35;\nNote'));
+
+  it('keep names as text', () => {
+    expect(exportDiagram(trace, 'mermaid', allTime)).toBe(
+      'sequenceDiagram\n  participant n0 as #60;b#62;#38;#59; end\n  participant n1 as wrap#58;x\n  n0->>n1: #60;/text#62;#35;35#59;#10;Note\n',
+    );
+    const svg = exportDiagram(trace, 'svg', allTime);
+    expect([svg.includes('&#60;b&#62;&#38;; end'), /<b>|<\/text>#/.test(svg)]).toEqual([true, false]);
+  });
+
+  it('say when Mermaid would refuse the diagram', () => {
+    const rare = Array.from({ length: 2500 }, (_, id) => exchange('a', 'b', `${id}`, `a long name of a message ${id % 150}`)).flat();
+    expect(() => exportDiagram(traceOfAnnotations(rare), 'mermaid', allTime)).toThrow(/too large for Mermaid/);
+  });
+});

@@ -1,0 +1,112 @@
+// The names of messages in values and in the bytes of streams.
+
+import { serialize } from 'node:v8';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { MessageRecorder } from '../../../src/tracer/messages/messageRecorder.ts';
+import { MessageNames } from '../../../src/tracer/messages/names/messageNames.ts';
+import { nameWrite } from '../../../src/tracer/messages/names/nameWrite.ts';
+import type { Stream } from '../../../src/tracer/messages/streams.ts';
+
+/** Each name with the offset at which its message ends. */
+function namesIn(writes: readonly (string | Buffer)[], start = 0): string[] {
+  const [found, stream] = [[] as string[], { namedUntil: 0, identity: null } as Stream];
+  let [offset, bytes] = [start, 0];
+  const observe = (_: string, __: number, { name, end }: { name: string; end: number }) => found.push(`${name} ${offset + (end || bytes)}`);
+  const names = new MessageNames({ intern: (text: string) => text, observe } as unknown as MessageRecorder);
+  for (const data of writes) {
+    bytes = Buffer.byteLength(data);
+    if (bytes > 0) nameWrite(names, stream, data, false, offset, bytes);
+    offset += bytes;
+  }
+  return found;
+}
+
+function prefixed(body: Buffer, method: 'writeUInt32BE' | 'writeUInt32LE' = 'writeUInt32BE'): Buffer {
+  const length = Buffer.alloc(4);
+  length[method](body.length);
+  return Buffer.concat([length, body]);
+}
+
+function frame(body: Buffer, first = 0x81, mask = [1, 2, 3, 4]): Buffer {
+  const flag = mask.length > 0 ? 0x80 : 0;
+  const length = body.length < 126 ? [flag | body.length] : [flag | 126, body.length >> 8, body.length & 255];
+  return Buffer.from([first, ...length, ...mask, ...body.map((byte, at) => byte ^ (mask[at % 4] ?? 0))]);
+}
+
+const upgrade = 'GET /chat HTTP/1.1\r\nUpgrade: WebSocket\r\n\r\n';
+const json = (value: unknown) => Buffer.from(JSON.stringify(value));
+const framings: Record<string, readonly [start: string, wrap: (value: object) => Buffer]> = {
+  'JSON lines': ['', (value) => Buffer.from(`${JSON.stringify(value)}\n`)],
+  'a big-endian length': ['', (value) => prefixed(json(value))],
+  'a little-endian length': ['', (value) => prefixed(json(value), 'writeUInt32LE')],
+  'the format of V8': ['', (value) => prefixed(serialize(value))],
+  'Content-Length': ['', (value) => Buffer.concat([Buffer.from(`Content-Length: ${json(value).length}\r\n\r\n`), json(value)])],
+  'masked WebSocket frames': [upgrade, (value) => frame(json(value))],
+  'plain WebSocket frames': ['HTTP/1.1 101 x\r\nupgrade: websocket\r\n\r\n', (value) => frame(json(value), 0x81, [])],
+};
+
+describe('in a stream', () => {
+  it.each(Object.entries(framings))('property: %s has the same names however it is split into writes', (_, [start, wrap]) => {
+    const padding = fc.string({ unit: fc.constantFrom('a', 'é', '"', '\\', '\n', '{', '😀'), maxLength: 300, size: 'max' });
+    const message = fc.record({ id: fc.nat(), kind: fc.constantFrom('vote', 'append/entries'), data: padding }, { noNullPrototype: true });
+    const property = fc.property(fc.array(message, { minLength: 1 }), fc.array(fc.nat()), (messages, cuts) => {
+      const parts = messages.map(wrap);
+      const all = Buffer.concat([Buffer.from(start), ...parts]);
+      // A write that ends with a brace ends a line.
+      const edges = [0, ...cuts.map((cut) => cut % all.length).filter((cut) => all[cut - 1] !== 0x7d), all.length].sort((a, b) => a - b);
+      const endOf = (at: number) => start.length + Buffer.concat(parts.slice(0, at + 1)).length;
+      expect(namesIn(edges.slice(1).map((to, at) => all.subarray(edges[at], to)))).toEqual(
+        messages.map(({ kind }, at) => `${kind} ${endOf(at)}`),
+      );
+    });
+    fc.assert(property, { numRuns: 30 });
+  });
+
+  it.each([
+    ['{"id":1,"params":{"type":"inner"},"method":"outer"}', 'outer'],
+    ['{"method":"second","type":"first"}', 'first'],
+    ['{"note":"\\"type\\":\\"quoted\\"","type":3}', ''],
+    ['{ "jsonrpc": "2.0", "id": 1, "result": 5 }', 'result'],
+    ['["greet","é"]', 'greet'],
+    ['{"type":"alice@example.com"}', ''],
+    ['{"event":"user-48213"}', ''],
+    ['{"action":"delete all files"}', ''],
+  ])('%s is named %j', (line, name) => {
+    expect(namesIn([`${line}\n`])).toEqual(name === '' ? [] : [`${name} ${Buffer.byteLength(line) + 1}`]);
+  });
+
+  it('a WebSocket has the events of Socket.IO and messages in several frames, but nothing compressed', () => {
+    const frames = [
+      frame(Buffer.from('42/a[b,7["chat message",1]')),
+      frame(json({ type: 'hidden' }), 0xc1),
+      frame(Buffer.from('{"typ'), 0x01),
+      frame(Buffer.from('e":"split"}'), 0x80),
+    ];
+    expect(namesIn([upgrade, ...frames]).map((each) => each.replace(/ \d+$/, ''))).toEqual(['chat message', 'split']);
+  });
+
+  it('other protocols, bodies of HTTP, and bytes after a part that was not seen have no names', () => {
+    const line = '{"type":"secret"}\n';
+    expect([namesIn(['*1\r\n$4\r\n', line]), namesIn(['HTTP/1.1 200 OK\r\n\r\n', line]), namesIn([line], 10)]).toEqual([[], [], []]);
+  });
+});
+
+describe('in a value', () => {
+  const names = () => new MessageNames({} as MessageRecorder);
+  const fail = () => expect.unreachable();
+
+  it('runs no getter and no trap', () => {
+    const withGetter = Object.defineProperty({ kind: 'plain' }, 'type', { get: fail });
+    const proxy = new Proxy({ type: 'a' }, { get: fail, getOwnPropertyDescriptor: fail, getPrototypeOf: fail });
+    expect(
+      [withGetter, proxy, Object.create({ type: 'inherited' }), ['first', 'second'], 'text'].map((each) => names().ofValue(each)),
+    ).toEqual(['plain', '', '', 'first', '']);
+  });
+
+  it('a field with many values holds data, so the next field names the message', () => {
+    const known = names();
+    const found = Array.from({ length: 70 }, (_, at) => known.ofValue({ type: `user${at % 66}`, op: 'login' }));
+    expect(found.slice(63)).toEqual(['user63', ...Array(6).fill('login')]);
+  });
+});

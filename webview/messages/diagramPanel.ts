@@ -1,0 +1,112 @@
+// The panel of the Messages view: the run or the selected event, and the names of the messages.
+
+import type { DiagramName } from '../../src/layout/diagram/diagram.ts';
+import { shortLocation } from '../../src/model/trace/sourceLocation.ts';
+import type { DiagramFocus } from '../../src/protocol/diagramFocus.ts';
+import type { RunStory } from '../../src/protocol/runStory.ts';
+import { formatCount, formatInstant } from '../../src/text/format.ts';
+import { t } from '../../src/text/translate.ts';
+import { button, type Child, element } from '../dom/element.ts';
+import { pageHeading, section } from '../dom/sections.ts';
+import { sourceLink } from '../panels/phrases.ts';
+import { findingList } from '../panels/run/findingList.ts';
+import type { StoryActions } from '../panels/run/storyActions.ts';
+import { cssHue } from '../theme/theme.ts';
+import type { DiagramControl, DiagramState } from './diagramControl.ts';
+
+type LoadedDiagram = NonNullable<DiagramState['diagram']>;
+
+export function diagramPage(control: DiagramControl, story: RunStory | null, actions: StoryActions): readonly Child[] {
+  const { diagram, focus } = control.store.get();
+  if (diagram === null) return [];
+  const notes = [
+    ...(diagram.omittedNodes > 0 ? [t('{0} nodes with fewer messages are not shown.', formatCount(diagram.omittedNodes))] : []),
+    ...(story?.missing ?? []),
+  ];
+  return [
+    ...(focus === null ? runSections(diagram, story, actions) : focusSections(diagram, focus, actions)),
+    invariantSection(diagram, control),
+    nameSection(diagram, control),
+    ...notes.map((note) => element('p', { class: 'dim' }, note)),
+  ];
+}
+
+function runSections({ nodes }: LoadedDiagram, story: RunStory | null, actions: StoryActions): readonly Child[] {
+  if (nodes.length === 0)
+    return [pageHeading(t('No messages between nodes'), t('Threads, processes and annotated nodes appear here when they send messages.'))];
+  return [
+    pageHeading(story?.headline ?? '…', t('Select an event to see its vector clock, and what each node knew.')),
+    story === null || story.findingCount === 0 ? null : section(t('Findings'), null, ...findingList(story, actions)),
+  ];
+}
+
+function focusSections(diagram: LoadedDiagram, focus: DiagramFocus, { reveal }: StoryActions): readonly Child[] {
+  const { title, source, timeNs, sentences, counts, clock, states, row: own } = focus;
+  const time = diagram.hasOwnTime ? t('at {0} of its own time', formatInstant(timeNs)) : t('at {0}', formatInstant(timeNs));
+  const cell = (text: string, attributes = {}): HTMLElement => element('td', attributes, text);
+  const rows = diagram.nodes.map((name, row) => {
+    const state = states.rows[row];
+    const cells =
+      typeof state !== 'string'
+        ? state.map((text) => cell(text))
+        : states.fields.length > 0
+          ? [cell(state, { colspan: states.fields.length, class: 'dim' })]
+          : [];
+    return element(
+      'tr',
+      { class: row === own ? 'own' : null },
+      element('th', { scope: 'row' }, name),
+      cell(formatCount(clock[row])),
+      ...cells,
+    );
+  });
+  const head = element('tr', {}, ...[t('Node'), t('Clock'), ...states.fields].map((text) => element('th', { scope: 'col' }, text)));
+  const count = (kind: string, text: string): HTMLElement => element('span', { class: kind }, text);
+  return [
+    pageHeading(title, source && sourceLink(source, reveal, shortLocation(source)), source && ' · ', time),
+    sentences.length === 0 ? null : element('p', { class: 'sentences' }, sentences.join(' ')),
+    section(
+      states.fields.length > 0 ? t('Vector clock, and the states in its past') : t('Vector clock'),
+      null,
+      element('div', { class: 'cut-table' }, element('table', {}, element('thead', {}, head), element('tbody', {}, ...rows))),
+      element(
+        'p',
+        { class: 'order-counts' },
+        count('before', t('{0} before', formatCount(counts.before))),
+        count('concurrent', t('{0} concurrent', formatCount(counts.concurrent))),
+        count('after', t('{0} after', formatCount(counts.after))),
+      ),
+    ),
+  ];
+}
+
+function invariantSection({ invariants }: LoadedDiagram, control: DiagramControl): Child {
+  const lines = invariants.map(({ text, isViolated, items }) =>
+    element(
+      'p',
+      {},
+      isViolated ? button({ class: 'link violated', 'data-key': text }, () => void control.select({ kind: 'items', items }), text) : text,
+    ),
+  );
+  return lines.length === 0 ? null : section(t('Invariants'), null, ...lines);
+}
+
+function nameSection({ names }: LoadedDiagram, control: DiagramControl): Child {
+  const item = ({ text, count, lost, hue, isReply, isHidden }: DiagramName): HTMLElement => {
+    const box = element('input', { type: 'checkbox', checked: !isHidden, 'data-key': `name ${text}` });
+    box.addEventListener('change', () => void control.toggleName(text));
+    const sample = element('span', { class: isReply ? 'sample reply' : 'sample' });
+    sample.style.borderColor = cssHue(hue);
+    const losses =
+      lost === 0 ? null : element('span', { class: 'lost', title: t('{0} not delivered', formatCount(lost)) }, `✕ ${formatCount(lost)}`);
+    return element(
+      'li',
+      {},
+      element('label', {}, box, sample, element('span', { class: 'name' }, text || t('without a name')), losses, formatCount(count)),
+    );
+  };
+  const used = names
+    .filter(({ count }) => count > 0)
+    .sort((a, b) => a.hue - b.hue || Number(a.isReply) - Number(b.isReply) || b.count - a.count);
+  return used.length === 0 ? null : section(t('Messages'), null, element('ul', { class: 'message-names' }, ...used.map(item)));
+}

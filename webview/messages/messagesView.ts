@@ -1,0 +1,106 @@
+// The Messages view: creates its parts, and connects them with the keyboard and the panel.
+
+import { t, translatable } from '../../src/text/translate.ts';
+import { updatePage } from '../dom/disclosure.ts';
+import { element } from '../dom/element.ts';
+import { type CommandId, keyLabel } from '../input/commands.ts';
+import { keyName } from '../input/keyboard.ts';
+import { createStoryActions } from '../panels/run/storyActions.ts';
+import type { CurrentTheme } from '../theme/currentTheme.ts';
+import type { ViewParts } from '../view/showTrace.ts';
+import { DiagramCanvas } from './diagramCanvas.ts';
+import { createDiagramTools, type DiagramTools, showKeys } from './diagramCommands.ts';
+import { DiagramControl } from './diagramControl.ts';
+import { diagramPage } from './diagramPanel.ts';
+import { createRunStrip } from './runStrip.ts';
+
+export interface MessagesView {
+  readonly element: HTMLElement;
+  readonly diagram: HTMLElement;
+  readonly control: DiagramControl;
+  paint(): void;
+  showKeys(): void;
+  stopPlaying(): void;
+}
+
+/** The commands of the timeline that also apply here. */
+const sharedCommands: readonly CommandId[] = [
+  'messages',
+  'nextFinding',
+  'previousFinding',
+  'pause',
+  'lookCloser',
+  'share',
+  'compare',
+  'help',
+];
+const hints: readonly (readonly [keys: string, action: string])[] = [
+  ['ArrowLeft ArrowRight', translatable('step')],
+  ['[ ]', translatable('follow causes')],
+  ['w s', translatable('zoom')],
+  ['Enter', translatable('line')],
+  ['t', translatable('timeline')],
+  ['?', translatable('all keys')],
+];
+
+export function createMessagesView(parts: ViewParts, theme: CurrentTheme, showTimeline: () => void): MessagesView {
+  const { context } = parts;
+  const canvas = new DiagramCanvas(theme);
+  const control = new DiagramControl(context.source, () => canvas.columns, context.onError);
+  const tools = createDiagramTools(context, control, canvas, showTimeline);
+  const page = element('div', { class: 'page' });
+  const keys = hints.map(([each, action]) => element('li', {}, element('kbd', {}, each.split(' ').map(keyLabel).join(' ')), t(action)));
+  const footer = element(
+    'div',
+    { class: 'footer' },
+    element('ul', {}, ...keys, element('li', {}, element('kbd', {}, '✕'), t('not delivered'))),
+  );
+  const stage = element('div', { class: 'stage' }, tools.bar, createRunStrip(control), canvas.element, footer);
+  const root = element(
+    'section',
+    { class: 'workspace messages', 'aria-label': t('Messages') },
+    stage,
+    element('div', { class: 'panel' }, page),
+  );
+  const paintNow = (): void => canvas.paint(control.store.get());
+  const paint = (): void => context.frames.request(paintNow);
+  const actions = createStoryActions(context);
+  const showPage = (): void => updatePage(page, ...diagramPage(control, context.store.get().story, actions));
+  control.store.subscribe((now, before) => {
+    paint();
+    if (now.diagram !== before.diagram || now.focus !== before.focus) showPage();
+    if (now.focus === null || (now.focus.event === before.focus?.event && now.focus.title === before.focus.title)) return;
+    canvas.scrollToRow(now, now.focus.row);
+    context.announcer.announce([`${now.focus.title}.`, ...now.focus.sentences].join(' '));
+  });
+  canvas.listen(control, tools.reveal);
+  canvas.element.addEventListener('scroll', paint);
+  new ResizeObserver(paintNow).observe(canvas.element);
+  listenToKeys(parts, root, canvas.element, tools);
+  return {
+    element: root,
+    diagram: canvas.element,
+    control,
+    paint,
+    showKeys: () => showKeys(tools.commands),
+    stopPlaying: tools.stopPlaying,
+  };
+}
+
+/** Before the timeline, which must not act while it is covered. */
+function listenToKeys({ panels }: ViewParts, root: HTMLElement, diagram: HTMLElement, { commands }: DiagramTools): void {
+  const onKey = (event: KeyboardEvent): void => {
+    const target = event.target instanceof Element ? event.target : document.body;
+    if (!root.checkVisibility() || target.closest('input[type=search], textarea, dialog[open], :popover-open') !== null) return;
+    const name = keyName(event);
+    const own = commands.find(
+      ({ keys, scope }) => keys.includes(name) && (scope === 'page' || target === diagram || target === document.body),
+    );
+    if (own !== undefined || panels.commands.some(({ id, keys }) => keys.includes(name) && !sharedCommands.includes(id)))
+      event.stopPropagation();
+    if (own === undefined) return;
+    event.preventDefault();
+    own.run();
+  };
+  document.addEventListener('keydown', onKey, { capture: true });
+}

@@ -1,0 +1,47 @@
+// Paints the shapes of a diagram on a canvas.
+
+import { fontSize, type Ink, type Shape } from '../../src/layout/diagram/shapes.ts';
+import { grayHue } from '../../src/layout/hue.ts';
+import { hatchOf } from '../draw/hatch.ts';
+import type { Theme } from '../theme/theme.ts';
+
+export function paintShapes(ctx: CanvasRenderingContext2D, shapes: readonly Shape[], theme: Theme): void {
+  const colorOf = (ink: Ink): string => (typeof ink === 'string' ? theme[ink] : theme.hues[ink.hue][ink.strength]);
+  ctx.textBaseline = 'middle';
+  ctx.lineJoin = 'round';
+  for (const shape of shapes) {
+    ctx.fillStyle = ctx.strokeStyle = colorOf(shape.ink);
+    ctx.setLineDash((shape.kind === 'line' && shape.isDashed) || (shape.kind === 'box' && shape.style === 'dashed') ? [5, 3] : []);
+    ctx.lineWidth = shape.kind === 'line' ? shape.width : shape.kind === 'circle' ? 1.4 : 1;
+    ctx.beginPath();
+    if (shape.kind === 'line' || shape.kind === 'polygon') {
+      for (let at = 0; at < shape.points.length; at += 2) ctx.lineTo(shape.points[at], shape.points[at + 1]);
+      if (shape.kind === 'line') ctx.stroke();
+      else ctx.fill();
+    } else if (shape.kind === 'circle') {
+      ctx.arc(shape.x, shape.y, shape.radius, 0, 2 * Math.PI);
+      ctx.fillStyle = colorOf(shape.fill);
+      ctx.fill();
+      ctx.stroke();
+    } else if (shape.kind === 'box') paintBox(ctx, shape, theme);
+    else paintText(ctx, shape, theme);
+  }
+}
+
+function paintBox(ctx: CanvasRenderingContext2D, { x, y, width, height, style, ink }: Shape & { kind: 'box' }, theme: Theme): void {
+  if (style === 'hatched') ctx.fillStyle = hatchOf(ctx, theme, grayHue);
+  ctx.globalAlpha = style === 'tinted' ? 0.1 : 1;
+  if (style !== 'dashed') ctx.fillRect(x, y, width, height);
+  ctx.globalAlpha = 1;
+  if (typeof ink !== 'string') ctx.strokeStyle = theme.outlined ? theme.hues[ink.hue].fill : theme.background;
+  if (style === 'dashed' || typeof ink !== 'string') ctx.strokeRect(x, y, width, height);
+}
+
+/** The halo keeps it readable on arrows. */
+function paintText(ctx: CanvasRenderingContext2D, { x, y, text, isBold }: Shape & { kind: 'text' }, theme: Theme): void {
+  ctx.font = `${isBold ? 600 : 400} ${fontSize}px ${theme.font}`;
+  ctx.strokeStyle = theme.background;
+  ctx.lineWidth = 3;
+  ctx.strokeText(text, x, y);
+  ctx.fillText(text, x, y);
+}

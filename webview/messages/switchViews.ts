@@ -1,0 +1,93 @@
+// Switches between the timeline and the Messages view, and takes the selection along.
+
+import type { Selection } from '../../src/protocol/selection.ts';
+import { currentFinding } from '../state/currentFinding.ts';
+import type { ViewState } from '../state/viewState.ts';
+import type { ViewParts } from '../view/showTrace.ts';
+import { createMessagesView, type MessagesView } from './messagesView.ts';
+
+/** The Messages view is created when it is first shown. It covers the timeline, which keeps its size. */
+export class ViewSwitch {
+  readonly #parts: ViewParts;
+  #view: MessagesView | undefined;
+  #isShown = false;
+  /** Whether the trace has changed since the diagram was loaded. */
+  #isOutdated = true;
+  /** Until then, a run that turns out to be about its messages switches by itself. */
+  #hasChosen = false;
+  /** The selection of the timeline that the diagram already has. */
+  #shared: Selection | null = null;
+
+  constructor(parts: ViewParts) {
+    this.#parts = parts;
+    parts.context.store.subscribe((now, before) => {
+      if (now.story !== before.story && now.story !== null) this.#traceChanged(before);
+      if (now.selection !== before.selection && now.selection !== null && now.selection !== this.#shared)
+        this.#selected(now, now.selection);
+    });
+    this.#openIfMain();
+  }
+
+  /** Null while the timeline is shown. */
+  get shown(): MessagesView | null {
+    return this.#isShown ? this.#view! : null;
+  }
+
+  toggle(): void {
+    const { store, selecting, onError } = this.#parts.context;
+    const { selection } = store.get();
+    const event = this.shown?.control.store.get().focus?.event;
+    this.#show(!this.#isShown);
+    if (this.#isShown && selection !== null && selection !== this.#shared) this.#select([selection]);
+    (this.shown?.diagram ?? this.#parts.area.lanes.timeline).focus();
+    if (event === undefined) return;
+    this.#shared = { kind: 'event', index: event };
+    selecting.select(this.#shared, { reveal: 'zoom' }).catch(onError);
+  }
+
+  #openIfMain(): void {
+    const { trace, context } = this.#parts;
+    if (!this.#hasChosen && trace.overview.isAboutMessages && context.store.get().selection === null) this.#show(true);
+  }
+
+  /** The first story of a finished run comes with no new events. */
+  #traceChanged(before: ViewState): void {
+    const isLive = this.#parts.context.host.live !== null;
+    this.#isOutdated ||= isLive || before.story === null;
+    if (this.#isShown) this.#refresh();
+    else this.#openIfMain();
+  }
+
+  /** A violated invariant is shown at its cut. Other findings are on the timeline, but a debugger does not change the view. */
+  #selected(state: ViewState, selection: Selection): void {
+    const finding = currentFinding(state)?.finding;
+    const isCut = finding?.rule === 'invariant-violated';
+    if (isCut || !this.#parts.frame.element.classList.contains('debugged')) this.#show(isCut);
+    if (this.#isShown) this.#select(isCut ? finding.evidence : [selection]);
+  }
+
+  #select(items: readonly Selection[]): void {
+    this.#shared = this.#parts.context.store.get().selection;
+    void this.#view!.control.select({ kind: 'items', items });
+  }
+
+  #show(isShown: boolean): void {
+    const { frame, panels, theme, live } = this.#parts;
+    this.#hasChosen = true;
+    if (isShown === this.#isShown) return;
+    this.#isShown = isShown;
+    if (this.#view === undefined) {
+      this.#view = createMessagesView(this.#parts, theme, () => this.toggle());
+      this.#view.control.isFollowing = live.shownState?.live === true;
+    }
+    frame.cover(isShown ? this.#view.element : null);
+    panels.toolbar.showMessagesShown(isShown);
+    if (isShown) this.#refresh();
+    else this.#view.stopPlaying();
+  }
+
+  #refresh(): void {
+    if (this.#isOutdated) void this.#view!.control.reload();
+    this.#isOutdated = false;
+  }
+}
