@@ -1,11 +1,11 @@
 // Keeps the URLs of paused origins aside, so that the input can be read past them.
 
 import type { Paused } from './fetcher.ts';
-import { Spool } from './spool.ts';
+import { createSpool } from './spool.ts';
 import type { Range } from './urls.ts';
 
 export class Backlog {
-  readonly #spool = new Spool();
+  readonly #spool = createSpool();
   /** The rows of each origin, in the order of the input. */
   readonly #rows = new Map<string, number[]>();
   size = 0;

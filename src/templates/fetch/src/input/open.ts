@@ -3,8 +3,8 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
-import { Spool } from '../spool.ts';
-import { type Entry, fromIterable, type Input, isUrl, type Ranges } from '../urls.ts';
+import { createSpool } from '../spool.ts';
+import { fromIterable, type Input, isUrl, type Range, type Ranges } from '../urls.ts';
 import { findDuplicates, isAscending } from './duplicates.ts';
 import type { ListOptions } from './list.ts';
 import { columnsIn, fromPattern, type Pattern, parsePattern } from './pattern.ts';
@@ -68,8 +68,8 @@ async function openList(path: string, pattern: Pattern | undefined, options: Inp
   const list = await readList(name, path === '-' ? process.stdin : createReadStream(path), pattern, options);
   if (!stats?.isFile()) return { ...openOnce(list.ranges, `Reading ${name} as ${list.describe()}.`, options), notes: list.notes };
   // What is fetched is what was checked, even if the file changes.
-  const checked = new Spool();
-  const { rows, notes, isSorted } = await check(list.ranges, name, checked);
+  const checked = createSpool();
+  const { rows, notes, isSorted } = await check(list.ranges, name, checked.put);
   let duplicates = 0;
   if (!isSorted) for await (const _ of findDuplicates(checked.all(), false, (count) => (duplicates += count)));
   if (duplicates > 0) notes.push(`${counted(duplicates, 'duplicate')} ${options.unique ? 'dropped' : 'kept (--unique drops them)'}`);
@@ -79,15 +79,14 @@ async function openList(path: string, pattern: Pattern | undefined, options: Inp
   return { ranges, total, description, duplicates: () => duplicates };
 }
 
-async function check(ranges: Ranges, name: string, checked: Spool): Promise<{ rows: number; notes: string[]; isSorted: boolean }> {
+async function check(ranges: Ranges, name: string, keep: (range: Range) => void) {
   const [notes, invalid] = [new Notes(), 'without https:// or http://'];
-  let [total, isSorted] = [0, true];
-  let last: Entry | undefined;
+  let [total, isSorted, last] = [0, true, [] as Range];
   for await (const range of ranges) {
     total += range.length;
-    isSorted &&= isAscending(range, last);
-    last = range.at(-1) ?? last;
-    checked.put(range);
+    isSorted &&= isAscending([...last, ...range]);
+    if (range.length > 0) last = range.slice(-1);
+    keep(range);
     for (const { url, line } of range) {
       if (!isUrl(url)) notes.add(invalid, line);
       else if (url.includes(' ')) notes.add('with a space, which is sent as %20', line);
