@@ -6,6 +6,8 @@ import { beforeAll, expect, it } from 'vitest';
 import { threadName } from '../../src/analysis/threadNames.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
+import { defaultRowOptions, layoutRows } from '../../src/layout/rows.ts';
+import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { onlyThorough } from '../support/thorough.ts';
 import { record } from './support/record.ts';
 import { commandLine, makeFolder, programs, run } from './support/runs.ts';
@@ -37,6 +39,8 @@ it('a process that listens on the address of a killed one is the same node', () 
     'transports.mjs',
     'transports.mjs (restart 1)',
   ]);
+  const strips = layoutRows(new TraceIndex(loaded), defaultRowOptions).rows.filter(({ kind }) => kind === 'thread');
+  expect(strips.slice(2)).toMatchObject([{ label: 'transports.mjs', subtitle: '1 restart' }]);
   const nodes = linesOf(trace).filter(({ type }) => type === 'node');
   expect(nodes.map(({ name, threads }) => `${name} ${threads.length}`)).toEqual(['boss 1', 'helper 1', 'transports.mjs 2']);
 });

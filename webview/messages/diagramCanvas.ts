@@ -37,6 +37,7 @@ export class DiagramCanvas {
     this.#content,
   );
   readonly #theme: CurrentTheme;
+  #hasPainted = false;
 
   constructor(theme: CurrentTheme) {
     this.#theme = theme;
@@ -69,7 +70,10 @@ export class DiagramCanvas {
     ctx.reset();
     ctx.scale(devicePixelRatio, devicePixelRatio);
     ctx.translate(0, -this.element.scrollTop);
-    if (diagram !== null && slice !== null) paintShapes(ctx, drawDiagram(diagram, slice, frame, focus), this.#theme.colors);
+    if (diagram === null || slice === null) return;
+    paintShapes(ctx, drawDiagram(diagram, slice, frame, focus), this.#theme.colors);
+    if (!this.#hasPainted) performance.mark('messages first frame');
+    this.#hasPainted = true;
   }
 
   scrollToRow(state: DiagramState, row: number): void {

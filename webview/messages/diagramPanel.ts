@@ -97,12 +97,25 @@ function nameSection({ names }: LoadedDiagram, control: DiagramControl): Child {
     box.addEventListener('change', () => void control.toggleName(text));
     const sample = element('span', { class: isReply ? 'sample reply' : 'sample' });
     sample.style.borderColor = cssHue(hue);
+    const notDelivered = t('{0} not delivered', formatCount(lost));
     const losses =
-      lost === 0 ? null : element('span', { class: 'lost', title: t('{0} not delivered', formatCount(lost)) }, `✕ ${formatCount(lost)}`);
+      lost === 0
+        ? null
+        : element('span', { class: 'lost', role: 'img', title: notDelivered, 'aria-label': notDelivered }, `✕ ${formatCount(lost)}`);
     return element(
       'li',
       {},
-      element('label', {}, box, sample, element('span', { class: 'name' }, text || t('without a name')), losses, formatCount(count)),
+      element(
+        'label',
+        {},
+        box,
+        sample,
+        element('span', { class: 'name' }, text || t('without a name')),
+        ' ',
+        losses,
+        losses && ' ',
+        formatCount(count),
+      ),
     );
   };
   const used = names

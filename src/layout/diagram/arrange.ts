@@ -99,12 +99,23 @@ function bandsOf(
   return bands;
 }
 
-/** The bands of the second most lasting value, if few nodes have it at a time. */
+/** The bands of the value that one node at a time has for the longest time, as there is one leader. */
 function highlightsOf(bands: readonly (readonly TimedBand[])[], nodes: readonly string[]): Diagram['highlights'] {
-  const all = bands
-    .flat()
-    .filter(({ hue }) => hue === 2)
-    .sort((a, b) => a.fromNs - b.fromNs);
+  const colored = bands.flat().filter(({ hue }) => hue !== grayHue);
+  const byValue = Map.groupBy(
+    colored.sort((a, b) => a.fromNs - b.fromNs),
+    ({ hue }) => hue,
+  );
+  const score = (own: readonly TimedBand[]): number => {
+    let [sumNs, coveredNs, endNs] = [1, 0, 0];
+    for (const { fromNs, toNs } of own) {
+      sumNs += toNs - fromNs;
+      coveredNs += Math.max(0, toNs - Math.max(fromNs, endNs));
+      endNs = Math.max(endNs, toNs);
+    }
+    return coveredNs * (coveredNs / sumNs) ** 2;
+  };
+  const [all = []] = [...byValue.values()].sort((a, b) => score(b) - score(a));
   if (all.length > maxHighlights) return [];
   return all.map(({ fromNs, toNs, row, text, hue }) => ({ fromNs, toNs, hue, text: `${nodes[row]} · ${text}` }));
 }

@@ -34,7 +34,7 @@ function pathOfArrow({ fromX, toX, fromRow, toRow, send, receive, isLost, isInDo
   const y1 = fromRow < 0 ? middleOf(frame, toRow) - stub : middleOf(frame, fromRow);
   const y2 = toRow < 0 ? y1 - stub : middleOf(frame, toRow);
   if (fromRow === toRow) return endsEarly ? [x1, y1, x2, y1 - stub] : [x1, y1, (x1 + x2) / 2, y1 - 16, x2, y2];
-  return [x1, y1, x2, endsEarly && toRow >= 0 ? y2 - Math.sign(y2 - y1) * 17 : y2];
+  return [x1, y1, x2, endsEarly && toRow >= 0 ? y2 - Math.sign(y2 - y1) * Math.min(17, stub) : y2];
 }
 
 /** With a selection, points before it are filled, those after it are hollow, and concurrent ones have a second ring. */

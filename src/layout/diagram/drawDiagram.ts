@@ -11,7 +11,7 @@ import { type Box, type Frame, heightOf, margins, middleOf, pixelOf, type Shape,
 
 const bandHeight = 18;
 /** From the middle of a row to that of a label. */
-const labelOffset = 17;
+const labelOffset = 16;
 /** A name is repeated on a row after this distance. */
 const repeatDistance = 260;
 
@@ -90,7 +90,7 @@ function densityShapes({ density, fromX, toX }: DiagramSlice, frame: Frame): rea
   return (density ?? []).map((counts, row): Shape => {
     const y = middleOf(frame, row);
     const upper = counts.flatMap((count, bin) => {
-      const rise = count === 0 ? 0 : 1 + 7 * Math.sqrt(count / most);
+      const rise = count === 0 ? 0 : 1 + 4 * Math.sqrt(count / most);
       return [bin, bin + 1].map((edge) => [pixelOf(frame, fromX + ((toX - fromX) * edge) / counts.length), rise]);
     });
     const points = [...upper.flatMap(([x, rise]) => [x, y - rise]), ...upper.toReversed().flatMap(([x, rise]) => [x, y + rise])];
@@ -133,26 +133,29 @@ function labels(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Orde
     const lines = [translateCount(count, 'message', 'messages'), lost > 0 ? t('{0} not delivered', formatCount(lost)) : shorten(text, 130)];
     for (const [at, line] of lines.entries()) room.add(line, 'dim', [[centered((fromX + toX) / 2, line), bottom + at * 13]]);
   }
-  for (const band of slice.bands) {
-    const { x, width } = boxOf(frame, band, 0, 0);
-    const y = middleOf(frame, band.row);
-    if (width >= 16)
-      room.add(
-        band.text,
-        band.isDown ? 'alarm' : band.hue === grayHue ? 'dim' : 'foreground',
-        [
-          [x + 2, y + labelOffset],
-          [x + 2, y - labelOffset],
-        ],
-        band.hue !== grayHue,
-      );
-  }
+  addBandLabels(room, slice, frame);
   for (const { kind, x, row, text } of slice.dots)
     if (kind === 'mark' || kind === 'up') room.add(text || t('restarted'), 'foreground', around(x, row, text || t('restarted')));
   addNames(room, diagram, slice, frame, around);
   addTimes(room, diagram, slice, frame, top);
   if (slice.density !== null) room.add(t('Too many messages to draw. Zoom in to see them.'), 'dim', [[frame.left, bottom]]);
   return room.shapes;
+}
+
+/** On its band where the points leave room, and otherwise below it. Above, it would be read as that of another row. */
+function addBandLabels(room: LabelRoom, { bands, dots }: DiagramSlice, frame: Frame): void {
+  const byRow = Map.groupBy(dots, ({ row }) => row);
+  for (const band of bands) {
+    const { x, width } = boxOf(frame, band, 0, 0);
+    if (width < 16 || band.text === '') continue;
+    const y = middleOf(frame, band.row);
+    const inside = (byRow.get(band.row) ?? []).map((dot) => pixelOf(frame, dot.x)).filter((at) => at > x && at < x + width);
+    const edges = [x, ...inside, Math.min(x + width, frame.width)];
+    const free = edges.find((from, at) => from < x + repeatDistance && edges[at + 1] - from >= textWidth(band.text) + 16);
+    const places: [number, number][] = [[x + 2, y + labelOffset]];
+    if (free !== undefined) places.unshift([free + 10, y]);
+    room.add(band.text, band.isDown ? 'alarm' : 'foreground', places, band.hue !== grayHue);
+  }
 }
 
 /** Rare names come first. */

@@ -22,10 +22,14 @@ export function placeInRealTime({ points: { count, timeNs } }: NodeGraph, { show
   for (let point = 0; point < count; point++)
     if (shown[point] > 0) [fromX, toX] = [Math.min(fromX, timeNs[point]), Math.max(toX, timeNs[point])];
   fromX = Math.min(fromX, toX);
-  return { x: timeNs, folds: [], breaks: [], fromX, toX: Math.max(toX, fromX + 1e6), stubX: 0 };
+  // The last states need room for their bands.
+  return { x: timeNs, folds: [], breaks: [], fromX, toX: Math.max(toX + (toX - fromX) * 0.04, fromX + 1e6), stubX: 0 };
 }
 
-/** Nothing crosses a fold, a silence or a fault: what comes after it is at its right. O(points log points). */
+/**
+ * Nothing crosses a fold, a silence or a fault: what comes after it is at its right. A point is also at the right of those that are
+ * much older than a message takes. Otherwise, all that a timer sends would gather at the left. O(points log points).
+ */
 export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chosen): Placed {
   const { count, node, kind, cause, timeNs } = graph.points;
   const x = new Float64Array(count);
@@ -34,7 +38,8 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
   const folds: Extent[] = [];
   const breaks: { x: number; ns: number }[] = [];
   const silenceNs = shortestSilence(graph, shown);
-  let [floor, end, lastNs] = [0, 0, Number.NaN];
+  const nearNs = 2 * longFlight(graph, shown);
+  let [floor, end, lastNs, old] = [0, 0, Number.NaN, 0];
   for (let point = 0; point < count; point++) {
     const [own, stretch] = [node[point], stretches[folds.length]];
     if (point === stretch?.first) {
@@ -50,11 +55,12 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
       x[point] = level[own] = Math.max(level[own], after, floor);
       continue;
     }
+    for (; timeNs[old] < timeNs[point] - nearNs; old++) floor = Math.max(floor, x[old] - 1);
     if (timeNs[point] - lastNs >= silenceNs) {
       breaks.push({ x: end + 0.5 + widths.silence / 2, ns: timeNs[point] - lastNs });
       floor = end + widths.silence;
     }
-    const isFault = kind[point] === pointCode.down || kind[point] === pointCode.partition;
+    const isFault = kind[point] === pointCode.down || kind[point] === pointCode.up || kind[point] === pointCode.partition;
     if (isFault) floor = Math.max(floor, end);
     x[point] = level[own] = Math.max(level[own] + 1, floor + 1, cause[point] < 0 ? 0 : after + widths.arrow);
     if (kind[point] === pointCode.partition) floor = x[point];
@@ -62,6 +68,17 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
     lastNs = timeNs[point] < lastNs ? lastNs : timeNs[point];
   }
   return { x, folds, breaks, fromX: 0, toX: end + widths.arrow, stubX: widths.arrow * 0.75 };
+}
+
+/** Almost all messages take less time. */
+function longFlight({ points: { count, cause, timeNs } }: NodeGraph, shown: Uint8Array): number {
+  const flights: number[] = [];
+  for (let point = 0; point < count; point++) if (shown[point] > 0 && cause[point] >= 0) flights.push(timeNs[point] - timeNs[cause[point]]);
+  return Math.max(0, percentile(flights, 0.9));
+}
+
+function percentile(values: readonly number[], share: number): number {
+  return Float64Array.from(values).sort()[Math.floor((values.length - 1) * share)] ?? 0;
 }
 
 /** Much longer than almost all other times between two points, and a visible part of the run. */
@@ -74,6 +91,5 @@ function shortestSilence({ points: { count, timeNs } }: NodeGraph, shown: Uint8A
     if (!(timeNs[point] <= lastNs)) lastNs = timeNs[point];
     if (Number.isNaN(firstNs)) firstNs = lastNs;
   }
-  const usualNs = Float64Array.from(gaps).sort()[Math.floor((gaps.length - 1) * 0.8)] ?? 0;
-  return Math.max(5e6, 6 * usualNs, (lastNs - firstNs) / 100);
+  return Math.max(5e6, 6 * percentile(gaps, 0.8), (lastNs - firstNs) / 100);
 }

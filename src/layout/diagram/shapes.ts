@@ -38,7 +38,7 @@ export interface Frame extends Extent {
 export const fontSize = 11;
 /** Above the first row, for times, and below the last one, for the counts of folds. */
 export const margins = { top: 24, bottom: 32 } as const;
-export const minRowHeight = 46;
+export const minRowHeight = 34;
 /** In logical time, until the user zooms. */
 export const columnWidth = 20;
 

@@ -1,7 +1,7 @@
 // The section "Threads": one strip for each thread of each process, or for a band of similar threads.
 
 import { threadHas } from '../../analysis/coverage.ts';
-import { familyName, threadFile, threadName } from '../../analysis/threadNames.ts';
+import { familyName, livesOf, threadFile, threadName } from '../../analysis/threadNames.ts';
 import { recordedTime } from '../../analysis/time/recordedTime.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -46,9 +46,13 @@ function addBand(builder: RowBuilder, index: TraceIndex, threads: readonly Threa
   const { lane, threadId } = trace.threads[threads[0]];
   const key = rowKey('band', lane);
   const names = [...new Set(threads.map((thread) => familyName(trace, thread)))];
+  const isOneNode = threads.every((thread) => livesOf(trace)[thread].first === threads[0]);
+  const count =
+    threadId === 0 ? translateCount(threads.length, 'process', 'processes') : translateCount(threads.length, 'worker', 'workers');
+  const families = names.length > 2 ? `${names[0]}, ${names[1]}, …` : names.join(', ');
   const texts = {
-    label: threadId === 0 ? translateCount(threads.length, 'process', 'processes') : translateCount(threads.length, 'worker', 'workers'),
-    subtitle: names.length > 2 ? `${names[0]}, ${names[1]}, …` : names.join(', '),
+    label: isOneNode ? threadName(trace, threads[0]) : count,
+    subtitle: isOneNode ? translateCount(threads.length - 1, 'restart', 'restarts') : families,
     facts: busyShare(index, threads),
   };
   const memberSize = size.height < sizes.small.height ? size : sizes.small;

@@ -133,7 +133,8 @@ function describeFates(graph: NodeGraph, point: number): readonly string[] {
 function describeChanges(before: Status, after: Status): readonly string[] {
   if (before === null || after === null || before === 'down' || after === 'down') return [];
   const changed = Object.keys(after).filter((field) => after[field] !== before[field]);
-  return changed.map((field) => t('{0} changed from {1} to {2}.', field, String(before[field] ?? '–'), String(after[field] ?? '–')));
+  const changes = changed.map((field) => `${field} ${before[field] ?? '–'} → ${after[field] ?? '–'}`);
+  return changes.length === 0 ? [] : [t('Its state changed: {0}.', changes.join(', '))];
 }
 
 function tableOf(statuses: readonly Status[]): DiagramFocus['states'] {

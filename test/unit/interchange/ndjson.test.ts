@@ -1,8 +1,8 @@
 // The NDJSON export: complete, in the documented order, with vector clocks that match an independent computation.
 
 import { describe, expect, it } from 'vitest';
-import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
 import { clockOf, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
+import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../../src/model/trace/threadEvents.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';

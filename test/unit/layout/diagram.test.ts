@@ -122,6 +122,12 @@ describe('declared messages', () => {
     expect(kind.subarray(0, count).filter((code) => code === pointCode.send)).toHaveLength(2);
   });
 
+  it('that a timer sends stand where they were sent, and not at the left', () => {
+    const late = [...routine(20), ...exchange('c', 'a', 'late', 'tick')];
+    const { arrows } = whole(arrange(graphOf(traceOfAnnotations(late)), defaultDiagramOptions));
+    expect(arrows[20].fromX).toBeGreaterThan(arrows[15].fromX);
+  });
+
   it('have the time of their simulation', () => {
     const [send, receive] = exchange('a', 'b', '1');
     const graph = graphOf(

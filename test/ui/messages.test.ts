@@ -1,0 +1,81 @@
+// The Messages view in the HTML file.
+
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
+import { record } from '../e2e/support/record.ts';
+import { isThorough } from '../support/thorough.ts';
+import { createUiFixture, timeoutMs, type UiFixture } from './support/openPage.ts';
+import { openRunPage } from './support/openRunPage.ts';
+
+let fixture: UiFixture;
+let trace: string;
+let page: Page;
+let pageErrors: readonly string[];
+beforeAll(async () => {
+  [fixture, { trace }] = await Promise.all([
+    createUiFixture(),
+    record([resolve('test/fixtures/election.mjs')], { node: process.execPath }),
+  ]);
+  ({ page, pageErrors } = await fixture.openTrace(trace, { viewport: { width: 900, height: 500 } }));
+});
+afterAll(() => fixture.stop());
+
+const patient = { timeout: timeoutMs };
+const headline = () => expect.poll(() => page.locator('.headline:visible').innerText(), patient);
+const table = () => page.locator('.cut-table tbody tr').allInnerTexts();
+
+async function find(text: string): Promise<void> {
+  await page.keyboard.press('/');
+  await page.getByRole('searchbox').fill(text);
+  for (const key of ['Enter', 'Escape']) await page.keyboard.press(key);
+}
+
+async function savedSvg(): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'SVG' }).click()]);
+  return readFileSync(await download.path(), 'utf8');
+}
+
+it('opens by itself at the crash, with all nodes in view and the routine folded', async () => {
+  await headline().toBe('123 messages among 3 nodes, 1 not delivered');
+  expect(await page.locator('.message-names li').allTextContents()).toEqual(['heartbeat 120', 'vote ✕ 1 2', 'voteReply 1']);
+  await page.getByRole('checkbox', { name: 'vote 1 not delivered 2' }).waitFor();
+  expect(await page.locator('.diagram').evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
+  expect(await savedSvg()).toMatch(/^(?=.*>voteReply<)(?=.*>candidate · term 2<)(?=.*>\d+ messages<)(?=.*>&#60;i&#62;c&#60;\/i&#62;<)/s);
+});
+
+it('keys find an event and follow its causes, and a screen reader hears each', async () => {
+  await find('not delivered');
+  await headline().toBe('b sent vote to a, <i>c</i>');
+  await page.locator('[aria-live]', { hasText: 'It was not delivered to a.' }).waitFor({ state: 'attached' });
+  await page.keyboard.press(']');
+  await headline().toBe('<i>c</i> received vote from b');
+  // No message has told c about the crash.
+  expect((await table()).map((row) => row.replace(/\t\d+/, ''))).toEqual(['a\tleader\t1', 'b\tcandidate\t2', '<i>c</i>\tfollower\t1']);
+  await page.keyboard.press('ArrowRight');
+  await headline().toBe('<i>c</i> sent voteReply to b');
+});
+
+it('the selection stays in real time, without a name, and on the way to the timeline and back', async () => {
+  await page.keyboard.press('r');
+  await page.locator('[aria-pressed=true]', { hasText: 'Real time' }).waitFor();
+  await page.getByRole('checkbox', { name: 'heartbeat' }).uncheck();
+  await expect.poll(table, patient).toEqual(['a\t1\tleader\t1', 'b\t3\tcandidate\t2', '<i>c</i>\t3\tfollower\t1']);
+  await page.keyboard.press('t');
+  await page.locator('[data-page=selection]:visible', { hasText: 'election.mjs:9' }).waitFor();
+  await page.keyboard.press('Shift+T');
+  await headline().toBe('<i>c</i> sent voteReply to b');
+  expect(pageErrors).toEqual([]);
+});
+
+if (isThorough)
+  it.each(['es', 'pt-br'])('fits into a narrow window in %s', async (language) => {
+    const texts = JSON.parse(readFileSync(`l10n/bundle.l10n.${language}.json`, 'utf8'));
+    const translated = await openRunPage(fixture, readRecordedRun(trace), { language, texts });
+    await translated.setViewportSize({ width: 360, height: 640 });
+    await translated.getByRole('button', { name: texts['Logical time'] }).waitFor();
+    const ends = await translated.locator('.messages button').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().right));
+    expect(Math.max(...ends)).toBeLessThanOrEqual(360);
+  });

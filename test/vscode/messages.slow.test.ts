@@ -1,0 +1,68 @@
+// The Messages view in VS Code: while a program runs, under the debugger, and with invariants.
+
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, vi } from 'vitest';
+import { pick, toggleBreakpoint } from '../support/vscode/debugging.ts';
+import { root } from '../support/vscode/server.ts';
+import { closeEditors, configure, runKey, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+
+vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
+
+const program = readFileSync(join(root, 'test/fixtures/election.mjs'), 'utf8');
+const gate = "{ const { existsSync } = await import('node:fs'); while (!existsSync('go')) await new Promise((go) => setTimeout(go, 50)); }";
+let workbench: Workbench;
+useSharedWorkbench(async (shared) => {
+  workbench = shared;
+  writeFileSync(join(workspace, 'election.mjs'), program.replace('beat(a, [b, c]);', `$& ${gate}`));
+  writeFileSync(
+    join(workspace, 'safety.ts'),
+    "export const oneLeader = (nodes: object): boolean => Object.values(nodes).filter(({ role }) => role === 'leader').length < 2;",
+  );
+  await configure(workbench, { 'traceConcurrency.invariants': 'safety.ts' });
+  await workbench.open('election.mjs');
+});
+
+const press = (key: string): Promise<void> => workbench.page.locator('.part.statusbar').press(key);
+
+it('a run opens in the Messages view, which grows with it', async () => {
+  await press(runKey);
+  const view = await workbench.timeline('.message-names li:has-text("80")');
+  await workbench.takeScreenshot('messages-live');
+  writeFileSync(join(workspace, 'go'), '');
+  await view.locator('.message-names li', { hasText: 'voteReply' }).waitFor();
+});
+
+it('a violated invariant is a problem that leads to its cut, and from there to its line', async () => {
+  await workbench.command('Problems: Focus on Problems View');
+  const problem = workbench.page.locator('.markers-panel .monaco-list-row', { hasText: 'oneLeader' }).first();
+  await problem.locator('a', { hasText: 'Show in Timeline' }).click();
+  const view = await workbench.timeline('.cut-table');
+  await expect.poll(() => view.locator('.cut-table td', { hasText: 'leader' }).count(), { timeout: timeoutMs }).toBe(2);
+  await workbench.takeScreenshot('messages-invariant');
+  await view.locator('.diagram').press('Enter');
+  await workbench.page.locator('.statusbar-item', { hasText: 'Ln 27, Col' }).waitFor();
+});
+
+it('SVG saves the visible part', async () => {
+  await (await workbench.timeline('.cut-table')).getByRole('button', { name: 'SVG' }).click();
+  await workbench.enterPath(join(workspace, 'cut.svg'));
+  await waitFor(() => existsSync(join(workspace, 'cut.svg')), 'the picture');
+  expect(readFileSync(join(workspace, 'cut.svg'), 'utf8')).toContain('leader · term 1');
+});
+
+it('under the debugger, it shows the messages up to each stop', async () => {
+  await closeEditors(workbench);
+  await workbench.open('election.mjs');
+  await toggleBreakpoint(workbench, 23);
+  await press('F5');
+  await pick(workbench, 'Node.js with Timeline');
+  const view = await workbench.timeline('.message-names li:has-text("✕ 1")');
+  await view.locator('.debug-bar').waitFor();
+  expect(await view.locator('.message-names').innerText()).not.toContain('voteReply');
+  await workbench.takeScreenshot('messages-debugger');
+  await press('F10');
+  await view.locator('.message-names li', { hasText: 'voteReply' }).waitFor();
+});
