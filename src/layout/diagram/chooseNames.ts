@@ -7,7 +7,7 @@ import type { DiagramName } from './diagram.ts';
 /** Neighbors differ most. */
 const hues = [0, 1, 3, 2, 4, 5];
 /** Only for drawing: a wrong guess makes a line dashed. */
-const replyParts = /^\d{3} for |(?:[a-z\d](?=[A-Z])|[-_ .:]|^)(?:[rR]eply|[rR]esponse|[rR]esult|[aA]ck|REPLY|RESPONSE|RESULT|ACK)$/;
+const replyParts = /^\d{3} for |^error$|(?:[a-z\d](?=[A-Z])|[-_ .:]|^)(?:[rR]eply|[rR]esponse|[rR]esult|[aA]ck|REPLY|RESPONSE|RESULT|ACK)$/;
 
 /** Beside named messages, those without a name are parts of bodies, output or signs of life. O(messages). */
 export function chooseNames({ messages, names }: NodeGraph, toggled: readonly string[]): readonly DiagramName[] {
@@ -23,10 +23,15 @@ export function chooseNames({ messages, names }: NodeGraph, toggled: readonly st
     text: name.text,
     count: counts[at],
     lost: lost[at],
-    hue: (at > 0 ? hues[ranked.indexOf(familyOf(name))] : undefined) ?? grayHue,
+    hue: at > 0 ? hueOfRank(ranked.indexOf(familyOf(name))) : grayHue,
     isReply: name.isReply || replyParts.test(name.text),
     isHidden: (at === 0 && names.length > 1) !== toggled.includes(name.text),
   }));
+}
+
+/** The most frequent name has its hue for itself. */
+function hueOfRank(rank: number): number {
+  return hues[rank] ?? hues[1 + ((rank - 1) % (hues.length - 1))];
 }
 
 function familyOf({ text }: MessageName): string {

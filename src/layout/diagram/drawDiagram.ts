@@ -110,8 +110,9 @@ function cutLine(frame: Frame, order: Order | null): readonly Shape[] {
 function labels(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): readonly Shape[] {
   const room = new LabelRoom(frame);
   const centered = (x: number, text: string): number => pixelOf(frame, x) - textWidth(text) / 2;
+  const offsets = [labelOffset, ...(frame.rowHeight >= 70 ? [labelOffset + 12] : [])].flatMap((offset) => [-offset, offset]);
   const around = (x: number, row: number, text: string): [number, number][] =>
-    [-labelOffset, labelOffset].flatMap((offset) =>
+    offsets.flatMap((offset) =>
       [centered(x, text), pixelOf(frame, x) - 4, pixelOf(frame, x) - textWidth(text) + 4].map((left): [number, number] => [
         left,
         middleOf(frame, row) + offset,

@@ -133,8 +133,12 @@ function describeFates(graph: NodeGraph, point: number): readonly string[] {
 function describeChanges(before: Status, after: Status): readonly string[] {
   if (before === null || after === null || before === 'down' || after === 'down') return [];
   const changed = Object.keys(after).filter((field) => after[field] !== before[field]);
-  const changes = changed.map((field) => `${field} ${before[field] ?? '–'} → ${after[field] ?? '–'}`);
+  const changes = changed.map((field) => `${field} ${valueText(before[field])} → ${valueText(after[field])}`);
   return changes.length === 0 ? [] : [t('Its state changed: {0}.', changes.join(', '))];
+}
+
+function valueText(value: unknown): string {
+  return String(value ?? '') || '–';
 }
 
 function tableOf(statuses: readonly Status[]): DiagramFocus['states'] {
@@ -144,7 +148,7 @@ function tableOf(statuses: readonly Status[]): DiagramFocus['states'] {
   );
   const rowOf = (status: Status): readonly string[] | string => {
     if (status === null || status === 'down') return status === null ? '' : t('down');
-    return fields.map((field) => (Object.hasOwn(status, field) ? String(status[field] ?? '–') : ''));
+    return fields.map((field) => (Object.hasOwn(status, field) ? valueText(status[field]) : ''));
   };
   return { fields, rows: statuses.map(rowOf) };
 }

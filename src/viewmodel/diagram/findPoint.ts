@@ -26,7 +26,8 @@ export function findPoints(index: TraceIndex, arrangement: Arrangement, target: 
     case 'items':
       return found(...target.items.map((item) => pointOfItem(index, arrangement, checkSelection(index.trace, item))));
     case 'find': {
-      const words = target.text.toLowerCase().split(/\s+/);
+      // A number belongs to the word before it, as in `term 2`.
+      const words = target.text.toLowerCase().split(/\s+(?![\s\d])/);
       for (let step = 1; step <= count; step++) {
         const point = (target.after + step) % count;
         if (shown[point] > 0 && words.every((word) => searchText(arrangement, point).includes(word))) return [point];
