@@ -12,6 +12,17 @@ interface TaskLine {
 interface MessageLine {
   readonly type: 'message';
   readonly transport: string;
+  readonly name: string;
+  readonly reason: string;
+  readonly receive: string | null;
+  readonly from?: string;
+  readonly to?: string;
+}
+
+interface NodeLine {
+  readonly type: 'node';
+  readonly id: string;
+  readonly name: string;
 }
 
 interface SliceLine {
@@ -19,7 +30,7 @@ interface SliceLine {
   readonly task: string;
 }
 
-type Line = TaskLine | EventLine | MessageLine | SliceLine;
+type Line = TaskLine | EventLine | MessageLine | NodeLine | SliceLine;
 
 /** Takes the parsed NDJSON export of a traced `npm start`. Throws an Error that names the first property that does not hold. */
 export function check(lines: readonly object[]): void {
@@ -28,6 +39,7 @@ export function check(lines: readonly object[]): void {
   const events = all.filter((line) => line.type === 'event');
   checkOrders(tasks, events);
   checkForecast(tasks, all);
+  checkDiagram(all, events);
   require(hasMark(events, 'failedPrecondition'), 'an error of the server arrives with its code');
   const calls = tasks.filter((task) => task.name === 'runMethod').length;
   const messages = all.filter((line) => line.type === 'message' && line.transport === 'tcp').length;
@@ -57,6 +69,33 @@ function checkForecast(tasks: readonly TaskLine[], lines: readonly Line[]): void
   const forecast = tasks.find((task) => task.name === 'Warehouse.forecast');
   const slices = lines.filter((line) => line.type === 'slice' && line.task === forecast?.id).length;
   require(forecast?.outcome === 'rejected' && slices < 100, `the deadline of the caller stops the forecast (after ${slices} slices)`);
+}
+
+/** What the Messages view shows. */
+function checkDiagram(lines: readonly Line[], events: readonly EventLine[]): void {
+  const nodes = new Map(lines.filter((line) => line.type === 'node').map(({ id, name }) => [id, name]));
+  require([...nodes.values()].join() === 'shop,warehouse', `the nodes are the shop and the warehouse (found ${[...nodes.values()]})`);
+  const declared = lines.filter((line) => line.type === 'message').filter(({ transport }) => transport === 'annotation');
+  const arrows = declared.map(({ from, name, reason }) => `${nodes.get(from!)} ${name}${reason === 'none' ? '' : ' ✕'}`);
+  const expected = {
+    'shop reserve': 66,
+    'shop reserve (retry)': 1,
+    'warehouse reserve: result': 65,
+    'warehouse reserve: result ✕': 1,
+    'warehouse reserve: failedPrecondition': 1,
+    'shop forecast': 2,
+  };
+  for (const [arrow, count] of Object.entries(expected)) {
+    const found = arrows.filter((each) => each === arrow).length;
+    require(found === count, `there are ${count} arrows "${arrow}" (found ${found})`);
+  }
+  require(arrows.filter((arrow) => arrow.endsWith('✕')).length === 1, 'only one message is lost');
+  require(arrows.includes('warehouse forecast: deadlineExceeded'), 'the warehouse reports the deadline');
+  const lastAnswer = declared.findLast(({ name }) => name.startsWith('forecast: '));
+  const arrival = events.find((event) => 'id' in event && event.id === lastAnswer?.receive);
+  const own = events.filter(({ thread, kind }) => thread === arrival?.thread && kind === 'mark');
+  const isLate = own.findLast(({ name }) => name === 'deadline of forecast')!.seq < arrival!.seq;
+  require(isLate && own.find(({ seq }) => seq > arrival!.seq)?.name === 'late answer ignored', 'an answer after its deadline is ignored');
 }
 
 function eventOf(events: readonly EventLine[], task: TaskLine, kind: string): EventLine {

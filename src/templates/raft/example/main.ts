@@ -1,6 +1,7 @@
 // Five servers keep a counter while everything around them fails. Start it with `npm start`.
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { trace } from '../src/annotations.ts';
 import { ClientError } from '../src/client.ts';
 import { StoreHistory } from '../test/support/linearizabilityOfStore.ts';
 import { SafetyMonitor } from '../test/support/monitor.ts';
@@ -17,6 +18,7 @@ function reportViolation(text: string): void {
   violations.push(text);
 }
 
+trace.publish({ node: 'clients' });
 const cluster = await Cluster.start(['1', '2', '3', '4', '5'], (server, observation) => {
   const violation = monitor.observe(server, observation);
   if (violation !== null) reportViolation(`${violation.property} at server ${server}: ${violation.reason}`);

@@ -1,7 +1,7 @@
 // The process of one server of the example. It runs the real server, but the cluster can break its disk and its network.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { nodeOf, trace } from '../src/annotations.ts';
+import { nameOf, nodeOf, publishDropped, trace } from '../src/annotations.ts';
 import type { ServerId } from '../src/core/messages.ts';
 import { serveHttp } from '../src/network/http.ts';
 import { connectPeers } from '../src/network/peers.ts';
@@ -46,6 +46,8 @@ trace.publish({ node: nodeOf(id) });
 let { faults } = settings;
 const faultyDisk = new FaultyDisk();
 const observations: Observation[] = [];
+/** By term: the other servers that have voted for this one. */
+const voters = new Map<number, readonly ServerId[]>();
 let lastIndex = 0;
 
 function report(message: Report): void {
@@ -65,15 +67,24 @@ function limitSpace(): void {
 
 function send(message: PeerMessage, address: string | undefined): void {
   const { lossRate, delayMs } = faults.links[message.to]!;
-  if (Math.random() < lossRate) return trace.publish({ dropped: true, to: nodeOf(message.to), name: message.kind });
-  if (delayMs === 0) peers.send(message, address);
-  else setTimeout(peers.send, 2 * delayMs * Math.random(), message, address);
+  if (Math.random() < lossRate) return publishDropped([message]);
+  // The tracer names a message after its `type`, if it has one. Servers ignore this field.
+  const named = { type: nameOf(message), ...message };
+  if (delayMs === 0) peers.send(named, address);
+  else setTimeout(peers.send, 2 * delayMs * Math.random(), named, address);
+}
+
+function receive(message: PeerMessage): void {
+  const isVote = message.kind === 'requestVoteReply' && !message.isPreVote && message.voteGranted;
+  if (isVote) voters.set(message.term, [...(voters.get(message.term) ?? []), message.from]);
+  server?.receive(message);
 }
 
 /** Marks the events that explain the others, and reports everything in few messages, so that they don't hide those between the servers. */
 function observe(_: ServerId, observation: Observation): void {
-  if (observation.kind === 'leader' || marksAll) performance.mark(describeObservation(observation));
-  if (observation.kind === 'appended' && observation.index <= lastIndex) performance.mark(`entry ${observation.index} replaced`);
+  if (marksAll) performance.mark(describeObservation(observation));
+  if (observation.kind === 'leader') performance.mark(`elected by ${[id, ...(voters.get(observation.term) ?? [])].sort().join(', ')}`);
+  if (observation.kind === 'appended' && observation.index <= lastIndex) performance.mark(`log replaced from entry ${observation.index}`);
   if (observation.kind === 'appended' || observation.kind === 'restored') lastIndex = observation.index;
   if (observations.push(observation) > 1) return;
   setTimeout(() => report(observations.splice(0)), observation.kind === 'leader' ? 0 : reportEveryMs);
@@ -93,7 +104,7 @@ const disk: Disk = {
 
 limitSpace();
 let server: Server | undefined;
-const peers = await connectPeers(id, members[id]!, (message) => server?.receive(message));
+const peers = await connectPeers(id, members[id]!, receive);
 server = await startServer({ id, folder, members, send, disk, observe });
 await serveHttp(server, http);
 report('started');

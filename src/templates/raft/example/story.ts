@@ -72,7 +72,11 @@ export async function splitCluster({ cluster }: Scene): Promise<{ readonly minor
   const minority = [id, cluster.ids.find((other) => other !== id)!];
   performance.mark(`servers ${minority.join(' and ')} are cut off`);
   await cluster.split(minority);
+  // By then the other clients are stuck, and this write stands alone in the diagram.
+  await sleep(50);
+  performance.mark('write to the old leader');
   const isWritten = await writeToOldLeader(cluster.addresses[id]!);
+  performance.mark(`the write is ${isWritten ? 'confirmed' : 'not confirmed'}`);
   await cluster.elected(term);
   return { minority, isWritten };
 }
@@ -95,6 +99,7 @@ export async function healCluster(scene: Scene): Promise<string | null> {
   await Promise.all(cluster.ids.map((id) => cluster.caughtUp(id)));
   const client = connect(scene);
   const value = await client.get('lost');
+  performance.mark(`the write is ${value === null ? 'gone' : 'there'}`);
   client.close();
   return value;
 }

@@ -1,14 +1,44 @@
 // Tells Trace Concurrency what a server is doing. Without a tracer, nobody listens on this channel.
 
 import { channel } from 'node:diagnostics_channel';
+import type { Log } from './core/log.ts';
 import type { ServerId } from './core/messages.ts';
 import type { RaftState } from './core/state.ts';
+import type { PeerMessage } from './requests.ts';
 
 export const trace = channel('trace-concurrency');
 
 export const nodeOf = (id: ServerId): string => `server ${id}`;
 
-export function publishState({ options, role, currentTerm: term, votedFor, commitIndex: commit, log }: RaftState): void {
+/** What the diagram shows of a server, and what invariants.ts checks. Publish it before the messages that it causes leave. */
+export function stateOf({ role, currentTerm: term, commitIndex: commit, log }: RaftState): object {
+  return { role: role.kind, term, commit, log: describeLog(log) };
+}
+
+/** `1×70 2×5` is 70 entries of term 1, then 5 of term 2. `?` stands for those in a snapshot, and those before the last four terms. */
+function describeLog(log: Log): string {
+  const runs: string[] = [];
+  for (let end = log.lastIndex; end > 0; ) {
+    const term = runs.length < 4 ? log.termAt(end) : null;
+    const start = term === null ? 1 : log.startOfTerm(end);
+    runs.unshift(`${term ?? '?'}×${end - start + 1}`);
+    end = start - 1;
+  }
+  return runs.join(' ') || 'empty';
+}
+
+/** Says more than the kind. A name that ends in `Reply` gets a dashed arrow. */
+export function nameOf(message: PeerMessage): string {
+  if (message.kind === 'requestVote' && message.isPreVote) return 'requestPreVote';
+  if (message.kind === 'requestVoteReply') return `${message.isPreVote ? 'preVote' : 'vote'}${message.voteGranted ? 'Yes' : 'No'}Reply`;
+  return message.kind === 'appendEntriesReply' && !message.success ? 'mismatchReply' : message.kind;
+}
+
+export function publishState(node: RaftState): void {
+  if (trace.hasSubscribers) trace.publish({ node: nodeOf(node.options.id), state: stateOf(node) });
+}
+
+export function publishDropped(messages: readonly PeerMessage[]): void {
   if (!trace.hasSubscribers) return;
-  trace.publish({ node: nodeOf(options.id), state: { role: role.kind, term, votedFor, last: log.lastIndex, commit } });
+  for (const each of messages) trace.publish({ node: nodeOf(each.from), dropped: true, to: nodeOf(each.to), name: nameOf(each) });
 }

@@ -2,6 +2,7 @@
 
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
+import { nameNode } from '../src/annotations.ts';
 import { connect } from '../src/client.ts';
 import type { RpcError } from '../src/contract.ts';
 import { BadNetwork } from '../test/support/badNetwork.ts';
@@ -10,6 +11,7 @@ import { forecastInTime, loseAnswer, orderTogether, orderTooMuch, readSlowly } f
 
 const customers = 64;
 
+nameNode('shop');
 const server = fork(`${import.meta.dirname}/server.ts`);
 const [port] = (await once(server, 'message')) as [number];
 const stock = connect(stockContract, { port });
@@ -35,6 +37,12 @@ const line = {
 };
 const { reserved } = await loseAnswer(unlucky, stock, line);
 console.log(`The connection broke before the answer: the order was sent twice, and the warehouse reserved ${reserved}`);
+
+network.cut('toClient');
+const late = (await unlucky.forecast({ days: 1 }, { timeoutMs: 100 }).catch((error: unknown) => error)) as RpcError;
+network.heal();
+await unlucky.status({});
+console.log(`The network held an answer back for too long: ${late.code}`);
 
 const unread = await readSlowly(stock);
 console.log(`A slow reader left after 20 items: the warehouse had read ${unread} more`);

@@ -1,10 +1,12 @@
 // The process of the warehouse: `PORT=4000 node example/server.ts`. On SIGTERM it answers the calls that it has, then stops.
 
+import { mark, nameNode } from '../src/annotations.ts';
 import { type Handlers, RpcError } from '../src/contract.ts';
 import { serve } from '../src/server.ts';
 import { stockContract } from './stock.ts';
 import { Warehouse } from './warehouse.ts';
 
+nameNode('warehouse');
 const warehouse = new Warehouse();
 
 const handlers: Handlers<typeof stockContract> = {
@@ -23,7 +25,7 @@ const handlers: Handlers<typeof stockContract> = {
 
 const server = await serve(stockContract, handlers, {
   port: Number(process.env.PORT ?? 0),
-  repeated: (method) => performance.mark(`${method} arrived again`),
+  repeated: (method) => mark(`${method} arrived again`),
 });
 
 process.once('SIGTERM', async () => {

@@ -1,6 +1,7 @@
 // What happens to remote calls sooner or later. Each function plays one scene and returns what it has measured.
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { mark } from '../src/annotations.ts';
 import type { Client } from '../src/contract.ts';
 import type { stockContract } from './stock.ts';
 import type { Order } from './warehouse.ts';
@@ -34,7 +35,7 @@ export async function orderTooMuch(stock: Stock): Promise<unknown> {
 
 /** The shop needs a forecast in 200 ms, but the warehouse would compute for a second. Returns how long the warehouse does. */
 export async function forecastInTime(stock: Stock): Promise<number> {
-  await stock.forecast({ days: 100 }, { timeoutMs: 200 }).catch(() => performance.mark('deadline'));
+  await stock.forecast({ days: 100 }, { timeoutMs: 200 }).catch(() => {});
   for (;;) {
     const { isForecasting, forecastMs } = await stock.status({});
     if (!isForecasting) return forecastMs;
@@ -63,7 +64,7 @@ export async function loseAnswer(stock: Stock, observer: Stock, line: Line): Pro
     (error: unknown) => error,
   );
   while ((await observer.status({})).reserved === before.reserved) await sleep(20);
-  performance.mark('connection broken');
+  mark('connection broken');
   line.break();
   const error = await order;
   if (error !== undefined) await stock.reserve(bolt);

@@ -1,6 +1,7 @@
 // One end of a connection: messages over a socket, and a heartbeat, because TCP does not report that the other end has vanished.
 
 import type { Socket } from 'node:net';
+import { annotate } from './annotations.ts';
 import { readFrames, writeFrames } from './frames.ts';
 import { decode, encode, type MessageOf, type Schemas } from './protocol.ts';
 
@@ -18,8 +19,8 @@ export interface ChannelOptions<S extends Schemas> {
 }
 
 export interface Channel {
-  /** Sends an encoded message. Does nothing if the channel is closed. */
-  readonly send: (text: string) => void;
+  /** Sends an encoded message. Does nothing if the channel is closed. `isRetry` is only for the tracer. */
+  readonly send: (text: string, isRetry?: boolean) => void;
   /** Closes the channel after everything sent has left. */
   readonly close: () => void;
   readonly destroy: (error?: Error) => void;
@@ -27,7 +28,12 @@ export interface Channel {
 
 export function openChannel<S extends Schemas>(socket: Socket, options: ChannelOptions<S>): Channel {
   const { schemas, heartbeatMs, receive, closed } = options;
-  const send = writeFrames(socket);
+  const write = writeFrames(socket);
+  const annotator = annotate(write);
+  const send = (text: string, isRetry = false): void => {
+    annotator?.sent(text, isRetry);
+    write(text);
+  };
   // Counts beats instead of milliseconds: if this thread was blocked, the other end's messages are still unread.
   let silentBeats = 0;
   let pausedBeats = 0;
@@ -42,6 +48,7 @@ export function openChannel<S extends Schemas>(socket: Socket, options: ChannelO
     else send(encode({ kind: 'ping', clockMs: performance.now() }));
   };
   const read = readFrames((text) => {
+    annotator?.received(text);
     const message = decode(schemas, text);
     if (message === undefined) return;
     if (message.kind === 'ping') send(encode({ kind: 'pong' }));

@@ -1,5 +1,6 @@
 // One call at its caller, while it has no outcome.
 
+import { mark } from './annotations.ts';
 import type { Channel } from './channel.ts';
 import { RpcError } from './contract.ts';
 import { encode } from './protocol.ts';
@@ -58,6 +59,7 @@ export class PendingCall {
   /** The reason is that of the last lost connection. */
   expire(cause: Error | undefined): void {
     const { method, timeoutMs } = this.request;
+    mark(`deadline of ${method}`);
     const error =
       this.session === undefined
         ? new RpcError('unavailable', `No server took ${method} within ${timeoutMs} ms`, { cause })

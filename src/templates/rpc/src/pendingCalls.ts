@@ -2,6 +2,7 @@
 
 import type { TcpNetConnectOpts } from 'node:net';
 import { Alarm } from './alarm.ts';
+import { mark } from './annotations.ts';
 import type { Channel } from './channel.ts';
 import { Connection } from './connection.ts';
 import { type ErrorCode, errorCodes, RpcError } from './contract.ts';
@@ -59,7 +60,7 @@ export class PendingCalls {
     call.channel = channel;
     call.session = session;
     call.attempts += 1;
-    channel.send(call.text);
+    channel.send(call.text, call.attempts > 1);
   }
 
   #sendWaiting(): void {
@@ -86,7 +87,7 @@ export class PendingCalls {
     if (message.kind === 'error' && call !== undefined && this.#tryAgain(call, message.code)) return;
     this.#confirm(message.id);
     // The answer may have crossed a cancellation, or is too late.
-    if (call === undefined) return;
+    if (call === undefined) return mark('late answer ignored');
     if (message.kind === 'error') return this.#fail(call, new RpcError(message.code, message.message));
     this.#end(call);
     call.request.succeed(message.output);

@@ -2,6 +2,7 @@
 
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
+import { publishDropped } from '../annotations.ts';
 import type { ServerId } from '../core/messages.ts';
 import type { PeerMessage } from '../requests.ts';
 import { readMessages } from './lines.ts';
@@ -13,9 +14,9 @@ const reconnectMs = 100;
 const heartbeatMs = 500;
 const maxSilenceMs = 2000;
 
-/** The first message on a connection. A server that is not a member yet needs the address to reply. */
+/** The first message on a connection. A server that is not a member yet needs the address to reply. Without a kind, the diagram hides it. */
 interface Hello {
-  readonly kind: 'hello';
+  readonly kind?: undefined;
   readonly from: ServerId;
   readonly address: string;
 }
@@ -27,7 +28,7 @@ export interface Peers {
 
 /** Listens at `address`, such as "127.0.0.1:7001". */
 export async function connectPeers(id: ServerId, address: string, receive: (message: PeerMessage) => void): Promise<Peers> {
-  const hello: Hello = { kind: 'hello', from: id, address };
+  const hello: Hello = { from: id, address };
   const addresses = new Map<ServerId, string>();
   const connections = new Map<string, Connection>();
   const incoming = new Set<Socket>();
@@ -43,7 +44,7 @@ export async function connectPeers(id: ServerId, address: string, receive: (mess
       });
     readMessages(socket, (received) => {
       const message = received as Hello | PeerMessage;
-      if (message.kind === 'hello') addresses.set(message.from, message.address);
+      if (message.kind === undefined) addresses.set(message.from, message.address);
       else receive(message);
     });
   }).listen(toSocketAddress(address));
@@ -68,7 +69,7 @@ class Connection {
   readonly #hello: Hello;
   #socket: Socket | null = null;
   #heardMs = 0;
-  #lines = '';
+  readonly #waiting: PeerMessage[] = [];
 
   constructor(address: string, hello: Hello) {
     this.#address = address;
@@ -77,19 +78,20 @@ class Connection {
 
   /** All messages of one turn of the event loop leave together. */
   send(message: PeerMessage): void {
-    if (this.#lines === '') process.nextTick(() => this.#flush());
-    this.#lines += `${JSON.stringify(message)}\n`;
+    if (this.#waiting.push(message) === 1) process.nextTick(() => this.#flush(this.#waiting.splice(0)));
   }
 
   destroy(): void {
     this.#socket?.destroy();
   }
 
-  #flush(): void {
+  #flush(messages: readonly PeerMessage[]): void {
     this.#socket ??= this.#connect();
     if (performance.now() - this.#heardMs > maxSilenceMs) this.#socket.destroy();
-    if (this.#socket.writable && this.#socket.writableLength < maxWaitingBytes) this.#socket.write(this.#lines);
-    this.#lines = '';
+    if (!this.#socket.writable || this.#socket.writableLength >= maxWaitingBytes) return publishDropped(messages);
+    const lines = messages.map((message) => `${JSON.stringify(message)}\n`).join('');
+    // If the connection is refused, they never leave.
+    this.#socket.write(lines, this.#socket.connecting ? (error) => error && publishDropped(messages) : undefined);
   }
 
   #connect(): Socket {

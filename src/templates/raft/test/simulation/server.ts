@@ -1,5 +1,6 @@
 // A server in a simulation: the real algorithm and store, with a simulated clock, disk and network.
 
+import { nodeOf, stateOf } from '../../src/annotations.ts';
 import type { Clock } from '../../src/clock.ts';
 import type { Message, ServerId } from '../../src/core/messages.ts';
 import type { RaftOptions, SavedState, Write } from '../../src/core/state.ts';
@@ -67,10 +68,12 @@ export class SimulatedServer {
         return disk.needsSnapshot;
       },
     };
+    const publishState = (): void => this.#world.publish(() => ({ node: nodeOf(this.id), state: stateOf(replica.node) }));
     const replica = new Replica(options, saved, storage, clock, {
       send: this.#events.send,
       stepped(output) {
         observer.stepped(replica.node, output);
+        publishState();
         requests.stepped(output);
       },
       applied: (entry, answer) => requests.applied(entry, answer),
@@ -79,6 +82,7 @@ export class SimulatedServer {
     const requests = new LeaderRequests(replica, clock, () => false);
     this.#memory = { replica, requests };
     observer.started(replica.node);
+    publishState();
   }
 
   /** Starts again with another state on disk. */
@@ -90,6 +94,7 @@ export class SimulatedServer {
 
   /** What is not on disk is lost: the state in memory, requests, and the end of the log. */
   cutPower(): void {
+    if (this.#memory !== null) this.#world.publish(() => ({ node: nodeOf(this.id), down: 'power cut' }));
     this.#memory?.replica.stop();
     this.#memory = null;
     this.disk.cutPower();

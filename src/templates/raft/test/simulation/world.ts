@@ -1,5 +1,6 @@
 // Virtual time: everything that happens in a simulation, in order, in one thread and without waiting.
 
+import { trace } from '../../src/annotations.ts';
 import { Random } from './random.ts';
 
 export class World {
@@ -35,6 +36,11 @@ export class World {
       run();
     }
     this.nowMs = untilMs;
+  }
+
+  /** Tells Trace Concurrency what happens, in virtual time. */
+  publish(annotate: () => object): void {
+    if (this.#isLogged && trace.hasSubscribers) trace.publish({ ...annotate(), timeMs: this.nowMs });
   }
 
   write(describe: () => string): void {
