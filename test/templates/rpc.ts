@@ -94,8 +94,9 @@ function checkDiagram(lines: readonly Line[], events: readonly EventLine[]): voi
   const lastAnswer = declared.findLast(({ name }) => name.startsWith('forecast: '));
   const arrival = events.find((event) => 'id' in event && event.id === lastAnswer?.receive);
   const own = events.filter(({ thread, kind }) => thread === arrival?.thread && kind === 'mark');
-  const isLate = own.findLast(({ name }) => name === 'deadline of forecast')!.seq < arrival!.seq;
-  require(isLate && own.find(({ seq }) => seq > arrival!.seq)?.name === 'late answer ignored', 'an answer after its deadline is ignored');
+  const isLate = own.findLast(({ name }) => name === 'shop: deadline of forecast')!.seq < arrival!.seq;
+  const next = own.find(({ seq }) => seq > arrival!.seq);
+  require(isLate && next?.name === 'shop: late answer ignored', 'an answer after its deadline is ignored');
 }
 
 function eventOf(events: readonly EventLine[], task: TaskLine, kind: string): EventLine {
