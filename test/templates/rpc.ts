@@ -14,6 +14,7 @@ interface MessageLine {
   readonly transport: string;
   readonly name: string;
   readonly reason: string;
+  readonly send: string | null;
   readonly receive: string | null;
   readonly from?: string;
   readonly to?: string;
@@ -42,8 +43,9 @@ export function check(lines: readonly object[]): void {
   checkDiagram(all, events);
   require(hasMark(events, 'failedPrecondition'), 'an error of the server arrives with its code');
   const calls = tasks.filter((task) => task.name === 'runMethod').length;
-  const messages = all.filter((line) => line.type === 'message' && line.transport === 'tcp').length;
-  require(messages <= 2 * calls, `a call needs at most two messages (${calls} calls, ${messages} messages)`);
+  // The named messages of one write share its event.
+  const writes = new Set(all.flatMap((line) => (line.type === 'message' && line.transport === 'tcp' ? [line.send] : []))).size;
+  require(writes <= 2 * calls, `a call needs at most two writes (${calls} calls, ${writes} writes)`);
 }
 
 /** Calls keep their order on a connection, so the first order belongs to the first reservation, and so on. */

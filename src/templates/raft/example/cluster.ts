@@ -102,11 +102,13 @@ export class Cluster {
   /** Cuts the connections between these servers and the others. All other connections work. */
   async split(group: readonly ServerId[]): Promise<void> {
     const others = this.ids.filter((id) => !group.includes(id));
-    trace.publish({ partition: group.length === 0 ? [] : [group.map(nodeOf), others.map(nodeOf)] });
+    // The diagram shows a partition only while all servers keep to it.
+    if (group.length === 0) trace.publish({ partition: [] });
     for (const from of this.ids) {
       for (const to of this.ids) this.#links.set(`${from} ${to}`, group.includes(from) === group.includes(to) ? perfect : cut);
     }
     await Promise.all(this.ids.map((id) => this.#sendFaults(id)));
+    if (group.length > 0) trace.publish({ partition: [group.map(nodeOf), others.map(nodeOf)] });
   }
 
   async heal(): Promise<void> {

@@ -28,7 +28,7 @@ interface Introduction {
 type Message = ClientMessage | ServerMessage | Introduction;
 
 export interface Annotator {
-  readonly sent: (text: string, isRetry: boolean) => void;
+  readonly send: (text: string, isRetry?: boolean) => void;
   readonly received: (text: string) => void;
 }
 
@@ -51,7 +51,8 @@ export function annotate(write: (text: string) => void): Annotator | undefined {
   }
 
   return {
-    sent(text, isRetry) {
+    send(text, isRetry) {
+      write(text);
       const message = JSON.parse(text) as Message;
       const name = peer && nameOf(message);
       if (name === undefined) return;

@@ -30,10 +30,7 @@ export function openChannel<S extends Schemas>(socket: Socket, options: ChannelO
   const { schemas, heartbeatMs, receive, closed } = options;
   const write = writeFrames(socket);
   const annotator = annotate(write);
-  const send = (text: string, isRetry = false): void => {
-    annotator?.sent(text, isRetry);
-    write(text);
-  };
+  const send = annotator?.send ?? write;
   // Counts beats instead of milliseconds: if this thread was blocked, the other end's messages are still unread.
   let silentBeats = 0;
   let pausedBeats = 0;
