@@ -1,5 +1,6 @@
 // The same day in the shop twice: first with all actors in one thread, then with each in a thread of its own.
 
+import { mark } from '../src/annotations.ts';
 import { createSystem, type SystemEvent, type SystemOptions } from '../src/system.ts';
 import { applyLoad, type LoadResult, latencyTable } from './load.ts';
 import { buy, openShop, type Purchase } from './shop/shop.ts';
@@ -16,10 +17,10 @@ async function openForOneDay(name: string, options: SystemOptions): Promise<{ lo
   const system = createSystem({ ...options, report: (event) => log(name, event) });
   const shop = await openShop(system);
   const results = { bought: 0, 'sold out': 0, 'not paid': 0 };
-  performance.mark(`${name}: open`);
+  mark(`${name}: open`);
   const load = await applyLoad(async (number) => results[await buy(shop, purchase(number))]++, { perSecond: 400, count: customers });
   const books = JSON.stringify({ ...results, ...(await shop.stock.ask({ kind: 'count' })), ...(await shop.orders.ask({ kind: 'close' })) });
-  performance.mark(`${name}: closed`);
+  mark(`${name}: closed`);
   console.log(`${name}: ${books}`);
   await system.stop();
   return { load, books };
@@ -33,6 +34,5 @@ function purchase(number: number): Purchase {
 
 function log(name: string, event: SystemEvent): void {
   if (event.kind === 'deadLetter') return;
-  performance.mark(`${event.name} ${event.kind}`);
   console.log(`${name}: ${event.name} ${event.kind}${event.kind === 'crashed' ? `: ${event.error.message}` : ''}`);
 }

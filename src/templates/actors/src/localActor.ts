@@ -1,5 +1,6 @@
 // An actor that lives in this thread: its name and its mailbox, which outlast its lives.
 
+import { beginAs } from './annotations.ts';
 import type { Environment, Life } from './life.ts';
 import { defaultMailbox, Mailbox } from './mailbox.ts';
 import type { RestartType } from './options.ts';
@@ -38,7 +39,7 @@ export class LocalActor implements Child, Inbox {
   /** Messages that come while the actor starts wait in the mailbox; so do those that a crashed actor has left. */
   start(): Promise<Life> {
     this.#registry.open(this.name, this);
-    return this.#actor.begin(this.#environment);
+    return beginAs(this.#actor, this.#environment);
   }
 
   close(): void {

@@ -1,5 +1,6 @@
 // Knows the actors of a thread by name. Delivers messages to them, and replies to the senders of requests.
 
+import { currentNode, dropped, kindOf, markFailure, replied, sent, trace } from './annotations.ts';
 import type { Clock } from './clock.ts';
 import type { Failure } from './errors.ts';
 import { watchersOf } from './names.ts';
@@ -28,6 +29,8 @@ export interface DeadLetter {
 }
 
 export type SystemEvent = SupervisorEvent | DeadLetter;
+
+const defaultTimeoutMs = 5000;
 
 export class Registry {
   readonly #requests: PendingRequests;
@@ -82,26 +85,42 @@ export class Registry {
 
   /** For a message that no actor handles. A request fails with the reason; other messages are reported as dead letters. */
   reject(to: string, message: unknown, reason: Failure['code']): void {
+    dropped(to, message);
     const reply = replyOf(message);
     if (reply === undefined) this.report({ kind: 'deadLetter', to, reason });
     else reply.fail({ code: reason, actor: to });
   }
 
   /** Sends a request to an actor, or to another inbox that is responsible for it. */
-  ask(to: string, request: object, { timeoutMs = 5000 }: AskOptions = {}, inbox?: Inbox): Promise<unknown> {
+  ask(to: string, request: object, { timeoutMs = defaultTimeoutMs }: AskOptions = {}, inbox?: Inbox): Promise<unknown> {
     const { id, reply } = this.#requests.add(to, timeoutMs);
     const message = { ...request, reply: this.replyTo({ thread: this.#thread, request: id, deadlineMs: this.clock.now() + timeoutMs }) };
     void (inbox === undefined ? this.deliver(to, message) : inbox.put(message));
     return reply;
   }
 
+  /** Like `ask`, but the Messages view shows the request and what becomes of it. */
+  #askTraced(to: string, request: object, { timeoutMs = defaultTimeoutMs }: AskOptions = {}): Promise<unknown> {
+    const { id, reply } = this.#requests.add(to, timeoutMs);
+    const asker = { node: currentNode(), kind: kindOf(request) };
+    const address = { thread: this.#thread, request: id, deadlineMs: this.clock.now() + timeoutMs, asker };
+    void this.deliver(to, sent(to, { ...request, reply: this.replyTo(address) }));
+    return markFailure(request, reply);
+  }
+
   replyTo(address: ReplyAddress): Reply<unknown> {
-    const fail = (failure: Failure) => this.reply(address, failure);
+    const fail = (failure: Failure) => this.#answer(address, failure);
     const isExpired = () => this.clock.now() >= address.deadlineMs;
-    return Object.assign((value: unknown) => this.reply(address, { value }), { address, isExpired, fail });
+    return Object.assign((value: unknown) => this.#answer(address, { value }), { address, isExpired, fail });
+  }
+
+  #answer(address: ReplyAddress, outcome: Outcome): void {
+    replied('send', address, outcome);
+    this.reply(address, outcome);
   }
 
   reply(address: ReplyAddress, outcome: Outcome): void {
+    if (address.thread === this.#thread) replied('receive', address, outcome);
     if (address.thread !== this.#thread) this.transport?.reply(address, outcome);
     else if (!this.#requests.settle(address.request, outcome) && 'value' in outcome) {
       this.report({ kind: 'deadLetter', to: `the sender of request ${address.request}`, reason: 'timeout' });
@@ -111,8 +130,8 @@ export class Registry {
   reference(name: string): Reference<unknown> {
     return {
       name,
-      tell: (message) => this.deliver(name, message),
-      ask: (request, options) => this.ask(name, request, options),
+      tell: (message) => this.deliver(name, trace.hasSubscribers ? sent(name, message) : message),
+      ask: (request, options) => (trace.hasSubscribers ? this.#askTraced(name, request, options) : this.ask(name, request, options)),
       watch: () => this.watch(name),
     };
   }

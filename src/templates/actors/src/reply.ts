@@ -17,6 +17,8 @@ export interface ReplyAddress {
   readonly thread: number;
   readonly request: number;
   readonly deadlineMs: number;
+  /** Only while the program is traced: who has sent which kind of request. */
+  readonly asker?: { readonly node: string; readonly kind: string };
 }
 
 /** What comes back to the sender of a request. */

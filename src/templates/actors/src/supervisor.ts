@@ -1,6 +1,7 @@
 // A supervisor starts its children, and restarts them when they crash. The order is exactly that of Erlang/OTP.
 // Like an actor, it handles one event at a time. Its children can be supervisors.
 
+import { exited, mark, signal, starting } from './annotations.ts';
 import type { Clock } from './clock.ts';
 import { toError } from './errors.ts';
 import type { End, ExitReason, Life } from './life.ts';
@@ -93,6 +94,7 @@ class Supervisor implements Life {
   async #restart(child: Child, reason: ExitReason): Promise<void> {
     const delayMs = this.#restarts.next(child.name, reason);
     if (delayMs === undefined) {
+      mark('gives up: too many restarts', this.#options.name);
       this.#options.report({ kind: 'gaveUp', name: this.#options.name });
       return this.#end('afterMessage');
     }
@@ -142,6 +144,7 @@ class Supervisor implements Life {
       this.#states.set(child, undefined);
       if (state !== undefined && 'cancel' in state) state.cancel();
       else if (state !== undefined) {
+        signal(this.#options.name, child.name, 'stop');
         await state.stop(end);
         this.#options.report({ kind: 'stopped', name: child.name });
       }
@@ -153,14 +156,17 @@ class Supervisor implements Life {
   async #startAll(children: readonly Child[]): Promise<{ child: Child; error: unknown } | undefined> {
     for (const child of children) {
       try {
+        starting(this.#options.name, child.name);
         const life = await child.start();
         this.#states.set(child, life);
         void life.exited.then((reason) => {
+          exited(this.#options.name, child.name, reason);
           if (reason.kind === 'crashed') this.#options.report({ kind: 'crashed', name: child.name, error: reason.error });
           void this.#inTurn(() => this.#childExited(child, life, reason));
         });
         this.#options.report({ kind: 'started', name: child.name });
       } catch (error) {
+        exited(this.#options.name, child.name, { kind: 'crashed', error: toError(error) });
         return { child, error };
       }
     }

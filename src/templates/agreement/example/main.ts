@@ -1,4 +1,4 @@
-// Narrates one variant: run this file with Trace Concurrency to see its timeline.
+// Narrates one variant: run this file with Trace Concurrency to see its messages.
 
 import { experiments } from '../src/lab.ts';
 import { runLab } from '../src/runtime/driver.ts';

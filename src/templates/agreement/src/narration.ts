@@ -2,7 +2,7 @@
 
 import type { Event } from './runtime/node.ts';
 import { describeCrashOrRestart, describeFaults } from './runtime/sentences.ts';
-import type { AnyMessage, Run, Trial } from './trial.ts';
+import { type AnyMessage, label, type Run, type Trial } from './trial.ts';
 
 const list = new Intl.ListFormat('en-GB');
 
@@ -41,5 +41,5 @@ function describeSends({ names }: Trial, step: Run, delivered: ReadonlySet<strin
 
 function format({ kind, ...fields }: AnyMessage): string {
   const details = JSON.stringify(fields).slice(1, -1).replaceAll('"', '').replaceAll(':', ' ').replaceAll(',', ', ');
-  return kind.toUpperCase() + (details && `(${details})`);
+  return label({ kind }) + (details && `(${details})`);
 }

@@ -35,12 +35,14 @@ export interface Variant {
   measure(seed: number): Row[];
 }
 
+export const label = ({ kind }: AnyMessage) => kind.toUpperCase();
+
 /** Checks that the parts fit together and then hides their types, so that one list can hold all trials. */
 export function createTrial<Message, Note>(
   world: World,
-  parts: Pick<Trial<Message, Note>, 'program' | 'describe' | 'laws' | 'endsWithLastNote'>,
+  parts: Pick<Trial<Message, Note>, 'program' | 'describe' | 'statusAfter' | 'laws' | 'endsWithLastNote'>,
 ): Trial {
-  return { ...world, names: range(world.size).map((id) => `P${id}`), untilMs: 10_000, ...parts } as unknown as Trial;
+  return { ...world, names: range(world.size).map((id) => `P${id}`), untilMs: 10_000, label, ...parts } as unknown as Trial;
 }
 
 export function endMsOf({ endsWithLastNote }: Trial, history: Run): number {

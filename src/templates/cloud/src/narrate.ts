@@ -5,7 +5,10 @@ import { storySeed } from './runtime/seeds.ts';
 import { describeFaults } from './runtime/sentences.ts';
 import { replayOnThreads } from './runtime/threads.ts';
 
-/** Ends with `check`, which throws if a law is violated. Without `explain`, the sentences are the marks of the timeline. */
+/** Some seeds have two runs. The second begins at the next full second. */
+let [runCount, nextOriginMs] = [0, 0];
+
+/** Ends with `check`, which throws if a law is violated. Without `explain`, the sentences are the marks of the diagram. */
 export async function narrate<Note, Message = unknown>(
   introduction: string,
   source: ScenarioSource,
@@ -14,11 +17,13 @@ export async function narrate<Note, Message = unknown>(
 ) {
   const { seed, names, faults, describe, untilMs: endMs } = await loadScenario<Message, Note>(source);
   console.log(seed === storySeed ? `${introduction}\n` : `\nThis is a random run with seed ${seed}.\n${introduction}\n`);
-  const history = await replayOnThreads<Message, Note>(source, 2000 / endMs);
+  const [originMs, suffix] = [nextOriginMs, ++runCount > 1 ? ` (run ${runCount})` : ''];
+  nextOriginMs += Math.ceil(endMs / 1000) * 1000;
+  const history = await replayOnThreads<Message, Note>(source, 2000 / endMs, { originMs, suffix });
   const notes = notesOf(history).map((note) => ({ ...note, text: (explain ?? describe)(note) }));
   const lines = [...describeFaults({ faults, names, untilMs: endMs }), ...notes];
   for (const { node, atMs, text } of lines.sort((a, b) => a.atMs - b.atMs)) {
-    if (text) printLine(atMs, `${names[node]} ${text}.`);
+    if (text) printLine(originMs + atMs, `${names[node]}${suffix} ${text}.`);
   }
   check(history);
   return history;

@@ -2,9 +2,9 @@
 
 import type { Experiment } from './runtime/driver.ts';
 import { checkLaws } from './runtime/laws.ts';
-import type { Event, History, Scenario } from './runtime/node.ts';
+import type { Event, Scenario } from './runtime/node.ts';
 import { seedsFrom, storySeed } from './runtime/seeds.ts';
-import { describeCrashOrRestart, describeFaults } from './runtime/sentences.ts';
+import { describeCrashOrRestart, describeFaults, findUndelivered, labelOf } from './runtime/sentences.ts';
 import { replayOnThreads } from './runtime/threads.ts';
 import type { AnyStudy } from './study.ts';
 import scenarioOf, { studies } from './variants.ts';
@@ -24,8 +24,9 @@ async function narrate(study: AnyStudy, seed: number): Promise<void> {
   if (seed !== storySeed) printFaults(scenario);
   const slowdown = seed === storySeed ? 2 : 1;
   const history = await replayOnThreads({ moduleUrl: import.meta.resolve('./variants.ts'), args: [study.name, seed] }, slowdown);
+  const { lost } = findUndelivered(scenario, history);
   for (const event of history) {
-    const text = describe(event, scenario, history);
+    const text = describe(event, scenario, lost.has(event));
     if (text) console.log(`${event.atMs.toFixed(0).padStart(5)} ms  ${scenario.names[event.node]} ${text}.`);
   }
   checkLaws({ laws: study.laws, seed }, history);
@@ -41,10 +42,8 @@ function printFaults(scenario: Scenario<unknown, unknown>): void {
   console.log();
 }
 
-function describe(event: Event<unknown, unknown>, scenario: Scenario<unknown, unknown>, history: History<unknown, unknown>) {
+function describe(event: Event<unknown, unknown>, scenario: Scenario<unknown, unknown>, isLost: boolean) {
   if (event.kind === 'note') return scenario.describe(event.note);
   if (event.kind !== 'send') return describeCrashOrRestart(event);
-  if (event.atMs + scenario.network.maxDelayMs >= scenario.untilMs) return undefined;
-  const arrives = history.some((other) => other.kind === 'receive' && other.id === event.id);
-  return arrives ? undefined : `sends a message that never reaches ${scenario.names[event.to]}`;
+  return isLost ? `sends "${labelOf(scenario, event.message, event.node)}", which never reaches ${scenario.names[event.to]}` : undefined;
 }

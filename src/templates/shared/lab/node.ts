@@ -53,8 +53,12 @@ export interface Scenario<Message, Note> {
   readonly faults: readonly Fault[];
   /** A simulation ends earlier if nothing remains to be done. */
   readonly untilMs: number;
-  /** The text of the mark on the timeline, or undefined for no mark. */
+  /** The text of the mark in the diagram, or undefined for no mark. */
   describe(note: Note): string | undefined;
+  /** What the band of the node shows from this note on, or undefined for no change. At first, it is "running". */
+  statusAfter?(note: Note, node: number): string | undefined;
+  /** The name of a message. Default: its `kind`, or the message itself. */
+  label?(message: Message, from: number): string;
 }
 
 /** A send and its receives have the same `id`. */

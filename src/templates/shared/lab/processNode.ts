@@ -1,5 +1,6 @@
 // The process of one node.
 
+import { trace } from './annotations.ts';
 import { createMachine, type Input } from './machine.ts';
 import { type Event, loadScenario } from './node.ts';
 
@@ -12,6 +13,7 @@ export interface Report<Message, Note> {
   readonly saved: [key: string, value: unknown][];
 }
 
+trace.publish({ node: process.argv[2] });
 const scenario = await loadScenario(JSON.parse(process.argv[3]));
 
 function boot({ node, startMs, disk }: Boot): void {

@@ -3,6 +3,7 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
+import { createAnnotator } from './annotations.ts';
 import { activeFaults, createNetwork } from './network.ts';
 import { type Event, type Fault, type History, loadScenario, type ScenarioSource } from './node.ts';
 import type { Order, Report } from './processNode.ts';
@@ -25,6 +26,7 @@ export async function runOnProcesses<Message, Note>(
   /** In the time of the run. Empty until it is ready for them. */
   const faults: Fault[] = [];
   const arrivalTimes = createNetwork({ network: scenario.network, faults }, createRandom(scenario.seed));
+  const annotate = createAnnotator({ ...scenario, faults });
   const disks = scenario.names.map(() => new Map<string, unknown>());
   const children: ChildProcess[] = [];
   const started = new WeakSet<ChildProcess>();
@@ -35,6 +37,11 @@ export async function runOnProcesses<Message, Note>(
   const hasFault = (node: number, kind: Fault['kind']) => activeFaults(faults, kind, nowMs()).some(({ nodes }) => nodes.includes(node));
   // Sending to a process that has been killed fails, and the message is lost.
   const order = (child: ChildProcess, next: Order) => started.has(child) && child.send(next, () => {});
+
+  function record(event: Event<Message, Note>): void {
+    history.push(event);
+    annotate(event);
+  }
 
   function kill(child: ChildProcess): void {
     killed.add(child);
@@ -60,7 +67,7 @@ export async function runOnProcesses<Message, Note>(
 
   function handle(node: number, report: Report<Message, Note>): void {
     for (const [key, value] of report.saved) disks[node].set(key, value);
-    history.push(...report.events);
+    for (const event of report.events) record(event);
     for (const { id, to, message } of report.events.filter((event) => event.kind === 'send')) {
       const action = () => order(children[to], { kind: 'receive', id, from: node, message });
       for (const atMs of arrivalTimes(node, to, nowMs())) agenda.push({ atMs, action });
@@ -71,7 +78,7 @@ export async function runOnProcesses<Message, Note>(
     crash: {
       begin(node) {
         kill(children[node]);
-        if (started.delete(children[node])) history.push({ kind: 'crash', node, atMs: nowMs() });
+        if (started.delete(children[node])) record({ kind: 'crash', node, atMs: nowMs() });
       },
       end(node) {
         kill(children[node]);
@@ -87,9 +94,15 @@ export async function runOnProcesses<Message, Note>(
     const originMs = nowMs();
     for (const fault of scenario.faults) {
       const [fromMs, untilMs] = [originMs + fault.fromMs, originMs + (fault.untilMs ?? Infinity)];
-      const { begin, end } = effects[fault.kind];
+      const { kind, nodes } = fault;
       faults.push({ ...fault, fromMs, untilMs });
-      for (const node of fault.nodes) agenda.push({ atMs: fromMs, action: () => begin(node) }, { atMs: untilMs, action: () => end(node) });
+      const change = (node: number, effect: (node: number) => void) => () => {
+        effect(node);
+        if (kind !== 'crash') annotate({ kind, node, atMs: nowMs() });
+      };
+      for (const node of nodes) {
+        agenda.push({ atMs: fromMs, action: change(node, effects[kind].begin) }, { atMs: untilMs, action: change(node, effects[kind].end) });
+      }
     }
   }
 

@@ -1,5 +1,8 @@
 // The events of a run, in one order on which all threads agree.
 
+import { channel } from 'node:diagnostics_channel';
+
+const trace = channel('trace-concurrency');
 const kinds = ['request', 'start', 'finish', 'block', 'unblock', 'put', 'take'] as const;
 export type Kind = (typeof kinds)[number];
 
@@ -23,6 +26,8 @@ export interface Run {
   /** A story is short, and marks its events on the timeline. */
   readonly isStory: boolean;
   readonly threadName: string;
+  /** Whether each actor has a thread to itself. On the timeline, that has the name of the actor, such as "philosopher 3". */
+  readonly hasThreadPerActor?: boolean;
   readonly sentences: Sentences;
   readonly startNs: bigint;
   readonly eventCount: Int32Array;
@@ -50,7 +55,9 @@ export function record(run: Run, kind: Kind, actor: number, item: number): void 
   run.log.set([actor, item, Number(process.hrtime.bigint() - run.startNs) / 1000], place + 1);
   Atomics.store(run.log, place, kinds.indexOf(kind));
   const sentence = run.isStory && describe(run.sentences, { kind, actor, item });
-  if (sentence) performance.mark(sentence);
+  if (!sentence) return;
+  if (run.hasThreadPerActor) trace.publish({ node: sentence.split(' ', 2).join(' ') });
+  performance.mark(sentence);
 }
 
 /** Can be called during a run. Then it ends before the first event that is still being written. */

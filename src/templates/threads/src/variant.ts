@@ -20,7 +20,7 @@ export type Introduction = Pick<Variant, 'name' | 'lesson' | 'isBroken'>;
 
 /** Throws if a law is violated, unless that is the lesson. */
 export async function runVariant(variant: Variant, run: Run): Promise<readonly Row[]> {
-  const described = { ...run, sentences: variant.sentences };
+  const described = { ...run, sentences: variant.sentences, hasThreadPerActor: ['locks', 'coordination'].includes(variant.topic) };
   const stopWatching = watchForSilence(variant.name, described);
   const rows = await variant.execute(described).finally(stopWatching);
   if (!variant.isBroken) checkLaws(run, variant.laws(run));

@@ -18,6 +18,8 @@ const texts = {
 };
 export type Note = { kind: keyof typeof texts };
 
+const statuses: Partial<Record<Note['kind'], string>> = { precommit: 'precommitted', commit: 'committed', abort: 'aborted', blocked: 'blocked' };
+
 /** All other nodes are participants. */
 export const coordinator = 0;
 
@@ -69,6 +71,7 @@ export function commitTrial<Message>(algorithm: Commit<Message>, world: World, r
   return createTrial<Message, Note>(world, {
     laws: hasFaults ? laws : [...laws, allCommitUnlessOneRefuses],
     describe: ({ kind }) => texts[kind],
+    statusAfter: ({ kind }) => statuses[kind],
     program: (node) =>
       algorithm(node, () => {
         const kind = refusers.includes(node.id) ? 'no' : 'yes';

@@ -29,6 +29,7 @@ export function deadlockTrial<Message>(algorithm: Detector<Message>, world: Worl
   return createTrial<Message, Note>(world, {
     laws: [probeReturnsExactlyOnCycles],
     describe,
+    statusAfter: ({ kind }) => (kind === 'deadlock' ? 'deadlocked' : 'waiting'),
     program(node) {
       const { start, receive } = algorithm(node, graph[node.id]);
       function suspect(): void {

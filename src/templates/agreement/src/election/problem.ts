@@ -24,6 +24,7 @@ export function electionTrial<Message>(algorithm: Election<Message>, world: Worl
   return createTrial<Message, Note>(world, {
     laws: [allFollowHighestLiveNode],
     describe: (note) => (note.kind === 'candidate' ? 'calls an election' : `elects P${note.leader}`),
+    statusAfter: (note, id) => (note.kind === 'candidate' ? 'candidate' : note.leader === id ? 'leader' : `follows P${note.leader}`),
     program(node) {
       const { start, receive } = algorithm(node);
       for (const { id, atMs } of suspicions) if (id === node.id && atMs >= node.nowMs()) node.after(atMs - node.nowMs(), start);

@@ -60,6 +60,7 @@ export function mutexTrial<Message>(algorithm: Mutex<Message>, world: World, dem
   return createTrial(world, {
     program,
     describe: ({ kind }) => kind,
+    statusAfter: ({ kind }) => ({ 'wants to enter': 'waiting', enters: 'inside', leaves: 'running' })[kind],
     laws: [sectionsNeverOverlap, everyRequestIsServed],
     endsWithLastNote: true,
   });

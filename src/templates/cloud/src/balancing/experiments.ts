@@ -60,6 +60,7 @@ export default function scenario(name: string, seed: number, requestCount: numbe
     faults,
     untilMs: 3 * requestCount * arrivalMs,
     describe: (note) => (note.kind === 'sent' ? `sees the loads ${note.loads.join(' ')} and chooses server ${note.server}` : undefined),
+    label: (_, from) => (from === 0 ? 'request' : 'answer'),
   };
 }
 

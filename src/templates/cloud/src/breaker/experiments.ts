@@ -37,6 +37,8 @@ export default function scenario(name: string, seed: number, faults: readonly Fa
     faults,
     untilMs: faults.at(-1)!.untilMs! + 2 * cooldownMs,
     describe,
+    statusAfter: (note) => (note.kind === 'state' ? `breaker ${note.state}` : undefined),
+    label: (_, from) => (from === ids.client ? 'call' : 'answer'),
   };
 }
 

@@ -43,6 +43,7 @@ export default function scenario(name: string, seed: number, network: Network, c
     untilMs: crashMs + 1000,
     describe: ({ kind, evidence }) =>
       `${kind === 'suspects' ? 'suspects the server' : 'gets a late heartbeat, and trusts it again'} (${evidence})`,
+    statusAfter: ({ kind }) => kind,
   };
 }
 

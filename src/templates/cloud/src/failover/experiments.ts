@@ -24,25 +24,29 @@ export const longPause: Fault = { kind: 'pause', nodes: [ids.replicaA], fromMs: 
 export default function scenario(name: string, seed: number, faults: readonly Fault[], untilMs: number, loss = 0): Scenario<Message, Note> {
   const roles = [leaseService, replica, replica, variants[name].storage];
   const program: Role = (node) => roles[node.id](node);
-  return { seed, names, program, network: { ...calmNetwork, loss }, faults, untilMs, describe: (note) => textsOf(note).mark };
+  return { seed, names, program, network: { ...calmNetwork, loss }, faults, untilMs, describe, statusAfter };
 }
 
-function textsOf(note: Note): { mark?: string; sentence?: string } {
+const describe = (note: Note) => textsOf(note).mark;
+const statusAfter = (note: Note) => textsOf(note).status;
+
+function textsOf(note: Note): { mark?: string; sentence?: string; status?: string } {
   const epoch = `epoch ${note.epoch}`;
   const count = 'count' in note && note.count;
   return {
     lease: {},
     newEpoch: {
       mark: `grants ${epoch}`,
+      status: epoch,
       sentence: `finds the lease ${note.epoch === 1 ? 'free' : 'expired'}, and grants it with ${epoch}`,
     },
     read: { sentence: `returns the count ${count} to the holder of ${epoch}` },
-    primary: { mark: `primary of ${epoch}`, sentence: `is now the primary of ${epoch}` },
+    primary: { mark: `primary of ${epoch}`, sentence: `is now the primary of ${epoch}`, status: 'primary' },
     prepares: { mark: `lease is valid: prepares ${count}`, sentence: `checks that its lease is valid, and prepares to write ${count}` },
     sends: { mark: `sends ${count}, ${epoch}`, sentence: `sends the write of ${count} with ${epoch}` },
-    write: { mark: `stores ${count}, ${epoch}`, sentence: `stores ${count}` },
+    write: { mark: `stores ${count}, ${epoch}`, sentence: `stores ${count}`, status: `count ${count}` },
     fenced: { mark: `fences ${epoch}`, sentence: `refuses the write: it has seen a newer epoch, so ${epoch} is fenced` },
-    stepsDown: { mark: 'steps down', sentence: 'learns that it was replaced, and becomes the backup' },
+    stepsDown: { mark: 'steps down', sentence: 'learns that it was replaced, and becomes the backup', status: 'backup' },
   }[note.kind];
 }
 

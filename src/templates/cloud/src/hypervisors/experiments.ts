@@ -35,7 +35,7 @@ function createGuests(seed: number): Software[] {
   return guestNames.map((name, index) => counter(name, 10 ** index, 5 + Math.floor(random() * 20)));
 }
 
-/** Shows a computed schedule on the timeline: the processor travels between the lanes as a message. */
+/** Shows a computed schedule as a diagram: the processor travels between the nodes as a message. */
 export default function scenario(name: string, seed: number): Scenario<number, Instruction> {
   const schedule = execute(variants[name].hypervisor(createGuests(seed)), seed === storySeed ? 3 * roundMs : durationMs);
   const names = [...new Set(schedule.map(({ by }) => by))];
@@ -49,7 +49,7 @@ export default function scenario(name: string, seed: number): Scenario<number, I
     if (node.id === 0) step(0);
     return step;
   };
-  return { seed, names, program, network: { minDelayMs: 0, maxDelayMs: 0 }, faults: [], untilMs: schedule.length, describe };
+  return { seed, names, program, network: { minDelayMs: 0, maxDelayMs: 0 }, faults: [], untilMs: schedule.length, describe, label: () => 'processor' };
 }
 
 function describe(instruction: Instruction): string {

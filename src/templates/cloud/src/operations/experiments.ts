@@ -6,6 +6,7 @@ import type { Experiment, Row } from '../runtime/driver.ts';
 import { seedsFrom, storySeed } from '../runtime/seeds.ts';
 import { mean } from '../seeds.ts';
 import { abruptDeployment } from './abruptDeployment.ts';
+import { nodeOf } from './annotations.ts';
 import { Fleet, type Note, type Operation, type Step, steps } from './fleet.ts';
 import { addWhenReady, healthChecks, probeIntervalMs, probesInARow } from './healthChecks.ts';
 import { killedInstancesAreReplaced, type Law, noRequestIsLost, onlyHealthyInstancesGetRequests } from './laws.ts';
@@ -83,8 +84,8 @@ export const operations = Object.keys(variants).map(
       const setting = seed === storySeed ? 'Each instance is a real process.' : `This is a simulated random run with seed ${seed}.`;
       console.log(`${setting} Every ${arrivalMs} ms, the next instance in the rotation gets an HTTP request.\n`);
       const operate = (platform: Platform) => underTraffic(platform, variants[name].operation);
-      const history = await (seed === storySeed ? onProcesses(operate) : inSimulation(seed, operate));
-      for (const { kind, instance, atMs } of history) if (kind in steps) printLine(atMs, `Instance ${instance} ${steps[kind as Step]}.`);
+      const history = await (seed === storySeed ? onProcesses(operate) : inSimulation(seed, operate, true));
+      for (const { kind, instance, atMs } of history) if (kind in steps) printLine(atMs, `${nodeOf(instance)} ${steps[kind as Step]}.`);
       for (const law of variants[name].laws) law(history, seed);
       console.log(`\nRequests answered: ${count(history, 'answered')}. Requests lost: ${count(history, 'lost')}.`);
     },

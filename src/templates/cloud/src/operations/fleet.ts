@@ -67,8 +67,10 @@ export class Fleet {
   }
 
   note(step: Step, { name }: Instance): void {
-    this.platform.mark(`${name} ${step}`);
+    const { annotations } = this.platform;
     this.#record(step, name);
+    annotations.step(name, steps[step], this.history.at(-1)!.atMs);
+    annotations.rotation(this.rotation.map((instance) => instance.name));
   }
 
   #record(kind: Note['kind'], instance: string): void {

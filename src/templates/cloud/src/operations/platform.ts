@@ -1,5 +1,7 @@
 // What a cloud platform offers, so that the same operations run in a simulation and on real processes.
 
+import type { Annotations } from './annotations.ts';
+
 export interface Instance {
   readonly name: string;
   /** Resolves with whether the request succeeded. It fails while the instance warms up, and if it dies before it answers. */
@@ -11,8 +13,7 @@ export interface Platform {
   nowMs(): number;
   sleep(delayMs: number): Promise<void>;
   launch(name: string): Promise<Instance>;
-  /** Adds a mark to the timeline. */
-  mark(text: string): void;
+  readonly annotations: Annotations;
 }
 
 export const warmUpMs = 60;

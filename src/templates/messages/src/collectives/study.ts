@@ -26,7 +26,7 @@ export function collectiveScenario(
     const input = range(size).map(() => 1 + Math.floor(node.random() * 9));
     return runRank(node, variant, input);
   }
-  return { ...conditions, names: range(size).map((rank) => `rank ${rank}`), program, describe, untilMs: 120_000 };
+  return { ...conditions, names: range(size).map((rank) => `rank ${rank}`), program, describe, label: format, untilMs: 120_000 };
 }
 
 export function studyCollective(variant: Collective): Study<Vector, Note> {

@@ -47,7 +47,8 @@ function gatewayScenario(limit: Limit, burstSize: number, conditions: Conditions
     if (node.id === politeClient) return runClient(node, politeSchedule);
     return node.id === greedyClient ? runClient(node, burst(burstSize)) : runService(node);
   }
-  return { ...conditions, names, program, describe, untilMs: 3000 };
+  const label = (message: Message) => (message.kind === 'request' ? message.path : message.status);
+  return { ...conditions, names, program, describe, label, untilMs: 3000 };
 }
 
 export function studyGateway(limit: Limit): Study<Message, Note> {

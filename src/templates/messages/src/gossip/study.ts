@@ -22,6 +22,7 @@ function gossipScenario(variant: Gossip, size: number, rounds: number, condition
     names: range(size).map((id) => `node ${id}`),
     program: (node) => variant.start(createGossiper(node)),
     describe,
+    statusAfter: ({ kind }) => (kind === 'learned' ? 'knows it' : 'lost interest'),
     untilMs: (rounds + 1) * roundMs,
   };
 }

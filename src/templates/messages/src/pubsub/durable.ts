@@ -3,7 +3,7 @@
 
 import { allFaults } from '../faults.ts';
 import { nothingMissed } from './laws.ts';
-import { broker, type Command, type PubSub } from './pubsub.ts';
+import { broker, type Command, labelCommand, type PubSub } from './pubsub.ts';
 import { openLinks, type Packet } from './reliableLinks.ts';
 
 export const durable: PubSub<Packet<Command>> = {
@@ -11,6 +11,7 @@ export const durable: PubSub<Packet<Command>> = {
   lesson: 'The broker keeps each publication until its subscribers have acknowledged it. A subscriber that was down catches up.',
   tolerates: allFaults,
   guarantees: [nothingMissed],
+  label: (packet) => (packet.kind === 'data' ? labelCommand(packet.payload) : packet.kind),
 
   broker(node) {
     const subscriptions = node.load<Map<number, readonly string[]>>('subscriptions') ?? new Map<number, readonly string[]>();

@@ -39,7 +39,9 @@ export interface PubSub<Message> extends Variant {
   /** In addition to the laws that hold for every variant. */
   readonly guarantees: readonly Law<Note>[];
   readonly broker: Program<Message, Note>;
+  label(message: Message): string;
   connect(node: Node<Message, Note>, deliver: (publication: Publication) => void): Client<Message>;
 }
 
 export const label = ({ topic, number }: Publication) => `${topic} ${number}`;
+export const labelCommand = (command: Command) => (command.kind === 'publish' ? label(command.publication) : command.kind);

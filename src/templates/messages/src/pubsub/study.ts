@@ -37,7 +37,7 @@ function describe(note: Note): string | undefined {
 /** Each publisher publishes `count` times. */
 export function pubSubScenario<Message>(variant: PubSub<Message>, count: number, conditions: Conditions): Scenario<Message, Note> {
   const program = (node: Node<Message, Note>) => (node.id === broker ? variant.broker(node) : runClient(node, variant, count));
-  return { ...conditions, names, program, describe, untilMs: 6000 };
+  return { ...conditions, names, program, describe, label: variant.label, untilMs: 6000 };
 }
 
 export function studyPubSub<Message>(variant: PubSub<Message>): Study<Message, Note> {

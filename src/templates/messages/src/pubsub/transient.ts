@@ -2,7 +2,7 @@
 // MQTT 3.1.1, §4.3.1 (QoS 0). Redis Pub/Sub works in the same way.
 
 import { connectionFaults } from '../faults.ts';
-import { broker, type Command, type PubSub } from './pubsub.ts';
+import { broker, type Command, labelCommand, type PubSub } from './pubsub.ts';
 
 const renewalMs = 300;
 
@@ -12,6 +12,7 @@ export const transient: PubSub<Command> = {
   // There are no sequence numbers, so the order depends on the connections.
   tolerates: connectionFaults,
   guarantees: [],
+  label: labelCommand,
 
   broker(node) {
     const subscriptions = new Map<number, readonly string[]>();

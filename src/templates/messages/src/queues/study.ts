@@ -29,7 +29,8 @@ function queueScenario(variant: Queue, jobCount: number, conditions: Conditions)
     for (const job of jobs) node.note({ kind: 'queued', job });
     return variant.queue(node, jobs);
   }
-  return { ...conditions, names, program, describe, untilMs: 4000 };
+  const label = (message: Message) => (message.kind === 'job' ? `job ${message.job}` : message.kind);
+  return { ...conditions, names, program, describe, label, untilMs: 4000 };
 }
 
 export function studyQueue(variant: Queue): Study<Message, Note> {

@@ -1,0 +1,94 @@
+// Tells Trace Concurrency what actors and supervisors do, for its Messages view. Without it, nobody listens, and nothing here allocates.
+
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { randomUUID } from 'node:crypto';
+import { channel } from 'node:diagnostics_channel';
+import type { ActorError } from './errors.ts';
+import type { Actor, Environment, ExitReason, Life } from './life.ts';
+import { type Outcome, type Reply, type ReplyAddress, replyOf } from './reply.ts';
+
+export const trace = channel('trace-concurrency');
+
+const runningActor = new AsyncLocalStorage<string>();
+const crashed = new Set<string>();
+
+/** The actor whose code is running. All other code is one node. */
+export const currentNode = (): string => runningActor.getStore() ?? 'outside';
+
+export function beginAs(actor: Actor<unknown>, environment: Environment): Promise<Life> {
+  return trace.hasSubscribers ? runningActor.run(environment.self.name, () => actor.begin(environment)) : actor.begin(environment);
+}
+
+/** Puts a text on the line of the running actor. */
+export function mark(text: string, node?: string): void {
+  if (trace.hasSubscribers) trace.publish({ node: node ?? currentNode(), mark: text });
+}
+
+/** Carries the id of a send to the receiver, in any thread. The system finds `reply` where it is in a request. */
+interface Envelope {
+  readonly tracedSendId: string;
+  readonly content: unknown;
+  readonly reply: Reply<unknown> | undefined;
+}
+
+const isEnvelope = (message: unknown): message is Envelope => (message as Envelope | undefined)?.tracedSendId !== undefined;
+
+export function kindOf(message: unknown): string {
+  const { kind } = Object(message);
+  return typeof kind === 'string' ? kind : 'message';
+}
+
+/** Returns what to deliver instead of the message. */
+export function sent(to: string, message: unknown): Envelope {
+  const [tracedSendId, reply] = [randomUUID(), replyOf(message)];
+  trace.publish({ node: currentNode(), send: tracedSendId, to, name: kindOf(message) });
+  return { tracedSendId, content: reply ? { ...(message as object), reply: undefined } : message, reply };
+}
+
+/** Returns the message as it was sent. It can be in an envelope even if this thread is not traced. */
+export function received<Message>(receiver: Environment, message: Message): Message {
+  if (!isEnvelope(message)) return message;
+  const { tracedSendId, content, reply } = message;
+  trace.publish({ node: receiver.self.name, receive: tracedSendId });
+  return (reply ? { ...(content as object), reply } : content) as Message;
+}
+
+export function dropped(to: string, message: unknown): void {
+  if (isEnvelope(message)) trace.publish({ node: to, dropped: message.tracedSendId, to });
+}
+
+/** Other failures don't come from the actor, so they have no arrow. */
+export function replied(end: 'send' | 'receive', { thread, request, asker }: ReplyAddress, outcome: Outcome): void {
+  if (asker === undefined || ('code' in outcome && outcome.code !== 'crashed')) return;
+  const [id, name] = [`${thread}/${request}`, `${asker.kind} ${'code' in outcome ? 'error' : 'reply'}`];
+  trace.publish(end === 'send' ? { node: currentNode(), send: id, to: asker.node, name, reply: true } : { node: asker.node, receive: id });
+}
+
+export function markFailure(request: object, reply: Promise<unknown>): Promise<unknown> {
+  return reply.catch((error: ActorError) => {
+    mark(`${kindOf(request)} failed: ${error.code}`);
+    throw error;
+  });
+}
+
+/** An actor that is spawned has a supervisor of the same name, which needs no arrows. */
+export function signal(node: string, to: string, name: 'start' | 'stop' | 'crashed'): void {
+  if (!trace.hasSubscribers || node === to) return;
+  trace.publish({ node, send: name, to, name });
+  trace.publish({ node: to, receive: name });
+}
+
+export function starting(supervisor: string, node: string): void {
+  if (!trace.hasSubscribers) return;
+  if (crashed.delete(node)) trace.publish({ node, down: false });
+  signal(supervisor, node, 'start');
+  trace.publish({ node, state: { status: 'running' } });
+}
+
+export function exited(supervisor: string, node: string, reason: ExitReason): void {
+  if (!trace.hasSubscribers) return;
+  if (reason.kind !== 'crashed') return trace.publish({ node, state: { status: 'stopped' } });
+  signal(node, supervisor, 'crashed');
+  crashed.add(node);
+  trace.publish({ node, down: reason.error.message.slice(0, 100) || true });
+}
