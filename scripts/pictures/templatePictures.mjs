@@ -1,4 +1,4 @@
-// The picture of each template: the threads of its example, during the story in its README.
+// The picture of each template: the messages or the threads of its example, during the story in its README.
 
 import { recordTemplate } from './recordings.mjs';
 import { openMessages, openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
@@ -7,22 +7,26 @@ const threadRows = '.row[data-kind=thread]';
 const marks = ({ mark }) => mark === 'performance.mark';
 const callsOf = (name) => (item) => item.type === 'task' && item.name === name;
 
-/** A picture shows all rows down to the last one that the selector `rows` matches. */
-const subjects = {
-  actors: { zoomTo: marks },
-  agreement: { zoomTo: marks },
-  cloud: { zoomTo: marks },
+/** A picture of the timeline shows all rows down to the last one that the selector `rows` matches. */
+const timelines = {
   fetch: { zoomTo: callsOf('fetchFromThreeOrigins'), rows: `${threadRows}:has-text("origin")` },
-  messages: { zoomTo: marks },
-  raft: { zoomTo: marks },
-  rpc: { zoomTo: callsOf('placeOrder'), rows: '.row:has-text("placeOrder")' },
   threads: { zoomTo: marks },
+};
+
+/** A picture of the Messages view shows the whole run in real time, or the first event that has the words `find`. */
+const diagrams = {
+  actors: { nodes: 5, find: "card can't be read" },
+  agreement: { nodes: 4 },
+  cloud: { nodes: 4, select: 'fences' },
+  messages: { nodes: 5 },
+  raft: { nodes: 6, find: 'leader · term 2' },
+  rpc: { nodes: 4, find: 'placeOrder' },
 };
 
 const width = 1200;
 
 async function showThreads(browser, name) {
-  const { zoomTo, rows = threadRows } = subjects[name];
+  const { zoomTo, rows = threadRows } = timelines[name];
   const page = await openTimeline(browser, recordTemplate(name), { width, height: 1100, zoomTo });
   await pressKeys(page, 'v');
   const { y } = await page.locator('.axis').boundingBox();
@@ -30,12 +34,30 @@ async function showThreads(browser, name) {
   return takeScreenshot(page, { clip: { x: 0, y, width, height: Math.max(...bottoms) - y } });
 }
 
-export const templatePictures = Object.fromEntries(Object.keys(subjects).map((name) => [name, (browser) => showThreads(browser, name)]));
+async function showMessages(browser, name) {
+  const { nodes, find, select = find } = diagrams[name];
+  const page = await openMessages(browser, recordTemplate(name), { width: 1500, height: 200 + 85 * nodes });
+  if (select !== undefined) await findEvent(page, select);
+  if (find === undefined) {
+    await page.getByRole('button', { name: 'Real time' }).click();
+    for (const key of ['0', 's']) await page.locator('.diagram').press(key, { delay: 300 });
+  }
+  return takeScreenshot(page);
+}
+
+async function findEvent(page, words) {
+  await page.locator('.diagram-tools input').fill(words);
+  await page.keyboard.press('Enter');
+}
+
+export const templatePictures = Object.fromEntries([
+  ...Object.keys(timelines).map((name) => [name, (browser) => showThreads(browser, name)]),
+  ...Object.keys(diagrams).map((name) => [name, (browser) => showMessages(browser, name)]),
+]);
 
 /** The picture of docs/nodes.md. */
 export async function election(browser) {
   const page = await openMessages(browser, recordTemplate('raft'), { width: 1400, height: 680 });
-  await page.locator('.diagram-tools input').fill('leader · term 2');
-  await page.keyboard.press('Enter');
+  await findEvent(page, 'leader · term 2');
   return takeScreenshot(page);
 }

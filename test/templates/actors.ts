@@ -1,6 +1,7 @@
 // Checks the trace of the actors template: what its README promises, and what defines actors.
 
 import assert from 'node:assert/strict';
+import { type DeclaredMessage, type Diagram, lostMessages, readDiagram } from './nodes.ts';
 
 interface TaskLine {
   readonly type: 'task';
@@ -33,7 +34,8 @@ type Line = TaskLine | EventLine | MessageLine;
 interface Day {
   readonly name: string;
   readonly tasks: readonly TaskLine[];
-  readonly marks: readonly EventLine[];
+  readonly marks: Diagram['marks'];
+  readonly messages: readonly DeclaredMessage[];
 }
 
 const behaviors = ['manageStock', 'chargeCard', 'keepBook'];
@@ -43,25 +45,33 @@ const mailboxLimit = 5;
 /** Expects the lines of an NDJSON export. Throws if the trace doesn't show what it has to. */
 export function check(lines: readonly object[]): void {
   const known = lines as readonly Line[];
-  const [oneThread, fourThreads] = ['one thread', 'four threads'].map((name) => findDay(known, name)) as [Day, Day];
+  const diagram = readDiagram(lines);
+  const [oneThread, fourThreads] = ['one thread', 'four threads'].map((name) => findDay(known, diagram, name)) as [Day, Day];
   for (const day of [oneThread, fourThreads]) {
     checkOneMessageAtATime(day);
     checkRestart(day);
+    checkArrows(day);
   }
   checkMailboxLimit(oneThread, mailboxLimit);
   checkMailboxLimit(fourThreads, 2 * mailboxLimit);
   checkThreads(oneThread, 1);
   checkThreads(fourThreads, 3);
   checkOrderOfMessages(known);
+  assert.equal(lostMessages(diagram), '');
+  assert.equal(diagram.bandOf('payments'), 'running, running, stopped, running, running, stopped');
 }
 
-function findDay(lines: readonly Line[], name: string): Day {
-  const marks = lines.filter((line) => line.type === 'event' && line.kind === 'mark') as EventLine[];
+function findDay(lines: readonly Line[], { marks, messages }: Diagram, name: string): Day {
   const [open, closed] = ['open', 'closed'].map((moment) => marks.find((mark) => mark.name === `${name}: ${moment}`));
   assert.ok(open && closed, `The marks "${name}: open" and "${name}: closed" are missing.`);
   const isWithin = (timeNs: number) => open.timeNs <= timeNs && timeNs <= closed.timeNs;
   const tasks = lines.filter((line) => line.type === 'task' && isWithin(line.createdNs)) as TaskLine[];
-  return { name, tasks: tasks.sort((a, b) => a.createdNs - b.createdNs), marks: marks.filter(({ timeNs }) => isWithin(timeNs)) };
+  return {
+    name,
+    tasks: tasks.sort((a, b) => a.createdNs - b.createdNs),
+    marks: marks.filter(({ timeNs }) => isWithin(timeNs)),
+    messages: messages.filter(({ send }) => send && isWithin(send.timeNs)),
+  };
 }
 
 const tasksOf = (day: Day, name: string) => day.tasks.filter((task) => task.name === name);
@@ -80,8 +90,8 @@ function checkOneMessageAtATime(day: Day): void {
 }
 
 function checkRestart(day: Day): void {
-  const crashed = day.marks.find(({ name }) => name === 'payments crashed');
-  const restarted = day.marks.find(({ name }) => name === 'payments started');
+  const crashed = day.marks.find(({ node, name }) => node === 'payments' && name === "down The card can't be read.");
+  const restarted = day.marks.find(({ node, name }) => node === 'payments' && name === 'up');
   assert.ok(crashed && restarted && crashed.timeNs < restarted.timeNs, `${day.name}: payments did not crash and start again.`);
   const charged = tasksOf(day, 'chargeCard');
   assert.ok(
@@ -90,6 +100,23 @@ function checkRestart(day: Day): void {
   );
   // All but the one that crashed the actor lead to an invoice: the mailbox was kept.
   assert.equal(tasksOf(day, 'requestInvoice').length, charged.length - 1, `${day.name}: payments were lost in the crash.`);
+}
+
+function checkArrows(day: Day): void {
+  const arrows = (label: string) => day.messages.filter(({ from, to, name }) => `${from} → ${to}: ${name}` === label);
+  const charges = tasksOf(day, 'chargeCard');
+  const expected = {
+    'outside → payments: charge': charges.length,
+    'payments → outside: charge reply': charges.length - 1,
+    'payments → outside: charge error': 1,
+    'payments → shop: crashed': 1,
+    'shop → payments: start': 1,
+    'outside → stock: putBack': 1,
+    'outside → orders: record': charges.length - 1,
+  };
+  assert.deepEqual(Object.fromEntries(Object.keys(expected).map((label) => [label, arrows(label).length])), expected, day.name);
+  const threads = new Set(arrows('outside → payments: charge').map(({ receive }) => receive?.thread));
+  assert.deepEqual([...threads], [charges[0].thread], `${day.name}: payments did not receive its messages in its own thread.`);
 }
 
 function checkMailboxLimit(day: Day, limit: number): void {

@@ -1,15 +1,14 @@
 // Checks the trace of the agreement lab: in the Bully story, the highest live node wins, and all others learn it from its messages.
 
+import { lostMessages, readDiagram, requireSame } from './nodes.ts';
 import { type EventLine, happensBefore, require } from './trace.ts';
-
-type Line = EventLine | { readonly type: 'other' };
 
 /** Takes the parsed NDJSON export of the traced example. Throws an Error that names the first property that does not hold. */
 export function check(lines: readonly object[]): void {
-  const events = (lines as readonly Line[]).filter((line) => line.type === 'event');
-  const marks = (text: string): readonly EventLine[] => events.filter(({ kind, name }) => kind === 'mark' && name === text);
-  const [restart] = marks('restart');
-  require(restart !== undefined && restart.thread === marks('crash')[0]?.thread, 'one node crashes and restarts');
+  const diagram = readDiagram(lines);
+  const marks = (text: string): readonly EventLine[] => diagram.marks.filter(({ name }) => name === text);
+  const [restart] = marks('up');
+  require(restart !== undefined && restart.thread === marks('down')[0]?.thread, 'one node crashes and restarts');
 
   const calls = marks('calls an election').filter(({ thread }) => thread !== restart.thread);
   const firstCall = findCause(calls);
@@ -24,10 +23,11 @@ export function check(lines: readonly object[]): void {
   const allSwitch = interim.every((old) => final.some(({ thread, seq }) => thread === old.thread && seq > old.seq));
   require(allSwitch, 'all nodes follow the highest one in the end');
 
-  const sends = events.filter(({ kind, thread }) => kind === 'send' && calls.some((call) => call.thread === thread));
-  // Each of the three threads also reports once that it is ready.
-  const count = sends.length - calls.length + marks('not delivered to P3').length;
+  const count = diagram.messages.filter(({ from }) => from !== 'P3').length;
   require(count === 11, `the first election needs n² − n − 1 = 11 messages (found ${count})`);
+  requireSame([...new Set(diagram.messages.map(({ name }) => name))].join(), 'ELECTION,OK,COORDINATOR', 'messages have their names');
+  requireSame(lostMessages(diagram), 'P0 → P3: ELECTION, P2 → P3: ELECTION, P1 → P3: ELECTION', 'the challenges to P3 are lost');
+  requireSame(diagram.bandOf('P2'), 'running, candidate, leader, follows P3', 'P2 leads for a while');
 }
 
 /** The event that happens before all the others. */

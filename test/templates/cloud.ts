@@ -1,5 +1,6 @@
 // Checks the trace of the cloud lab: the backup takes over, the write of the old primary is fenced, and no update is lost.
 
+import { lostMessages, readDiagram, readNarration, requireSame } from './nodes.ts';
 import { type EventLine, happensBefore, require } from './trace.ts';
 
 /** Only messages can order these marks, where they are on different threads. */
@@ -15,7 +16,8 @@ const story = [
 
 /** Takes the parsed NDJSON export of the traced example. Throws an Error that names the first property that does not hold. */
 export function check(lines: readonly object[]): void {
-  const marks = (lines as readonly EventLine[]).filter(({ type, kind }) => type === 'event' && kind === 'mark');
+  const diagram = readDiagram(lines);
+  const { marks, messages } = diagram;
   const steps = story.map((name) => markOf(marks, name));
   for (const [index, step] of steps.slice(1).entries()) {
     require(happensBefore(steps[index], step), `"${story[index]}" happens before "${step.name}"`);
@@ -25,6 +27,16 @@ export function check(lines: readonly object[]): void {
   require(markOf(marks, 'steps down').thread === oldPrimary.thread, 'the old primary steps down');
   const spans = (lines as readonly { type: string; name: string; thread: string }[]).filter(({ type }) => type === 'span');
   require(spans.find(({ name }) => name === 'paused')?.thread === oldPrimary.thread, 'the old primary is paused');
+  requireSame(diagram.bandOf('Replica A'), 'running, primary, paused, primary, backup', 'A resumes as a primary');
+  requireSame(diagram.bandOf('Storage'), 'running, count 1, count 2, count 3', 'the count only grows');
+  requireSame(lostMessages(diagram), '', 'a pause loses no message');
+  const grant = messages.find(({ name, to }) => name === 'granted' && to === 'Replica B')?.send;
+  const requests = messages.filter(
+    ({ name, from, send }) => name === 'acquire' && from === 'Replica B' && send && grant && happensBefore(send, grant),
+  );
+  require(requests.length === 4, 'the fourth request of B is granted');
+  const told = readNarration(lines).filter((sentence) => !/paus|returns the count/.test(sentence));
+  require(told.length === marks.length && marks.every(({ node }, index) => told[index].startsWith(node)), 'marks follow the narration');
   const lateWrite = markOf(marks, 'sends 2, epoch 1');
   require(!happensBefore(newPrimary, lateWrite), 'the old primary writes without knowing of the new one');
   require(happensBefore(lateWrite, markOf(marks, 'fences epoch 1')), 'the late write is fenced');

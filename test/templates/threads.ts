@@ -15,6 +15,9 @@ export function check(lines: readonly object[]): void {
   const all = lines as readonly (LaneLine | EventLine)[];
   const names = new Map(all.filter((line) => line.type === 'lane').map(({ id, name }) => [id, name]));
   const marks = all.filter((line) => line.type === 'event').filter(({ kind }) => kind === 'mark');
+  require(!lines.some(
+    (line) => 'mark' in line && /^node/.test(String(line.mark)),
+  ), 'no annotation makes the run open in the Messages view');
   const result = marks.find(({ name }) => name.includes('Other tasks that finished'));
   for (const [model, threadCount] of Object.entries({ 'N:1': 1, '1:1': 3, 'M:N': 2 })) {
     const own = marks.filter(({ thread }) => names.get(thread)?.startsWith(model)).sort((a, b) => a.timeNs - b.timeNs);

@@ -1,7 +1,8 @@
 // The runtime of the labs: one program behaves the same in a simulation, on threads and on processes.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
+import { createAnnotator, trace } from './lab/annotations.ts';
 import { type History, notesOf, type Scenario } from './lab/node.ts';
 import { runOnProcesses } from './lab/processes.ts';
 import { seedsFrom } from './lab/seeds.ts';
@@ -80,13 +81,69 @@ test('timers that a pause delays run in the order in which they were due', () =>
   assert.deepEqual(received({ names: ['alone'], program, faults: [{ kind: 'pause', nodes: [0], fromMs: 5, untilMs: 40 }] }), [20, 30]);
 });
 
+/** What is published in this thread during the test, as "time node values". */
+function listen(context: TestContext): string[] {
+  const lines: string[] = [];
+  function add(value: unknown): void {
+    const { timeMs, node, ...values } = value as Record<string, unknown>;
+    lines.push(`${timeMs} ${node} ${JSON.stringify(values).replaceAll('"', '')}`);
+  }
+  trace.subscribe(add);
+  context.after(() => trace.unsubscribe(add));
+  return lines;
+}
+
+test('a simulation publishes nothing, and the annotations of its history have its names and times', (context) => {
+  const lines = listen(context);
+  const faults: Counting['faults'] = [{ kind: 'crash', nodes: [1], fromMs: 5, untilMs: 8 }];
+  const scenario = counting({
+    untilMs: 9,
+    faults,
+    describe: ({ value }) => `gets ${value}`,
+    statusAfter: () => 'busy',
+    label: () => 'count',
+  });
+  const history = simulate(scenario);
+  assert.deepEqual(lines, []);
+  history.forEach(createAnnotator(scenario, 1000));
+  assert.deepEqual(lines, [
+    '1000 sender {state:{status:running}}',
+    '1000 sender {send:0/0/0,to:receiver,name:count}',
+    '1000 receiver {state:{status:running}}',
+    '1001 receiver {receive:0/0/0}',
+    '1001 receiver {mark:gets 0}',
+    '1001 receiver {state:{status:busy}}',
+    '1005 receiver {down:true}',
+    '1008 receiver {down:false}',
+    '1008 receiver {state:{status:running}}',
+  ]);
+});
+
+test('partitions that overlap divide the nodes further, until the last one ends', (context) => {
+  const lines = listen(context);
+  const faults: Counting['faults'] = [
+    { kind: 'partition', nodes: [0], fromMs: 1, untilMs: 3 },
+    { kind: 'partition', nodes: [1], fromMs: 2, untilMs: 4 },
+  ];
+  const annotate = createAnnotator(counting({ names: ['a', 'b', 'c'], faults }));
+  for (const atMs of [1, 2, 3, 4]) annotate({ kind: 'partition', node: 0, atMs });
+  assert.deepEqual(lines, [
+    '1 a {partition:[[a],[b,c]]}',
+    '2 a {partition:[[a],[b],[c]]}',
+    '3 a {partition:[[a,c],[b]]}',
+    '4 a {partition:[]}',
+  ]);
+});
+
 const hasStarted = (count: number) => (history: History<number, { starts: number }>) =>
   notesOf(history).some(({ starts }) => starts === count);
 const withSignals = { skip: process.platform === 'win32' };
 
-test('a process that is killed restarts with what it has saved', async () => {
+test('a process that is killed restarts with what it has saved, and the diagram shows that', async (context) => {
+  const lines = listen(context);
   const source = sourceOf({ untilMs: 60_000, faults: [{ kind: 'crash', nodes: [1], fromMs: 0, untilMs: 10 }] });
   assert.ok(hasStarted(2)(await runOnProcesses(source, hasStarted(2), hasStarted(1))));
+  assert.match(lines.join(), /receiver {receive:.*receiver {down:true}.*receiver {down:false}.*receiver {receive:/);
 });
 
 test('a process stays paused when it restarts and when another pause ends, so the run fails at its limit', withSignals, async () => {

@@ -13,7 +13,7 @@ const runningActor = new AsyncLocalStorage<string>();
 const crashed = new Set<string>();
 
 /** The actor whose code is running. All other code is one node. */
-export const currentNode = (): string => runningActor.getStore() ?? 'outside';
+const currentNode = (): string => runningActor.getStore() ?? 'outside';
 
 export function beginAs(actor: Actor<unknown>, environment: Environment): Promise<Life> {
   return trace.hasSubscribers ? runningActor.run(environment.self.name, () => actor.begin(environment)) : actor.begin(environment);
@@ -33,7 +33,7 @@ interface Envelope {
 
 const isEnvelope = (message: unknown): message is Envelope => (message as Envelope | undefined)?.tracedSendId !== undefined;
 
-export function kindOf(message: unknown): string {
+function kindOf(message: unknown): string {
   const { kind } = Object(message);
   return typeof kind === 'string' ? kind : 'message';
 }
@@ -57,10 +57,12 @@ export function dropped(to: string, message: unknown): void {
   if (isEnvelope(message)) trace.publish({ node: to, dropped: message.tracedSendId, to });
 }
 
+export const askerOf = (request: object) => ({ node: currentNode(), kind: kindOf(request), replyId: randomUUID() });
+
 /** Other failures don't come from the actor, so they have no arrow. */
-export function replied(end: 'send' | 'receive', { thread, request, asker }: ReplyAddress, outcome: Outcome): void {
+export function replied(end: 'send' | 'receive', { asker }: ReplyAddress, outcome: Outcome): void {
   if (asker === undefined || ('code' in outcome && outcome.code !== 'crashed')) return;
-  const [id, name] = [`${thread}/${request}`, `${asker.kind} ${'code' in outcome ? 'error' : 'reply'}`];
+  const [id, name] = [asker.replyId, `${asker.kind} ${'code' in outcome ? 'error' : 'reply'}`];
   trace.publish(end === 'send' ? { node: currentNode(), send: id, to: asker.node, name, reply: true } : { node: asker.node, receive: id });
 }
 
@@ -72,7 +74,7 @@ export function markFailure(request: object, reply: Promise<unknown>): Promise<u
 }
 
 /** An actor that is spawned has a supervisor of the same name, which needs no arrows. */
-export function signal(node: string, to: string, name: 'start' | 'stop' | 'crashed'): void {
+export function signal(node: string, to: string, name: 'start' | 'started' | 'stop' | 'stopped' | 'crashed'): void {
   if (!trace.hasSubscribers || node === to) return;
   trace.publish({ node, send: name, to, name });
   trace.publish({ node: to, receive: name });
@@ -87,8 +89,8 @@ export function starting(supervisor: string, node: string): void {
 
 export function exited(supervisor: string, node: string, reason: ExitReason): void {
   if (!trace.hasSubscribers) return;
+  signal(node, supervisor, reason.kind === 'crashed' ? 'crashed' : 'stopped');
   if (reason.kind !== 'crashed') return trace.publish({ node, state: { status: 'stopped' } });
-  signal(node, supervisor, 'crashed');
   crashed.add(node);
   trace.publish({ node, down: reason.error.message.slice(0, 100) || true });
 }

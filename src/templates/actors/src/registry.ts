@@ -1,6 +1,6 @@
 // Knows the actors of a thread by name. Delivers messages to them, and replies to the senders of requests.
 
-import { currentNode, dropped, kindOf, markFailure, replied, sent, trace } from './annotations.ts';
+import { askerOf, dropped, markFailure, replied, sent, trace } from './annotations.ts';
 import type { Clock } from './clock.ts';
 import type { Failure } from './errors.ts';
 import { watchersOf } from './names.ts';
@@ -102,8 +102,7 @@ export class Registry {
   /** Like `ask`, but the Messages view shows the request and what becomes of it. */
   #askTraced(to: string, request: object, { timeoutMs = defaultTimeoutMs }: AskOptions = {}): Promise<unknown> {
     const { id, reply } = this.#requests.add(to, timeoutMs);
-    const asker = { node: currentNode(), kind: kindOf(request) };
-    const address = { thread: this.#thread, request: id, deadlineMs: this.clock.now() + timeoutMs, asker };
+    const address = { thread: this.#thread, request: id, deadlineMs: this.clock.now() + timeoutMs, asker: askerOf(request) };
     void this.deliver(to, sent(to, { ...request, reply: this.replyTo(address) }));
     return markFailure(request, reply);
   }

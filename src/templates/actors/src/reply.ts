@@ -18,7 +18,7 @@ export interface ReplyAddress {
   readonly request: number;
   readonly deadlineMs: number;
   /** Only while the program is traced: who has sent which kind of request. */
-  readonly asker?: { readonly node: string; readonly kind: string };
+  readonly asker?: { readonly node: string; readonly kind: string; readonly replyId: string };
 }
 
 /** What comes back to the sender of a request. */

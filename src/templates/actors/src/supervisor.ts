@@ -1,7 +1,7 @@
 // A supervisor starts its children, and restarts them when they crash. The order is exactly that of Erlang/OTP.
 // Like an actor, it handles one event at a time. Its children can be supervisors.
 
-import { exited, mark, signal, starting } from './annotations.ts';
+import { exited, mark, signal, starting, trace } from './annotations.ts';
 import type { Clock } from './clock.ts';
 import { toError } from './errors.ts';
 import type { End, ExitReason, Life } from './life.ts';
@@ -164,9 +164,10 @@ class Supervisor implements Life {
           if (reason.kind === 'crashed') this.#options.report({ kind: 'crashed', name: child.name, error: reason.error });
           void this.#inTurn(() => this.#childExited(child, life, reason));
         });
+        signal(child.name, this.#options.name, 'started');
         this.#options.report({ kind: 'started', name: child.name });
       } catch (error) {
-        exited(this.#options.name, child.name, { kind: 'crashed', error: toError(error) });
+        if (trace.hasSubscribers) exited(this.#options.name, child.name, { kind: 'crashed', error: toError(error) });
         return { child, error };
       }
     }

@@ -101,7 +101,10 @@ export async function runOnProcesses<Message, Note>(
         if (kind !== 'crash') annotate({ kind, node, atMs: nowMs() });
       };
       for (const node of nodes) {
-        agenda.push({ atMs: fromMs, action: change(node, effects[kind].begin) }, { atMs: untilMs, action: change(node, effects[kind].end) });
+        agenda.push(
+          { atMs: fromMs, action: change(node, effects[kind].begin) },
+          { atMs: untilMs, action: change(node, effects[kind].end) },
+        );
       }
     }
   }

@@ -30,7 +30,10 @@ export function labelOf<Message>({ label }: Pick<Scenario<Message, never>, 'labe
 }
 
 /** The sends that no node receives. Those at the very end are not lost: the run ends while they are on their way. */
-export function findUndelivered({ network, untilMs }: Pick<Scenario<never, never>, 'network' | 'untilMs'>, history: History<unknown, unknown>) {
+export function findUndelivered(
+  { network, untilMs }: Pick<Scenario<never, never>, 'network' | 'untilMs'>,
+  history: History<unknown, unknown>,
+) {
   const delivered = new Set(history.filter((event) => event.kind === 'receive').map(({ id }) => id));
   const sends = history.filter((event) => event.kind === 'send' && !delivered.has(event.id));
   const { lost = [], onTheWay = [] } = Object.groupBy(sends, ({ atMs }) => (atMs + network.maxDelayMs < untilMs ? 'lost' : 'onTheWay'));

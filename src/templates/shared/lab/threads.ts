@@ -35,7 +35,11 @@ interface Role extends Placement {
 }
 
 /** A simulated millisecond takes `slowdown` real ones. For up to a dozen nodes and a few hundred messages. */
-export async function replayOnThreads<Message, Note>(source: ScenarioSource, slowdown = 1, placement: Placement = { originMs: 0, suffix: '' }): Promise<History<Message, Note>> {
+export async function replayOnThreads<Message, Note>(
+  source: ScenarioSource,
+  slowdown = 1,
+  placement: Placement = { originMs: 0, suffix: '' },
+): Promise<History<Message, Note>> {
   const scenario = await loadScenario<Message, Note>(source);
   const history = simulate(scenario);
   const { onTheWay } = findUndelivered(scenario, history);
@@ -94,7 +98,8 @@ async function runNode(role: Role): Promise<void> {
   trace.publish({ node: names[id] });
   let [nowMs, position] = [0, 0];
 
-  const deviation = () => new Error(`${names[id]} differs from its simulation. Use node.random() and node.nowMs(), and share no state between nodes.`);
+  const deviation = () =>
+    new Error(`${names[id]} differs from its simulation. Use node.random() and node.nowMs(), and share no state between nodes.`);
 
   function finishStep(): void {
     const { event, isShown } = steps[position++];

@@ -18,7 +18,12 @@ const texts = {
 };
 export type Note = { kind: keyof typeof texts };
 
-const statuses: Partial<Record<Note['kind'], string>> = { precommit: 'precommitted', commit: 'committed', abort: 'aborted', blocked: 'blocked' };
+const statuses: Partial<Record<Note['kind'], string>> = {
+  precommit: 'precommitted',
+  commit: 'committed',
+  abort: 'aborted',
+  blocked: 'blocked',
+};
 
 /** All other nodes are participants. */
 export const coordinator = 0;

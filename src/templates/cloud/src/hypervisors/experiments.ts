@@ -49,7 +49,16 @@ export default function scenario(name: string, seed: number): Scenario<number, I
     if (node.id === 0) step(0);
     return step;
   };
-  return { seed, names, program, network: { minDelayMs: 0, maxDelayMs: 0 }, faults: [], untilMs: schedule.length, describe, label: () => 'processor' };
+  return {
+    seed,
+    names,
+    program,
+    network: { minDelayMs: 0, maxDelayMs: 0 },
+    faults: [],
+    untilMs: schedule.length,
+    describe,
+    label: () => 'processor',
+  };
 }
 
 function describe(instruction: Instruction): string {

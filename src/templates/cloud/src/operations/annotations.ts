@@ -19,7 +19,7 @@ export function createAnnotations(nowMs: () => number, isOn = true) {
       publish(nodeOf(instance), { send: id, to: balancer, name: String(status), reply: true }),
     answer: (id: string) => publish(balancer, { receive: id }),
     rotation: (instances: readonly string[]) => publish(balancer, { state: { status: `sends to ${instances.join(' and ') || 'none'}` } }),
-    step: (instance: string, mark: string, atMs: number) => publish(nodeOf(instance), { mark }, atMs),
+    step: (instance: string, text: string, atMs: number) => publish(balancer, { mark: `${nodeOf(instance)} ${text}` }, atMs),
     kill: (instance: string) => publish(nodeOf(instance), { down: 'killed' }),
   };
 }

@@ -9,7 +9,11 @@ import { type Instance, type Platform, warmUpMs, workMs } from './platform.ts';
 
 const endMs = 60_000;
 
-export async function inSimulation<Result>(seed: number, run: (platform: Platform) => Promise<Result>, isNarrated = false): Promise<Result> {
+export async function inSimulation<Result>(
+  seed: number,
+  run: (platform: Platform) => Promise<Result>,
+  isNarrated = false,
+): Promise<Result> {
   const random = createRandom(seed);
   const timers: { atMs: number; wake(): void }[] = [];
   let [nowMs, requestCount] = [0, 0];
