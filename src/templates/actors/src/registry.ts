@@ -126,11 +126,15 @@ export class Registry {
     }
   }
 
+  /** Whether it is traced is decided once, not for each message. */
   reference(name: string): Reference<unknown> {
+    const isTraced = trace.hasSubscribers;
     return {
       name,
-      tell: (message) => this.deliver(name, trace.hasSubscribers ? sent(name, message) : message),
-      ask: (request, options) => (trace.hasSubscribers ? this.#askTraced(name, request, options) : this.ask(name, request, options)),
+      tell: isTraced ? (message) => this.deliver(name, sent(name, message)) : (message) => this.deliver(name, message),
+      ask: isTraced
+        ? (request, options) => this.#askTraced(name, request, options)
+        : (request, options) => this.ask(name, request, options),
       watch: () => this.watch(name),
     };
   }
