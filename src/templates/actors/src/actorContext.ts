@@ -1,6 +1,5 @@
 // The context of one life of an actor. Timers, children and stashed messages end with it.
 
-import { received } from './annotations.ts';
 import { within } from './clock.ts';
 import type { Behavior, Context } from './context.ts';
 import { messageOf } from './errors.ts';
@@ -84,7 +83,7 @@ export class ActorContext<State, Message> implements Context<State, Message> {
   }
 
   take(): Message {
-    this.#current = received(this.#environment, this.mailbox.take());
+    this.#current = this.mailbox.take();
     return this.#current;
   }
 

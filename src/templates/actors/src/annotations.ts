@@ -1,10 +1,10 @@
 // Tells Trace Concurrency what actors and supervisors do, for its Messages view. Without it, nobody listens, and nothing here allocates.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { randomUUID } from 'node:crypto';
 import { channel } from 'node:diagnostics_channel';
 import type { ActorError } from './errors.ts';
 import type { Actor, Environment, ExitReason, Life } from './life.ts';
+import { Mailbox, type MailboxOptions } from './mailbox.ts';
 import { type Outcome, type Reply, type ReplyAddress, replyOf } from './reply.ts';
 
 export const trace = channel('trace-concurrency');
@@ -40,24 +40,42 @@ function kindOf(message: unknown): string {
 
 /** Returns what to deliver instead of the message. */
 export function sent(to: string, message: unknown): Envelope {
-  const [tracedSendId, reply] = [randomUUID(), replyOf(message)];
+  const [tracedSendId, reply] = [crypto.randomUUID(), replyOf(message)];
   trace.publish({ node: currentNode(), send: tracedSendId, to, name: kindOf(message) });
   return { tracedSendId, content: reply ? { ...(message as object), reply: undefined } : message, reply };
 }
 
-/** Returns the message as it was sent. It can be in an envelope even if this thread is not traced. */
-export function received<Message>(receiver: Environment, message: Message): Message {
+/** The message as it was sent. */
+export function contentOf(message: unknown): unknown {
   if (!isEnvelope(message)) return message;
-  const { tracedSendId, content, reply } = message;
-  trace.publish({ node: receiver.self.name, receive: tracedSendId });
-  return (reply ? { ...(content as object), reply } : content) as Message;
+  return message.reply ? { ...(message.content as object), reply: message.reply } : message.content;
+}
+
+/** A message arrives when its actor takes it. */
+export class TracedMailbox extends Mailbox<unknown> {
+  readonly #node: string;
+
+  constructor(node: string, options: MailboxOptions, onDrop: (message: unknown) => void) {
+    super(options, onDrop);
+    this.#node = node;
+  }
+
+  override take(): unknown {
+    const message = super.take();
+    if (isEnvelope(message)) trace.publish({ node: this.#node, receive: message.tracedSendId });
+    return contentOf(message);
+  }
+
+  override clear(): unknown[] {
+    return Array.from({ length: this.size }, () => super.take());
+  }
 }
 
 export function dropped(to: string, message: unknown): void {
   if (isEnvelope(message)) trace.publish({ node: to, dropped: message.tracedSendId, to });
 }
 
-export const askerOf = (request: object) => ({ node: currentNode(), kind: kindOf(request), replyId: randomUUID() });
+export const askerOf = (request: object) => ({ node: currentNode(), kind: kindOf(request), replyId: crypto.randomUUID() });
 
 /** Other failures don't come from the actor, so they have no arrow. */
 export function replied(end: 'send' | 'receive', { asker }: ReplyAddress, outcome: Outcome): void {

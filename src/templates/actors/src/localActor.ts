@@ -1,6 +1,6 @@
 // An actor that lives in this thread: its name and its mailbox, which outlast its lives.
 
-import { beginAs } from './annotations.ts';
+import { beginAs, TracedMailbox } from './annotations.ts';
 import type { Environment, Life } from './life.ts';
 import { defaultMailbox, Mailbox } from './mailbox.ts';
 import type { RestartType } from './options.ts';
@@ -21,12 +21,13 @@ export class LocalActor implements Child, Inbox {
     this.restartType = restartType;
     this.#actor = spec.actor;
     this.#registry = registry;
+    const drop = (message: unknown) => registry.reject(name, message, 'mailboxFull');
     this.#environment = {
       clock: registry.clock,
       spawn,
       self: registry.reference(name),
       find: (other) => registry.reference(other),
-      mailbox: new Mailbox(mailbox, (message) => registry.reject(name, message, 'mailboxFull')),
+      mailbox: registry.isTraced ? new TracedMailbox(name, mailbox, drop) : new Mailbox(mailbox, drop),
       messageTimeoutMs,
       stopTimeoutMs,
     };

@@ -37,6 +37,8 @@ export class Registry {
   /** Undefined if there is only one thread. */
   transport: Transport | undefined;
   readonly #thread: number;
+  /** Decided once, so that no message pays for the question. */
+  readonly isTraced = trace.hasSubscribers;
   readonly clock: Clock;
   readonly report: (event: SystemEvent) => void;
   readonly #inboxes = new Map<string, Inbox>();
@@ -126,9 +128,8 @@ export class Registry {
     }
   }
 
-  /** Whether it is traced is decided once, not for each message. */
   reference(name: string): Reference<unknown> {
-    const isTraced = trace.hasSubscribers;
+    const { isTraced } = this;
     return {
       name,
       tell: isTraced ? (message) => this.deliver(name, sent(name, message)) : (message) => this.deliver(name, message),

@@ -1,6 +1,7 @@
 // One end of the connection between two threads. What is sent in one turn of the event loop travels as one batch, because a batch costs
 // little more than a single message.
 
+import { contentOf } from '../annotations.ts';
 import { messageOf } from '../errors.ts';
 import { defaultMailbox, type MailboxOptions } from '../mailbox.ts';
 import type { Registry } from '../registry.ts';
@@ -136,7 +137,8 @@ export class Connection {
 
   #deliver(to: string, messages: readonly unknown[]): void {
     for (const message of messages) {
-      const room = this.#registry.deliver(to, message);
+      // The other end can be traced although this one is not.
+      const room = this.#registry.deliver(to, this.#registry.isTraced ? message : contentOf(message));
       if (room === undefined) this.#sendAccepted(to);
       else void room.then(() => this.#sendAccepted(to));
     }
