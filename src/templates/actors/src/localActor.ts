@@ -1,5 +1,6 @@
 // An actor that lives in this thread: its name and its mailbox, which outlast its lives.
 
+import { beginAs, TracedMailbox } from './annotations.ts';
 import type { Environment, Life } from './life.ts';
 import { defaultMailbox, Mailbox } from './mailbox.ts';
 import type { RestartType } from './options.ts';
@@ -20,12 +21,13 @@ export class LocalActor implements Child, Inbox {
     this.restartType = restartType;
     this.#actor = spec.actor;
     this.#registry = registry;
+    const drop = (message: unknown) => registry.reject(name, message, 'mailboxFull');
     this.#environment = {
       clock: registry.clock,
       spawn,
       self: registry.reference(name),
       find: (other) => registry.reference(other),
-      mailbox: new Mailbox(mailbox, (message) => registry.reject(name, message, 'mailboxFull')),
+      mailbox: registry.isTraced ? new TracedMailbox(name, mailbox, drop) : new Mailbox(mailbox, drop),
       messageTimeoutMs,
       stopTimeoutMs,
     };
@@ -38,7 +40,7 @@ export class LocalActor implements Child, Inbox {
   /** Messages that come while the actor starts wait in the mailbox; so do those that a crashed actor has left. */
   start(): Promise<Life> {
     this.#registry.open(this.name, this);
-    return this.#actor.begin(this.#environment);
+    return beginAs(this.#actor, this.#environment);
   }
 
   close(): void {
