@@ -93,6 +93,8 @@ export interface Traffic {
   /** A thread, a group of threads, or untraced peers: the clients of a port, an address, or the rest. */
   readonly nodes: readonly { readonly name: string; readonly hue: number }[];
   readonly links: readonly TrafficLink[];
+  /** The most frequent names of messages, the most frequent first. */
+  readonly names: readonly { readonly name: string; readonly count: number }[];
 }
 
 /** The messages between the nodes `a` ≤ `b`. Those within a node count as `forward`. */

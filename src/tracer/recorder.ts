@@ -78,6 +78,11 @@ export class Recorder extends TaskRecorder {
     return this.writer.output.total;
   }
 
+  /** Changes after each gap and with each new file, because a reader may lack the records before. */
+  get checkpoints(): number {
+    return this.#segments.checkpoints;
+  }
+
   get hasEnded(): boolean {
     return this.#hasEnded;
   }
@@ -169,6 +174,12 @@ export class Recorder extends TaskRecorder {
     const type = observationTypes[kind];
     const values = type.fields.encode(fields);
     this.begin(unitsOf(values)).observation(isAtLastReading ? this.clock.time : this.clock.read(), type.code, site, values);
+  }
+
+  /** As {@link observe}, but faster. To be called after the record of a send or write. */
+  nameMessage(name: string, end: number): void {
+    const id = this.intern(name);
+    this.begin(6).observation(this.clock.time, observationTypes.messageName.code, 0, end === 0 ? [id] : [id, end]);
   }
 
   /** Records a span that has just ended. */

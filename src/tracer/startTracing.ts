@@ -22,7 +22,8 @@ import { Listeners } from './messages/listeners.ts';
 import type { SharedMemoryTracker } from './messages/messageRecorder.ts';
 import { MessageNames } from './messages/names/messageNames.ts';
 import { stdioFileIds } from './messages/pipeIdentity.ts';
-import { installNodes } from './nodes/installNodes.ts';
+import { followIdentity } from './nodes/followIdentity.ts';
+import { installAnnotations } from './nodes/installAnnotations.ts';
 import { withObstacles } from './obstacles/obstacleProbe.ts';
 import { Obstacles } from './obstacles/obstacles.ts';
 import { guarded } from './patching/patchMethod.ts';
@@ -86,7 +87,8 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     afterActivity: () => {
       stacks?.handles.recordChanges();
       obstacles.recordChanges();
-      recordTitle?.();
+      recordIdentity?.();
+      repeatAnnotations?.();
       const awaitsResponse = requests?.checkOpen() === true;
       levels?.update();
       counters?.sample();
@@ -132,7 +134,8 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   if (contract.recordsOutput) attempt('output', () => installOutputMarks(recorder, registerPatch));
   const currentSite = (key: string): number => stacks?.currentSite(key) ?? 0;
   attempt('performance marks', () => installPerformanceMarks(recorder, registerPatch, contract.recordsOutput, currentSite));
-  const recordTitle = contract.recordsNames ? attempt('annotations', () => installNodes(recorder, currentSite)) : undefined;
+  const recordIdentity = attempt('titles and addresses', () => followIdentity(recorder, contract.recordsNames === true));
+  const repeatAnnotations = contract.recordsNames ? attempt('annotations', () => installAnnotations(recorder, currentSite)) : undefined;
   attempt('failures', () =>
     installFailureMarks(recorder, registerPatch, createFailureHandlers(loading, obstacles), contract.recordsOutput),
   );
@@ -179,7 +182,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   );
   recorder.beforeEnd = () => {
     requests?.end();
-    guarded(() => recordTitle?.());
+    guarded(() => recordIdentity?.());
     // At level `watch`, only this sample shows the work of the last callbacks.
     if (recorder.journal !== undefined) guarded(() => counters?.sample());
   };

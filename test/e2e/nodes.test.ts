@@ -41,6 +41,19 @@ it('a process that listens on the address of a killed one is the same node', () 
   expect(nodes.map(({ name, threads }) => `${name} ${threads.length}`)).toEqual(['boss 1', 'helper 1', 'transports.mjs 2']);
 });
 
+it('a worker of a cluster and a named thread can restart, but jobs and the threads of a pool do not', async () => {
+  const ended = await record(['restarts.mjs'], { node: process.execPath, cwd });
+  const restarted = linesOf(ended.trace).filter(({ type, threads }) => type === 'node' && threads.length > 1);
+  expect(restarted.map(({ name, threads }) => `${name} ${threads.length}`)).toEqual(['actor 2', 'restarts 1 2']);
+});
+
+it.each(onlyThorough('--keep=1s'))('with %s, a node keeps the name, address and state that it has published at its start', async (keep) => {
+  const ended = await record([keep, 'expiring.mjs'], { node: process.execPath, cwd });
+  const { header, threads } = loadTrace(ended.trace).trace;
+  expect(header.gaps).toHaveLength(1);
+  expect(threads[0].node).toMatchObject({ name: 'boss', title: 'first', addresses: [expect.any(String)], annotations: [{ text: '{"term":1}' }] });
+});
+
 it('a state is recorded when it changes, marks have their lines, and malformed annotations are counted', () => {
   const lines = linesOf(trace);
   const states = lines.filter(({ type }) => type === 'state');

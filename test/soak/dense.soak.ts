@@ -27,6 +27,7 @@ const readers = {
   timeline: (trace: string) => [join(workloads, 'viewTrace.ts'), trace],
   check: (trace: string) => [commandLine, 'check', trace],
   ndjson: (trace: string) => [commandLine, 'export', trace, '--format', 'ndjson', '-o', '-'],
+  svg: (trace: string) => [commandLine, 'export', trace, '--format', 'svg', '-o', '-'],
   diff: (trace: string) => [commandLine, 'diff', trace, trace],
 } as const;
 
@@ -86,7 +87,7 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
       ofTimeline.set(file, results[0]!);
       yield lineOf(file, results);
     }
-    for (const file of only === null ? worstOf(ofTimeline) : files) yield lineOf(file, read(file, 'check', 'ndjson', 'diff'));
+    for (const file of only === null ? worstOf(ofTimeline) : files) yield lineOf(file, read(file, 'check', 'ndjson', 'svg', 'diff'));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

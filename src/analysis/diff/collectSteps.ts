@@ -1,6 +1,7 @@
 // Reduces the events of a run to its steps, and links each step to its cause, through any tasks of libraries between them.
 
 import { functionCodes } from '../../model/codes.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { EventIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -20,7 +21,7 @@ import type { Run, RunStep } from './step.ts';
 /** Limits the memory of a comparison. */
 export const maxSteps = 500_000;
 
-interface Action extends Pick<RunStep, 'kind' | 'name' | 'source'> {
+interface Action extends Pick<RunStep, 'kind' | 'name' | 'source' | 'messageName'> {
   /** For a message, the key of the thread that sent it. */
   readonly sender?: number;
 }
@@ -28,23 +29,37 @@ interface Action extends Pick<RunStep, 'kind' | 'name' | 'source'> {
 /** The others are Node's own, or streams, which split their data differently in each run. */
 const messageTransports: ReadonlySet<string> = new Set(['messagePort', 'worker', 'workerMessage', 'broadcastChannel', 'ipc', 'udp']);
 
-/** Fills `run.steps`. O(events × log tests). */
-export function collectSteps(run: Run, identities: Identities): void {
+/** On these, a message with a name is whole. Pipes are left out, because they mostly carry output. */
+const socketTransports: ReadonlySet<string> = new Set(['tcp', 'tls', 'unix', 'websocket']);
+
+/** False for a run with `--no-names`, or of an earlier release. The name of a broadcast channel does not count. O(messages). */
+export function hasMessageNames({ messages }: Trace): boolean {
+  for (let row = 0; row < messages.count; row++) {
+    const transport = transports[messages.transport[row]];
+    const canBeNamed = socketTransports.has(transport) || (messageTransports.has(transport) && transport !== 'broadcastChannel');
+    if (canBeNamed && messages.name[row] !== 0) return true;
+  }
+  return false;
+}
+
+/** Fills `run.steps`. `usesNames`: whether both runs have names of messages. O(events × log tests). */
+export function collectSteps(run: Run, identities: Identities, usesNames: boolean): void {
   const { trace, steps } = run;
   const { events, tasks } = trace;
   const threads = identifyThreads(trace, identities);
   const keys = createStepKeys(run, identities, threads);
+  const namesOfReads = usesNames ? namesByRead(trace) : new Map<EventIndex, string[]>();
   const endWait = createWaitCursor(trace);
   /** The index of the latest step that an event or a task depends on. */
   const stepOfEvent = new Int32Array(events.count).fill(-1);
   const stepOfTask = new Int32Array(tasks.count).fill(-1);
 
   function add(action: Action, at: Pick<RunStep, 'task' | 'thread' | 'wait' | 'position' | 'hasHappened'>, causeIndex: number): number {
-    const { kind, name, source } = action;
+    const { kind, name, source, messageName } = action;
     const { task, thread, wait, position, hasHappened } = at;
     const { key, label } = keys.addStep(action, task, thread, hasHappened ? events.timeNs.at(position) : trace.header.durationNs);
     const cause = causeIndex < 0 ? null : steps[causeIndex];
-    const step = { run, kind, name, source, key, label, task, thread, wait, position, hasHappened, cause, effect: null, twin: null };
+    const step = { run, kind, name, messageName, source, key, label, task, thread, wait, position, hasHappened, cause, effect: null, twin: null };
     const isEffect = kind === 'resume' || kind === 'reaction' || kind === 'response' || cause?.kind === 'request';
     if (cause !== null && hasHappened && isEffect) cause.effect ??= step;
     return steps.push(step) - 1;
@@ -53,7 +68,7 @@ export function collectSteps(run: Run, identities: Identities): void {
   function actionOf(event: EventIndex, thread: ThreadIndex, wait: WaitIndex): Action | null {
     const kind = eventKinds[events.kind[event]];
     if (kind === 'create') return actionOfCreate(trace, events.task[event]);
-    if (kind === 'receive') return actionOfReceive(trace, event, threads);
+    if (kind === 'receive') return actionOfReceive(trace, event, threads, usesNames ? trace.strings[events.name[event]] : '');
     return kind === 'mark' ? actionOfMark(trace, event, threads[thread]) : actionOfWait(trace, wait);
   }
 
@@ -66,8 +81,11 @@ export function collectSteps(run: Run, identities: Identities): void {
     const latest = Math.max(actor < 0 ? -1 : stepOfTask[actor], ofCause >= 0 && steps[ofCause].thread === thread ? ofCause : -1);
     if (kind === 'create' && task >= 0) keys.addTask(task);
     const wait = kind === 'wake' && task >= 0 ? endWait(task, event) : -1;
-    const action = actionOf(event, thread, wait);
-    const added = action === null ? latest : add(action, { task, thread, wait, position: event, hasHappened: true }, latest);
+    const names = namesOfReads.get(event);
+    const actions = names?.map((name) => actionOfReceive(trace, event, threads, name)) ?? [actionOf(event, thread, wait)];
+    let added = latest;
+    for (const action of actions)
+      if (action !== null && steps.length < maxSteps) added = add(action, { task, thread, wait, position: event, hasHappened: true }, latest);
     stepOfEvent[event] = kind === 'mark' ? latest : added;
     if (task >= 0) stepOfTask[task] = stepOfEvent[event];
   }
@@ -77,6 +95,16 @@ export function collectSteps(run: Run, identities: Identities): void {
     const action = position < 0 ? null : actionOfWait(trace, wait);
     if (action !== null) add(action, { task, thread: tasks.thread[task], wait, position, hasHappened: false }, stepOfTask[task]);
   }
+}
+
+/** The names of the messages that each read of a socket has completed. */
+function namesByRead({ messages, strings }: Trace): ReadonlyMap<EventIndex, string[]> {
+  const names = new Map<EventIndex, string[]>();
+  for (let row = 0; row < messages.count; row++) {
+    if (messages.name[row] === 0 || messages.receive[row] < 0 || !socketTransports.has(transports[messages.transport[row]])) continue;
+    entryOf(names, messages.receive[row], () => []).push(strings[messages.name[row]]);
+  }
+  return names;
 }
 
 /** The position of the step that a task waited for in vain; −1 if there is none, or it may be in a gap. */
@@ -133,9 +161,10 @@ function createStepKeys({ trace, sites }: Run, identities: Identities, threads: 
       const owner = owners[tasks.parent[task]] || scopeOf(tasks.thread[task], tasks.createdNs.at(task));
       owners[task] = next(owner, identities.of('task', sites[tasks.source[task]]));
     },
-    addStep({ kind, name, source, sender }, task, thread, atNs) {
+    addStep({ kind, name, source, sender, messageName }, task, thread, atNs) {
       const isReceive = kind === 'request' || kind === 'response' || kind === 'message';
-      const label = identities.of(kind, sender ?? (isReceive || kind === 'output' ? identities.stableText(name) : sites[source]));
+      const subject = sender ?? (isReceive || kind === 'output' ? identities.stableText(name) : sites[source]);
+      const label = identities.of(messageName === undefined ? kind : `${kind} ${messageName}`, subject);
       const key = next(isReceive ? scopeOf(thread, atNs) : owners[task] || threads[thread].key, label);
       if (isReceive && (tasks.source[task] === 0 || isListener(trace, task))) owners[task] = key;
       return { key, label };
@@ -165,7 +194,7 @@ function actionOfWait({ tasks, waits, strings }: Trace, wait: WaitIndex): Action
   return reason === 'start' ? { kind: kind === 'promise' ? 'reaction' : 'callback', name, source } : null;
 }
 
-function actionOfReceive(trace: Trace, event: EventIndex, threads: readonly ThreadIdentity[]): Action | null {
+function actionOfReceive(trace: Trace, event: EventIndex, threads: readonly ThreadIdentity[], messageName: string): Action | null {
   const { events, tasks, strings } = trace;
   const send = events.cause[event];
   const sender = send < 0 ? undefined : threads[threadOfEvent(trace, send)];
@@ -176,9 +205,8 @@ function actionOfReceive(trace: Trace, event: EventIndex, threads: readonly Thre
   if ((transport === 'http' || transport === 'http2') && name !== '') {
     return statusOfEvent(trace, event) === 0 ? { kind: 'request', name, source } : { kind: 'response', name: requestNameIn(name), source };
   }
-  return sender !== undefined && messageTransports.has(transport)
-    ? { kind: 'message', name: sender.name, source, sender: sender.key }
-    : null;
+  if (sender === undefined || !(messageTransports.has(transport) || (messageName !== '' && socketTransports.has(transport)))) return null;
+  return { kind: 'message', name: sender.name, source, sender: sender.key, messageName: messageName || undefined };
 }
 
 /** Output shows the order of callbacks that have no source location, such as event listeners. */

@@ -6,7 +6,7 @@ import { runHas } from '../coverage.ts';
 import { collectFindings, compareRank } from '../findings/collectFindings.ts';
 import type { Finding } from '../findings/finding.ts';
 import { type ChangedTest, findChangedTests, isDuring, nearestIn, timeOfTest } from './changedTests.ts';
-import { collectSteps, maxSteps } from './collectSteps.ts';
+import { collectSteps, hasMessageNames, maxSteps } from './collectSteps.ts';
 import { compareCounts } from './compareCounts.ts';
 import { compareOrder } from './compareOrder.ts';
 import { compareOutcomes, compareRaces } from './compareOutcomes.ts';
@@ -51,8 +51,9 @@ function alignRuns(first: ComparedTrace, second: ComparedTrace, identities: Iden
   const sites = matchSources(first.trace, second.trace);
   const a: Run = { name: 'A', ...first, sites: sites[0], steps: [] };
   const b: Run = { name: 'B', ...second, sites: sites[1], steps: [] };
-  collectSteps(a, identities);
-  collectSteps(b, identities);
+  const usesNames = hasMessageNames(a.trace) && hasMessageNames(b.trace);
+  collectSteps(a, identities, usesNames);
+  collectSteps(b, identities, usesNames);
   const byKey = new Int32Array(identities.end).fill(a.steps.length);
   for (const [at, { key }] of a.steps.entries()) byKey[key] = at;
   for (const step of b.steps) {

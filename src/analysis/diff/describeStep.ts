@@ -24,6 +24,7 @@ const clauses: Readonly<Record<StepKind, Clause>> = {
 
 /** `save resumed at store.ts:12` */
 export function describeRunStep(step: RunStep, name: TextValue = nameOfRunStep(step)): TranslatableText {
+  if (step.messageName !== undefined) return translatableText('the message {0} from {1} arrived', step.messageName, name);
   return clauses[step.kind](name, lineOf(step));
 }
 

@@ -28,7 +28,7 @@ export function identifyThreads(trace: Trace, identities: Identities): readonly 
     const firstTest = tests.get(index)?.[0];
     const role = firstTest === undefined ? scriptOf(name) : identities.stableText(strings[spans.name[firstTest]]);
     const key = next(found[thread.creator]?.key ?? 0, identities.of('thread', thread.creator < 0 ? '' : role));
-    found[index] = { key, name, isRunner: creators.has(index) && !tests.has(index) };
+    found[index] = { key, name: thread.node?.name || name, isRunner: creators.has(index) && !tests.has(index) };
   }
   return found;
 }

@@ -11,6 +11,8 @@ export interface RunStep {
   readonly kind: StepKind;
   /** Of the function, the request or the sender; the text of output. */
   readonly name: string;
+  /** Of a message that has one. */
+  readonly messageName?: string | undefined;
   /** The same for all steps of both runs that do the same thing, such as resuming at one `await`. */
   readonly label: number;
   /** Unique within a run, and the same for the corresponding step of the other run. */

@@ -97,8 +97,8 @@ const rows = {
     to: 'text',
     ownTime: 'number',
   },
-  /** A TCP server has begun to listen. */
-  listening: { address: 'text' },
+  /** A server listens on a TCP address or a path. `isAssigned`: the system has chosen the port. */
+  listening: { address: 'text', isAssigned: 'flag' },
   processTitle: { title: 'text' },
 } as const;
 

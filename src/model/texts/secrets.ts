@@ -159,14 +159,24 @@ const parameter = /([?&;#](?:[\w.[\]%-]{0,60}(?:\[|%5B))?([\w.-]{1,60})(?:\]|%5D
 /** A user with a password that can contain `/`, `?` or `#`. Not a drive or the port of a web server: `http://localhost:3000/@vite`. */
 const userAndPassword = /(?<!file):\/\/(?!(?<=(?:http|ws)s?:\/\/)[\w.-]*:\d+[/?#,])[\w.%+~-]*:[^\s@"']{1,200}(?:@[^\s/?#@"']*)*@/gi;
 
-/** Every secret has one of these characters, or is a token, which has at least 14. Saves time on the paths of most requests. */
-const mayHaveSecret = /[@=]|[\w.-]{14}/;
+/**
+ * Every secret has `@` or `=`, or is a token, which has at least 14 characters. Saves time on the paths of most requests.
+ * Without a regular expression, whose last match the traced program could read.
+ */
+function mayHaveSecret(text: string): boolean {
+  for (let at = 0, run = 0; at < text.length; at++) {
+    const unit = text.charCodeAt(at);
+    run = unit > 0x2c && unit !== 0x2f ? run + 1 : 0;
+    if (run === 14 || unit === 0x40 || unit === 0x3d) return true;
+  }
+  return false;
+}
 
 /** Masks tokens, user names with passwords, and secret parameters: `https://***@host/?token=***`. */
 export function maskUrls(text: string): string {
-  if (!mayHaveSecret.test(text)) return text;
+  if (!mayHaveSecret(text)) return text;
   const withoutTokens = text.replaceAll(token, mask);
-  if (!/[@=]/.test(text)) return withoutTokens;
+  if (!text.includes('@') && !text.includes('=')) return withoutTokens;
   return withoutTokens
     .replaceAll(/(https?)?:\/\/([^\s/?#]+)@/gi, (all, http: string | undefined, user: string) =>
       http !== undefined || user.includes(':') ? `${http ?? ''}://${mask}@` : all,

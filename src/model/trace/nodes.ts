@@ -3,6 +3,11 @@
 import type { Nanoseconds } from '../units.ts';
 import type { EventIndex, ThreadIndex } from './indexes.ts';
 
+/** Of the name that a message gets from its content. */
+export const maxNameLength = 40;
+/** The rest of a write is one message without a name. So much is data in bulk. */
+export const maxNamesPerWrite = 64;
+
 /** The position of a name is its code in files, so only append. */
 export const annotationSteps = [
   'name',

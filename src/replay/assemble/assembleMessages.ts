@@ -85,15 +85,28 @@ function inOrder<Column extends TypedArray>(column: Column, order: readonly numb
   return result;
 }
 
-/** A broadcast has several receives, a read can have several sends, and either side may be recorded later. */
-function keepMessageIndexes(rows: readonly number[], { send, receive }: MessageRows, previous: MessageTable): readonly number[] {
+/** A broadcast has several receives, a write and a read can have several messages, and either side may be recorded later. */
+function keepMessageIndexes(rows: readonly number[], { send, receive, bytes }: MessageRows, previous: MessageTable): readonly number[] {
   const byEvent = new Map<number, number>();
-  for (let index = 0; index < previous.count; index++) byEvent.set(previous.send[index], index).set(previous.receive[index], index);
-  byEvent.delete(-1);
+  /** By index: the next one with the same send; −1 if there is none. */
+  const nextOfSend = new Int32Array(previous.count);
+  for (let index = previous.count - 1; index >= 0; index--) {
+    nextOfSend[index] = byEvent.get(previous.send[index]) ?? -1;
+    byEvent.set(previous.send[index], index).set(previous.receive[index], index).delete(-1);
+  }
+  /** The messages of a write keep their order. */
+  const cursors = new Map<number, number>();
+  const inItsWrite = (row: number): number | undefined => {
+    const index = cursors.get(send[row]) ?? byEvent.get(send[row]) ?? -1;
+    if (index < 0) return undefined;
+    if (nextOfSend[index] >= 0 || cursors.has(send[row])) cursors.set(send[row], nextOfSend[index]);
+    return index;
+  };
   const ifSame = (index: number | undefined, row: number): number | undefined =>
     index !== undefined && previous.send[index] === send[row] && previous.receive[index] === receive[row] ? index : undefined;
   return keepIndexes(
     rows,
+    (row) => (bytes[row] >= 0 ? inItsWrite(row) : undefined),
     (row) => ifSame(byEvent.get(send[row]), row) ?? ifSame(byEvent.get(receive[row]), row),
     (row) => byEvent.get(send[row]),
     (row) => byEvent.get(receive[row]),

@@ -2,6 +2,7 @@
 
 import { firstRows } from '../../model/columns/firstRows.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import { maxNameLength, maxNamesPerWrite } from '../../model/trace/nodes.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
 import { empty, firstCapacity, grown } from '../rows/growableColumns.ts';
 import {
@@ -13,6 +14,9 @@ import {
   operationCode,
   type ThreadMessages,
 } from './messageOperations.ts';
+
+/** More than the tracer accepts in a thread. */
+const maxDistinctNames = 1000;
 
 interface OpenEndpoint {
   readonly code: number;
@@ -49,6 +53,7 @@ export class MessageOperationsBuilder {
   #lastId = 0;
   readonly #names: string[] = [];
   readonly #parts = new Map<number, NamedPart[]>();
+  readonly #distinctNames = new Set<string>();
   #partCount = 0;
   /** The row that the next name belongs to; −1 if there is none. */
   #lastSend = -1;
@@ -131,12 +136,15 @@ export class MessageOperationsBuilder {
   /** Names the last send or write. With an `end` other than 0, only its message that ends there. */
   name(name: string, end: number): void {
     const row = this.#lastSend;
-    if (row < 0) return;
+    const parts = this.#parts.get(row);
+    if (row < 0 || name.length > maxNameLength || parts?.length === maxNamesPerWrite) return;
+    if (this.#distinctNames.size < maxDistinctNames) this.#distinctNames.add(name);
+    else if (!this.#distinctNames.has(name)) return;
     if (end === 0) {
       // An array with large holes would become a dictionary.
       while (this.#names.length < row) this.#names.push('');
       this.#names[row] = name;
-    } else if (end < this.#bytes[row] && end > (this.#parts.get(row)?.at(-1)?.end ?? 0)) {
+    } else if (end < this.#bytes[row] && end > (parts?.at(-1)?.end ?? 0)) {
       entryOf(this.#parts, row, () => []).push({ name, end });
       this.#partCount++;
     }

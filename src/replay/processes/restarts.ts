@@ -5,35 +5,55 @@ import type { ThreadNode } from '../../model/trace/nodes.ts';
 import type { KnownThread } from './processes.ts';
 
 const fileName = /\.[cm]?[jt]sx?$/;
+const maxCandidates = 100;
 
 /** By thread; undefined if there is nothing to say. `ends`: NaN for a thread that may still run. O(threads log threads). */
 export function describeNodes(threads: readonly KnownThread[], ends: readonly number[]): readonly (ThreadNode | undefined)[] {
   const predecessors = threads.map(() => -1);
   const isContinued = new Set<number>();
   const byKey = new Map<string, number[]>();
+  /** Names that two threads had at once, as in a pool. */
+  const sharedNames = new Set<string>();
   for (const thread of [...threads.keys()].sort((a, b) => threads[a].header.startNs - threads[b].header.startNs)) {
+    const hasEnded = (other: number): boolean => ends[other] <= threads[thread].header.startNs;
     const keys = keysOf(threads[thread]);
-    const isVacant = (other: number): boolean => !isContinued.has(other) && ends[other] <= threads[thread].header.startNs;
-    // Of several nodes with one name, it is unknown which one has come back.
-    const [found] = keys.map((key) => byKey.get(key)?.slice(-100).filter(isVacant) ?? []).find(({ length }) => length === 1) ?? [];
-    if (found !== undefined) isContinued.add(found);
-    predecessors[thread] = found ?? -1;
-    for (const key of keys) entryOf(byKey, key, () => []).push(thread);
+    for (const { kind, key } of keys) {
+      const earlier = entryOf(byKey, key, () => []);
+      if (kind === 'name' && !earlier.every(hasEnded)) sharedNames.add(key);
+      const canContinue = predecessors[thread] < 0 && kind !== 'assigned' && !sharedNames.has(key);
+      const vacant = canContinue ? earlier.filter((other) => !isContinued.has(other) && hasEnded(other)) : [];
+      // Of several, it is unknown which one has come back. A thread that has only a name, and has finished, was a job.
+      if (vacant.length === 1 && (kind !== 'name' || threads[vacant[0]].replay.ended?.exitCode !== 0)) {
+        predecessors[thread] = vacant[0];
+        isContinued.add(vacant[0]);
+      }
+      if (earlier.push(thread) > maxCandidates) earlier.shift();
+    }
   }
   return threads.map(({ replay }, thread) => {
     const { name, title, addresses, annotations } = replay.node;
-    const isEmpty = name + title === '' && addresses.length + annotations.length === 0 && predecessors[thread] < 0;
-    return isEmpty ? undefined : { name, title, addresses, predecessor: predecessors[thread], annotations };
+    const isEmpty = name + title === '' && addresses.size + annotations.length === 0 && predecessors[thread] < 0;
+    return isEmpty ? undefined : { name, title, addresses: [...addresses.keys()], predecessor: predecessors[thread], annotations };
   });
 }
 
+interface NodeKey {
+  /** `assigned`: a port that the system has chosen. That an earlier thread had it too is chance. */
+  readonly kind: 'declared' | 'address' | 'assigned' | 'name';
+  readonly key: string;
+}
+
 /** What identifies the node of a thread, the most reliable first. A file does not: it also runs for each job, or for each test. */
-function keysOf({ replay, header }: KnownThread): readonly string[] {
+function keysOf({ replay, header }: KnownThread): readonly NodeKey[] {
   const { name, title, addresses } = replay.node;
-  if (name !== '') return [`declared ${name}`];
+  if (name !== '') return [{ kind: 'declared', key: `declared ${name}` }];
   if (replay.activities.testCount > 0) return [];
+  const keys = Array.from(
+    addresses,
+    ([address, isAssigned]): NodeKey => ({ kind: isAssigned ? 'assigned' : 'address', key: `address ${header.name} ${address}` }),
+  );
   const given = header.threadId === 0 ? title : fileName.test(header.name) ? '' : header.name;
-  return [...addresses.map((address) => `address ${header.name} ${address}`), ...(given === '' ? [] : [`name ${given}`])];
+  return given === '' ? keys : [...keys, { kind: 'name', key: `name ${given}` }];
 }
 
 /** One sentence for all threads; none if all annotations were valid. */

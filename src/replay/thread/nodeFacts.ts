@@ -10,12 +10,17 @@ const maxAddresses = 100;
 export class NodeFacts {
   name = '';
   title = '';
-  readonly addresses: string[] = [];
+  /** By address: whether the system has chosen its port. */
+  readonly addresses: Map<string, boolean> = new Map();
   readonly annotations: Annotation[] = [];
+  /** The number of annotations and addresses that were read, kept or not. */
+  size = 0;
   /** The number of malformed annotations, and what was wrong with the first. */
   readonly malformed = { count: 0, problem: '' };
   readonly #state: ThreadTasks;
   readonly #keepsAnnotations: boolean;
+  /** By node: its last state since the last gap. The tracer repeats states in each of its files. */
+  readonly #states = new Map<string, string>();
 
   constructor(state: ThreadTasks, keepsAnnotations: boolean) {
     this.#state = state;
@@ -24,11 +29,16 @@ export class NodeFacts {
 
   /** Returns false if the observation is about something else. */
   take(observation: Observation): boolean {
+    if (observation.kind === 'annotation' || observation.kind === 'listening') this.size++;
     if (observation.kind === 'annotation') this.#annotate(observation);
     else if (observation.kind === 'processTitle') this.title = this.#clean(observation.title);
     else if (observation.kind !== 'listening') return false;
-    else if (this.addresses.length < maxAddresses) this.addresses.push(this.#clean(observation.address));
+    else if (this.addresses.size < maxAddresses) this.addresses.set(this.#clean(observation.address), observation.isAssigned);
     return true;
+  }
+
+  skipGap(): void {
+    this.#states.clear();
   }
 
   #annotate({ step, isThread, id, ownTime, timeNs, source, ...texts }: Observation<'annotation'>): void {
@@ -39,12 +49,16 @@ export class NodeFacts {
       this.malformed.problem ||= text;
     }
     if (step === 'name' || step === 'malformed') return;
+    const node = isThread ? '' : name;
+    if (step === 'state' && this.#states.get(node) === text) return;
+    if (step === 'state') this.#states.set(node, text);
+    if (step === 'down') this.#states.delete(node);
     const { events, stack } = this.#state;
     const isMark = step === 'mark' || step === 'down' || step === 'up' || step === 'partition';
     const label = this.#state.texts.intern(labelOf(step, name, to, text));
     const event = events.add(timeNs, eventCode.mark, stack.task, source, -1, label, isMark ? markCode.nodeMark : markCode.nodeStep);
     const ownNs = ownTime === 0 ? Number.NaN : (ownTime - 1) * 1000;
-    if (this.#keepsAnnotations) this.annotations.push({ step, event, node: isThread ? '' : name, id, to, text, ownNs });
+    if (this.#keepsAnnotations) this.annotations.push({ step, event, node, id, to, text, ownNs });
   }
 
   /** Equal texts then share their memory. */

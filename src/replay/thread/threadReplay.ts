@@ -186,9 +186,8 @@ export class ThreadReplay implements Records {
         (this.#observations?.length ?? 0) +
         texts.strings.length +
         this.messages.size +
-        this.sharing.notifies.length +
-        this.node.annotations.length,
-      objects: definitions + spans + this.ignoredCalls.length + this.childExits.length,
+        this.sharing.notifies.length,
+      objects: definitions + spans + this.ignoredCalls.length + this.childExits.length + this.node.size,
       subjects: groups.own.length + this.spawns.length + this.#alarms + this.activities.testCount,
       threads: this.header === null ? 0 : 1,
     });
@@ -406,6 +405,7 @@ export class ThreadReplay implements Records {
     this.spans.push(createSpan(spanCode.gap, state.nowNs, time, state.texts.intern(text), -1));
     this.activities.skipGap(state.nowNs, time);
     this.messages.forgetLastSend();
+    this.node.skipGap();
     this.pauses.end(state.nowNs);
     state.suspendAll();
     this.counters.resumedNs = time;

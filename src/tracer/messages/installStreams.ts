@@ -9,7 +9,7 @@ import type { MessageRecorder } from './messageRecorder.ts';
 import type { MessageNames } from './names/messageNames.ts';
 import { nameWrite } from './names/nameWrite.ts';
 import { PipeIdentities } from './pipeIdentity.ts';
-import { type Address, formatAddress, tcpIdentity } from './socketIdentity.ts';
+import { tcpIdentity } from './socketIdentity.ts';
 import { type Identity, type Stream, type StreamHandle, Streams } from './streams.ts';
 import { WatchedHttp } from './watchedHttp.ts';
 
@@ -169,7 +169,6 @@ function createPrototypePatcher(dependencies: PatchDependencies): (handle: objec
       patchShutdown(owner, dependencies);
       patchConnect(owner, dependencies);
       patchOpen(owner, dependencies);
-      patchListen(owner, dependencies);
     }
   };
 }
@@ -244,20 +243,6 @@ function patchOpen(owner: object, { streams, pipes, registerPatch }: PatchDepend
       const result = apply(target, handle, args);
       const fd: unknown = args[0];
       if (typeof fd === 'number' && streams.of(handle) !== undefined) guarded(() => pipes.opened(handle, fd));
-      return result;
-    },
-  }));
-}
-
-/** A later thread that listens on the same address is the same node. */
-function patchListen(owner: object, { recorder, registerPatch }: PatchDependencies): void {
-  replaceFunction(owner, 'listen', registerPatch, () => ({
-    apply(target, handle: { getsockname?(into: Address): number }, args) {
-      const result = apply(target, handle, args);
-      const address: Address = {};
-      guarded(() => {
-        if (result === 0 && handle.getsockname?.(address) === 0) recorder.observe('listening', 0, { address: formatAddress(address) });
-      });
       return result;
     },
   }));

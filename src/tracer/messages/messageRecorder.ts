@@ -1,6 +1,5 @@
 // The interfaces that the recording of messages depends on.
 
-import type { FieldsOf, ObservationKind } from '../../model/facts/observations.ts';
 import { codeOf, type Transport, transports } from '../../model/vocabulary.ts';
 import type { Records } from '../../model/wire/records.ts';
 
@@ -24,9 +23,8 @@ export interface MessageRecorder {
   endpoint(transport: number, key: string): number;
   /** Records a sentence about something that is missing from the trace. */
   note(text: string): void;
-  /** The id of a string in this thread's records. */
-  intern(text: string): number;
-  observe<Kind extends ObservationKind>(kind: Kind, site: number, fields: FieldsOf<Kind>, isAtLastReading?: boolean): void;
+  /** See the observation `messageName`. */
+  nameMessage(name: string, end: number): void;
   /** Writes out what is buffered. */
   flush(): void;
 }

@@ -1,5 +1,6 @@
 // Checks a value that the program has published on the channel `trace-concurrency`, without running any of its code.
 
+import { maskUrls } from '../../model/texts/secrets.ts';
 import type { AnnotationStep, NodeState } from '../../model/trace/nodes.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import { util } from '../patching/nodeUtil.ts';
@@ -48,7 +49,7 @@ export function readAnnotation(value: unknown): Published {
     const groups = groupsOf(field('partition'));
     return groups === '' ? malformed('"partition" must be a list of lists of nodes') : make('partition', groups);
   }
-  if (typeof field('mark') === 'string') return make('mark', (field('mark') as string).slice(0, 2 * maxTextLength));
+  if (typeof field('mark') === 'string') return make('mark', maskUrls((field('mark') as string).slice(0, 2 * maxTextLength)));
   return node !== '' && keys(value).length === 1
     ? make('name')
     : malformed('expected node, state, send, receive, dropped, down, partition or mark');

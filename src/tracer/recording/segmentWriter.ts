@@ -29,6 +29,8 @@ const retryBytes = 4 * frameBytes;
 /** Methods throw only if the stack is almost full, and have no effect then. */
 export class SegmentWriter {
   readonly writer: ResumableWriter = new ResumableWriter();
+  /** The number of gaps and new files so far. A reader may lack the records before each. */
+  checkpoints = 0;
   readonly #location: SegmentLocation;
   readonly #mapping: Mapping | undefined;
   readonly #window: FileWindow | undefined;
@@ -277,6 +279,7 @@ export class SegmentWriter {
 
   /** @param all - repeats all definitions: the reader has a new file, or has missed some in an unknown order */
   #writeCheckpoint(time: number, all: boolean): void {
+    this.checkpoints++;
     const counts = { records: this.writer.output.total, lost: this.#losses.lost };
     this.writer.writeCheckpoint(time, counts, all, (textBytes) => this.#ensureRoom(textBytes));
     this.#ensureRoom(0);

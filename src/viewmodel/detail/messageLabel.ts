@@ -22,9 +22,10 @@ function messageText({ trace }: TraceIndex, message: MessageIndex, end: 'sender'
   const name = strings[messages.name[message]];
   if (messages.status[message] > 0) return t('the response {0}', name);
   if (name !== '' && ['http', 'http2'].includes(transports[messages.transport[message]])) return t('the request {0}', name);
-  if (name !== '') return t('the message {0}', name);
   const other = end === 'sender' ? messages.receive : messages.send;
   const otherEnd = other[message] < 0 ? strings[messages.peer[message]] : threadName(trace, threadOfEvent(trace, other[message]));
+  if (name !== '' && other[message] < 0) return t('the message {0}', name);
+  if (name !== '') return end === 'sender' ? t('the message {0} to {1}', name, otherEnd) : t('the message {0} from {1}', name, otherEnd);
   if (otherEnd === '') return t('a message over {0}', transportLabel(messages.transport[message]));
   return end === 'sender' ? t('a message to {0}', otherEnd) : t('a message from {0}', otherEnd);
 }

@@ -1,9 +1,10 @@
 // Counts the messages between threads and untraced peers, and groups them until a small graph can show them.
 
-import { familyKey, familyName, inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
+import { familyKey, familyName, inOrderOfCreation, livesOf, threadName } from '../../analysis/threadNames.ts';
 import { sortTimes } from '../../analysis/time/orderByTime.ts';
 import { grayHue, hueOfThread } from '../../layout/hue.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import { type Matching, transportTraits } from '../../model/kinds/transports.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { EventIndex, LaneIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -17,22 +18,26 @@ import { t } from '../../text/translate.ts';
 interface Flow {
   readonly from: Party;
   readonly to: Party;
+  readonly name: number;
   readonly count: number;
 }
 type Node = Traffic['nodes'][number] & { readonly members: readonly Party[] };
 
 const maxThreadNodes = 6;
 const maxPeerNodes = 4;
+const maxListedNames = 5;
+const maxCountedNames = 100;
 
 /** O(messages log messages), then O(routes × log messages) per range. */
 export function createTraffic(trace: Trace): (range: TimeRange, lanes?: ReadonlySet<LaneIndex>) => Traffic {
   const routes = routesOf(trace);
+  const firstLife = (party: Party): Party => (typeof party === 'string' ? party : livesOf(trace)[party].first);
   return ({ fromNs, toNs }, lanes) => {
     const threads = lanes && new Set<Party | null>(Array.from(lanes, (lane) => trace.lanes[lane]?.thread));
-    const all = routes.flatMap(({ from, to, times }) => {
+    const all = routes.flatMap(({ from, to, name, times }) => {
       if (threads !== undefined && !threads.has(from) && !threads.has(to)) return [];
       const count = countBefore(times.length, (at) => times[at] <= toNs) - countBefore(times.length, (at) => times[at] < fromNs);
-      return count > 0 ? [{ from, to, count }] : [];
+      return count > 0 ? [{ from: firstLife(from), to: to === null ? null : firstLife(to), name, count }] : [];
     });
     const flows = all.filter((flow): flow is Flow => flow.to !== null);
     const nodes = nodesOf(trace, flows);
@@ -42,12 +47,19 @@ export function createTraffic(trace: Trace): (range: TimeRange, lanes?: Readonly
       unreceived: messages - countOf(flows),
       nodes: nodes.map(({ name, hue }) => ({ name, hue })),
       links: linksOf(nodes, flows),
+      names: frequentNames(trace, all),
     };
   };
 }
 
 function countOf(flows: readonly Pick<Flow, 'count'>[]): number {
   return flows.reduce((sum, { count }) => sum + count, 0);
+}
+
+function frequentNames({ strings }: Trace, flows: readonly Pick<Flow, 'name' | 'count'>[]): Traffic['names'] {
+  const named = flows.filter(({ name }) => name !== 0);
+  const counts = Array.from(Map.groupBy(named, ({ name }) => name), ([name, group]) => ({ name: strings[name], count: countOf(group) }));
+  return counts.sort((a, b) => b.count - a.count).slice(0, maxListedNames);
 }
 
 /** Combines the threads of each family if there are too many. */
@@ -102,29 +114,42 @@ interface Route {
   readonly from: Party;
   /** Null for messages that did not arrive. */
   readonly to: Party | null;
+  /** An index into the strings; 0 if the messages have no name, or one of the rarest. */
+  readonly name: number;
   /** Sorted. A message counts at the time of its send, or else of its receive. */
   readonly times: Float64Array;
 }
 
 const withAddresses: readonly Matching[] = ['tcpSockets', 'unixSockets', 'datagrams'];
 
-/** Sorts the messages of a trace by their sender and receiver. O(messages log messages). */
+/** Sorts the messages of a trace by their sender, receiver and name. O(messages log messages). */
 function routesOf(trace: Trace): readonly Route[] {
   const { messages, events } = trace;
   const peerOf = createPeerNames(trace);
   const partyOf = (event: EventIndex, message: MessageIndex): Party => (event < 0 ? peerOf(message) : threadOfEvent(trace, event));
-  const routes = new Map<Party, Map<Party | null, number[]>>();
+  const routes = new Map<Party, Map<Party | null, Map<number, number[]>>>();
+  const counted = countedNames(trace);
   for (let message = 0; message < messages.count; message++) {
     const [send, receive] = [messages.send[message], messages.receive[message]];
     const reason = unmatchedReasons[messages.reason[message]];
     const from = partyOf(send, message);
     const to = receive < 0 && (reason === 'inFlight' || reason === 'closed') ? null : partyOf(receive, message);
-    const ofSender = routes.get(from) ?? routes.set(from, new Map()).get(from)!;
-    (ofSender.get(to) ?? ofSender.set(to, []).get(to)!).push(events.timeNs.at(send < 0 ? receive : send));
+    const ofSender = entryOf(routes, from, () => new Map<Party | null, Map<number, number[]>>());
+    const ofPair = entryOf(ofSender, to, () => new Map<number, number[]>());
+    const name = counted.has(messages.name[message]) ? messages.name[message] : 0;
+    entryOf(ofPair, name, () => []).push(events.timeNs.at(send < 0 ? receive : send));
   }
   return [...routes].flatMap(([from, ofSender]) =>
-    Array.from(ofSender, ([to, times]) => ({ from, to, times: sortTimes(new Float64Array(times)) })),
+    [...ofSender].flatMap(([to, ofPair]) => Array.from(ofPair, ([name, times]) => ({ from, to, name, times: sortTimes(new Float64Array(times)) }))),
   );
+}
+
+/** The most frequent ones of the run. Each adds routes, and requests can have a name each. */
+function countedNames({ messages, strings }: Trace): ReadonlySet<number> {
+  const counts = new Uint32Array(strings.length);
+  const names: number[] = [];
+  for (let message = 0; message < messages.count; message++) if (counts[messages.name[message]]++ === 0) names.push(messages.name[message]);
+  return new Set(names.sort((a, b) => counts[b] - counts[a]).slice(0, maxCountedNames));
 }
 
 /** All clients of a port have one name, because their addresses change with each connection. */

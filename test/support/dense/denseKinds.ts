@@ -2,6 +2,7 @@
 
 import type { ObservationKind } from '../../../src/model/facts/observations.ts';
 import { observationKinds } from '../../../src/model/facts/observations.ts';
+import { type AnnotationStep, annotationSteps } from '../../../src/model/trace/nodes.ts';
 import { codeOf, markKinds, type SpanKind, spanKinds, type Transport, transports } from '../../../src/model/vocabulary.ts';
 import type { RecordName } from '../../../src/model/wire/opcodes.ts';
 import type { RawRecord } from '../fuzz/recordFormat.ts';
@@ -14,13 +15,15 @@ const after = (start: readonly RawRecord[], kind: DenseKind): DenseKind => ({ ..
 const name = (at: number): string => at.toString(36);
 const span = (kind: SpanKind): number => codeOf(spanKinds, kind);
 const endpoint = (transport: Transport, key: string): RawRecord => ['endpoint', codeOf(transports, transport), key];
-const observe = (kind: ObservationKind, at: number, ...values: readonly number[]): RawRecord => [
+const observe = (kind: ObservationKind, at: number, ...values: readonly (number | string)[]): RawRecord => [
   'observation',
   1,
   codeOf(observationKinds, kind),
   at,
   values,
 ];
+const annotate = (step: AnnotationStep, node: string, ...texts: readonly string[]): RawRecord =>
+  observe('annotation', 0, codeOf(annotationSteps, step) + 1, node, 0, ...texts);
 
 const enter: RawRecord = ['enter', 1, site['async function']];
 const promiseEnter: RawRecord = ['promiseEnter', 1, site['async function']];
@@ -190,6 +193,20 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
     races: same(observe('secondAccess', site.access, 1, site.access, 1, site.access, 2)),
     'open handles': each((at) => observe('handlesOpen', site.call, at, 1)),
     obstacles: each((at) => observe('unfinishedWrite', site.call, at)),
+    'messages in one write': {
+      threads: 2,
+      start: (thread) => [...sockets(thread), ...(thread === 0 ? [] : [['read', 1, 1, 0, 1e9] satisfies RawRecord])],
+      repeat: (at, thread) => [thread > 0 ? ['padding'] : at % 65 === 0 ? ['write', 1, 1, at, 65] : observe('messageName', 0, 1, at % 65)],
+    },
+    'names of messages': after(ports(0), {
+      repeat: (at) => [['string', name(at)], ['send', 1, 1, 0, []], observe('messageName', 0, at + 5)],
+    }),
+    'declared nodes': each((at) => annotate('up', name(at))),
+    'states of nodes': each((at) => annotate('state', name(at % 50), `{"a":${at}}`)),
+    'declared messages': each((at) => (at % 2 === 0 ? annotate('send', 'a', name(at), '1', 'b') : annotate('receive', 'b', '', '1'))),
+    'marks of a node': same(annotate('mark', '')),
+    'nodes in partitions': each((at) => annotate('partition', '', JSON.stringify([Array.from({ length: 500 }, (_, node) => at * 500 + node)]))),
+    'restarted nodes': { threads: 'max', repeat: (at) => [observe('listening', 0, name(at))] },
   },
   shared: { 'shared buffers': same(['shared', 8, '']) },
   sharedInMessage: {

@@ -8,15 +8,15 @@ import { MessageNames } from '../../../src/tracer/messages/names/messageNames.ts
 import { nameWrite } from '../../../src/tracer/messages/names/nameWrite.ts';
 import type { Stream } from '../../../src/tracer/messages/streams.ts';
 
-/** Each name with the offset at which its message ends. */
-function namesIn(writes: readonly (string | Buffer)[], start = 0): string[] {
+/** Each name with the offset at which its message ends. A number stands for bytes that were not seen. */
+function namesIn(writes: readonly (string | Buffer | number)[], start = 0): string[] {
   const [found, stream] = [[] as string[], { namedUntil: 0, identity: null } as Stream];
   let [offset, bytes] = [start, 0];
-  const observe = (_: string, __: number, { name, end }: { name: string; end: number }) => found.push(`${name} ${offset + (end || bytes)}`);
-  const names = new MessageNames({ intern: (text: string) => text, observe } as unknown as MessageRecorder);
+  const nameMessage = (name: string, end: number) => found.push(`${name} ${offset + (end || bytes)}`);
+  const names = new MessageNames({ nameMessage } as unknown as MessageRecorder);
   for (const data of writes) {
-    bytes = Buffer.byteLength(data);
-    if (bytes > 0) nameWrite(names, stream, data, false, offset, bytes);
+    bytes = typeof data === 'number' ? data : Buffer.byteLength(data);
+    if (bytes > 0 && typeof data !== 'number') nameWrite(names, stream, data, false, offset, bytes);
     offset += bytes;
   }
   return found;
@@ -69,6 +69,9 @@ describe('in a stream', () => {
     ['{"note":"\\"type\\":\\"quoted\\"","type":3}', ''],
     ['{ "jsonrpc": "2.0", "id": 1, "result": 5 }', 'result'],
     ['["greet","é"]', 'greet'],
+    ['["alice", "bob", "carol"]', ''],
+    ['{"type":"no name","op":"put"}', 'put'],
+    [`{"type":"ghp_${'a'.repeat(36)}"}`, ''],
     ['{"type":"alice@example.com"}', ''],
     ['{"event":"user-48213"}', ''],
     ['{"action":"delete all files"}', ''],
@@ -76,14 +79,25 @@ describe('in a stream', () => {
     expect(namesIn([`${line}\n`])).toEqual(name === '' ? [] : [`${name} ${Buffer.byteLength(line) + 1}`]);
   });
 
-  it('a WebSocket has the events of Socket.IO and messages in several frames, but nothing compressed', () => {
+  it('a WebSocket has the events of Socket.IO and messages in several frames, but no attachments and nothing compressed', () => {
     const frames = [
-      frame(Buffer.from('42/a[b,7["chat message",1]')),
       frame(json({ type: 'hidden' }), 0xc1),
       frame(Buffer.from('{"typ'), 0x01),
       frame(Buffer.from('e":"split"}'), 0x80),
+      frame(Buffer.from('43 apples')),
+      frame(Buffer.from('451-/a[b,7["chat message",1]')),
+      frame(json({ type: 'attachment' }), 0x82),
     ];
-    expect(namesIn([upgrade, ...frames]).map((each) => each.replace(/ \d+$/, ''))).toEqual(['chat message', 'split']);
+    expect(namesIn([upgrade, ...frames]).map((each) => each.replace(/ \d+$/, ''))).toEqual(['split', 'chat message']);
+  });
+
+  it('lines have names again after bytes that were not seen, from the next line end on', () => {
+    expect(namesIn(['{"type":"a"}\n', 7, '{"type":"inner"}', '{"type":"inner"}}\n{"type":"b"}\n'])).toEqual(['a 13', 'b 67']);
+  });
+
+  it('the rest of a write with very many messages has no names', () => {
+    const found = namesIn([`${'{"type":"a"}\n'.repeat(100)}{"type"`, ':"b"}\n']);
+    expect(found.slice(63)).toEqual(['a 832', 'b 1313']);
   });
 
   it('other protocols, bodies of HTTP, and bytes after a part that was not seen have no names', () => {
@@ -102,6 +116,23 @@ describe('in a value', () => {
     expect(
       [withGetter, proxy, Object.create({ type: 'inherited' }), ['first', 'second'], 'text'].map((each) => names().ofValue(each)),
     ).toEqual(['plain', '', '', 'first', '']);
+  });
+
+  it('a call of Comlink has the name of its function, and a list of texts has none', () => {
+    const messages = [
+      { id: 'a', type: 'APPLY', path: ['math', 'add'] },
+      { id: 'a', type: 'RAW', value: 1 },
+      { id: 'a', type: 'HANDLER', name: 'throw', value: {} },
+      { type: 'RAW', value: 1 },
+      ['alice', 'bob', 'carol'],
+    ];
+    expect(messages.map((each) => names().ofValue(each))).toEqual(['add', 'result', 'error', 'RAW', '']);
+  });
+
+  it('leaves the last match of regular expressions alone', () => {
+    /mine/.test('mine');
+    const seen = [names().ofValue({ type: 'appendEntriesReply' }), RegExp.lastMatch];
+    expect(seen).toEqual(['appendEntriesReply', 'mine']);
   });
 
   it('a field with many values holds data, so the next field names the message', () => {

@@ -15,18 +15,20 @@ import { graphWidth, labelPoint, layoutTraffic, nodeSize, type TrafficLayout } f
 const maxLabeledLinks = 7;
 
 export function trafficSection(traffic: Traffic): HTMLElement {
-  const { messages, unreceived, nodes, links } = traffic;
+  const { messages, unreceived, nodes, links, names } = traffic;
   const inner = links.filter(({ a, b }) => a === b);
   const outer = links.filter(({ a, b }) => a !== b).sort((x, y) => y.forward + y.back - x.forward - x.back);
   const count = (value: number): string => translateCount(value, 'message', 'messages');
   const line = (from: number, to: number, value: number): HTMLElement | null =>
     value === 0 ? null : element('li', {}, t('{0} from {1} to {2}', count(value), nodes[from].name, nodes[to].name));
   const list = element('ul', {}, ...outer.flatMap(({ a, b, forward, back }) => [line(a, b, forward), line(b, a, back)]));
+  const frequent = names.map((each) => `${each.name} ×${formatCount(each.count)}`).join(', ');
   return section(
     t('Who talked to whom'),
     count(messages),
     outer.length === 0 ? null : graphOf({ ...traffic, links: outer }),
     ...inner.map(({ a, forward }) => element('p', { class: 'dim' }, t('{0} within {1}', count(forward), nodes[a].name))),
+    names.length === 0 ? null : element('p', { class: 'dim' }, t('Frequent names: {0}', frequent)),
     unreceived === 0 ? null : element('p', { class: 'dim' }, t('{0} not received', count(unreceived))),
     outer.length === 0 ? null : disclosure('traffic', t('Show as a list'), list),
   );

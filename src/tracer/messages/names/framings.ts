@@ -1,7 +1,8 @@
 // Finds where the messages in the bytes of a stream end, and keeps the start of each for its name.
 
+import { maxNamesPerWrite } from '../../../model/trace/nodes.ts';
 import type { MessageNames } from './messageNames.ts';
-import { endsJson, nameInClone, nameInFrame, nameInJson, startsJson } from './serializedNames.ts';
+import { endsJson, nameInClone, nameInJson, nameInSocketIo, startsJson } from './serializedNames.ts';
 
 /** Each unit of a string is one byte. */
 export type Chunk = string | Uint8Array;
@@ -14,7 +15,13 @@ type Protocol = 'lines' | 'bigEndian' | 'littleEndian' | 'contentLength' | 'upgr
 const headBytes = 256;
 const maxTextBytes = 16_384;
 const newline = 0x0a;
+// Captured at startup, because the program may replace them.
 const { fromCharCode } = String;
+const indexInText: (text: string, part: string, from: number) => number = Function.prototype.call.bind(String.prototype.indexOf);
+const sliceText: (text: string, start: number, end: number) => string = Function.prototype.call.bind(String.prototype.slice);
+const writeText: (into: Uint8Array, text: string, at: number, maxBytes: number) => number = Function.prototype.call.bind(Buffer.prototype.latin1Write);
+const { alloc } = Buffer;
+const indexInBytes: (bytes: Uint8Array, byte: number, from: number) => number = Function.prototype.call.bind(Buffer.prototype.indexOf);
 
 /** The state of one direction of a stream. The first bytes decide its protocol. */
 export class Framing {
@@ -33,6 +40,10 @@ export class Framing {
   #line = '';
   #isWebSocket = false;
   #lastByte = 0;
+  /** Whether the start of the current line was not seen. */
+  #isPartial = false;
+  #isSocketIo = false;
+  #endsInWrite = 0;
 
   constructor(names: MessageNames) {
     this.#names = names;
@@ -43,8 +54,15 @@ export class Framing {
     return this.#part === 'unknown';
   }
 
+  /** To be called after bytes that were not seen. Only lines can be found again, from the next line end on. */
+  skip(): void {
+    if (this.#protocol === 'lines') this.#isPartial = true;
+    else this.#part = 'unknown';
+  }
+
   /** Records the names of the messages that end in a chunk. `offset`: of the chunk in its write, which has `total` bytes. */
   read(chunk: Chunk, offset: number, total: number): void {
+    if (offset === 0) this.#endsInWrite = 0;
     for (let at = 0; at < chunk.length && this.#part !== 'unknown'; ) {
       if (this.#part === 'line') at = this.#readLine(chunk, at);
       else if (this.#part === 'body') at = this.#readBody(chunk, at);
@@ -57,7 +75,7 @@ export class Framing {
   }
 
   #readLine(chunk: Chunk, at: number): number {
-    const found = typeof chunk === 'string' ? chunk.indexOf('\n', at) : chunk.indexOf(newline, at);
+    const found = typeof chunk === 'string' ? indexInText(chunk, '\n', at) : indexInBytes(chunk, newline, at);
     const end = found < 0 ? chunk.length : found + 1;
     this.#keep(chunk, at, end);
     this.#lastByte = byteAt(chunk, end - 1);
@@ -73,11 +91,17 @@ export class Framing {
   }
 
   #keep(chunk: Chunk, start: number, end: number): void {
-    this.#head ??= new Uint8Array(headBytes);
+    // The head of a message that continues in the next write is needed there.
+    if (this.#endsInWrite >= maxNamesPerWrite && this.#protocol === 'lines' && end < chunk.length) return;
+    this.#head ??= alloc(headBytes);
     const head = this.#head;
     const header = this.#header;
     const mask = this.#protocol === 'websocket' && header[1]! >= 0x80 ? header.length - 4 : -1;
     let length = this.#headLength;
+    if (mask < 0 && typeof chunk === 'string') {
+      this.#headLength += writeText(head, start === 0 && end === chunk.length ? chunk : sliceText(chunk, start, end), length, headBytes - length);
+      return;
+    }
     for (let at = start; at < end && length < headBytes; at++)
       head[length++] = byteAt(chunk, at) ^ (mask < 0 ? 0 : header[mask + ((this.#seen + at - start) & 3)]!);
     this.#headLength = length;
@@ -86,16 +110,26 @@ export class Framing {
   #endMessage(end: number): void {
     const head = this.#head;
     const length = this.#headLength;
-    const first = this.#header[0]!;
     const isWebSocket = this.#protocol === 'websocket';
-    this.#header.length = this.#seen = this.#lastByte = 0;
+    const first = isWebSocket ? this.#header[0]! : 0;
+    const isPartial = this.#isPartial;
+    this.#isPartial &&= this.#lastByte !== newline;
+    this.#seen = this.#lastByte = 0;
+    if (this.#header.length > 0) this.#header.length = 0;
     this.#part = this.#protocol === 'lines' ? 'line' : this.#protocol === 'contentLength' ? 'text' : 'header';
     // A further frame of the message follows.
     if (isWebSocket && first < 0x80) return;
     this.#headLength = 0;
-    if (head === undefined || length === 0 || (isWebSocket && (this.#isCompressed || (first & 8) !== 0))) return;
-    const find = isWebSocket ? nameInFrame : head[0] === 0xff ? nameInClone : nameInJson;
-    this.#names.record(find(head, length, this.#names), end);
+    if (++this.#endsInWrite > maxNamesPerWrite) return;
+    if (head === undefined || length === 0 || isPartial || (isWebSocket && (this.#isCompressed || (first & 8) !== 0))) return;
+    this.#names.record(isWebSocket ? this.#nameInFrame(head, length) : (head[0] === 0xff ? nameInClone : nameInJson)(head, length, this.#names), end);
+  }
+
+  /** The other frames of Socket.IO are attachments, which are data. */
+  #nameInFrame(head: Uint8Array, length: number): string {
+    const name = nameInSocketIo(head, length, this.#names);
+    this.#isSocketIo ||= name !== undefined;
+    return name ?? (this.#isSocketIo ? '' : nameInJson(head, length, this.#names));
   }
 
   #readHeader(byte: number): void {
@@ -145,6 +179,7 @@ export class Framing {
     if (byte !== newline) return;
     const line = this.#line;
     this.#line = '';
+    if (line.startsWith('http/') && !line.startsWith('101', 8)) this.#part = 'unknown';
     this.#isWebSocket ||= line === 'upgrade:websocket';
     if (line.startsWith('content-length:')) this.#left = Number(line.slice(15));
     if (line !== '') return;

@@ -6,19 +6,23 @@ import type { MessageNames } from './messageNames.ts';
 
 const encode: (text: string) => Uint8Array = TextEncoder.prototype.encode.bind(new TextEncoder());
 const { byteLength } = Buffer;
+const { isArray } = Array;
 
 /** `data`: a string, a buffer, or the chunks of `writev`. `start`, `bytes`: its place in the stream. */
 export function nameWrite(names: MessageNames, stream: Stream, data: unknown, areBuffers: boolean, start: number, bytes: number): void {
+  // A server accepts a WebSocket without a response of `node:http`.
+  if (stream.framing === undefined && (stream.httpMessage as { statusCode?: number } | undefined)?.statusCode !== undefined) stream.framing = null;
   if (stream.framing === null) return;
   // After bytes that were not seen, only an IPC channel is known to be at the start of a message.
   const isInStep = start === stream.namedUntil;
-  if (!isInStep || stream.framing === undefined)
-    stream.framing = isInStep || stream.identity?.transport === 'ipc' ? new Framing(names) : null;
+  if (stream.identity?.transport === 'ipc' && !isInStep) stream.framing = new Framing(names);
+  else if (stream.framing === undefined) stream.framing = isInStep ? new Framing(names) : null;
+  else if (!isInStep) stream.framing.skip();
   const { framing } = stream;
   stream.namedUntil = start + bytes;
   if (framing === null) return;
   let offset = 0;
-  if (!Array.isArray(data)) offset = read(framing, data as Chunk, 0, bytes);
+  if (!isArray(data)) offset = read(framing, data as Chunk, 0, bytes);
   else for (let at = 0; at < data.length; at += areBuffers ? 1 : 2) offset = read(framing, data[at], offset, bytes);
   // A string may have had another encoding than UTF-8.
   if (framing.isUnknown || offset !== bytes) stream.framing = null;

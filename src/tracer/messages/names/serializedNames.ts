@@ -1,6 +1,7 @@
 // Finds the name in the first bytes of a serialized message: JSON, a packet of Socket.IO, or the format of V8.
 
-import { firstElement, type MessageNames, maxNameLength, nameFields } from './messageNames.ts';
+import { maxNameLength } from '../../../model/trace/nodes.ts';
+import { firstElement, type MessageNames, nameFields, socketIoEvent, textsOfList } from './messageNames.ts';
 
 const quote = 0x22;
 const backslash = 0x5c;
@@ -25,48 +26,66 @@ export function endsJson(byte: number): boolean {
 /** `length`: of the part of `head` that is known. Only fields at the top level count. Empty if there is no name. */
 export function nameInJson(head: Uint8Array, length: number, names: MessageNames): string {
   if (length === 0 || !startsJson(head[0]!)) return '';
-  if (head[0] === openBracket) return firstText(head, 1, length, names, false);
-  const values: (string | undefined)[] = [];
+  if (head[0] === openBracket) return nameInArray(head, length, names);
+  const values = noValues();
   let isRpc = false;
   let answer = '';
-  for (let at = 1, depth = 1; at < length && depth > 0 && values[0] === undefined; at++) {
+  for (let at = 1, depth = 1; at < length && depth > 0; at++) {
     const byte = head[at]!;
     if (startsJson(byte)) depth++;
     else if (endsJson(byte)) depth--;
     if (byte !== quote) continue;
     const start = at + 1;
     at = endOfText(head, start, length);
+    if (depth > 1) continue;
     const next = skipSpaces(head, at + 1, length);
-    if (depth > 1 || next >= length || head[next] !== colon) continue;
+    if (next >= length || head[next] !== colon) continue;
     const field = fieldAt(head, start, at);
-    if (field >= 0) values[field] = quotedAt(head, next + 1, length) || undefined;
+    if (field >= 0) values[field] = quotedAt(head, next + 1, length);
     else if (equals(head, start, at, 'jsonrpc')) isRpc = true;
     else if (equals(head, start, at, 'result')) answer = 'result';
     else if (equals(head, start, at, 'error')) answer = 'error';
+    if (field === 0 && names.accepts(0, values[0]!)) return values[0]!;
   }
   return firstAccepted(values, names) || (isRpc ? answer : '');
 }
 
-/** Also reads the events of Socket.IO, such as `42/admin,7["chat message",…]`, and their acknowledgements. */
-export function nameInFrame(head: Uint8Array, length: number, names: MessageNames): string {
-  if (length < 3 || head[0] !== 0x34) return nameInJson(head, length, names);
-  if (head[1] === 0x33 || head[1] === 0x36) return 'ack';
-  if (head[1] !== 0x32 && head[1] !== 0x35) return '';
-  let at = 2;
-  while (at < length && head[at] !== openBracket && head[at] !== slash) at++;
-  if (head[at] === slash) while (at < length && head[at] !== comma) at++;
-  while (at < length && head[at] !== openBracket) at++;
-  return firstText(head, at + 1, length, names, true);
+function nameInArray(head: Uint8Array, length: number, names: MessageNames): string {
+  let texts = 0;
+  for (let at = skipSpaces(head, 1, length); at < length && head[at] === quote; ) {
+    if (++texts === textsOfList) return '';
+    at = skipSpaces(head, endOfText(head, at + 1, length) + 1, length);
+    if (at >= length || head[at] !== comma) break;
+    at = skipSpaces(head, at + 1, length);
+  }
+  return firstText(head, 1, length, names, firstElement);
+}
+
+/** An event such as `42/admin,7["chat message",…]`, or an acknowledgement. Undefined if it is neither. */
+export function nameInSocketIo(head: Uint8Array, length: number, names: MessageNames): string | undefined {
+  const type = length > 3 && head[0] === 0x34 ? fromCharCode(head[1]!) : '';
+  const hasAttachments = type === '5' || type === '6';
+  if (type !== '2' && type !== '3' && !hasAttachments) return undefined;
+  let at = hasAttachments ? skipDigits(head, 2, length) + 1 : 2;
+  if (head[at] === slash) {
+    while (at < length && head[at] !== comma) at++;
+    at++;
+  }
+  at = skipDigits(head, at, length);
+  if (at >= length || head[at] !== openBracket) return undefined;
+  return type === '3' || type === '6' ? 'ack' : firstText(head, at + 1, length, names, socketIoEvent);
 }
 
 /** The format of `serialization: 'advanced'`. Reads the fields up to the first one that is not a scalar. */
 export function nameInClone(head: Uint8Array, length: number, names: MessageNames): string {
   // After the version: `A` and a length for an array, `o` for an object.
   if (head[2] === 0x41 && head[3]! < 0x80) {
-    const first = clonedText(head, 4, length);
+    let texts = 0;
+    for (let at = 4; texts < textsOfList && at < length && head[at] === quote; at = skipScalar(head, at, length)) texts++;
+    const first = texts < textsOfList ? clonedText(head, 4, length) : '';
     return names.accepts(firstElement, first) ? first : '';
   }
-  const values: (string | undefined)[] = [];
+  const values = noValues();
   for (let at = 3; head[2] === 0x6f && at + 1 < length && head[at] === quote; ) {
     const value = at + 2 + head[at + 1]!;
     const field = fieldAt(head, at + 2, value);
@@ -93,14 +112,19 @@ function skipScalar(head: Uint8Array, at: number, length: number): number {
   return end + 1;
 }
 
-function firstAccepted(values: readonly (string | undefined)[], names: MessageNames): string {
-  for (let field = 0; field < values.length; field++) if (names.accepts(field, values[field] ?? '')) return values[field]!;
+/** One for each of `nameFields`. */
+function noValues(): string[] {
+  return ['', '', '', '', '', '', ''];
+}
+
+function firstAccepted(values: readonly string[], names: MessageNames): string {
+  for (let field = 0; field < values.length; field++) if (values[field] !== '' && names.accepts(field, values[field]!)) return values[field]!;
   return '';
 }
 
-function firstText(head: Uint8Array, at: number, length: number, names: MessageNames, allowsSpaces: boolean): string {
+function firstText(head: Uint8Array, at: number, length: number, names: MessageNames, field: number): string {
   const text = quotedAt(head, at, length);
-  return names.accepts(firstElement, text, allowsSpaces) ? text : '';
+  return names.accepts(field, text) ? text : '';
 }
 
 /** Empty unless a short, complete string follows. */
@@ -129,8 +153,14 @@ function skipSpaces(head: Uint8Array, start: number, length: number): number {
   return at;
 }
 
+function skipDigits(head: Uint8Array, start: number, length: number): number {
+  let at = start;
+  while (at < length && head[at]! >= 0x30 && head[at]! <= 0x39) at++;
+  return at;
+}
+
 function fieldAt(head: Uint8Array, start: number, end: number): number {
-  for (let field = 0; field < firstElement; field++) if (equals(head, start, end, nameFields[field]!)) return field;
+  for (let field = 0; field < nameFields.length; field++) if (equals(head, start, end, nameFields[field]!)) return field;
   return -1;
 }
 

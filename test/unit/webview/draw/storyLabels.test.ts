@@ -34,7 +34,7 @@ it.each([
 it.each([3, 4, 5, 6])('no node of a ring of %i covers the count of a link', (length) => {
   const nodes = Array.from({ length }, () => ({ name: '', hue: 0 }));
   const links = nodes.flatMap((_, b) => nodes.slice(0, b).map((_, a) => ({ a, b, forward: 1, back: 0 })));
-  const traffic: Traffic = { nodes, links, messages: links.length, unreceived: 0 };
+  const traffic: Traffic = { nodes, links, messages: links.length, unreceived: 0, names: [] };
   const layout = layoutTraffic(traffic);
   const covered = links.filter(({ a, b }) => {
     const label = labelPoint(layout, a, b);

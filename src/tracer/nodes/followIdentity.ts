@@ -1,0 +1,54 @@
+// Records what tells that a later thread is the same node: the addresses of its servers, and the title of its process.
+
+import { isMainThread } from 'node:worker_threads';
+import type { FieldsOf } from '../../model/facts/observations.ts';
+import { maskText } from '../../model/texts/secrets.ts';
+import { subscribe } from '../messages/httpNames.ts';
+import { type Address, formatAddress } from '../messages/socketIdentity.ts';
+import { dataProperty } from '../messages/transferList.ts';
+import type { Recorder } from '../recorder.ts';
+
+const maxTitleLength = 40;
+const maxAddresses = 100;
+
+interface ServerHandle {
+  /** Missing in a worker of a cluster, whose handle only stands for that of the primary. */
+  readonly fd?: number;
+  getsockname?(into: Address): number;
+}
+
+/** Returns a function that records a change of the title, and repeats what a reader may lack. */
+export function followIdentity(recorder: Recorder, recordsTitle: boolean): () => void {
+  const addresses: FieldsOf<'listening'>[] = [];
+  const withOwnPort = new WeakSet<object>();
+  subscribe('tracing:net.server.listen:asyncStart', ({ server, options }) => {
+    const port = dataProperty(options, 'port');
+    if (port && port !== '0') withOwnPort.add(server as object);
+    else withOwnPort.delete(server as object);
+  });
+  subscribe('tracing:net.server.listen:asyncEnd', ({ server }) => {
+    if (addresses.length === maxAddresses) return;
+    const path = dataProperty(server, '_pipeName');
+    const handle = dataProperty(server, '_handle') as ServerHandle;
+    const bound: Address = {};
+    if (typeof path !== 'string') handle.getsockname?.(bound);
+    const isAssigned = bound.port !== undefined && handle.fd !== undefined && !withOwnPort.has(server as object);
+    const address = typeof path === 'string' ? path : bound.port === undefined ? '' : formatAddress(bound);
+    if (address === '') return;
+    addresses[addresses.length] = { address, isAssigned };
+    recorder.observe('listening', 0, { address, isAssigned });
+  });
+
+  const initialTitle = process.title;
+  let title: unknown = initialTitle;
+  let { checkpoints } = recorder;
+  return () => {
+    const isRepeated = checkpoints !== recorder.checkpoints;
+    ({ checkpoints } = recorder);
+    for (let at = 0; isRepeated && at < addresses.length; at++) recorder.observe('listening', 0, addresses[at]!);
+    const before = isRepeated ? initialTitle : title;
+    if (recordsTitle && isMainThread) title = dataProperty(process, 'title');
+    if (title !== before && typeof title === 'string' && title.length <= maxTitleLength)
+      recorder.observe('processTitle', 0, { title: maskText(title) });
+  };
+}

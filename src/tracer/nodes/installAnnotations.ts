@@ -1,0 +1,80 @@
+// Records the annotations that the program publishes. See docs/nodes.md.
+
+import type { NodeState } from '../../model/trace/nodes.ts';
+import { subscribe } from '../messages/httpNames.ts';
+import { dataProperty } from '../messages/transferList.ts';
+import type { Recorder } from '../recorder.ts';
+import { malformed, maxStateFields, type Published, readAnnotation } from './readAnnotation.ts';
+
+const { assign, create, keys } = Object;
+const { stringify } = JSON;
+const maxStates = 10_000;
+const maxStateLength = 4000;
+/** With more, the repetition could cause the next gap. Each state is then repeated when it is published again. */
+const maxRepeatedStates = 100;
+
+interface RecordedState {
+  readonly values: NodeState;
+  /** Has all fields, so that a gap loses none. */
+  readonly json: string;
+  readonly site: number;
+  /** See `Recorder.checkpoints`. */
+  checkpoints: number;
+}
+
+/** `siteOf`: the line of the running code, at a limited cost for each key. Returns a function that repeats what a reader may lack. */
+export function installAnnotations(recorder: Recorder, siteOf: (key: string) => number): () => void {
+  let ownName = '';
+  let ownTime = 0;
+  /** By node. The key of the thread's own one is empty. */
+  const states = new Map<string, RecordedState>();
+
+  function record({ step, node, text, id, to }: Omit<Published, 'state'>, site: number): void {
+    recorder.observe('annotation', site, { step, node: node || ownName, isThread: node === '' || node === ownName, text, id, to, ownTime });
+    recorder.requestFlush();
+  }
+
+  function recordState(node: string, state: RecordedState): void {
+    state.checkpoints = recorder.checkpoints;
+    record({ step: 'state', node, text: state.json, id: '', to: '' }, state.site);
+  }
+
+  /** Returns what is wrong with the changes; empty if nothing is. */
+  function update(node: string, changes: NodeState): string {
+    const before = states.get(node);
+    if (before === undefined && states.size === maxStates) return `up to ${maxStates} nodes of a thread can have a state`;
+    const values: NodeState = assign(create(null), before?.values, changes);
+    if (keys(values).length > maxStateFields) return `a node can have up to ${maxStateFields} fields in its state`;
+    const json = stringify(values);
+    if (json.length > maxStateLength) return `a state can have up to ${maxStateLength} characters as JSON`;
+    if (json === before?.json && before.checkpoints === recorder.checkpoints) return '';
+    // The first field is the one that the diagram shows, so its changes get a line also among many others.
+    const state = { values, json, site: siteOf(`${node} ${json.slice(0, 24)}`), checkpoints: 0 };
+    states.set(node, state);
+    recordState(node, state);
+    return '';
+  }
+
+  subscribe('trace-concurrency', (value) => {
+    const published = readAnnotation(value);
+    const timeMs = dataProperty(value, 'timeMs');
+    ownTime = typeof timeMs === 'number' && timeMs >= 0 && timeMs < 4e12 ? Math.round(timeMs * 1000) + 1 : 0;
+    if (published.step === 'name') ownName = published.node;
+    const key = published.node === ownName ? '' : published.node;
+    if (published.step === 'down') states.delete(key);
+    if (published.state === undefined) return record(published, siteOf(`${published.step} ${published.text}`));
+    const problem = update(key, published.state);
+    if (problem !== '') record(malformed(problem), 0);
+  });
+
+  let { checkpoints } = recorder;
+  return () => {
+    if (checkpoints === recorder.checkpoints) return;
+    ({ checkpoints } = recorder);
+    if (ownName !== '') record({ step: 'name', node: ownName, text: '', id: '', to: '' }, 0);
+    if (states.size > maxRepeatedStates) return;
+    states.forEach((state, node) => {
+      if (state.checkpoints !== checkpoints) recordState(node, state);
+    });
+  };
+}
