@@ -51,7 +51,12 @@ it.each(onlyThorough('--keep=1s'))('with %s, a node keeps the name, address and 
   const ended = await record([keep, 'expiring.mjs'], { node: process.execPath, cwd });
   const { header, threads } = loadTrace(ended.trace).trace;
   expect(header.gaps).toHaveLength(1);
-  expect(threads[0].node).toMatchObject({ name: 'boss', title: 'first', addresses: [expect.any(String)], annotations: [{ text: '{"term":1}' }] });
+  expect(threads[0].node).toMatchObject({
+    name: 'boss',
+    title: 'first',
+    addresses: [expect.any(String)],
+    annotations: [{ text: '{"term":1}' }],
+  });
 });
 
 it('a state is recorded when it changes, marks have their lines, and malformed annotations are counted', () => {

@@ -59,7 +59,23 @@ export function collectSteps(run: Run, identities: Identities, usesNames: boolea
     const { task, thread, wait, position, hasHappened } = at;
     const { key, label } = keys.addStep(action, task, thread, hasHappened ? events.timeNs.at(position) : trace.header.durationNs);
     const cause = causeIndex < 0 ? null : steps[causeIndex];
-    const step = { run, kind, name, messageName, source, key, label, task, thread, wait, position, hasHappened, cause, effect: null, twin: null };
+    const step = {
+      run,
+      kind,
+      name,
+      messageName,
+      source,
+      key,
+      label,
+      task,
+      thread,
+      wait,
+      position,
+      hasHappened,
+      cause,
+      effect: null,
+      twin: null,
+    };
     const isEffect = kind === 'resume' || kind === 'reaction' || kind === 'response' || cause?.kind === 'request';
     if (cause !== null && hasHappened && isEffect) cause.effect ??= step;
     return steps.push(step) - 1;
@@ -85,7 +101,8 @@ export function collectSteps(run: Run, identities: Identities, usesNames: boolea
     const actions = names?.map((name) => actionOfReceive(trace, event, threads, name)) ?? [actionOf(event, thread, wait)];
     let added = latest;
     for (const action of actions)
-      if (action !== null && steps.length < maxSteps) added = add(action, { task, thread, wait, position: event, hasHappened: true }, latest);
+      if (action !== null && steps.length < maxSteps)
+        added = add(action, { task, thread, wait, position: event, hasHappened: true }, latest);
     stepOfEvent[event] = kind === 'mark' ? latest : added;
     if (task >= 0) stepOfTask[task] = stepOfEvent[event];
   }

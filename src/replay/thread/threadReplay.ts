@@ -182,11 +182,7 @@ export class ThreadReplay implements Records {
     return costOfRows({
       points: events.length + promises.length,
       intervals: tasks.length + slices.added + waits.added,
-      entries:
-        (this.#observations?.length ?? 0) +
-        texts.strings.length +
-        this.messages.size +
-        this.sharing.notifies.length,
+      entries: (this.#observations?.length ?? 0) + texts.strings.length + this.messages.size + this.sharing.notifies.length,
       objects: definitions + spans + this.ignoredCalls.length + this.childExits.length + this.node.size,
       subjects: groups.own.length + this.spawns.length + this.#alarms + this.activities.testCount,
       threads: this.header === null ? 0 : 1,

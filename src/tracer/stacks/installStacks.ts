@@ -65,11 +65,14 @@ export function installStacks(dependencies: StackDependencies): StackRecords | u
 
 /** Further keys share one budget. */
 const maxBudgets = 200;
+/** Further budgets are smaller, because many keys usually contain ids. */
+const maxLargeBudgets = 30;
 
 function followCallers(stacks: UserStacks): StackRecords['currentSite'] {
   const captures = new Map([['', stacks.createCapture()]]);
   return (key) => {
-    if (!captures.has(key) && captures.size < maxBudgets) captures.set(key, stacks.createCapture(10, 250e6));
+    if (!captures.has(key) && captures.size < maxBudgets)
+      captures.set(key, captures.size <= maxLargeBudgets ? stacks.createCapture(10, 250e6) : stacks.createCapture(2, 2e9));
     return stacks.siteOf((captures.get(key) ?? captures.get('')!)()?.[0]);
   };
 }

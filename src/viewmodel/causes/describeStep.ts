@@ -18,6 +18,7 @@ import { formatCount, formatDuration, formatInstant } from '../../text/format.ts
 import { t } from '../../text/translate.ts';
 import { sourceOfEvent, sourceOrTask } from '../detail/description.ts';
 import { eventPhrases } from '../detail/history.ts';
+import { receivedMessage } from '../detail/messageLabel.ts';
 import { waitTargetPhrases } from '../detail/waitTarget.ts';
 import { eventKindLabel } from '../kindLabels.ts';
 import { messageTitle, plainText, taskTitle } from '../labels.ts';
@@ -90,12 +91,12 @@ function codeName(index: TraceIndex, slice: SliceIndex): string {
 
 function wordEvent(index: TraceIndex, event: EventIndex): Wording {
   const { trace, messages } = index;
-  const message = messages.sentBy(event)[0] ?? messages.receivedBy(event)[0];
+  const message = messages.sentBy(event)[0] ?? receivedMessage(index, event);
   const isMark = eventKinds[trace.events.kind[event]] === 'mark';
   return {
     text: isMark ? `${eventKindLabel(trace, event)}: ${trace.strings[trace.events.name[event]]}` : plainText(eventPhrases(index, event)),
     source: sourceOfEvent(trace, event),
-    select: message === undefined ? { kind: 'event', index: event } : { kind: 'message', index: message },
+    select: message < 0 ? { kind: 'event', index: event } : { kind: 'message', index: message },
   };
 }
 

@@ -15,7 +15,7 @@ import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { otherThread, sourcePhrases, taskPhrase, taskTitle } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
-import { messagePhrase } from './messageLabel.ts';
+import { messagePhrase, receivedMessage } from './messageLabel.ts';
 import { waitTargetPhrases } from './waitTarget.ts';
 
 type History = Detail['history'];
@@ -132,7 +132,7 @@ export function eventPhrases(index: TraceIndex, event: EventIndex, sent: number 
   const task = events.task[event];
   const subject: Phrase = task >= 0 ? taskPhrase(index, task) : { text: t('the runtime') };
   const name = strings[events.name[event]];
-  const message = sent >= 0 ? sent : (index.messages.receivedBy(event)[0] ?? -1);
+  const message = sent >= 0 ? sent : receivedMessage(index, event);
   const what: Phrase =
     message >= 0 ? messagePhrase(index, message, sent >= 0 ? 'sender' : 'receiver') : { text: name === '' ? t('a message') : name };
   switch (eventKinds[events.kind[event]]) {

@@ -2,7 +2,7 @@
 
 import { threadName } from '../../analysis/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { MessageIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { codeOf, transports } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
@@ -10,6 +10,12 @@ import { t } from '../../text/translate.ts';
 import { transportLabel } from '../labels.ts';
 
 const atomics = codeOf(transports, 'atomics');
+
+/** The message that stands for a receive; −1 if it has none. Of several in one read, the last one with a name, which is nearest to its cause. */
+export function receivedMessage({ trace, messages }: TraceIndex, event: EventIndex): MessageIndex {
+  const received = messages.receivedBy(event);
+  return received.findLast((message) => trace.messages.name[message] !== 0) ?? received[0] ?? -1;
+}
 
 /** `end` is the point of view. */
 export function messagePhrase(index: TraceIndex, message: MessageIndex, end: 'sender' | 'receiver'): Phrase {

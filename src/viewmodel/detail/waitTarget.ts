@@ -13,7 +13,7 @@ import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
-import { messagePhrase } from './messageLabel.ts';
+import { messagePhrase, receivedMessage } from './messageLabel.ts';
 
 const abort = codeOf(eventKinds, 'abort');
 const receive = codeOf(eventKinds, 'receive');
@@ -76,7 +76,7 @@ function messageThatWoke(index: TraceIndex, wait: WaitIndex): number {
   for (const hop of findWaitCauses(trace, wait)) {
     if (hop.kind === 'wait') continue;
     if (hop.timeNs < trace.waits.startNs.at(wait)) return -1;
-    if (trace.events.kind[hop.event] === receive) return index.messages.receivedBy(hop.event)[0] ?? -1;
+    if (trace.events.kind[hop.event] === receive) return receivedMessage(index, hop.event);
   }
   return -1;
 }

@@ -58,7 +58,10 @@ function countOf(flows: readonly Pick<Flow, 'count'>[]): number {
 
 function frequentNames({ strings }: Trace, flows: readonly Pick<Flow, 'name' | 'count'>[]): Traffic['names'] {
   const named = flows.filter(({ name }) => name !== 0);
-  const counts = Array.from(Map.groupBy(named, ({ name }) => name), ([name, group]) => ({ name: strings[name], count: countOf(group) }));
+  const counts = Array.from(
+    Map.groupBy(named, ({ name }) => name),
+    ([name, group]) => ({ name: strings[name], count: countOf(group) }),
+  );
   return counts.sort((a, b) => b.count - a.count).slice(0, maxListedNames);
 }
 
@@ -140,7 +143,9 @@ function routesOf(trace: Trace): readonly Route[] {
     entryOf(ofPair, name, () => []).push(events.timeNs.at(send < 0 ? receive : send));
   }
   return [...routes].flatMap(([from, ofSender]) =>
-    [...ofSender].flatMap(([to, ofPair]) => Array.from(ofPair, ([name, times]) => ({ from, to, name, times: sortTimes(new Float64Array(times)) }))),
+    [...ofSender].flatMap(([to, ofPair]) =>
+      Array.from(ofPair, ([name, times]) => ({ from, to, name, times: sortTimes(new Float64Array(times)) })),
+    ),
   );
 }
 

@@ -205,7 +205,9 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
     'states of nodes': each((at) => annotate('state', name(at % 50), `{"a":${at}}`)),
     'declared messages': each((at) => (at % 2 === 0 ? annotate('send', 'a', name(at), '1', 'b') : annotate('receive', 'b', '', '1'))),
     'marks of a node': same(annotate('mark', '')),
-    'nodes in partitions': each((at) => annotate('partition', '', JSON.stringify([Array.from({ length: 500 }, (_, node) => at * 500 + node)]))),
+    'nodes in partitions': each((at) =>
+      annotate('partition', '', JSON.stringify([Array.from({ length: 500 }, (_, node) => at * 500 + node)])),
+    ),
     'restarted nodes': { threads: 'max', repeat: (at) => [observe('listening', 0, name(at))] },
   },
   shared: { 'shared buffers': same(['shared', 8, '']) },

@@ -8,7 +8,9 @@ import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, transports } from '../../../src/model/vocabulary.ts';
 import { replay, type SegmentInput } from '../../../src/replay/replay.ts';
 import { translateText } from '../../../src/text/translate.ts';
+import { eventPhrases } from '../../../src/viewmodel/detail/history.ts';
 import { messagePhrase } from '../../../src/viewmodel/detail/messageLabel.ts';
+import { plainText } from '../../../src/viewmodel/labels.ts';
 import { createTraffic } from '../../../src/viewmodel/run/traffic.ts';
 import { LiveRun } from '../../support/liveRun.ts';
 import { annotate } from '../../support/nodeRuns.ts';
@@ -24,7 +26,8 @@ function sender(names: readonly string[]): SegmentInput {
     records.write(1000, 1, 0, 10 * names.length);
     for (const [at, name] of names.entries()) {
       records.string(name);
-      if (name !== '') records.observation(1000, observationTypes.messageName.code, 0, [at + 1, at === names.length - 1 ? 0 : 10 * at + 10]);
+      if (name !== '')
+        records.observation(1000, observationTypes.messageName.code, 0, [at + 1, at === names.length - 1 ? 0 : 10 * at + 10]);
     }
     records.end(1e6, 0, 0);
   });
@@ -69,6 +72,11 @@ it('a sentence has the name and the other end', () => {
   ]);
 });
 
+it('a read stands for its last message with a name', () => {
+  const trace = traceOf(['hello', 'vote', '']);
+  expect(plainText(eventPhrases(new TraceIndex(trace), trace.messages.receive[0]))).toBe('the message vote from app.ts arrived');
+});
+
 it('who talked to whom has a restarted node once, and the most frequent names', () => {
   const trace = replay(manifest, [sender(['a', 'b', 'b']), receiver([10]), receiver([20], 2, 10)]);
   const { nodes, names } = createTraffic(trace)({ fromNs: 0, toNs: 1e9 });
@@ -79,7 +87,9 @@ it('who talked to whom has a restarted node once, and the most frequent names', 
 
 it('a comparison tells them by name, however they were read, unless a run has no names', () => {
   const compare = (other: Trace): string[] =>
-    compareTraces({ trace: traceOf(['a', 'b']), damage: null }, { trace: other, damage: null }).differences.map(({ message }) => translateText(message));
+    compareTraces({ trace: traceOf(['a', 'b']), damage: null }, { trace: other, damage: null }).differences.map(({ message }) =>
+      translateText(message),
+    );
   expect([compare(traceOf(['a', 'b'], [5, 10, 5])), compare(traceOf(['', '']))]).toEqual([[], []]);
   expect(compare(traceOf(['a']))).toEqual(['Only in A: the message b from app.ts arrived.']);
 });

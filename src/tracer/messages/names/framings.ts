@@ -19,7 +19,9 @@ const newline = 0x0a;
 const { fromCharCode } = String;
 const indexInText: (text: string, part: string, from: number) => number = Function.prototype.call.bind(String.prototype.indexOf);
 const sliceText: (text: string, start: number, end: number) => string = Function.prototype.call.bind(String.prototype.slice);
-const writeText: (into: Uint8Array, text: string, at: number, maxBytes: number) => number = Function.prototype.call.bind(Buffer.prototype.latin1Write);
+const writeText: (into: Uint8Array, text: string, at: number, maxBytes: number) => number = Function.prototype.call.bind(
+  Buffer.prototype.latin1Write,
+);
 const { alloc } = Buffer;
 const indexInBytes: (bytes: Uint8Array, byte: number, from: number) => number = Function.prototype.call.bind(Buffer.prototype.indexOf);
 
@@ -99,7 +101,12 @@ export class Framing {
     const mask = this.#protocol === 'websocket' && header[1]! >= 0x80 ? header.length - 4 : -1;
     let length = this.#headLength;
     if (mask < 0 && typeof chunk === 'string') {
-      this.#headLength += writeText(head, start === 0 && end === chunk.length ? chunk : sliceText(chunk, start, end), length, headBytes - length);
+      this.#headLength += writeText(
+        head,
+        start === 0 && end === chunk.length ? chunk : sliceText(chunk, start, end),
+        length,
+        headBytes - length,
+      );
       return;
     }
     for (let at = start; at < end && length < headBytes; at++)
@@ -122,7 +129,10 @@ export class Framing {
     this.#headLength = 0;
     if (++this.#endsInWrite > maxNamesPerWrite) return;
     if (head === undefined || length === 0 || isPartial || (isWebSocket && (this.#isCompressed || (first & 8) !== 0))) return;
-    this.#names.record(isWebSocket ? this.#nameInFrame(head, length) : (head[0] === 0xff ? nameInClone : nameInJson)(head, length, this.#names), end);
+    this.#names.record(
+      isWebSocket ? this.#nameInFrame(head, length) : (head[0] === 0xff ? nameInClone : nameInJson)(head, length, this.#names),
+      end,
+    );
   }
 
   /** The other frames of Socket.IO are attachments, which are data. */

@@ -10,8 +10,7 @@ const { isArray } = Array;
 
 /** `data`: a string, a buffer, or the chunks of `writev`. `start`, `bytes`: its place in the stream. */
 export function nameWrite(names: MessageNames, stream: Stream, data: unknown, areBuffers: boolean, start: number, bytes: number): void {
-  // A server accepts a WebSocket without a response of `node:http`.
-  if (stream.framing === undefined && (stream.httpMessage as { statusCode?: number } | undefined)?.statusCode !== undefined) stream.framing = null;
+  if (stream.framing === undefined && isPlainHttp(stream)) stream.framing = null;
   if (stream.framing === null) return;
   // After bytes that were not seen, only an IPC channel is known to be at the start of a message.
   const isInStep = start === stream.namedUntil;
@@ -26,6 +25,12 @@ export function nameWrite(names: MessageNames, stream: Stream, data: unknown, ar
   else for (let at = 0; at < data.length; at += areBuffers ? 1 : 2) offset = read(framing, data[at], offset, bytes);
   // A string may have had another encoding than UTF-8.
   if (framing.isUnknown || offset !== bytes) stream.framing = null;
+}
+
+/** Saves reading the header of each connection of `node:http`. That of a WebSocket has `websocket` or `Sec-WebSocket-Key`. */
+function isPlainHttp({ httpMessage }: Stream): boolean {
+  const header = (httpMessage as { readonly _header?: unknown } | undefined)?._header;
+  return typeof header === 'string' && !header.includes('ocket');
 }
 
 function read(framing: Framing, data: Chunk, offset: number, total: number): number {

@@ -118,7 +118,8 @@ function noValues(): string[] {
 }
 
 function firstAccepted(values: readonly string[], names: MessageNames): string {
-  for (let field = 0; field < values.length; field++) if (values[field] !== '' && names.accepts(field, values[field]!)) return values[field]!;
+  for (let field = 0; field < values.length; field++)
+    if (values[field] !== '' && names.accepts(field, values[field]!)) return values[field]!;
   return '';
 }
 
