@@ -92,7 +92,8 @@ function keepMessageIndexes(rows: readonly number[], { send, receive, bytes }: M
   const nextOfSend = new Int32Array(previous.count);
   for (let index = previous.count - 1; index >= 0; index--) {
     nextOfSend[index] = byEvent.get(previous.send[index]) ?? -1;
-    byEvent.set(previous.send[index], index).set(previous.receive[index], index).delete(-1);
+    if (previous.send[index] >= 0) byEvent.set(previous.send[index], index);
+    if (previous.receive[index] >= 0) byEvent.set(previous.receive[index], index);
   }
   /** The messages of a write keep their order. */
   const cursors = new Map<number, number>();
