@@ -3,7 +3,11 @@
 /** The offset of the start of each line. */
 export function lineStarts(source: string): number[] {
   const starts = [0];
-  for (const ending of source.matchAll(/\r\n|[\n\r\u2028\u2029]/g)) starts.push(ending.index + ending[0].length);
+  // Without a regular expression, whose last match the traced program could read.
+  for (let at = 0; at < source.length; at++) {
+    const unit = source.charCodeAt(at);
+    if (unit === 0x0a || unit === 0x2028 || unit === 0x2029 || (unit === 0x0d && source.charCodeAt(at + 1) !== 0x0a)) starts.push(at + 1);
+  }
   return starts;
 }
 

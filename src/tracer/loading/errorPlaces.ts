@@ -131,6 +131,7 @@ function isHelperFrame(name: string, isUnmapped: boolean): boolean {
 
 /** `run` for `async Pool.run` and `Pool.execute [as run]`. */
 function simpleName(name: string): string {
-  const last = name.replace(/ \[as .*$/, '').replace(/^.*[ .]/, '');
+  const own = name.split(' [as ', 1)[0]!;
+  const last = own.slice(Math.max(own.lastIndexOf(' '), own.lastIndexOf('.')) + 1);
   return last === '<anonymous>' ? '' : last;
 }
