@@ -33,7 +33,4 @@ if (!isMainThread) {
   for (const count of [1, 1, 2]) trace.publish({ state: { count } });
   trace.publish({ state: { nested: {} } });
   trace.publish(new Proxy({}, { get: () => process.exit(9), ownKeys: () => process.exit(9) }));
-  /mine/.test('mine');
-  ({ announce: () => trace.publish({ mark: 'a-rather-long-word' }) }).announce();
-  if (RegExp.lastMatch !== 'mine') process.exit(8);
 }

@@ -3,6 +3,7 @@
 import { serialize } from 'node:v8';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { lineStarts } from '../../../src/model/source/lines.ts';
 import type { MessageRecorder } from '../../../src/tracer/messages/messageRecorder.ts';
 import { MessageNames } from '../../../src/tracer/messages/names/messageNames.ts';
 import { nameWrite } from '../../../src/tracer/messages/names/nameWrite.ts';
@@ -129,10 +130,10 @@ describe('in a value', () => {
     expect(messages.map((each) => names().ofValue(each))).toEqual(['add', 'result', 'error', 'RAW', '']);
   });
 
-  it('leaves the last match of regular expressions alone', () => {
+  it('finding a name or a line leaves the last match of regular expressions alone', () => {
     /mine/.test('mine');
-    const seen = [names().ofValue({ type: 'appendEntriesReply' }), RegExp.lastMatch];
-    expect(seen).toEqual(['appendEntriesReply', 'mine']);
+    const seen = [names().ofValue({ type: 'appendEntriesReply' }), lineStarts('a\r\nb\rc\u2028\n'), RegExp.lastMatch];
+    expect(seen).toEqual(['appendEntriesReply', [0, 3, 5, 7, 8], 'mine']);
   });
 
   it('a field with many values holds data, so the next field names the message', () => {
