@@ -19,8 +19,8 @@ const diagrams = {
   agreement: { nodes: 4 },
   cloud: { nodes: 4, select: 'fences' },
   messages: { nodes: 5 },
-  raft: { nodes: 6, find: 'leader · term 2' },
-  rpc: { nodes: 4, find: 'placeOrder' },
+  raft: { nodes: 6, find: 'candidate · term 2' },
+  rpc: { nodes: 3, find: 'retry' },
 };
 
 const width = 1200;
@@ -40,7 +40,7 @@ async function showMessages(browser, name) {
   if (select !== undefined) await findEvent(page, select);
   if (find === undefined) {
     await page.getByRole('button', { name: 'Real time' }).click();
-    for (const key of ['0', 's']) await page.locator('.diagram').press(key, { delay: 300 });
+    await page.locator('.diagram').press('0', { delay: 300 });
   }
   return takeScreenshot(page);
 }

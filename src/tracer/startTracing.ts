@@ -132,7 +132,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   if (contract.limits.saveOn !== undefined) attempt('user changes', () => installUserChange(contract.folder, note, registerPatch));
   attempt('cancelled timers', () => installTimerCancels(recorder, timeout, registerPatch));
   if (contract.recordsOutput) attempt('output', () => installOutputMarks(recorder, registerPatch));
-  const currentSite = (key: string): number => stacks?.currentSite(key) ?? 0;
+  const currentSite = (key: string, depth = 0): number => stacks?.currentSite(key, depth) ?? 0;
   attempt('performance marks', () => installPerformanceMarks(recorder, registerPatch, contract.recordsOutput, currentSite));
   const recordIdentity = attempt('titles and addresses', () => followIdentity(recorder, contract.recordsNames === true));
   const repeatAnnotations = contract.recordsNames ? attempt('annotations', () => installAnnotations(recorder, currentSite)) : undefined;

@@ -194,7 +194,8 @@ function rangeAround(x: number, span: number, fraction: number): Extent {
 
 function clamp({ fromX, toX }: Extent, whole: Extent): Extent {
   const span = toX - fromX;
-  return rangeAround(Math.max(whole.fromX - span * 0.03, Math.min(fromX, whole.toX - span * 0.9)), span, 0);
+  const last = span * 0.97 >= whole.toX - whole.fromX ? Number.NEGATIVE_INFINITY : whole.toX - span * 0.9;
+  return rangeAround(Math.max(whole.fromX - span * 0.03, Math.min(fromX, last)), span, 0);
 }
 
 /** Whether the slice covers the range, in enough detail. */

@@ -1,5 +1,6 @@
 // Replays what one thread has recorded about nodes: annotations, its title and its addresses.
 
+import { attempt } from '../../model/attempt.ts';
 import { eventCode, markCode } from '../../model/codes.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import type { Annotation } from '../../model/trace/nodes.ts';
@@ -70,6 +71,12 @@ export class NodeFacts {
 
 function labelOf(step: Annotation['step'], node: string, to: string, text: string): string {
   if (step === 'send' || step === 'reply' || step === 'drop') return `${node} ${step === 'drop' ? '✕' : '→'} ${to}: ${text}`.trim();
-  const what = step === 'mark' || step === 'state' ? text : `${step} ${text}`.trim();
+  const what = step === 'mark' ? text : step === 'state' ? listFields(text) : `${step} ${text}`.trim();
   return node === '' ? what : `${node}: ${what}`;
+}
+
+/** `role leader, term 2` */
+function listFields(json: string): string {
+  const fields = Object.entries(Object(attempt(() => JSON.parse(json))));
+  return fields.flatMap(([name, value]) => (value === null || typeof value !== 'object' ? `${name} ${value}` : [])).join(', ');
 }

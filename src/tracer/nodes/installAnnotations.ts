@@ -9,6 +9,7 @@ import { malformed, maxStateFields, type Published, readAnnotation } from './rea
 const { assign, create, keys } = Object;
 const { stringify } = JSON;
 const maxStates = 10_000;
+const maxDepth = 8;
 const maxStateLength = 4000;
 /** With more, the repetition could cause the next gap. Each state is then repeated when it is published again. */
 const maxRepeatedStates = 100;
@@ -23,9 +24,10 @@ interface RecordedState {
 }
 
 /** `siteOf`: the line of the running code, at a limited cost for each key. Returns a function that repeats what a reader may lack. */
-export function installAnnotations(recorder: Recorder, siteOf: (key: string) => number): () => void {
+export function installAnnotations(recorder: Recorder, siteOf: (key: string, depth: number) => number): () => void {
   let ownName = '';
   let ownTime = 0;
+  let depth = 0;
   /** By node. The key of the thread's own one is empty. */
   const states = new Map<string, RecordedState>();
 
@@ -49,7 +51,7 @@ export function installAnnotations(recorder: Recorder, siteOf: (key: string) => 
     if (json.length > maxStateLength) return `a state can have up to ${maxStateLength} characters as JSON`;
     if (json === before?.json && before.checkpoints === recorder.checkpoints) return '';
     // The first field is the one that the diagram shows, so its changes get a line also among many others.
-    const state = { values, json, site: siteOf(`${node} ${json.slice(0, 24)}`), checkpoints: 0 };
+    const state = { values, json, site: siteOf(`${node} ${json.slice(0, 24)}`, depth), checkpoints: 0 };
     states.set(node, state);
     recordState(node, state);
     return '';
@@ -59,10 +61,12 @@ export function installAnnotations(recorder: Recorder, siteOf: (key: string) => 
     const published = readAnnotation(value);
     const timeMs = dataProperty(value, 'timeMs');
     ownTime = typeof timeMs === 'number' && timeMs >= 0 && timeMs < 4e12 ? Math.round(timeMs * 1000) + 1 : 0;
+    const wantedDepth = dataProperty(value, 'depth');
+    depth = typeof wantedDepth === 'number' && wantedDepth > 0 && wantedDepth <= maxDepth ? Math.floor(wantedDepth) : 0;
     if (published.step === 'name') ownName = published.node;
     const key = published.node === ownName ? '' : published.node;
     if (published.step === 'down') states.delete(key);
-    if (published.state === undefined) return record(published, siteOf(`${published.step} ${published.text}`));
+    if (published.state === undefined) return record(published, siteOf(`${published.step} ${published.text}`, depth));
     const problem = update(key, published.state);
     if (problem !== '') record(malformed(problem), 0);
   });

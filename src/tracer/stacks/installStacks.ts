@@ -34,8 +34,8 @@ export interface StackRecords {
   readonly onConnectionEnd: OnConnectionEnd;
   /** To be called when an HTTP server has received a request. */
   onRequest(): void;
-  /** The line of the user's code that is running; 0 if it is unknown, or if too many were requested with this key. */
-  currentSite(key: string): number;
+  /** The line of the user's code that is running, or that is `depth` calls further out; 0 if it is unknown, or if too many were requested with this key. */
+  currentSite(key: string, depth: number): number;
 }
 
 /** `key`: see `tcpIdentity`. */
@@ -70,10 +70,10 @@ const maxLargeBudgets = 30;
 
 function followCallers(stacks: UserStacks): StackRecords['currentSite'] {
   const captures = new Map([['', stacks.createCapture()]]);
-  return (key) => {
+  return (key, depth) => {
     if (!captures.has(key) && captures.size < maxBudgets)
       captures.set(key, captures.size <= maxLargeBudgets ? stacks.createCapture(10, 250e6) : stacks.createCapture(2, 2e9));
-    return stacks.siteOf((captures.get(key) ?? captures.get('')!)()?.[0]);
+    return stacks.siteOf((captures.get(key) ?? captures.get('')!)(depth + 1)?.at(-1));
   };
 }
 

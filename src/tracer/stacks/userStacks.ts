@@ -5,8 +5,8 @@ import type { Frame } from '../loading/stackCorrector.ts';
 import { ErrorSites } from '../marks/failureMarks.ts';
 import type { Recorder } from '../recorder.ts';
 
-/** Returns the innermost frame in user code and its caller; undefined if the budget is used up. */
-export type CaptureStack = () => readonly Frame[] | undefined;
+/** Returns the `count` innermost frames in user code, two by default; undefined if the budget is used up. */
+export type CaptureStack = (count?: number) => readonly Frame[] | undefined;
 
 export class UserStacks {
   readonly #recorder: Recorder;
@@ -23,10 +23,10 @@ export class UserStacks {
   createCapture(burst = 50, intervalNs = 50e6): CaptureStack {
     const { clock } = this.#recorder;
     let refilledAtNs = 0;
-    return () => {
+    return (count = 2) => {
       if (refilledAtNs - clock.time > burst * intervalNs) return undefined;
       refilledAtNs = (refilledAtNs > clock.time ? refilledAtNs : clock.time) + intervalNs;
-      return this.places.callers(2);
+      return this.places.callers(count);
     };
   }
 

@@ -30,7 +30,11 @@ if (!isMainThread) {
   performance.mark('the end');
   const trace = channel('trace-concurrency');
   trace.publish({ node: 'boss' });
-  for (const count of [1, 1, 2]) trace.publish({ state: { count } });
+  for (const count of [1, 1, 2]) publishCount(trace, count);
   trace.publish({ state: { nested: {} } });
   trace.publish(new Proxy({}, { get: () => process.exit(9), ownKeys: () => process.exit(9) }));
+}
+
+function publishCount(trace, count) {
+  trace.publish({ state: { count }, depth: 1 });
 }

@@ -21,7 +21,7 @@ export function beginAs(actor: Actor<unknown>, environment: Environment): Promis
 
 /** Puts a text on the line of the running actor. */
 export function mark(text: string, node?: string): void {
-  if (trace.hasSubscribers) trace.publish({ node: node ?? currentNode(), mark: text });
+  if (trace.hasSubscribers) trace.publish({ node: node ?? currentNode(), mark: text, depth: 1 });
 }
 
 /** Carries the id of a send to the receiver, in any thread. The system finds `reply` where it is in a request. */
@@ -41,7 +41,7 @@ function kindOf(message: unknown): string {
 /** Returns what to deliver instead of the message. */
 export function sent(to: string, message: unknown): Envelope {
   const [tracedSendId, reply] = [crypto.randomUUID(), replyOf(message)];
-  trace.publish({ node: currentNode(), send: tracedSendId, to, name: kindOf(message) });
+  trace.publish({ node: currentNode(), send: tracedSendId, to, name: kindOf(message), depth: reply ? 3 : 2 });
   return { tracedSendId, content: reply ? { ...(message as object), reply: undefined } : message, reply };
 }
 
@@ -81,7 +81,7 @@ export const askerOf = (request: object) => ({ node: currentNode(), kind: kindOf
 export function replied(end: 'send' | 'receive', { asker }: ReplyAddress, outcome: Outcome): void {
   if (asker === undefined || ('code' in outcome && outcome.code !== 'crashed')) return;
   const [id, name] = [asker.replyId, `${asker.kind} ${'code' in outcome ? 'error' : 'reply'}`];
-  trace.publish(end === 'send' ? { node: currentNode(), send: id, to: asker.node, name, reply: true } : { node: asker.node, receive: id });
+  trace.publish(end === 'send' ? { node: currentNode(), send: id, to: asker.node, name, reply: true, depth: 3 } : { node: asker.node, receive: id });
 }
 
 export function markFailure(request: object, reply: Promise<unknown>): Promise<unknown> {

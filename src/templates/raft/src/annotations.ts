@@ -35,7 +35,7 @@ export function nameOf(message: PeerMessage): string {
 }
 
 export function publishState(node: RaftState): void {
-  if (trace.hasSubscribers) trace.publish({ node: nodeOf(node.options.id), state: stateOf(node) });
+  if (trace.hasSubscribers) trace.publish({ node: nodeOf(node.options.id), state: stateOf(node), depth: 1 });
 }
 
 export function publishDropped(messages: readonly PeerMessage[]): void {

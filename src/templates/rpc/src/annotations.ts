@@ -14,7 +14,7 @@ export function nameNode(name: string): void {
 }
 
 export function mark(text: string): void {
-  if (trace.hasSubscribers && ownName !== undefined) trace.publish({ mark: text });
+  if (trace.hasSubscribers && ownName !== undefined) trace.publish({ mark: text, depth: 1 });
 }
 
 /** The first message of a traced end. One that is not traced ignores it, like every kind that it does not know. */
@@ -57,7 +57,7 @@ export function annotate(write: (text: string) => void): Annotator | undefined {
       const name = peer && nameOf(message);
       if (name === undefined) return;
       const reply = ['result', 'error', 'item'].includes(message.kind);
-      trace.publish({ send: `${own.end} ${++counts.sent}`, to: peer!.node, name: isRetry ? `${name} (retry)` : name, reply });
+      trace.publish({ send: `${own.end} ${++counts.sent}`, to: peer!.node, name: isRetry ? `${name} (retry)` : name, reply, depth: 1 });
     },
     received(text) {
       const message = Object(JSON.parse(text)) as Message;
