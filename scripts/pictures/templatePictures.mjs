@@ -58,6 +58,6 @@ export const templatePictures = Object.fromEntries([
 /** The picture of docs/nodes.md. */
 export async function election(browser) {
   const page = await openMessages(browser, recordTemplate('raft'), { width: 1400, height: 680 });
-  await findEvent(page, 'leader · term 2');
+  await findEvent(page, 'candidate · term 2');
   return takeScreenshot(page);
 }

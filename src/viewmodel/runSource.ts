@@ -61,10 +61,7 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
       await shown.complete;
       return source.findBookmark(bookmark);
     },
-    async diagram(options) {
-      await shown.complete;
-      return source.diagram(options);
-    },
+    
     async runStory() {
       await analyze();
       return source.runStory();

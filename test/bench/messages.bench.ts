@@ -36,6 +36,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
         measured.map(({ firstMs }) => firstMs),
         target(1000),
       ),
+      createResult(name('whole run'), 'ms', measured.map(({ wholeMs }) => wholeMs)),
       createResult(
         name('frame while panning and zooming, p95'),
         'ms',
@@ -56,10 +57,12 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
 }
 
 /** Unfolds all, and goes from the usual zoom to the whole run and back. */
-async function measure({ page, watch, memory, close }: TimelinePage): Promise<Record<'firstMs' | 'frameMs' | 'workerMb', number>> {
+async function measure({ page, watch, memory, close }: TimelinePage): Promise<Record<'firstMs' | 'wholeMs' | 'frameMs' | 'workerMb', number>> {
   const firstMs = await (
     await page.waitForFunction(() => performance.getEntriesByName('messages first frame')[0]?.startTime, null, { timeout: 0 })
   ).jsonValue();
+  await page.locator('.message-names').waitFor({ timeout: 0 });
+  const wholeMs = await page.evaluate(() => performance.now());
   await page.locator('.messages .headline', { hasText: 'nodes' }).waitFor({ timeout: 0 });
   await page.keyboard.press('f');
   await page.getByRole('button', { name: 'Fold', pressed: false }).waitFor();
@@ -74,7 +77,7 @@ async function measure({ page, watch, memory, close }: TimelinePage): Promise<Re
   });
   const { worker } = await memory();
   await close();
-  return { firstMs: firstMs!, frameMs: percentile(frames, 0.95), workerMb: worker / 1e6 };
+  return { firstMs: firstMs!, wholeMs, frameMs: percentile(frames, 0.95), workerMb: worker / 1e6 };
 }
 
 function searchCuts(trace: string): readonly number[] {

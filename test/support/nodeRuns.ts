@@ -64,10 +64,15 @@ function write(records: RecordWriter, timeNs: number, step: NodeStep): void {
 }
 
 /** All nodes are in one thread. Each annotation has the fields of its observation. */
-export function traceOfAnnotations(annotations: readonly object[]): Trace {
+export function runOfAnnotations(annotations: readonly object[]) {
   const segment = segmentOf({}, (records) => {
     for (const [at, fields] of annotations.entries()) annotate(records, 1000 * (at + 1), fields);
     records.end(1e9, 0, 0);
   });
-  return replay({ ...testManifest, ended: { atNs: 1e9, code: 0, signal: null } }, [segment]);
+  return { manifest: { ...testManifest, ended: { atNs: 1e9, code: 0, signal: null } }, threads: [{ ...segment, frames: [{ ...segment.frames[0], records: annotations.length }] }], damage: null };
+}
+
+export function traceOfAnnotations(annotations: readonly object[]): Trace {
+  const { manifest, threads } = runOfAnnotations(annotations);
+  return replay(manifest, threads);
 }

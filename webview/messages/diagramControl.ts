@@ -37,6 +37,7 @@ export class DiagramControl {
   readonly #onError: (error: unknown) => void;
   readonly #queue = createSerialQueue();
   #isSliceQueued = false;
+  #hasMoved = false;
 
   /** `columns`: how many fit into the view at the usual zoom. */
   constructor(source: Source, columns: () => number, onError: (error: unknown) => void) {
@@ -106,6 +107,7 @@ export class DiagramControl {
   }
 
   move(range: Extent): void {
+    this.#hasMoved = true;
     this.isFollowing = false;
     this.store.update({ range: clamp(range, this.store.get().diagram ?? range) });
     if (this.#isSliceQueued || fits(this.store.get())) return;
@@ -127,8 +129,10 @@ export class DiagramControl {
   }
 
   async #load(options: DiagramOptions): Promise<void> {
-    const before = this.store.get();
     const diagram = await this.#source.diagram(options);
+    const shown = this.store.get();
+    // Only the whole trace says where to start.
+    const before = shown.diagram?.isPartial && !this.#hasMoved && shown.focus === null ? { ...shown, diagram: null } : shown;
     const focus = before.focus && (await this.#source.diagramFocus(options, sameEvent(before, options)));
     const { fromX, toX } = before.range;
     const isSameAxis = before.diagram?.axis === options.axis;
@@ -170,8 +174,8 @@ export class DiagramControl {
 }
 
 /** Points keep their indexes while the trace does. Events keep them while it grows. */
-function sameEvent({ focus, options: before }: DiagramState, options: DiagramOptions): FocusTarget {
-  const isSameTrace = JSON.stringify(before) !== JSON.stringify(options);
+function sameEvent({ focus, diagram, options: before }: DiagramState, options: DiagramOptions): FocusTarget {
+  const isSameTrace = JSON.stringify(before) !== JSON.stringify(options) && !diagram?.isPartial;
   return isSameTrace
     ? { kind: 'point', point: focus!.point, move: 'stay' }
     : { kind: 'items', items: [{ kind: 'event', index: focus!.event }] };

@@ -19,6 +19,7 @@ type LoadedDiagram = NonNullable<DiagramState['diagram']>;
 export function diagramPage(control: DiagramControl, story: RunStory | null, actions: StoryActions): readonly Child[] {
   const { diagram, focus } = control.store.get();
   if (diagram === null) return [];
+  if (diagram.isPartial) return [pageHeading('…', t('This is the start of the run. The rest is being read.'))];
   const notes = [
     ...(diagram.omittedNodes > 0 ? [t('{0} nodes with fewer messages are not shown.', formatCount(diagram.omittedNodes))] : []),
     ...(story?.missing ?? []),
@@ -120,6 +121,6 @@ function nameSection({ names }: LoadedDiagram, control: DiagramControl): Child {
   };
   const used = names
     .filter(({ count }) => count > 0)
-    .sort((a, b) => a.hue - b.hue || Number(a.isReply) - Number(b.isReply) || b.count - a.count);
+    .sort((a, b) => a.rank - b.rank || Number(a.isReply) - Number(b.isReply) || b.count - a.count);
   return used.length === 0 ? null : section(t('Messages'), null, element('ul', { class: 'message-names' }, ...used.map(item)));
 }

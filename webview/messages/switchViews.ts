@@ -26,6 +26,8 @@ export class ViewSwitch {
         this.#selected(now, now.selection);
     });
     this.#openIfMain();
+    const { source, onError } = parts.context;
+    source.whenComplete().then(async (wasPartial) => (wasPartial ? this.shown?.control.reload() : undefined), onError);
   }
 
   /** Null while the timeline is shown. */

@@ -45,9 +45,9 @@ class DeclaredMessages {
   /** Of a message that nobody has received. */
   readonly #openFate: number;
   /** By receiver and id: the last message that was sent. */
-  readonly #sent = new Map<string, number>();
+  readonly #sent: Map<string, number>[] = [];
   /** Receives whose sends have a later time, because they are in another thread. */
-  readonly #early: (readonly [key: string, point: number])[] = [];
+  readonly #early: (readonly [id: string, point: number])[] = [];
 
   constructor(draft: GraphDraft, isComplete: boolean) {
     this.#draft = draft;
@@ -57,11 +57,11 @@ class DeclaredMessages {
   add({ step, id, to: receiver, text }: Annotation, node: number, addPoint: AddPoint): void {
     const draft = this.#draft;
     const to = step === 'receive' ? node : draft.nodeNamed(receiver);
-    const key = `${to} ${id}`;
-    const known = this.#sent.get(key);
+    this.#sent[to] ??= new Map();
+    const known = this.#sent[to].get(id);
     if (step === 'receive') {
       const point = addPoint(pointCode.receive, -1);
-      if (known === undefined) this.#early.push([key, point]);
+      if (known === undefined) this.#early.push([id, point]);
       else this.#deliver(known, point);
     } else if (step === 'drop' && known !== undefined) {
       if (draft.messages.receive.at(known) < 0) draft.messages.fate.set(known, fateCode.lost);
@@ -69,14 +69,14 @@ class DeclaredMessages {
       const send = addPoint(pointCode.send, draft.messages.row.length);
       const fate = step === 'drop' ? fateCode.lost : this.#openFate;
       const message = draft.addMessage(send, -1, node, to, draft.nameOf(text, step === 'reply'), fate, -1);
-      if (id !== '') this.#sent.set(key, message);
+      if (id !== '') this.#sent[to].set(id, message);
     }
   }
 
   finish(): void {
     const { points } = this.#draft;
-    for (const [key, point] of this.#early) {
-      const known = this.#sent.get(key);
+    for (const [id, point] of this.#early) {
+      const known = this.#sent[points.node.at(point)].get(id);
       if (known !== undefined && this.#draft.messages.receive.at(known) < 0) this.#deliver(known, point);
       else points.detail.set(point, this.#draft.addMessage(-1, point, -1, points.node.at(point), 0, fateCode.unknown, -1));
     }

@@ -151,7 +151,7 @@ export class GraphDraft {
       const follows = isSend && before >= 0 && kind[before] === pointCode.send && name.at(detail[before]) === name.at(message);
       const isSoon = follows && nowNs - timeNs[before] <= (this.#ownNs.size === 0 ? maxBroadcastGapNs : 0);
       const joins = isSoon && receivers[own].length < maxBroadcastSize && !receivers[own].includes(to.at(message));
-      if (!joins) receivers[own].length = 0;
+      if (!joins && receivers[own].length > 0) receivers[own] = [];
       if (isSend) receivers[own].push(to.at(message));
       indexOf[point] = joins ? before : count;
       if (joins) continue;

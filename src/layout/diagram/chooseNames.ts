@@ -7,7 +7,7 @@ import type { DiagramName } from './diagram.ts';
 /** Neighbors differ most. */
 const hues = [0, 1, 3, 2, 4, 5];
 /** Only for drawing: a wrong guess makes a line dashed. */
-const replyParts = /^\d{3} for |^error$|(?:[a-z\d](?=[A-Z])|[-_ .:]|^)(?:[rR]eply|[rR]esponse|[rR]esult|[aA]ck|REPLY|RESPONSE|RESULT|ACK)$/;
+const replyParts = /^\d{3} for |^error$|(?:[a-z\d](?=[A-Z])|[-_.:] ?| |^)(?:[rR]eply|[rR]esponse|[rR]esult|[aA]ck|REPLY|RESPONSE|RESULT|ACK)$/;
 
 /** Beside named messages, those without a name are parts of bodies, output or signs of life. O(messages). */
 export function chooseNames({ messages, names }: NodeGraph, toggled: readonly string[]): readonly DiagramName[] {
@@ -23,6 +23,7 @@ export function chooseNames({ messages, names }: NodeGraph, toggled: readonly st
     text: name.text,
     count: counts[at],
     lost: lost[at],
+    rank: at > 0 ? ranked.indexOf(familyOf(name)) : ranked.length,
     hue: at > 0 ? hueOfRank(ranked.indexOf(familyOf(name))) : grayHue,
     isReply: name.isReply || replyParts.test(name.text),
     isHidden: (at === 0 && names.length > 1) !== toggled.includes(name.text),

@@ -27,7 +27,8 @@ export interface DiagramName {
   readonly text: string;
   readonly count: number;
   readonly lost: number;
-  /** A reply has the hue of its request. */
+  /** A reply has the rank and the hue of its request. The most frequent name has rank 0. */
+  readonly rank: number;
   readonly hue: number;
   readonly isReply: boolean;
   readonly isHidden: boolean;

@@ -47,8 +47,20 @@ export class ByteReader {
   text(): string {
     const length = this.unsigned();
     if (this.at + length > this.bytes.length) this.#fail();
-    const text = cleanText(decodeUtf8(this.bytes.subarray(this.at, this.at + length)));
+    const text = this.#shortAscii(length) ?? cleanText(decodeUtf8(this.bytes.subarray(this.at, this.at + length)));
     this.at += length;
+    return text;
+  }
+
+  /** Several times faster than a decoder, for the names in annotations. Longer texts would be joined lazily, and take more memory. */
+  #shortAscii(length: number): string | undefined {
+    if (length > 12) return undefined;
+    let text = '';
+    for (let at = this.at; at < this.at + length; at++) {
+      const byte = this.bytes[at]!;
+      if (byte < 0x20 || byte > 0x7e) return undefined;
+      text += String.fromCharCode(byte);
+    }
     return text;
   }
 

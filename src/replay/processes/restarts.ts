@@ -31,7 +31,9 @@ export function describeNodes(threads: readonly KnownThread[], ends: readonly nu
     }
   }
   return threads.map(({ replay }, thread) => {
-    const { name, title, addresses, annotations } = replay.node;
+    const { name, title, addresses } = replay.node;
+    // Replay goes on after a snapshot.
+    const annotations = replay.node.annotations.slice();
     const isEmpty = name + title === '' && addresses.size + annotations.length === 0 && predecessors[thread] < 0;
     return isEmpty ? undefined : { name, title, addresses: [...addresses.keys()], predecessor: predecessors[thread], annotations };
   });

@@ -2,11 +2,15 @@
 
 import { attempt } from '../../model/attempt.ts';
 import { eventCode, markCode } from '../../model/codes.ts';
-import type { Observation } from '../../model/facts/observations.ts';
-import type { Annotation } from '../../model/trace/nodes.ts';
+import type { StoredValue } from '../../model/facts/fields.ts';
+import { type FieldsOf, type Observation, observationTypes } from '../../model/facts/observations.ts';
+import { type Annotation, annotationSteps } from '../../model/trace/nodes.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 const maxAddresses = 100;
+const places = Object.fromEntries(observationTypes.annotation.fields.names.map((name, at) => [name, at])) as Record<keyof FieldsOf<'annotation'>, number>;
+const textIn = (value: StoredValue | undefined): string => (typeof value === 'string' ? value : '');
+const numberIn = (value: StoredValue | undefined): number => (typeof value === 'number' ? value : 0);
 
 export class NodeFacts {
   name = '';
@@ -30,9 +34,8 @@ export class NodeFacts {
 
   /** Returns false if the observation is about something else. */
   take(observation: Observation): boolean {
-    if (observation.kind === 'annotation' || observation.kind === 'listening') this.size++;
-    if (observation.kind === 'annotation') this.#annotate(observation);
-    else if (observation.kind === 'processTitle') this.title = this.#clean(observation.title);
+    if (observation.kind === 'listening') this.size++;
+    if (observation.kind === 'processTitle') this.title = this.#clean(observation.title);
     else if (observation.kind !== 'listening') return false;
     else if (this.addresses.size < maxAddresses) this.addresses.set(this.#clean(observation.address), observation.isAssigned);
     return true;
@@ -42,8 +45,15 @@ export class NodeFacts {
     this.#states.clear();
   }
 
-  #annotate({ step, isThread, id, ownTime, timeNs, source, ...texts }: Observation<'annotation'>): void {
-    const [name, to, text] = [this.#clean(texts.node), this.#clean(texts.to), this.#clean(texts.text)];
+  /** `values`: of the observation `annotation`. */
+  annotate(values: readonly StoredValue[], source: number): void {
+    const step = annotationSteps[numberIn(values[places.step]) - 1];
+    if (step === undefined) return;
+    this.size++;
+    const [isThread, ownTime, id] = [numberIn(values[places.isThread]) !== 0, numberIn(values[places.ownTime]), textIn(values[places.id])];
+    const name = this.#clean(textIn(values[places.node]));
+    const to = this.#clean(textIn(values[places.to]));
+    const text = this.#clean(textIn(values[places.text]));
     if (isThread && name !== '') this.name = name;
     if (step === 'malformed') {
       this.malformed.count++;
@@ -57,7 +67,7 @@ export class NodeFacts {
     const { events, stack } = this.#state;
     const isMark = step === 'mark' || step === 'down' || step === 'up' || step === 'partition';
     const label = this.#state.texts.intern(labelOf(step, name, to, text));
-    const event = events.add(timeNs, eventCode.mark, stack.task, source, -1, label, isMark ? markCode.nodeMark : markCode.nodeStep);
+    const event = events.add(this.#state.nowNs, eventCode.mark, stack.task, source, -1, label, isMark ? markCode.nodeMark : markCode.nodeStep);
     const ownNs = ownTime === 0 ? Number.NaN : (ownTime - 1) * 1000;
     if (this.#keepsAnnotations) this.annotations.push({ step, event, node, id, to, text, ownNs });
   }
@@ -65,7 +75,7 @@ export class NodeFacts {
   /** Equal texts then share their memory. */
   #clean(text: string): string {
     const { texts } = this.#state;
-    return texts.strings[texts.intern(text)];
+    return text === '' ? '' : texts.strings[texts.intern(text)];
   }
 }
 

@@ -63,6 +63,7 @@ export interface ChildExit {
 }
 
 const nameCode = observationTypes.messageName.code;
+const annotationCode = observationTypes.annotation.code;
 const bytesBetweenChecks = 4096;
 /** Exit codes of Node.js when nothing is left to do. */
 const idleExitCodes: ReadonlySet<number> = new Set([0, unsettledExitCode]);
@@ -589,8 +590,9 @@ export class ThreadReplay implements Records {
 
   observation(time: number, kind: number, site: number, values: readonly StoredValue[]): void {
     this.state.nowNs = time;
-    // Not decoded like the others, because there is one for each message.
+    // Not decoded like the others, because there are some for each message.
     if (kind === nameCode) return void this.messages.name(this.#ids.recorded(Number(values[0])), Number(values[1]) || 0);
+    if (kind === annotationCode) return this.node.annotate(values, this.#observedIds.site(site));
     const observation = decodeObservation(this.state, this.#observedIds, kind, site, values);
     if (observation === null || this.node.take(observation) || this.#observations === undefined) return;
     this.#observations.push(observation);

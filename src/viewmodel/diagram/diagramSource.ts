@@ -13,7 +13,7 @@ import { describePoint } from './describePoint.ts';
 import { findPoints } from './findPoint.ts';
 
 /** A slice is three times as wide as the view. */
-const maxDots = 2400;
+const maxDots = 1500;
 
 /** Only `diagram` takes the newest trace, so the other answers fit the points that the view has. */
 export function createDiagramSource(current: () => OpenTrace): Pick<TimelineSource, 'diagram' | 'diagramSlice' | 'diagramFocus'> {
@@ -26,15 +26,16 @@ export function createDiagramSource(current: () => OpenTrace): Pick<TimelineSour
   return {
     async diagram(options) {
       const { trace } = current().index;
+      const { isPartial } = current().origin;
       const { diagram, graph } = arranged(options, graphOf(trace));
-      const invariants = checkInvariants(trace).map(
+      const invariants = (isPartial ? [] : checkInvariants(trace)).map(
         ({ message, points }): InvariantLine => ({
           text: translateText(message),
           isViolated: points.length > 0,
           items: points.map((point) => ({ kind: 'event', index: graph.points.event[point] })),
         }),
       );
-      return { ...diagram, invariants };
+      return { ...diagram, invariants, isPartial };
     },
     diagramSlice: async (options, range) => sliceDiagram(arranged(options), range, maxDots),
     async diagramFocus(options, target) {

@@ -1,7 +1,7 @@
 // The space-time diagram: its order, its cuts, its positions and its folds.
 
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { happensBefore, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
 import { pastOf } from '../../../src/analysis/nodes/cuts.ts';
 import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
@@ -12,8 +12,9 @@ import { shownCode } from '../../../src/layout/diagram/choosePoints.ts';
 import { defaultDiagramOptions, diagramAxes } from '../../../src/layout/diagram/diagram.ts';
 import { orderOf } from '../../../src/layout/diagram/orderOf.ts';
 import { sliceDiagram } from '../../../src/layout/diagram/sliceDiagram.ts';
+import { openRun } from '../../../src/viewmodel/openRun.ts';
 import { allTime } from '../../../src/viewmodel/statistics/laneTimes.ts';
-import { arbitrarySteps, type NodeStep, traceOfAnnotations, traceOfThreads } from '../../support/nodeRuns.ts';
+import { arbitrarySteps, type NodeStep, runOfAnnotations, traceOfAnnotations, traceOfThreads } from '../../support/nodeRuns.ts';
 
 const toggled = fc.subarray(['ping', 'pong', '']);
 const drawnPoints = ({ shown }: Arrangement) => [...shown.keys()].filter((point) => shown[point] >= shownCode.drawn);
@@ -172,4 +173,16 @@ describe('exports', () => {
     const rare = Array.from({ length: 2500 }, (_, id) => exchange('a', 'b', `${id}`, `a long name of a message ${id % 150}`)).flat();
     expect(() => exportDiagram(traceOfAnnotations(rare), 'mermaid', allTime)).toThrow(/too large for Mermaid/);
   });
+});
+
+it('the first part of a large trace has a diagram while the rest is being read, and claims no loss', async () => {
+  const turns: (() => void)[] = [];
+  const source = openRun(runOfAnnotations(routine(100_001)), () => new Promise((resume) => turns.push(resume)))();
+  await source.overview();
+  turns.pop()!();
+  await vi.waitFor(() => expect(turns).toHaveLength(1));
+  turns.pop()!();
+  await vi.waitFor(() => expect(turns).toHaveLength(1));
+  const { isPartial, names } = await source.diagram(defaultDiagramOptions);
+  expect([isPartial, names[1].count > 0, names[1].count < 10_000, names[1].lost]).toEqual([true, true, true, 0]);
 });
