@@ -14,7 +14,8 @@ import { fateCode, pointCode } from './nodeGraph.ts';
 export function addAnnotations(trace: Trace, draft: GraphDraft, nodeOf: Int32Array): number {
   const timeOf = ({ event }: Annotation): number => trace.events.timeNs.at(event);
   const all = trace.threads.flatMap(({ node }) => node?.annotations ?? []).sort((a, b) => timeOf(a) - timeOf(b) || a.event - b.event);
-  const declared = new DeclaredMessages(draft, trace.header.ended !== null && trace.header.excerpt === null && runHas(trace, 'no gaps'));
+  const hasEnded = trace.header.ended !== null && trace.threads.every(({ endNs }) => !Number.isNaN(endNs));
+  const declared = new DeclaredMessages(draft, hasEnded && trace.header.excerpt === null && runHas(trace, 'no gaps'));
   const states = new Map<string, number>();
   for (const annotation of all) {
     const { step, event, text, ownNs } = annotation;
