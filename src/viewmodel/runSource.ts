@@ -61,7 +61,7 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
       await shown.complete;
       return source.findBookmark(bookmark);
     },
-    
+
     async runStory() {
       await analyze();
       return source.runStory();

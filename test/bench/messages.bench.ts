@@ -36,7 +36,11 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
         measured.map(({ firstMs }) => firstMs),
         target(1000),
       ),
-      createResult(name('whole run'), 'ms', measured.map(({ wholeMs }) => wholeMs)),
+      createResult(
+        name('whole run'),
+        'ms',
+        measured.map(({ wholeMs }) => wholeMs),
+      ),
       createResult(
         name('frame while panning and zooming, p95'),
         'ms',
@@ -57,7 +61,12 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
 }
 
 /** Unfolds all, and goes from the usual zoom to the whole run and back. */
-async function measure({ page, watch, memory, close }: TimelinePage): Promise<Record<'firstMs' | 'wholeMs' | 'frameMs' | 'workerMb', number>> {
+async function measure({
+  page,
+  watch,
+  memory,
+  close,
+}: TimelinePage): Promise<Record<'firstMs' | 'wholeMs' | 'frameMs' | 'workerMb', number>> {
   const firstMs = await (
     await page.waitForFunction(() => performance.getEntriesByName('messages first frame')[0]?.startTime, null, { timeout: 0 })
   ).jsonValue();

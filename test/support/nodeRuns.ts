@@ -69,7 +69,11 @@ export function runOfAnnotations(annotations: readonly object[]) {
     for (const [at, fields] of annotations.entries()) annotate(records, 1000 * (at + 1), fields);
     records.end(1e9, 0, 0);
   });
-  return { manifest: { ...testManifest, ended: { atNs: 1e9, code: 0, signal: null } }, threads: [{ ...segment, frames: [{ ...segment.frames[0], records: annotations.length }] }], damage: null };
+  return {
+    manifest: { ...testManifest, ended: { atNs: 1e9, code: 0, signal: null } },
+    threads: [{ ...segment, frames: [{ ...segment.frames[0], records: annotations.length }] }],
+    damage: null,
+  };
 }
 
 export function traceOfAnnotations(annotations: readonly object[]): Trace {

@@ -7,7 +7,8 @@ import type { DiagramName } from './diagram.ts';
 /** Neighbors differ most. */
 const hues = [0, 1, 3, 2, 4, 5];
 /** Only for drawing: a wrong guess makes a line dashed. */
-const replyParts = /^\d{3} for |^error$|(?:[a-z\d](?=[A-Z])|[-_.:] ?| |^)(?:[rR]eply|[rR]esponse|[rR]esult|[aA]ck|REPLY|RESPONSE|RESULT|ACK)$/;
+const replyParts =
+  /^\d{3} for |^error$|(?:[a-z\d](?=[A-Z])|[-_.:] ?| |^)(?:[rR]eply|[rR]esponse|[rR]esult|[aA]ck|REPLY|RESPONSE|RESULT|ACK)$/;
 
 /** Beside named messages, those without a name are parts of bodies, output or signs of life. O(messages). */
 export function chooseNames({ messages, names }: NodeGraph, toggled: readonly string[]): readonly DiagramName[] {

@@ -8,7 +8,7 @@ import type { DiagramName, DiagramOptions } from './diagram.ts';
 export const shownCode = { hidden: 0, folded: 1, drawn: 2, notable: 3 } as const;
 
 /** The points from `first` to `last`. */
-export interface Stretch {
+interface Stretch {
   readonly first: number;
   readonly last: number;
 }

@@ -48,7 +48,7 @@ export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame,
 }
 
 /** Ends just outside of the frame, because a canvas can't draw huge shapes. */
-export function boxOf(frame: Frame, { fromX, toX }: Extent, y: number, height: number): Box {
+function boxOf(frame: Frame, { fromX, toX }: Extent, y: number, height: number): Box {
   const [x, end] = [Math.max(frame.left - 2, pixelOf(frame, fromX)), Math.min(frame.width + 2, pixelOf(frame, toX))];
   return { x, y, width: Math.max(1, end - x), height };
 }

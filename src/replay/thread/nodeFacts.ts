@@ -8,7 +8,10 @@ import { type Annotation, annotationSteps } from '../../model/trace/nodes.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 const maxAddresses = 100;
-const places = Object.fromEntries(observationTypes.annotation.fields.names.map((name, at) => [name, at])) as Record<keyof FieldsOf<'annotation'>, number>;
+const places = Object.fromEntries(observationTypes.annotation.fields.names.map((name, at) => [name, at])) as Record<
+  keyof FieldsOf<'annotation'>,
+  number
+>;
 const textIn = (value: StoredValue | undefined): string => (typeof value === 'string' ? value : '');
 const numberIn = (value: StoredValue | undefined): number => (typeof value === 'number' ? value : 0);
 
@@ -67,7 +70,15 @@ export class NodeFacts {
     const { events, stack } = this.#state;
     const isMark = step === 'mark' || step === 'down' || step === 'up' || step === 'partition';
     const label = this.#state.texts.intern(labelOf(step, name, to, text));
-    const event = events.add(this.#state.nowNs, eventCode.mark, stack.task, source, -1, label, isMark ? markCode.nodeMark : markCode.nodeStep);
+    const event = events.add(
+      this.#state.nowNs,
+      eventCode.mark,
+      stack.task,
+      source,
+      -1,
+      label,
+      isMark ? markCode.nodeMark : markCode.nodeStep,
+    );
     const ownNs = ownTime === 0 ? Number.NaN : (ownTime - 1) * 1000;
     if (this.#keepsAnnotations) this.annotations.push({ step, event, node, id, to, text, ownNs });
   }

@@ -81,7 +81,9 @@ export const askerOf = (request: object) => ({ node: currentNode(), kind: kindOf
 export function replied(end: 'send' | 'receive', { asker }: ReplyAddress, outcome: Outcome): void {
   if (asker === undefined || ('code' in outcome && outcome.code !== 'crashed')) return;
   const [id, name] = [asker.replyId, `${asker.kind} ${'code' in outcome ? 'error' : 'reply'}`];
-  trace.publish(end === 'send' ? { node: currentNode(), send: id, to: asker.node, name, reply: true, depth: 3 } : { node: asker.node, receive: id });
+  trace.publish(
+    end === 'send' ? { node: currentNode(), send: id, to: asker.node, name, reply: true, depth: 3 } : { node: asker.node, receive: id },
+  );
 }
 
 export function markFailure(request: object, reply: Promise<unknown>): Promise<unknown> {
