@@ -15,7 +15,7 @@ export function mermaidOf(diagram: Diagram, { dots, arrows, folds, breaks, parti
   const steps = [
     ...arrows.map((arrow) => ({ x: arrow.fromX, line: arrowLine(diagram, arrow) })),
     ...dots.flatMap(({ x, row, kind, text }) => (text || words[kind] ? { x, line: note(row, text || words[kind]) } : [])),
-    ...folds.map((fold) => ({ x: fold.fromX, line: across(`${translateCount(fold.count, 'message', 'messages')}: ${fold.text} …`) })),
+    ...folds.map((fold) => ({ x: fold.fromX, line: across(`${translateCount(fold.count, 'message', 'messages')}: ${fold.text}`) })),
     ...breaks.map(({ x, ns }) => ({ x, line: across(`… ${formatDuration(ns)} …`) })),
     ...partitions.filter((each) => each.fromX >= fromX).map((each) => ({ x: each.fromX, line: across(each.text) })),
   ];

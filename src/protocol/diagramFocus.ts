@@ -33,8 +33,19 @@ export interface DiagramFocus extends Order {
   readonly sentences: readonly string[];
   readonly source: SourceLocation | null;
   readonly counts: { readonly before: number; readonly concurrent: number; readonly after: number };
+  /** Whether the cut also has the past of other points, as that of a violation does. */
+  readonly isWiderCut: boolean;
   /** The state of each row at the cut. A text stands for all its cells. */
   readonly states: { readonly fields: readonly string[]; readonly rows: readonly (readonly string[] | string)[] };
+}
+
+/** What the panel says about the whole diagram. */
+export interface DiagramNotes {
+  readonly invariants: readonly InvariantLine[];
+  /** The first crashes, restarts and partitions, and the marks unless they are many. */
+  readonly milestones: readonly { readonly point: number; readonly text: string }[];
+  /** Whether only the start of the trace has been read. */
+  readonly isPartial: boolean;
 }
 
 export interface InvariantLine {

@@ -33,7 +33,7 @@ import {
   text,
 } from './checks.ts';
 import type { BreakpointOffer } from './debugMessages.ts';
-import { type DiagramFocus, type FocusTarget, type InvariantLine, isDiagramOptions, isFocusTarget } from './diagramFocus.ts';
+import { type DiagramFocus, type DiagramNotes, type FocusTarget, isDiagramOptions, isFocusTarget } from './diagramFocus.ts';
 import type { RunStory } from './runStory.ts';
 import { isSelection, type Phrase, type Selection } from './selection.ts';
 import type { SiteTiming } from './siteTiming.ts';
@@ -95,8 +95,8 @@ export interface TimelineSource {
   runStory(): Promise<RunStory>;
   /** The tasks and waits at a source location: the first `limit` in order of time. */
   findBySource(range: SourceRange, limit: number): Promise<SourceMatches>;
-  /** The space-time diagram of the Messages view. Its points have other indexes after the trace has grown. `isPartial`: see {@link Overview}. */
-  diagram(options: DiagramOptions): Promise<Diagram & { readonly invariants: readonly InvariantLine[]; readonly isPartial: boolean }>;
+  /** The space-time diagram of the Messages view. Its points have other indexes after the trace has grown.  */
+  diagram(options: DiagramOptions): Promise<Diagram & DiagramNotes>;
   diagramSlice(options: DiagramOptions, range: Extent): Promise<DiagramSlice>;
   /** Null if there is no such point. */
   diagramFocus(options: DiagramOptions, target: FocusTarget): Promise<DiagramFocus | null>;

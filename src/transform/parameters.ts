@@ -16,7 +16,7 @@ export function responseOf(node: FunctionNode, parent: Node, source: string): st
   const names = node.params.map((each) => (is(each, 'Identifier') ? each.name : '?'));
   const isRequest = (each = ''): boolean => each === '_' || isWord(each, 'request');
   // In Express, an error can come first.
-  const at = isWord(names[0]!, 'error') ? 1 : 0;
+  const at = isWord(names[0]!, 'error') || (names.length === 4 && !isRequest(names[0])) ? 1 : 0;
   const response = isRequest(names[at]) && isWord(names[at + 1] ?? '', 'response') ? names[at + 1] : undefined;
   const name = names[names.length === 4 ? 2 : 1]!;
   if (response !== undefined || name === '?') return response;

@@ -66,10 +66,10 @@ it.each(onlyThorough('--keep=1s'))('with %s, a node keeps the name, address and 
 it('a state is recorded when it changes, marks have their lines, and malformed annotations are counted', () => {
   const lines = linesOf(trace);
   const states = lines.filter(({ type }) => type === 'state');
-  expect(states.map(({ values }) => values)).toEqual([{ count: 1 }, { count: 2 }]);
+  expect(states.map(({ values }) => values)).toEqual([{ count: 1 }, { count: 2 }, { count: 2, nested: '?' }]);
   const lineOf = (has: (line: { id: string; name: string }) => boolean) => lines.find(has).source.line;
   expect([lineOf(({ name }) => name === 'the end'), lineOf(({ id }) => id === states[0].event)]).toEqual([30, 33]);
-  expect(lines[0].gaps).toContainEqual(expect.stringMatching(/^2 annotations were malformed and ignored: "state" must have/));
+  expect(lines[0].gaps).toContainEqual(expect.stringMatching(/^2 annotations were malformed: "state" must have/));
 });
 
 it.each(['--no-names', ...onlyThorough('--no-output')])('%s records no names and no annotations', async (option) => {
@@ -79,20 +79,35 @@ it.each(['--no-names', ...onlyThorough('--no-output')])('%s records no names and
 
 it('check --invariants reports each result, and refuses a predicate that throws', async () => {
   const [file, broken] = ['invariants.cjs', 'broken.mjs'].map((name) => join(makeFolder(), name));
-  writeFileSync(file, 'module.exports = { small: ({ boss }) => boss?.count !== 2, known: (nodes) => Object.keys(nodes).length < 2 };');
+  writeFileSync(
+    file,
+    'setInterval(() => {}, 1000); module.exports = { near: ({ b }) => b?.distance !== Infinity, alone: (nodes) => Object.keys(nodes).length < 2 };',
+  );
   writeFileSync(broken, 'export const careless = ({ nobody }) => nobody.count > 0;');
-  const [checked, refused] = await Promise.all([
+  const valid = await record(['failover.mjs'], { node: process.execPath, cwd });
+  const [checked, malformed, refused] = await Promise.all([
+    cli('check', valid.trace, '--json', '--invariants', file),
     cli('check', trace, '--json', '--invariants', file),
-    cli('check', trace, '--invariants', broken),
+    cli('check', valid.trace, '--invariants', broken),
   ]);
   const { findings, invariants } = JSON.parse(checked.stdout);
   expect([checked.code, findings[0], invariants]).toMatchObject([
     1,
-    { rule: 'invariant-violated', severity: 'error', place: { line: 33 } },
+    { rule: 'invariant-violated', severity: 'error', place: { line: 13 } },
     [
-      { name: 'small', result: 'violated' },
-      { name: 'known', result: 'holds', cuts: 3 },
+      { name: 'near', result: 'violated' },
+      { name: 'alone', result: 'holds', cuts: 3 },
     ],
+  ]);
+  expect(JSON.parse(malformed.stdout).invariants).toMatchObject([{ result: 'unknown' }, { result: 'unknown' }]);
+  expect(readFileSync(valid.trace, 'latin1')).not.toContain('hunter');
+  expect(linesOf(valid.trace).filter(({ type }) => type === 'message')).toMatchObject([
+    { name: 'lead', reason: 'none' },
+    { name: 'led' },
+    { name: 'late' },
+    { reason: 'none' },
+    { name: 'led' },
+    { name: 'late' },
   ]);
   expect(refused).toMatchObject({ code: 2, stdout: '', stderr: expect.stringContaining('careless could not be checked: TypeError') });
 });

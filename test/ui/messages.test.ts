@@ -40,8 +40,8 @@ async function savedSvg(): Promise<string> {
 
 it('opens by itself at the crash, with all nodes in view and the routine folded', async () => {
   await headline().toBe('123 messages among 3 nodes, 1 not delivered');
-  expect(await page.locator('.message-names li').allTextContents()).toEqual(['heartbeat 120', 'vote ✕ 1 2', 'voteReply 1']);
-  await page.getByRole('checkbox', { name: 'vote 1 not delivered 2' }).waitFor();
+  expect(await page.locator('.message-names li').allTextContents()).toEqual(['heartbeat 120', 'vote ✕ 1 / 2', 'voteReply 1']);
+  await page.getByRole('checkbox', { name: 'vote 1 not delivered / 2' }).waitFor();
   expect(await page.locator('.diagram').evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
   expect(await savedSvg()).toMatch(/^(?=.*>voteReply<)(?=.*>candidate · term 2<)(?=.*>\d+ messages<)(?=.*>&#60;i&#62;c&#60;\/i&#62;<)/s);
 });
@@ -67,6 +67,8 @@ it('the selection stays in real time, without a name, and on the way to the time
   await page.locator('[data-page=selection]:visible', { hasText: 'election.mjs:9' }).waitFor();
   await page.keyboard.press('Shift+T');
   await headline().toBe('<i>c</i> sent voteReply to b');
+  await page.getByRole('button', { name: 'a came back' }).click();
+  await headline().toBe('a came back');
   expect(pageErrors).toEqual([]);
 });
 

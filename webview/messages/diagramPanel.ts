@@ -5,7 +5,7 @@ import { shortLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { DiagramFocus } from '../../src/protocol/diagramFocus.ts';
 import type { RunStory } from '../../src/protocol/runStory.ts';
 import { formatCount, formatInstant } from '../../src/text/format.ts';
-import { t } from '../../src/text/translate.ts';
+import { t, translateCount } from '../../src/text/translate.ts';
 import { button, type Child, element } from '../dom/element.ts';
 import { pageHeading, section } from '../dom/sections.ts';
 import { sourceLink } from '../panels/phrases.ts';
@@ -16,7 +16,8 @@ import type { DiagramControl, DiagramState } from './diagramControl.ts';
 
 type LoadedDiagram = NonNullable<DiagramState['diagram']>;
 
-export function diagramPage(control: DiagramControl, story: RunStory | null, actions: StoryActions): readonly Child[] {
+/** `isMain`: whether the run is about its messages, and so is the headline of its story. */
+export function diagramPage(control: DiagramControl, story: RunStory | null, actions: StoryActions, isMain: boolean): readonly Child[] {
   const { diagram, focus } = control.store.get();
   if (diagram === null) return [];
   if (diagram.isPartial) return [pageHeading('…', t('This is the start of the run. The rest is being read.'))];
@@ -25,25 +26,28 @@ export function diagramPage(control: DiagramControl, story: RunStory | null, act
     ...(story?.missing ?? []),
   ];
   return [
-    ...(focus === null ? runSections(diagram, story, actions) : focusSections(diagram, focus, actions)),
+    ...(focus === null ? runSections(diagram, story, actions, isMain) : focusSections(diagram, focus, actions)),
     invariantSection(diagram, control),
+    milestoneSection(diagram, control),
     nameSection(diagram, control),
     ...notes.map((note) => element('p', { class: 'dim' }, note)),
   ];
 }
 
-function runSections({ nodes }: LoadedDiagram, story: RunStory | null, actions: StoryActions): readonly Child[] {
+function runSections({ nodes, names }: LoadedDiagram, story: RunStory | null, actions: StoryActions, isMain: boolean): readonly Child[] {
   if (nodes.length === 0)
     return [pageHeading(t('No messages between nodes'), t('Threads, processes and annotated nodes appear here when they send messages.'))];
+  const count = names.reduce((sum, each) => sum + (each.isHidden ? 0 : each.count), 0);
+  const summary = t('{0} among {1}', translateCount(count, 'message', 'messages'), translateCount(nodes.length, 'node', 'nodes'));
   return [
-    pageHeading(story?.headline ?? '…', t('Select an event to see its vector clock, and what each node knew.')),
+    pageHeading(isMain ? (story?.headline ?? '…') : summary, t('Select an event to see its vector clock, and what each node knew.')),
     story === null || story.findingCount === 0 ? null : section(t('Findings'), null, ...findingList(story, actions)),
   ];
 }
 
 function focusSections(diagram: LoadedDiagram, focus: DiagramFocus, { reveal }: StoryActions): readonly Child[] {
   const { title, source, timeNs, sentences, counts, clock, states, row: own } = focus;
-  const time = diagram.hasOwnTime ? t('at {0} of its own time', formatInstant(timeNs)) : t('at {0}', formatInstant(timeNs));
+  const time = diagram.hasOwnTime ? t('at {0} of the time of the program', formatInstant(timeNs)) : t('at {0}', formatInstant(timeNs));
   const cell = (text: string, attributes = {}): HTMLElement => element('td', attributes, text);
   const rows = diagram.nodes.map((name, row) => {
     const state = states.rows[row];
@@ -56,7 +60,7 @@ function focusSections(diagram: LoadedDiagram, focus: DiagramFocus, { reveal }: 
     return element(
       'tr',
       { class: row === own ? 'own' : null },
-      element('th', { scope: 'row' }, name),
+      element('th', { scope: 'row', title: name }, name),
       cell(formatCount(clock[row])),
       ...cells,
     );
@@ -67,7 +71,11 @@ function focusSections(diagram: LoadedDiagram, focus: DiagramFocus, { reveal }: 
     pageHeading(title, source && sourceLink(source, reveal, shortLocation(source)), source && ' · ', time),
     sentences.length === 0 ? null : element('p', { class: 'sentences' }, sentences.join(' ')),
     section(
-      states.fields.length > 0 ? t('Vector clock, and the states in its past') : t('Vector clock'),
+      focus.isWiderCut
+        ? t('Vector clock, and the states at the cut of the violation')
+        : states.fields.length > 0
+          ? t('Vector clock, and the states in its past')
+          : t('Vector clock'),
       null,
       element('div', { class: 'cut-table' }, element('table', {}, element('thead', {}, head), element('tbody', {}, ...rows))),
       element(
@@ -92,6 +100,18 @@ function invariantSection({ invariants }: LoadedDiagram, control: DiagramControl
   return lines.length === 0 ? null : section(t('Invariants'), null, ...lines);
 }
 
+function milestoneSection({ milestones }: LoadedDiagram, control: DiagramControl): Child {
+  const item = ({ point, text }: LoadedDiagram['milestones'][number], at: number): HTMLElement =>
+    element(
+      'li',
+      {},
+      button({ class: 'link', 'data-key': `milestone ${at}` }, () => void control.select({ kind: 'point', point, move: 'stay' }), text),
+    );
+  return milestones.length === 0
+    ? null
+    : section(t('Marks and faults'), null, element('ol', { class: 'milestones' }, ...milestones.map(item)));
+}
+
 function nameSection({ names }: LoadedDiagram, control: DiagramControl): Child {
   const item = ({ text, count, lost, hue, isReply, isHidden }: DiagramName): HTMLElement => {
     const box = element('input', { type: 'checkbox', checked: !isHidden, 'data-key': `name ${text}` });
@@ -114,7 +134,7 @@ function nameSection({ names }: LoadedDiagram, control: DiagramControl): Child {
         element('span', { class: 'name' }, text || t('without a name')),
         ' ',
         losses,
-        losses && ' ',
+        losses && ' / ',
         formatCount(count),
       ),
     );

@@ -40,7 +40,6 @@ const hints: readonly (readonly [keys: string, action: string])[] = [
   ['w s', translatable('zoom')],
   ['Enter', translatable('line')],
   ['t', translatable('timeline')],
-  ['?', translatable('all keys')],
 ];
 
 export function createMessagesView(parts: ViewParts, theme: CurrentTheme, showTimeline: () => void): MessagesView {
@@ -53,7 +52,13 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme, showTi
   const footer = element(
     'div',
     { class: 'footer' },
-    element('ul', {}, ...keys, element('li', {}, element('kbd', {}, '✕'), t('not delivered'))),
+    element(
+      'ul',
+      {},
+      ...keys,
+      element('li', {}, element('kbd', {}, '✕'), t('not delivered')),
+      element('li', {}, element('kbd', {}, '?'), t('arrival not recorded')),
+    ),
   );
   const stage = element('div', { class: 'stage' }, tools.bar, createRunStrip(control), canvas.element, footer);
   const root = element(
@@ -65,7 +70,8 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme, showTi
   const paintNow = (): void => canvas.paint(control.store.get());
   const paint = (): void => context.frames.request(paintNow);
   const actions = createStoryActions(context);
-  const showPage = (): void => updatePage(page, ...diagramPage(control, context.store.get().story, actions));
+  const showPage = (): void =>
+    updatePage(page, ...diagramPage(control, context.store.get().story, actions, parts.trace.overview.isAboutMessages === true));
   control.store.subscribe((now, before) => {
     paint();
     if (now.diagram !== before.diagram || now.focus !== before.focus) showPage();

@@ -33,5 +33,5 @@ function hasPeers(trace: Trace): boolean {
     const key = Math.min(from, to) * lives.length + Math.max(from, to);
     pairs.set(key, (pairs.get(key) ?? 0) + 1);
   }
-  return pairs.size > 1 && [...pairs.values()].reduce((sum, each) => sum + each, 0) >= minMessages;
+  return pairs.size > 2 || (pairs.size === 2 && [...pairs.values()].reduce((sum, each) => sum + each, 0) >= minMessages);
 }

@@ -4,55 +4,76 @@ import { attempt } from '../../model/attempt.ts';
 import { parseCleanJson } from '../../model/texts/cleanText.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Annotation, NodeState } from '../../model/trace/nodes.ts';
-import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { runHas } from '../coverage.ts';
+import { runHas, threadHas } from '../coverage.ts';
 import type { GraphDraft } from './graphDraft.ts';
 import { fateCode, pointCode } from './nodeGraph.ts';
 
-/** `nodeOf`: by thread. Returns the time of the last annotation. O(annotations log annotations). */
-export function addAnnotations(trace: Trace, draft: GraphDraft, nodeOf: Int32Array): number {
+/**
+ * `nodeOf`: by thread. `keepsOrder`: whether the nodes of a thread happen in its order, because no declared messages say more. Returns the
+ * time of the last annotation. O(annotations log annotations).
+ */
+export function addAnnotations(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, keepsOrder: (thread: ThreadIndex) => boolean): number {
   const timeOf = ({ event }: Annotation): number => trace.events.timeNs.at(event);
   const all = trace.threads.flatMap(({ node }) => node?.annotations ?? []).sort((a, b) => timeOf(a) - timeOf(b) || a.event - b.event);
-  const hasEnded = trace.header.ended !== null && trace.threads.every(({ endNs }) => !Number.isNaN(endNs));
-  const declared = new DeclaredMessages(draft, hasEnded && trace.header.excerpt === null && runHas(trace, 'no gaps'));
+  const declared = new DeclaredMessages(draft);
+  /** Also those that another thread has only declared to be down. */
+  const known = new Set<number>();
   const states = new Map<string, number>();
   for (const annotation of all) {
     const { step, event, text, ownNs } = annotation;
     const thread = threadOfEvent(trace, event);
-    const node = annotation.node === '' ? nodeOf[thread] : draft.nodeNamed(annotation.node);
-    const add = (kind: number, detail: number): number => draft.addPoint(node, kind, event, timeOf(annotation), detail, -1, ownNs);
+    const [own, nowNs] = [nodeOf[thread], timeOf(annotation)];
+    const node = annotation.node === '' || annotation.node === trace.threads[thread].node!.name ? own : draft.nodeNamed(annotation.node);
+    const add = (kind: number, detail: number): number => draft.addPoint(node, kind, event, nowNs, detail, -1, ownNs);
+    const isInOrder = node !== own && keepsOrder(thread);
+    known.add(node);
+    if (isInOrder) draft.addLink(own, event, nowNs, node);
     if (step === 'mark' || step === 'down' || step === 'up') add(pointCode[step], draft.texts.push(text) - 1);
     else if (step === 'partition') add(pointCode.partition, draft.partitions.push(parseGroups(text, draft)) - 1);
     else {
       // Any thread can say that a node is down, but only its own one acts for it.
-      addHost(draft, node, thread);
+      addHost(trace, draft, node, thread, own);
       if (step !== 'state') declared.add(annotation, node, add);
       else add(pointCode.state, states.get(text) ?? states.set(text, draft.states.push(parseState(text)) - 1).get(text)!);
     }
+    if (isInOrder) draft.addLink(node, event, nowNs, own);
   }
-  declared.finish();
+  const { header, threads } = trace;
+  const isWhole =
+    header.ended !== null && header.excerpt === null && runHas(trace, 'no gaps') && !threads.some(({ node }) => node?.hasMalformed);
+  declared.finish(
+    draft.nodes.map(
+      ({ threads: hosts }, node) =>
+        isWhole && (known.has(node) || hosts.length > 0) && hosts.every((host) => threadHas(trace, host, 'whole life')),
+    ),
+  );
   return all.length === 0 ? 0 : timeOf(all.at(-1)!);
 }
 
-function addHost({ nodes }: GraphDraft, node: number, thread: ThreadIndex): void {
-  if (!nodes[node].threads.includes(thread)) nodes[node].threads.push(thread);
+/** All that a node does in a thread follows the start of that thread. `own`: the node of the thread. */
+function addHost({ threads }: Trace, draft: GraphDraft, node: number, thread: ThreadIndex, own: number): void {
+  if (draft.nodes[node].threads.includes(thread)) return;
+  draft.nodes[node].threads.push(thread);
+  draft.addLink(own, eventAt(threads[thread], 1), threads[thread].startNs, node);
 }
 
 type AddPoint = (kind: number, detail: number) => number;
 
 class DeclaredMessages {
   readonly #draft: GraphDraft;
-  /** Of a message that nobody has received. */
-  readonly #openFate: number;
+
   /** By receiver and id: the last message that was sent. */
   readonly #sent: Map<string, number>[] = [];
   /** Receives whose sends have a later time, because they are in another thread. */
   readonly #early: (readonly [id: string, point: number])[] = [];
 
-  constructor(draft: GraphDraft, isComplete: boolean) {
+  /** Messages whose sender has used their id again. */
+  readonly #repeated: number[] = [];
+
+  constructor(draft: GraphDraft) {
     this.#draft = draft;
-    this.#openFate = isComplete ? fateCode.lost : fateCode.unknown;
   }
 
   add({ step, id, to: receiver, text }: Annotation, node: number, addPoint: AddPoint): void {
@@ -68,19 +89,24 @@ class DeclaredMessages {
       if (draft.messages.receive.at(known) < 0) draft.messages.fate.set(known, fateCode.lost);
     } else {
       const send = addPoint(pointCode.send, draft.messages.row.length);
-      const fate = step === 'drop' ? fateCode.lost : this.#openFate;
+      const fate = step === 'drop' ? fateCode.lost : fateCode.unknown;
       const message = draft.addMessage(send, -1, node, to, draft.nameOf(text, step === 'reply'), fate, -1);
+      if (known !== undefined && draft.messages.from.at(known) === node) this.#repeated.push(known);
       if (id !== '') this.#sent[to].set(id, message);
     }
   }
 
-  finish(): void {
-    const { points } = this.#draft;
+  /** `isWhole`: by node, whether all its receives are known. If two senders use one id at once, the fate of the first stays unknown. */
+  finish(isWhole: readonly boolean[]): void {
+    const { points, messages } = this.#draft;
     for (const [id, point] of this.#early) {
       const known = this.#sent[points.node.at(point)].get(id);
       if (known !== undefined && this.#draft.messages.receive.at(known) < 0) this.#deliver(known, point);
       else points.detail.set(point, this.#draft.addMessage(-1, point, -1, points.node.at(point), 0, fateCode.unknown, -1));
     }
+    for (const all of [this.#repeated, ...this.#sent.map((sent) => sent.values())])
+      for (const message of all ?? [])
+        if (messages.receive.at(message) < 0 && isWhole[messages.to.at(message)]) messages.fate.set(message, fateCode.lost);
   }
 
   /** A duplicate is another message of the same send. */

@@ -6,7 +6,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { runHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { graphOf } from './graphOf.ts';
-import { type Lattice, latticeOf, pointsOf, stateAt, visitCuts, visitRun } from './searchCuts.ts';
+import { type GlobalState, type Lattice, latticeOf, pointsOf, stateAt, visitCuts, visitRun } from './searchCuts.ts';
 
 export interface InvariantResult {
   readonly name: string;
@@ -24,28 +24,39 @@ const maxCuts = { ended: 1_000_000, running: 20_000 };
 
 /** O(points × nodes), and at most a million cuts for each invariant. Once per trace. */
 export const checkInvariants: (trace: Trace) => readonly InvariantResult[] = oncePerTrace((trace) => {
-  const { invariants = [], threads, header } = trace;
-  const hasStates = threads.some(({ node }) => node?.annotations.some(({ step }) => step === 'state'));
-  const lattice = invariants.length > 0 && hasStates ? latticeOf(graphOf(trace)) : null;
-  const why = hasStates ? translatableText('there are too many nodes and states') : translatableText('no node has published a state');
+  const { invariants = [], header } = trace;
+  const hasGaps = !runHas(trace, 'no gaps') || header.excerpt !== null;
+  const obstacle = findObstacle(trace);
+  const lattice = invariants.length > 0 && obstacle === null ? latticeOf(graphOf(trace), hasGaps) : null;
+  const why = obstacle ?? translatableText('there are too many nodes and states');
   const unchecked = (name: string): InvariantResult =>
     resultOf(name, 'unknown', 0, translatableText('{0} was not checked: {1}.', name, why));
   // Without all messages, a cut may only seem to be consistent.
-  const hasAllEdges = runHas(trace, 'all records') && header.excerpt === null;
+  const hasAllEdges = runHas(trace, 'all records') && !hasGaps && !header.hasUnseenProcesses;
   const budget = hasAllEdges ? maxCuts[header.isRunning ? 'running' : 'ended'] : 0;
   return invariants.map((invariant) => (lattice === null ? unchecked(invariant.name) : checkInvariant(lattice, invariant, budget)));
 });
 
+function findObstacle({ threads }: Trace): TranslatableText | null {
+  if (threads.some(({ node }) => node?.hasMalformed)) return translatableText('some annotations are malformed');
+  const hasStates = threads.some(({ node }) => node?.annotations.some(({ step }) => step === 'state'));
+  return hasStates ? null : translatableText('no node has published a state');
+}
+
 /** `budget`: the most cuts of other orders; 0 if these can't be known. */
 export function checkInvariant(lattice: Lattice, { name, holds }: Invariant, budget: number): InvariantResult {
+  let state: GlobalState | null = null;
   const search = (visitAll: typeof visitCuts, limit: number): { count: number; points: readonly number[]; isWhole: boolean } => {
     const found = { count: 0, points: [] as readonly number[], isWhole: true };
     visitAll(lattice, (cut) => {
       found.isWhole = found.count < limit;
       if (!found.isWhole) return false;
       found.count++;
-      const answer = holds(stateAt(lattice, cut));
-      if (typeof answer !== 'boolean') throw new TypeError(`expected true or false, found ${typeof answer}`);
+      state = stateAt(lattice, cut);
+      const answer = state === null || holds(state);
+      if (answer instanceof Promise) answer.catch(() => undefined);
+      if (typeof answer !== 'boolean')
+        throw new TypeError(`expected true or false, found ${answer instanceof Promise ? 'a promise' : typeof answer}`);
       if (!answer) found.points = pointsOf(lattice, cut);
       return answer;
     });
@@ -79,7 +90,12 @@ export function checkInvariant(lattice: Lattice, { name, holds }: Invariant, bud
       translatableText('{0} held in this run, and on the earliest {1} consistent cuts. The search ended there.', name, { count }),
     );
   } catch (error) {
-    return resultOf(name, 'broken', 0, translatableText('{0} could not be checked: {1}', name, String(error).split('\n')[0]));
+    const why = `${String(error).split('\n')[0]}; nodes: ${
+      Object.keys(state ?? {})
+        .slice(0, 10)
+        .join(', ') || '–'
+    }`;
+    return resultOf(name, 'broken', 0, translatableText('{0} could not be checked: {1}', name, why));
   }
 }
 

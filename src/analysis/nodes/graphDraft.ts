@@ -75,6 +75,18 @@ export class GraphDraft {
     return this.#timeNs.push(timeNs) - 1;
   }
 
+  /** An edge that orders, and is not drawn. */
+  addLink(
+    from: number,
+    fromEvent: EventIndex,
+    fromNs: Nanoseconds,
+    to: number,
+    toEvent: EventIndex = fromEvent,
+    toNs: Nanoseconds = fromNs,
+  ): void {
+    this.addPoint(to, pointCode.link, toEvent, toNs, -1, this.addPoint(from, pointCode.link, fromEvent, fromNs));
+  }
+
   addMessage(send: number, receive: number, from: number, to: number, name: number, fate: number, row: number): number {
     const { messages } = this;
     messages.send.push(send);
@@ -92,10 +104,25 @@ export class GraphDraft {
     const { event } = this.points;
     const timeNs = this.#timeNs;
     const byTime = Array.from(timeNs.keys()).sort((a, b) => timeNs[a] - timeNs[b] || event.at(a) - event.at(b) || a - b);
+    if (this.#ownNs.size > 0) this.#sortByOwnTime(byTime);
     const { points, indexOf } = this.#renumber(this.#causesFirst(byTime));
     const { nodes, texts, states, partitions } = this;
     const messages = this.#takeMessages(points, indexOf);
     return { nodes, points, messages, names: this.#names, texts, states, partitions, hasOwnTime: this.#ownNs.size > 0 };
+  }
+
+  /** A point without such a time has the last one of its node; the end of a thread has the latest one so far. */
+  #sortByOwnTime(order: number[]): void {
+    const { node, kind } = this.points;
+    const [timeNs, lastNs] = [this.#timeNs, new Float64Array(this.nodes.length)];
+    let latestNs = 0;
+    for (const point of order) {
+      const isEnd = kind.at(point) === pointCode.down || kind.at(point) === pointCode.end;
+      const own = node.at(point);
+      timeNs[point] = lastNs[own] = Math.max(lastNs[own], this.#ownNs.get(point) ?? (isEnd ? latestNs : 0));
+      latestNs = Math.max(latestNs, timeNs[point]);
+    }
+    order.sort((a, b) => timeNs[a] - timeNs[b]);
   }
 
   /** The clocks of two threads can differ by more than a message takes. A cause in a cycle, which only a corrupt trace has, is removed. */
@@ -141,12 +168,11 @@ export class GraphDraft {
     const [kind, timeNs] = [new Uint8Array(order.length), new Float64Array(order.length)];
     const last = new Int32Array(this.nodes.length).fill(-1);
     const receivers = this.nodes.map((): number[] => []);
-    let [count, nowNs] = [0, 0];
+    let count = 0;
     for (const point of order) {
       const [own, message] = [draft.node.at(point), draft.detail.at(point)];
       const [before, from] = [last[own], draft.cause.at(point) < 0 ? -1 : indexOf[draft.cause.at(point)]];
-      const givenNs = this.#ownNs.size === 0 ? this.#timeNs[point] : (this.#ownNs.get(point) ?? nowNs);
-      nowNs = Math.max(givenNs, before < 0 ? 0 : timeNs[before], from < 0 ? 0 : timeNs[from]);
+      const nowNs = Math.max(this.#timeNs[point], before < 0 ? 0 : timeNs[before], from < 0 ? 0 : timeNs[from]);
       const isSend = draft.kind.at(point) === pointCode.send;
       const follows = isSend && before >= 0 && kind[before] === pointCode.send && name.at(detail[before]) === name.at(message);
       const isSoon = follows && nowNs - timeNs[before] <= (this.#ownNs.size === 0 ? maxBroadcastGapNs : 0);

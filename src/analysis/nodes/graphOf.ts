@@ -22,21 +22,29 @@ export const graphOf: (trace: Trace) => NodeGraph = oncePerTrace((trace) => {
   const draft = new GraphDraft();
   const nodeOf = addThreads(trace, draft);
   const declares = trace.threads.map(({ node }) => node?.annotations.some(({ step, id }) => id !== '' && step !== 'drop') ?? false);
-  const lastNs = addMessages(trace, draft, nodeOf, declares);
+  // The threads of a simulation say nothing about its order.
+  const hasOwnTime = trace.threads.some(({ node }) => node?.annotations.some(({ ownNs }) => !Number.isNaN(ownNs)));
+  const messageNs = addMessages(trace, draft, nodeOf, declares);
   addMarks(trace, draft, nodeOf, declares);
-  addLinks(trace, draft, nodeOf);
-  addEnds(trace, draft, Math.max(lastNs, addAnnotations(trace, draft, nodeOf)));
+  const joins = hasOwnTime ? [] : addLinks(trace, draft, nodeOf, declares);
+  const annotationNs = addAnnotations(trace, draft, nodeOf, (thread) => !declares[thread] && !hasOwnTime);
+  const ends = addEnds(trace, draft, { annotationNs, lastNs: Math.max(messageNs, annotationNs) });
+  for (const join of joins) {
+    const cause = ends[threadOfEvent(trace, trace.events.cause[join])];
+    draft.addPoint(nodeOf[threadOfEvent(trace, join)], pointCode.link, join, trace.events.timeNs.at(join), -1, cause);
+  }
   return draft.finish();
 });
 
 /** Returns the node of each thread. */
 function addThreads(trace: Trace, draft: GraphDraft): Int32Array {
   const nodeOf = new Int32Array(trace.threads.length);
-  const titles = Map.groupBy(new Set(livesOf(trace).map(({ first }) => first)), (thread) => trace.threads[thread].node?.title);
+  const givenName = (thread: ThreadIndex): string => trace.threads[thread].node?.name || trace.threads[thread].node?.title || '';
+  const byName = Map.groupBy(new Set(livesOf(trace).map(({ first }) => first)), givenName);
   for (const thread of inOrderOfCreation(trace)) {
     const { first, restarts } = livesOf(trace)[thread];
-    const { name = '', title = '' } = trace.threads[first].node ?? {};
-    const node = draft.nodeNamed(name || (titles.get(title)?.length === 1 && title) || threadName(trace, first));
+    // Two threads that have one name at once are two nodes.
+    const node = draft.nodeNamed((byName.get(givenName(first))!.length === 1 && givenName(first)) || threadName(trace, first));
     draft.nodes[node].threads.push(thread);
     nodeOf[thread] = node;
     if (restarts > 0) draft.addPoint(node, pointCode.up, eventAt(trace.threads[thread], 1), trace.threads[thread].startNs);
@@ -112,20 +120,30 @@ function createPeers(trace: Trace, draft: GraphDraft, nodeOf: Int32Array): (row:
   };
 }
 
-/** The edges between threads that are no messages, so that the order of the points is that of the vector clocks. */
-function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array): void {
+/**
+ * The edges between threads that are not drawn, so that the order of the points is that of the vector clocks. Returns the joins, whose
+ * causes are ends. The messages of a thread that declares others are among them.
+ */
+function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares: readonly boolean[]): readonly EventIndex[] {
   const { into, from, fromThread } = findCrossThreadEdges(trace);
   const { kind, timeNs } = trace.events;
-  for (let edge = 0; edge < into.length; edge++) {
-    if (kind[into[edge]] === eventCode.receive) continue;
-    const cause = draft.addPoint(nodeOf[fromThread[edge]], pointCode.link, from[edge], timeNs.at(from[edge]));
-    draft.addPoint(nodeOf[threadOfEvent(trace, into[edge])], pointCode.link, into[edge], timeNs.at(into[edge]), -1, cause);
+  const joins: EventIndex[] = [];
+  for (const [edge, event] of into.entries()) {
+    const [source, target] = [fromThread[edge], threadOfEvent(trace, event)];
+    if (kind[event] === eventCode.join) joins.push(event);
+    else if (kind[event] !== eventCode.receive || declares[source] || declares[target])
+      draft.addLink(nodeOf[source], from[edge], timeNs.at(from[edge]), nodeOf[target], event, timeNs.at(event));
   }
+  return joins;
 }
 
-/** A node is down if its thread has failed or was killed while others went on. In a gap, its state is unknown. */
-function addEnds(trace: Trace, draft: GraphDraft, lastNs: number): void {
+/**
+ * A node is down if its thread has failed or was killed while others went on. After the last annotation, an orderly end changes no state.
+ * In a gap, its state is unknown. Returns the last point of each thread, which follows the ends of all its nodes.
+ */
+function addEnds(trace: Trace, draft: GraphDraft, { annotationNs, lastNs }: Record<'annotationNs' | 'lastNs', number>): Int32Array {
   const restarted = new Set(trace.threads.map(({ node }) => node?.predecessor));
+  const ends = new Int32Array(trace.threads.length).fill(-1);
   for (const [node, { threads }] of draft.nodes.entries()) {
     for (const index of threads) {
       const thread = trace.threads[index];
@@ -134,8 +152,10 @@ function addEnds(trace: Trace, draft: GraphDraft, lastNs: number): void {
         for (const { fromNs } of gaps) draft.addPoint(node, pointCode.state, eventAt(thread, 1), fromNs + 1);
       if (Number.isNaN(endNs)) continue;
       const isDown = restarted.has(index) || (exitCode !== 0 && endNs < lastNs);
+      const kind = isDown ? pointCode.down : endNs < annotationNs ? pointCode.end : pointCode.link;
       const text = exitCode === null ? translatableText('killed') : translatableText('exit code {0}', String(exitCode));
-      draft.addPoint(node, isDown ? pointCode.down : pointCode.end, eventAt(thread, eventCount), endNs, draft.texts.push(text) - 1);
+      ends[index] = draft.addPoint(node, kind, eventAt(thread, eventCount), endNs, draft.texts.push(text) - 1, ends[index]);
     }
   }
+  return ends;
 }

@@ -13,6 +13,8 @@ interface Change {
   readonly status: Status;
   /** For each member: the number of its changes in the past of this one, including it. */
   readonly clock: Int32Array;
+  /** The nodes of a thread end together. For all but the last: that one. */
+  until?: Change;
 }
 
 export interface Lattice {
@@ -20,13 +22,15 @@ export interface Lattice {
   /** In the order of time. */
   readonly changes: readonly Change[];
   readonly byMember: readonly (readonly Change[])[];
+  /** Whether a node without a state may have one that was not recorded. */
+  readonly hasGaps: boolean;
 }
 
 /** Of all clocks together: 256 MB. */
 const maxEntries = 64e6;
 
 /** Null if it is too large. O(points × nodes with a state). */
-export function latticeOf(graph: NodeGraph): Lattice | null {
+export function latticeOf(graph: NodeGraph, hasGaps = false): Lattice | null {
   const { count, node, kind, cause } = graph.points;
   const memberOf = new Int32Array(graph.nodes.length).fill(-1);
   const names: string[] = [];
@@ -52,7 +56,10 @@ export function latticeOf(graph: NodeGraph): Lattice | null {
     if (entries > maxEntries) return null;
     clocks[point] = latest[node[point]] = clock;
   }
-  return { names, changes, byMember };
+  const ends = changes.filter(({ point }) => kind[point] === pointCode.down || kind[point] === pointCode.end);
+  for (const together of Map.groupBy(ends, ({ point }) => graph.points.event[point]).values())
+    for (const change of together.slice(0, -1)) change.until = together.at(-1)!;
+  return { names, changes, byMember, hasGaps };
 }
 
 /** A cut has the number of changes of each member. Returns false to end the search. The cut is reused. */
@@ -97,12 +104,16 @@ export function visitCuts({ changes, byMember }: Lattice, visit: Visit): void {
   }
 }
 
-/** Without the nodes that are down, or have no known state. */
-export function stateAt({ names, byMember }: Lattice, cut: Int32Array): GlobalState {
+/** Without the nodes that are down, or have no state yet. Null if it is unknown, or no state of the program. */
+export function stateAt({ names, byMember, hasGaps }: Lattice, cut: Int32Array): GlobalState | null {
   const state: Record<string, NodeState> = {};
   for (let member = 0; member < cut.length; member++) {
-    const status = cut[member] === 0 ? null : byMember[member][cut[member] - 1].status;
-    if (status !== null && status !== 'down') state[names[member]] = status;
+    const last = cut[member] === 0 ? undefined : byMember[member][cut[member] - 1];
+    const [status, until] = [last?.status ?? null, last?.until];
+    if ((hasGaps && status === null) || (until !== undefined && cut[until.member] < until.clock[until.member])) return null;
+    if (status === null || status === 'down') continue;
+    if (names[member] === '__proto__') Object.defineProperty(state, '__proto__', { value: status, enumerable: true });
+    else state[names[member]] = status;
   }
   return Object.freeze(state);
 }

@@ -71,8 +71,11 @@ function check(parsed: ParsedOptions, installation: Installation): void {
 }
 
 function invariantsOption(file: string | undefined): readonly Invariant[] {
+  if (file === undefined) return [];
+  // The file, or a module of the program that it imports, may leave a timer or a server. The check is synchronous, and done by then.
+  setImmediate(() => process.stdout.write('', () => process.stderr.write('', () => process.exit())));
   try {
-    return file === undefined ? [] : loadInvariants(file);
+    return loadInvariants(file);
   } catch (error) {
     throw new UsageError(printable((error as Error).message));
   }

@@ -33,8 +33,8 @@ type Exporter = (path: string, range: TimeRange, installation: Installation) => 
 const exporters: Readonly<Record<ExportFormatName, Exporter>> = {
   html: pageParts,
   ndjson: (path, range) => convertedParts(path, range, exportNdjson),
-  svg: (path, range) => convertedParts(path, range, (trace) => diagramText(path, trace, 'svg', range)),
-  mermaid: (path, range) => convertedParts(path, range, (trace) => diagramText(path, trace, 'mermaid', range)),
+  svg: (path, range) => convertedParts(path, range, (trace) => diagramText(path, trace, 'svg', range), true),
+  mermaid: (path, range) => convertedParts(path, range, (trace) => diagramText(path, trace, 'mermaid', range), true),
 };
 
 function diagramText(path: string, trace: Trace, format: 'svg' | 'mermaid', range: TimeRange): readonly string[] {
@@ -64,8 +64,15 @@ function parseFormat(name: string | undefined): ExportFormatName {
 }
 
 /** @throws UsageError if the requested part is too long to be loaded */
-function* convertedParts(path: string, range: TimeRange, convert: (trace: Trace) => Iterable<string>): Generator<Uint8Array, void> {
+/** `prefersWhole`: the result depends on what happened before the range, as the states of nodes do. */
+function* convertedParts(
+  path: string,
+  range: TimeRange,
+  convert: (trace: Trace) => Iterable<string>,
+  prefersWhole = false,
+): Generator<Uint8Array, void> {
   const { trace, damage } = loadTrace(path, (run) => {
+    if (prefersWhole && countRecords(run) <= maxLoadedRecords) return run;
     const part = excerptOf(run, range);
     const records = countRecords(part);
     // The first layout has sections only with `--keep`, so a time range may not help, and its release exported runs of any size.

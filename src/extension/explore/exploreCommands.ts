@@ -8,7 +8,7 @@ import type { Timelines } from '../editor/timelines.ts';
 import { currentFile, type Program, programOfFile } from '../programs/program.ts';
 import { openWideTimeline } from '../runs/openRunTimeline.ts';
 import { findTestLines } from '../tests/findTestLines.ts';
-import { cursorLineIn, testAt } from '../tests/testAtCursor.ts';
+import { cursorLineIn, testAtLine } from '../tests/testAtCursor.ts';
 import { type ExploredProgram, type FailedExploration, moreRuns } from './exploration.ts';
 import { ExplorationView } from './explorationView.ts';
 import { debugFailure, replayFailure } from './repeatFailure.ts';
@@ -107,7 +107,7 @@ async function chooseTest(dist: string, target: unknown, line: unknown): Promise
   if (file === null) return undefined;
   // The item of a file has no range.
   const chosenLine = item?.uri === undefined ? (typeof line === 'number' ? line : cursorLineIn(file)) : (item.range?.start.line ?? null);
-  const program = await testAt(dist, file, chosenLine);
+  const program = await testAtLine(dist, file, chosenLine);
   return program && toExplored(program, file);
 }
 
@@ -115,7 +115,7 @@ async function chooseFile(dist: string, target: unknown): Promise<ExploredProgra
   const file = await currentFile(target instanceof vscode.Uri ? target : undefined);
   if (file === null) return undefined;
   const hasTests = findTestLines((await vscode.workspace.openTextDocument(file)).getText()).length > 0;
-  const program = hasTests ? await testAt(dist, file, null) : programOfFile(file);
+  const program = hasTests ? await testAtLine(dist, file, null) : programOfFile(file);
   return program && toExplored(program, file);
 }
 

@@ -11,7 +11,7 @@ import { testCommand } from './testCommand.ts';
 /** Outside of tests and suites, the program runs the whole file. Shows a message and returns undefined if nothing can be run. */
 export async function testAtCursor(dist: string): Promise<Program | undefined> {
   const file = await currentFile(undefined);
-  return file === null ? undefined : testAt(dist, file, cursorLineIn(file));
+  return file === null ? undefined : testAtLine(dist, file, cursorLineIn(file));
 }
 
 /** Starts at 0. Null if the file is not visible. */
@@ -22,7 +22,7 @@ export function cursorLineIn(file: vscode.Uri): number | null {
 }
 
 /** Like {@link testAtCursor}. `line` starts at 0, and is null for the whole file. */
-export async function testAt(dist: string, file: vscode.Uri, line: number | null): Promise<Program | undefined> {
+export async function testAtLine(dist: string, file: vscode.Uri, line: number | null): Promise<Program | undefined> {
   const source = (await vscode.workspace.openTextDocument(file)).getText();
   // Loaded on demand, because the parser would slow down the activation.
   const bundle = join(dist, 'transform.cjs');

@@ -10,12 +10,18 @@ export function loadInvariants(file: string): readonly Invariant[] {
   try {
     exported = process.getBuiltinModule('node:module').createRequire(path)(path);
   } catch (error) {
-    throw new Error(`${file}: can't load the invariants: ${String(error instanceof Error ? error.message : error).split('\n')[0]}`);
+    const why = String(error instanceof Error ? error.message : error).split('\n')[0];
+    const hint = /token 'export'|import statement/.test(why ?? '') ? ' In a CommonJS project, end its name in .mts or .mjs.' : '';
+    throw new Error(`${file}: can't load the invariants: ${why}${hint && `.${hint}`}`);
   }
-  const all = { ...exported, ...(typeof exported?.default === 'object' && exported.default) };
-  const found = Object.entries(all).flatMap(([name, holds]) =>
-    typeof holds === 'function' ? [{ name: name === 'default' ? holds.name : name, holds: holds as Invariant['holds'] }] : [],
-  );
+  const all =
+    typeof exported === 'function'
+      ? { default: exported }
+      : { ...exported, ...(typeof exported?.default === 'object' && exported.default) };
+  const found: Invariant[] = [];
+  for (const [name, holds] of Object.entries(all))
+    if (typeof holds === 'function' && found.every((other) => other.holds !== holds))
+      found.push({ name: /^(?:default|\d+)$/.test(name) ? holds.name || name : name, holds: holds as Invariant['holds'] });
   if (found.length === 0)
     throw new Error(`${file}: expected exported functions, such as "export const oneLeader = (nodes) => …", found none`);
   return found;

@@ -133,7 +133,8 @@ function foldsOf({ messages, points }: NodeGraph, { stretches }: Chosen, placed:
   return stretches.map(({ first, last }, at) => {
     const { counts, lost } = tallies[at];
     const count = counts.reduce((sum, each) => sum + each, 0);
-    const [atNs, text] = [points.timeNs[first], names[counts.indexOf(Math.max(...counts))].text];
+    const [atNs, most] = [points.timeNs[first], Math.max(...counts)];
+    const text = names[counts.indexOf(most)].text + (most < count ? ', …' : '');
     return { ...placed.folds[at], atNs, ns: points.timeNs[last] - atNs, count, lost, text };
   });
 }

@@ -34,7 +34,7 @@ export function labelStates({ points, states, nodes }: NodeGraph): readonly Band
   }
   for (const point of last) leave(point, points.timeNs[points.count - 1]);
   const ranked = [...durations].sort(([, a], [, b]) => b - a).map(([value]) => value);
-  const hasSecond = changes[1] <= 2 * changes[0] + 4;
+  const hasSecond = fields.some(([, second]) => second !== fields[0][1]) && changes[1] <= 2 * changes[0] + 4;
   return fields.map(([first, second]) => ({
     text: hasSecond && second !== '' ? `${first} · ${second}` : first,
     hue: (ranked.length <= 2 * hues.length ? hues[ranked.indexOf(first) - 1] : undefined) ?? grayHue,

@@ -91,7 +91,7 @@ export interface Fold extends Extent {
   readonly ns: Nanoseconds;
   readonly count: number;
   readonly lost: number;
-  /** The most frequent name. */
+  /** The most frequent name, and an ellipsis if there are others. */
   readonly text: string;
 }
 

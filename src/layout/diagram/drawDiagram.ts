@@ -7,7 +7,7 @@ import { timeAxis } from '../timeAxis.ts';
 import type { Diagram, DiagramSlice, Extent, Order } from './diagram.ts';
 import { arrowShapes, dotShapes } from './drawArrows.ts';
 import { LabelRoom } from './labelRoom.ts';
-import { type Box, type Frame, heightOf, margins, middleOf, pixelOf, type Shape, shorten, textWidth } from './shapes.ts';
+import { type Box, cutToWidth, type Frame, heightOf, margins, middleOf, pixelOf, type Shape, textWidth } from './shapes.ts';
 
 const bandHeight = 18;
 /** From the middle of a row to that of a label. */
@@ -39,7 +39,7 @@ export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame,
         kind: 'text',
         x: 10,
         y: middleOf(frame, row),
-        text: shorten(name, (frame.left - 12) / 1.1),
+        text: cutToWidth(name, (frame.left - 12) / 1.1),
         ink: 'foreground',
         isBold: true,
       }),
@@ -122,6 +122,7 @@ function labels(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Orde
   const clock = order !== null && order.clock.length <= 8 ? `[${order.clock.join(', ')}]` : '';
   if (selected !== undefined) room.add(clock, 'accent', around(selected.x, selected.row, clock), true);
   const [top, bottom] = [margins.top / 2 - 2, margins.top + frame.rows * frame.rowHeight + 9];
+  if (slice.density !== null) room.add(t('Too many messages to draw. Zoom in to see them.'), 'foreground', [[frame.left, top]]);
   for (const { fromX, text, rows } of slice.partitions)
     room.add(
       text,
@@ -131,20 +132,23 @@ function labels(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Orde
     );
   for (const { x, ns } of slice.breaks) room.add(`⋯ ${formatDuration(ns)} ⋯`, 'dim', [[centered(x, `⋯ ${formatDuration(ns)} ⋯`), top]]);
   for (const { fromX, toX, count, lost, text } of slice.folds) {
-    const lines = [translateCount(count, 'message', 'messages'), lost > 0 ? t('{0} not delivered', formatCount(lost)) : shorten(text, 130)];
+    const lines = [
+      translateCount(count, 'message', 'messages'),
+      lost > 0 ? t('{0} not delivered', formatCount(lost)) : cutToWidth(text, 130),
+    ];
     for (const [at, line] of lines.entries()) room.add(line, 'dim', [[centered((fromX + toX) / 2, line), bottom + at * 13]]);
   }
-  addBandLabels(room, slice, frame);
+  addBandLabels(room, diagram.toX, slice, frame);
   for (const { kind, x, row, text } of slice.dots)
     if (kind === 'mark' || kind === 'up') room.add(text || t('restarted'), 'foreground', around(x, row, text || t('restarted')));
   addNames(room, diagram, slice, frame, around);
   addTimes(room, diagram, slice, frame, top);
-  if (slice.density !== null) room.add(t('Too many messages to draw. Zoom in to see them.'), 'dim', [[frame.left, bottom]]);
+
   return room.shapes;
 }
 
 /** On its band where the points leave room, and otherwise below it. Above, it would be read as that of another row. */
-function addBandLabels(room: LabelRoom, { bands, dots }: DiagramSlice, frame: Frame): void {
+function addBandLabels(room: LabelRoom, endX: number, { bands, dots }: DiagramSlice, frame: Frame): void {
   const byRow = Map.groupBy(dots, ({ row }) => row);
   for (const band of bands) {
     const { x, width } = boxOf(frame, band, 0, 0);
@@ -153,9 +157,13 @@ function addBandLabels(room: LabelRoom, { bands, dots }: DiagramSlice, frame: Fr
     const inside = (byRow.get(band.row) ?? []).map((dot) => pixelOf(frame, dot.x)).filter((at) => at > x && at < x + width);
     const edges = [x, ...inside, Math.min(x + width, frame.width)];
     const free = edges.find((from, at) => from < x + repeatDistance && edges[at + 1] - from >= textWidth(band.text) + 16);
+    // A label that passed the end of its band would stand under another state.
+    const isLast = band.toX >= Math.min(frame.toX, endX);
+    const text =
+      [band.text, band.text.split(' · ')[0]].find((each) => isLast || textWidth(each) <= width + 8) ?? cutToWidth(band.text, width + 8);
     const places: [number, number][] = [[x + 2, y + labelOffset]];
     if (free !== undefined) places.unshift([free + 10, y]);
-    room.add(band.text, band.isDown ? 'alarm' : 'foreground', places, band.hue !== grayHue);
+    room.add(text, band.isDown ? 'alarm' : 'foreground', places, band.hue !== grayHue);
   }
 }
 

@@ -1,7 +1,7 @@
 // Places the labels of a diagram so that none covers another. The first to ask get their place.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { type Frame, type Ink, type Shape, shorten, textWidth } from './shapes.ts';
+import { cutToWidth, type Frame, type Ink, type Shape, textWidth } from './shapes.ts';
 
 const gap = 6;
 const lineHeight = 12;
@@ -19,7 +19,7 @@ export class LabelRoom {
   /** Uses the first of the places that has room. Returns false if none has. `x` is the left end. */
   add(text: string, ink: Ink, places: readonly (readonly [x: number, y: number])[], isBold = false): boolean {
     const { left, width } = this.#frame;
-    const shown = shorten(text, Math.min(width - left - 4, 420));
+    const shown = cutToWidth(text, Math.min(width - left - 4, 420));
     const length = textWidth(shown);
     for (const [wanted, y] of shown === '' ? [] : places) {
       if (wanted > width || wanted + length < left) continue;

@@ -38,7 +38,7 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
   const folds: Extent[] = [];
   const breaks: { x: number; ns: number }[] = [];
   const silenceNs = shortestSilence(graph, shown);
-  const nearNs = 2 * longFlight(graph, shown);
+  const nearNs = 4 * usualFlight(graph, shown);
   let [floor, end, lastNs, old] = [0, 0, Number.NaN, 0];
   for (let point = 0; point < count; point++) {
     const [own, stretch] = [node[point], stretches[folds.length]];
@@ -61,7 +61,8 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
       floor = end + widths.silence;
     }
     const isFault = kind[point] === pointCode.down || kind[point] === pointCode.up || kind[point] === pointCode.partition;
-    if (isFault) floor = Math.max(floor, end);
+    // The end of an arrow that was lost before a recovery stays at its left.
+    if (isFault) floor = Math.max(floor, end + (kind[point] === pointCode.down ? 0 : 1));
     x[point] = level[own] = Math.max(level[own] + 1, floor + 1, cause[point] < 0 ? 0 : after + widths.arrow);
     if (kind[point] === pointCode.partition) floor = x[point];
     end = Math.max(end, x[point]);
@@ -70,11 +71,10 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
   return { x, folds, breaks, fromX: 0, toX: end + widths.arrow, stubX: widths.arrow * 0.75 };
 }
 
-/** Almost all messages take less time. */
-function longFlight({ points: { count, cause, timeNs } }: NodeGraph, shown: Uint8Array): number {
+function usualFlight({ points: { count, cause, timeNs } }: NodeGraph, shown: Uint8Array): number {
   const flights: number[] = [];
   for (let point = 0; point < count; point++) if (shown[point] > 0 && cause[point] >= 0) flights.push(timeNs[point] - timeNs[cause[point]]);
-  return Math.max(0, percentile(flights, 0.9));
+  return Math.max(0, percentile(flights, 0.5));
 }
 
 function percentile(values: readonly number[], share: number): number {
@@ -91,5 +91,5 @@ function shortestSilence({ points: { count, timeNs } }: NodeGraph, shown: Uint8A
     if (!(timeNs[point] <= lastNs)) lastNs = timeNs[point];
     if (Number.isNaN(firstNs)) firstNs = lastNs;
   }
-  return Math.max(5e6, 6 * percentile(gaps, 0.8), (lastNs - firstNs) / 100);
+  return Math.max(5e6, Math.min(6 * percentile(gaps, 0.8), (lastNs - firstNs) / 5), (lastNs - firstNs) / 100);
 }

@@ -59,7 +59,7 @@ export function textWidth(text: string): number {
   return text.length * fontSize * 0.6;
 }
 
-export function shorten(text: string, width: number): string {
+export function cutToWidth(text: string, width: number): string {
   const length = Math.floor(width / textWidth(' '));
   return text.length <= length ? text : length < 4 ? '' : `${text.slice(0, length - 1)}…`;
 }

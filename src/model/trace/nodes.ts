@@ -49,6 +49,8 @@ export interface ThreadNode {
   readonly predecessor: ThreadIndex;
   /** In order of time. */
   readonly annotations: readonly Annotation[];
+  /** Whether some were malformed, so that states or messages are missing. */
+  readonly hasMalformed: boolean;
 }
 
 export type NodeState = Readonly<Record<string, string | number | boolean | null>>;

@@ -78,6 +78,8 @@ export interface TraceHeader {
   readonly dropped: number;
   /** Whether the replay of a thread stopped early, at a damaged record or at the limit for rows. */
   readonly hasUnreadRecords: boolean;
+  /** Set if a process of Node.js was not traced, or may have outlived a program that ended by itself. */
+  readonly hasUnseenProcesses?: true;
   /** Number of decoded records. */
   readonly records: number;
   /** Total size of the records in bytes. */

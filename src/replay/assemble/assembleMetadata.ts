@@ -78,6 +78,8 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   const ends = threadEnds({ processes, joins, sampled, ended: manifest.ended, live });
   for (const thread of seenToEnd)
     if (state !== 'growing' && known[thread].replay.ended === null) known[thread].replay.addExit(ends[thread]);
+  const mayGoOn = ({ header, replay }: KnownThread, thread: number): boolean =>
+    thread > 0 && header.threadId === 0 && replay.ended === null && !seenToEnd.has(thread);
   const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, manifest });
   const gaps = describeGaps(
     manifest,
@@ -100,6 +102,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
       ...describeRun(manifest, known, durationNs),
       ...countLosses(manifest, known, live),
       hasUnreadRecords: inputs.some(({ damage }) => damage !== null),
+      ...((untraced.length > 0 || (manifest.ended?.signal === null && known.some(mayGoOn))) && { hasUnseenProcesses: true as const }),
       gaps: [...gaps, ...describeMalformed(known)],
       processes: describeProcesses(processes),
       sampler: samplers[0]?.sampling ?? null,

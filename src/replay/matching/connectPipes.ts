@@ -59,6 +59,16 @@ function connect({ left, right }: Pipe): readonly Connection[] {
   if (left.length === 0 || right.length === 0) return [...left, ...right].map((near) => ({ near, far: null }));
   const [near, far] = [left[0], right[0]];
   const isCertain =
-    left.length === 1 && right.length === 1 && near.read === far.written && far.read === near.written && haveConsistentTimes(near, far);
+    left.length === 1 && right.length === 1 && hasReadAll(near, far) && hasReadAll(far, near) && haveConsistentTimes(near, far);
   return isCertain ? [{ near, far }] : [...left, ...right].map((side) => ({ near: side, far: 'ambiguous' }));
+}
+
+/** A reader that was killed has read all that was written until its last read. */
+function hasReadAll(reader: StreamSide, writer: StreamSide): boolean {
+  if (reader.read === writer.written) return true;
+  const [to, from] = [reader.threadEndpoints[0], writer.threadEndpoints[0]];
+  if (reader.read === 0 || to.of.endpoints[to.index].closedNs !== null) return false;
+  const { start, timeNs } = from.of.operations;
+  const unread = from.out.find((row) => start[row] === reader.read);
+  return unread !== undefined && timeNs[unread] > to.of.operations.timeNs[to.in[to.in.length - 1]];
 }

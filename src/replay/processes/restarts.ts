@@ -34,8 +34,11 @@ export function describeNodes(threads: readonly KnownThread[], ends: readonly nu
     const { name, title, addresses } = replay.node;
     // Replay goes on after a snapshot.
     const annotations = replay.node.annotations.slice();
-    const isEmpty = name + title === '' && addresses.size + annotations.length === 0 && predecessors[thread] < 0;
-    return isEmpty ? undefined : { name, title, addresses: [...addresses.keys()], predecessor: predecessors[thread], annotations };
+    const hasMalformed = replay.node.malformed.count > 0;
+    const isEmpty = !hasMalformed && name + title === '' && addresses.size + annotations.length === 0 && predecessors[thread] < 0;
+    return isEmpty
+      ? undefined
+      : { name, title, addresses: [...addresses.keys()], predecessor: predecessors[thread], annotations, hasMalformed };
   });
 }
 
@@ -63,5 +66,5 @@ export function describeMalformed(threads: readonly KnownThread[]): readonly str
   const all = threads.map(({ replay }) => replay.node.malformed).filter(({ count }) => count > 0);
   const count = all.reduce((sum, each) => sum + each.count, 0);
   if (count === 0) return [];
-  return [`${count === 1 ? '1 annotation was' : `${count} annotations were`} malformed and ignored: ${all[0].problem}.`];
+  return [`${count === 1 ? '1 annotation was' : `${count} annotations were`} malformed: ${all[0].problem}.`];
 }

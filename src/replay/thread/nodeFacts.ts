@@ -16,7 +16,6 @@ const textIn = (value: StoredValue | undefined): string => (typeof value === 'st
 const numberIn = (value: StoredValue | undefined): number => (typeof value === 'number' ? value : 0);
 
 export class NodeFacts {
-  name = '';
   title = '';
   /** By address: whether the system has chosen its port. */
   readonly addresses: Map<string, boolean> = new Map();
@@ -25,6 +24,9 @@ export class NodeFacts {
   size = 0;
   /** The number of malformed annotations, and what was wrong with the first. */
   readonly malformed = { count: 0, problem: '' };
+  #ownName = '';
+  /** The first two nodes for which the thread has acted. Its own one is empty. */
+  readonly #actors = new Set<string>();
   readonly #state: ThreadTasks;
   readonly #keepsAnnotations: boolean;
   /** By node: its last state since the last gap. The tracer repeats states in each of its files. */
@@ -33,6 +35,11 @@ export class NodeFacts {
   constructor(state: ThreadTasks, keepsAnnotations: boolean) {
     this.#state = state;
     this.#keepsAnnotations = keepsAnnotations;
+  }
+
+  /** A thread that has not named itself, and acts for a single node, is that node. */
+  get name(): string {
+    return this.#ownName || (this.#actors.size === 1 ? [...this.#actors][0] : '');
   }
 
   /** Returns false if the observation is about something else. */
@@ -57,13 +64,14 @@ export class NodeFacts {
     const name = this.#clean(textIn(values[places.node]));
     const to = this.#clean(textIn(values[places.to]));
     const text = this.#clean(textIn(values[places.text]));
-    if (isThread && name !== '') this.name = name;
+    if (isThread && name !== '') this.#ownName = name;
     if (step === 'malformed') {
       this.malformed.count++;
       this.malformed.problem ||= text;
     }
     if (step === 'name' || step === 'malformed') return;
     const node = isThread ? '' : name;
+    if (this.#actors.size < 2 && (step === 'state' || step === 'send' || step === 'receive')) this.#actors.add(node);
     if (step === 'state' && this.#states.get(node) === text) return;
     if (step === 'state') this.#states.set(node, text);
     if (step === 'down') this.#states.delete(node);

@@ -47,7 +47,7 @@ export function installAnnotations(recorder: Recorder, siteOf: (key: string, dep
     if (before === undefined && states.size === maxStates) return `up to ${maxStates} nodes of a thread can have a state`;
     const values: NodeState = assign(create(null), before?.values, changes);
     if (keys(values).length > maxStateFields) return `a node can have up to ${maxStateFields} fields in its state`;
-    const json = stringify(values);
+    const json = jsonOf(values);
     if (json.length > maxStateLength) return `a state can have up to ${maxStateLength} characters as JSON`;
     if (json === before?.json && before.checkpoints === recorder.checkpoints) return '';
     // The first field is the one that the diagram shows, so its changes get a line also among many others.
@@ -63,11 +63,13 @@ export function installAnnotations(recorder: Recorder, siteOf: (key: string, dep
     ownTime = typeof timeMs === 'number' && timeMs >= 0 && timeMs < 4e12 ? Math.round(timeMs * 1000) + 1 : 0;
     const wantedDepth = dataProperty(value, 'depth');
     depth = typeof wantedDepth === 'number' && wantedDepth > 0 && wantedDepth <= maxDepth ? Math.floor(wantedDepth) : 0;
+    if (published.step === 'name' && ownName !== '' && published.node !== ownName)
+      return record(malformed('a thread has one name; further nodes need "node" in each value'), 0);
     if (published.step === 'name') ownName = published.node;
     const key = published.node === ownName ? '' : published.node;
     if (published.step === 'down') states.delete(key);
     if (published.state === undefined) return record(published, siteOf(`${published.step} ${published.text}`, depth));
-    const problem = update(key, published.state);
+    const problem = update(key, published.state) || published.text;
     if (problem !== '') record(malformed(problem), 0);
   });
 
@@ -81,4 +83,16 @@ export function installAnnotations(recorder: Recorder, siteOf: (key: string, dep
       if (state.checkpoints !== checkpoints) recordState(node, state);
     });
   };
+}
+
+/** Keeps infinite numbers, as 1e999. */
+function jsonOf(state: NodeState): string {
+  const names = keys(state);
+  let json = '';
+  for (let at = 0; at < names.length; at++) {
+    const value = state[names[at]!];
+    const text = value === Infinity ? '1e999' : value === -Infinity ? '-1e999' : stringify(value);
+    json += `${at === 0 ? '' : ','}${stringify(names[at])}:${text}`;
+  }
+  return `{${json}}`;
 }

@@ -9,7 +9,7 @@ export interface Published {
   readonly step: AnnotationStep;
   /** Empty for the thread's own node. */
   readonly node: string;
-  /** For a malformed value: what is wrong with it. */
+  /** For a malformed value, or a state with malformed fields: what is wrong with it. */
   readonly text: string;
   readonly id: string;
   readonly to: string;
@@ -20,31 +20,36 @@ export interface Published {
 const { types } = util;
 const maxTextLength = 100;
 export const maxStateFields = 16;
-const { keys, create } = Object;
+const steps = ['state', 'send', 'receive', 'dropped', 'down', 'partition', 'mark'];
+const { keys, create, getOwnPropertyDescriptor, hasOwn } = Object;
 const { stringify } = JSON;
 
 export function readAnnotation(value: unknown): Published {
   const field = (name: string): unknown => dataProperty(value, name);
   if (!isReadable(value)) return malformed('expected an object');
-  const node = textOf(field('node'));
+  let stepCount = 0;
+  for (let at = 0; at < steps.length; at++) if (field(steps[at]!) !== undefined) stepCount++;
+  if (stepCount > 1) return malformed('publish a state, a message and a mark each as a value of its own');
+  const node = nameOf(field('node'));
   if (node === '' && field('node') !== undefined) return malformed('"node" must be a short text');
   const make = (step: AnnotationStep, text = '', id = '', to = '', state?: NodeState): Published => ({ step, node, text, id, to, state });
-  const to = textOf(field('to'));
+  const to = nameOf(field('to'));
   if (field('receive') !== undefined)
     return orMalformed(make('receive', '', textOf(field('receive'))), '"receive" must be the id of a send');
   if (field('send') !== undefined) {
-    const send = make(field('reply') === true ? 'reply' : 'send', textOf(field('name')), textOf(field('send')), to);
+    const send = make(field('reply') === true ? 'reply' : 'send', nameOf(field('name')), textOf(field('send')), to);
     return to === '' ? malformed('"send" needs "to", the name of a node') : orMalformed(send, '"send" must be a short text or a number');
   }
   if (field('dropped') !== undefined) {
-    const drop = make('drop', textOf(field('name')), textOf(field('dropped')), to);
+    const drop = make('drop', nameOf(field('name')), textOf(field('dropped')), to);
     return to !== '' && (drop.id !== '' || field('dropped') === true) ? drop : malformed('"dropped" must be true or an id, and needs "to"');
   }
   if (field('state') !== undefined) {
-    const state = stateOf(field('state'));
-    return state ? make('state', '', '', '', state) : malformed(`"state" must have up to ${maxStateFields} numbers, flags or short texts`);
+    const { state, isWhole } = stateOf(field('state'));
+    const problem = isWhole ? '' : `"state" must have up to ${maxStateFields} numbers, flags or short texts`;
+    return state ? make('state', problem, '', '', state) : malformed(problem);
   }
-  if (field('down') !== undefined) return make(field('down') === false ? 'up' : 'down', textOf(field('down')));
+  if (field('down') !== undefined) return make(field('down') ? 'down' : 'up', nameOf(field('down')));
   if (field('partition') !== undefined) {
     const groups = groupsOf(field('partition'));
     return groups === '' ? malformed('"partition" must be a list of lists of nodes') : make('partition', groups);
@@ -73,17 +78,31 @@ function textOf(value: unknown): string {
   return typeof value === 'string' && value.length <= maxTextLength ? value : '';
 }
 
-function stateOf(value: unknown): NodeState | undefined {
-  if (!isReadable(value) || Array.isArray(value)) return undefined;
-  const names = keys(value);
+function nameOf(value: unknown): string {
+  return maskUrls(textOf(value));
+}
+
+/** A malformed field becomes `?`, so that the others are still shown. */
+function stateOf(value: unknown): { readonly state?: NodeState; readonly isWhole: boolean } {
+  const names = isReadable(value) && !Array.isArray(value) ? keys(value) : [];
+  if (names.length === 0 || names.length > maxStateFields) return { isWhole: false };
   const state: Record<string, NodeState[string]> = create(null);
+  let isWhole = true;
   for (let at = 0; at < names.length; at++) {
-    const each = dataProperty(value, names[at]!) ?? null;
-    const isScalar = each === null || typeof each === 'number' || typeof each === 'boolean' || each === '' || each === textOf(each);
-    if (!isScalar || at === maxStateFields || names[at]!.length > maxTextLength) return undefined;
-    state[names[at]!] = each as NodeState[string];
+    if (names[at]!.length > maxTextLength) return { isWhole: false };
+    const descriptor = getOwnPropertyDescriptor(value, names[at]!)!;
+    const scalar = hasOwn(descriptor, 'value') ? scalarOf(descriptor.value) : undefined;
+    isWhole &&= scalar !== undefined;
+    state[names[at]!] = scalar === undefined ? '?' : scalar;
   }
-  return state;
+  return { state, isWhole };
+}
+
+function scalarOf(value: unknown): NodeState[string] | undefined {
+  if (typeof value === 'string') return value.length <= maxTextLength ? maskUrls(value) : undefined;
+  if (typeof value === 'number') return Number.isNaN(value) ? undefined : value;
+  if (typeof value === 'boolean') return value;
+  return value === null || value === undefined ? null : undefined;
 }
 
 /** As JSON; empty if it is malformed or too long for a record. */
@@ -98,5 +117,5 @@ function groupsOf(value: unknown): string {
     }
     return `[${text}]`;
   };
-  return list(value, (group) => list(group, (node) => textOf(node) && stringify(textOf(node))));
+  return list(value, (group) => list(group, (node) => textOf(node) && stringify(nameOf(node))));
 }

@@ -8,12 +8,13 @@ import { shownCode } from '../../layout/diagram/choosePoints.ts';
 import { orderOf } from '../../layout/diagram/orderOf.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import type { DiagramFocus } from '../../protocol/diagramFocus.ts';
+import type { DiagramFocus, DiagramNotes } from '../../protocol/diagramFocus.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 
 const maxFields = 8;
 const maxListed = 4;
+const maxMilestones = 40;
 
 /** `points`: the selected one, and others whose past belongs to the cut. O(points of the graph). */
 export function describePoint(trace: Trace, arrangement: Arrangement, points: readonly number[]): DiagramFocus {
@@ -42,6 +43,7 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
     title: titleOf(arrangement, point),
     sentences: [...describeFates(graph, point), ...describeChanges(before, after)],
     source: sourceLocation(trace, trace.events.source[event]) ?? near,
+    isWiderCut: points.length > 1,
     states: tableOf(arrangement.nodes.map((each) => statuses[each])),
   };
 }
@@ -99,6 +101,16 @@ function titleOf({ graph, labels }: Arrangement, point: number): string {
     default:
       return `${who}: ${textOfPoint(graph, point)}`;
   }
+}
+
+/** O(points). */
+export function milestonesOf(arrangement: Arrangement): DiagramNotes['milestones'] {
+  const { count, kind } = arrangement.graph.points;
+  const all: number[] = [];
+  for (let point = 0; point < count; point++)
+    if (kind[point] >= pointCode.mark && kind[point] <= pointCode.partition && arrangement.shown[point] > 0) all.push(point);
+  const listed = all.length <= maxMilestones ? all : all.filter((point) => kind[point] !== pointCode.mark).slice(0, maxMilestones);
+  return listed.map((point) => ({ point, text: titleOf(arrangement, point) }));
 }
 
 /** In lower case. O(1), so it has only the first receiver of a broadcast. */

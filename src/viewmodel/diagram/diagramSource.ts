@@ -9,7 +9,7 @@ import type { InvariantLine } from '../../protocol/diagramFocus.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
 import { translateText } from '../../text/translate.ts';
 import type { OpenTrace } from '../openTrace.ts';
-import { describePoint } from './describePoint.ts';
+import { describePoint, milestonesOf } from './describePoint.ts';
 import { findPoints } from './findPoint.ts';
 
 /** A slice is three times as wide as the view. */
@@ -27,7 +27,8 @@ export function createDiagramSource(current: () => OpenTrace): Pick<TimelineSour
     async diagram(options) {
       const { trace } = current().index;
       const { isPartial } = current().origin;
-      const { diagram, graph } = arranged(options, graphOf(trace));
+      const arrangement = arranged(options, graphOf(trace));
+      const { diagram, graph } = arrangement;
       const invariants = (isPartial ? [] : checkInvariants(trace)).map(
         ({ message, points }): InvariantLine => ({
           text: translateText(message),
@@ -35,7 +36,7 @@ export function createDiagramSource(current: () => OpenTrace): Pick<TimelineSour
           items: points.map((point) => ({ kind: 'event', index: graph.points.event[point] })),
         }),
       );
-      return { ...diagram, invariants, isPartial };
+      return { ...diagram, invariants, milestones: milestonesOf(arrangement), isPartial };
     },
     diagramSlice: async (options, range) => sliceDiagram(arranged(options), range, maxDots),
     async diagramFocus(options, target) {

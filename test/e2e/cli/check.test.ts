@@ -8,7 +8,6 @@ import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import type { CheckReport, ReportedFinding } from '../../../src/cli/check/checkReport.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
-import { isThorough } from '../../support/thorough.ts';
 import { makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
 import { record as recordHere } from '../support/record.ts';
 import { commandLine } from '../support/runs.ts';
@@ -179,17 +178,16 @@ const server = createServer((_, response) => response.writeHead(500).end()).list
     }
   });
 
-  if (isThorough)
-    it('reports a handled error as a warning with --to, and says in every format what was not checked', async () => {
-      const { folder, check } = await record(`process.on('unhandledRejection', () => {}); Promise.reject(new Error('x'));`);
-      const toMs = Math.floor(readRecordedRun(join(folder, 'a.ctrace')).manifest.ended!.atNs / 1e6) - 1;
-      for (const format of [[], ['--json'], ['--sarif'], ['--markdown']]) {
-        const { stdout, code } = await check('--to', `${toMs}ms`, ...format);
-        expect(stdout).toContain('Unhandled rejection');
-        expect.soft(code).toBe(0);
-        expect(stdout).toMatch(/The part from .+ to .+ was not checked/);
-      }
-    });
+  it('reports a handled error as a warning with --to, and says in every format what was not checked', async () => {
+    const { folder, check } = await record(`process.on('unhandledRejection', () => {}); Promise.reject(new Error('x'));`);
+    const toMs = Math.floor(readRecordedRun(join(folder, 'a.ctrace')).manifest.ended!.atNs / 1e6) - 1;
+    for (const format of [[], ['--json'], ['--sarif'], ['--markdown']]) {
+      const { stdout, code } = await check('--to', `${toMs}ms`, ...format);
+      expect(stdout).toContain('Unhandled rejection');
+      expect.soft(code).toBe(0);
+      expect(stdout).toMatch(/The part from .+ to .+ was not checked/);
+    }
+  });
 
   it('omits ignored rules from the headline and the exit code, and rejects unknown ones', async () => {
     const { check } = await record(failing);

@@ -44,11 +44,10 @@ async function stopsOf(node: string, each: SteppingCase, isTraced: boolean): Pro
 /** Further examples of what the other cases check. */
 const soakOnly = byEffort(
   [
-    'stepping through accesses of shared state',
     'stepping into the uses of a lock',
     'stepping into catch and finally',
     'stepping over for await',
-    'stepping into a generator',
+
     'stepping over the end of a body',
     'stepping out before an await',
     'stepping out of an awaited synchronous call',

@@ -7,7 +7,7 @@ import { checkInvariant, checkInvariants } from '../../../src/analysis/nodes/che
 import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
 import { type GlobalState, latticeOf, visitCuts } from '../../../src/analysis/nodes/searchCuts.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
-import { arbitrarySteps, type NodeStep, traceOfThreads } from '../../support/nodeRuns.ts';
+import { arbitrarySteps, type NodeStep, traceOfAnnotations, traceOfThreads } from '../../support/nodeRuns.ts';
 
 const oneLeader = {
   name: 'oneLeader',
@@ -62,9 +62,9 @@ it('says that the budget has ended the search', () => {
       ),
     ),
   )!;
-  expect([23, 24].map((budget) => checkInvariant(lattice, oneLeader, budget))).toMatchObject([
-    { result: 'unknown', cuts: 23 },
-    { result: 'holds', cuts: 24 },
+  expect([14, 15].map((budget) => checkInvariant(lattice, oneLeader, budget))).toMatchObject([
+    { result: 'unknown', cuts: 14 },
+    { result: 'holds', cuts: 15 },
   ]);
 });
 
@@ -75,4 +75,26 @@ it('does not search other orders if records are missing', () => {
 
 it('a predicate that returns no boolean is broken, and does not hold', () => {
   expect(resultOf(traceOfThreads(1, [role(0, 'leader')]), { name: 'lazy', holds: (async () => true) as never }).result).toBe('broken');
+});
+
+const knowsLeader = { name: 'knowsLeader', holds: (nodes: GlobalState) => nodes.b === undefined || nodes.a !== undefined };
+const declaredRole = (node: string, name: string, more = {}) => ({ step: 'state', node, text: JSON.stringify({ role: name }), ...more });
+
+it('the end of a simulation is no state of it', () => {
+  expect(resultOf(traceOfAnnotations([declaredRole('a', 'leader'), declaredRole('b', 'follower')]), knowsLeader).result).toBe('holds');
+});
+
+it('after lost records, a node whose state has not been repeated yet is not missing', () => {
+  const trace = traceOfAnnotations([declaredRole('b', 'follower'), declaredRole('a', 'leader')]);
+  const results = [0, 1].map((dropped) => resultOf({ ...trace, header: { ...trace.header, dropped } }, knowsLeader).result);
+  expect(results).toEqual(['violated', 'unknown']);
+});
+
+it("the program's own time decides what was at the same time", () => {
+  const steps = [
+    declaredRole('a', 'leader', { ownTime: 1 }),
+    declaredRole('b', 'leader', { ownTime: 20 }),
+    declaredRole('a', 'follower', { ownTime: 10 }),
+  ];
+  expect(resultOf(traceOfAnnotations(steps)).result).toBe('possible');
 });

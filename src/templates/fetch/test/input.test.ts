@@ -1,6 +1,7 @@
 // A list is read as it was meant, or refused with the line and the cause.
 
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
@@ -239,6 +240,13 @@ test('the first line of output says how the file was read', async () => {
   const { stderr } = await startCommand('fetch', file, '--out', temporaryFile('.db')).exited;
   const how = 'a table (separator: semicolon), header in line 1, URLs in column "url", skipped comments: 1 (first in line 4), UTF-8, gzip';
   assert.equal(stderr.split('\n')[0], `Read ${file} as ${how}: 2 URLs, 1 without https:// or http:// (first in line 3).`);
+});
+
+test('what was checked is fetched, even if the file changes', async () => {
+  const file = temporaryFile('.txt', `${a}\n${b}\n`);
+  const input = await openInput(file);
+  writeFileSync(file, 'https://x.test/other\n');
+  assert.deepEqual(await urlsOf(input), [a, b]);
 });
 
 test('a run in which no URL is valid fails', async () => {

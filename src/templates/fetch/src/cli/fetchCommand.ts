@@ -13,7 +13,9 @@ import { formatCount, formatCounts, formatDuration, showProgress } from './progr
 /** Returns the exit code. */
 export async function fetchCommand(sources: readonly string[], flags: Flags, signal: AbortSignal): Promise<number> {
   const settings = await readSettings(flags);
-  const input = await openInput(sources, readInputOptions(flags));
+  const input = await openInput(sources, readInputOptions(flags)).catch((error) => {
+    throw error.errstr ? new Error(`Can't write a temporary file (${error.errstr}). Set TMPDIR to a folder with more room.`) : error;
+  });
   if (!flags.quiet) console.error(input.description);
   let status: (() => Status) | undefined;
   let hideProgress: (() => void) | undefined;
