@@ -10,6 +10,7 @@ import { spansByThread } from '../time/spansByThread.ts';
 import { linksFromEnd } from './linksFromEnd.ts';
 import { type ActivityLink, lastOpenAt, linksFromStart } from './linksFromStart.ts';
 
+export { lastEventOfRequest } from './linksFromEnd.ts';
 export { type ActivityLink, activitiesOf, linkOfTask as activityOfTask } from './linksFromStart.ts';
 
 /** At level `watch`, the start of a request may lack records, so the search for an answered one begins at its end. */

@@ -1,5 +1,6 @@
 // Reports calls that threw in only one run, HTTP responses with another status, and races with another winner.
 
+import { testCalls } from '../../model/testRunners.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
@@ -9,7 +10,7 @@ import { describeRunStep, lineOf, nameOfRunStep, placeOfRunStep } from './descri
 import { type Divergence, groupByLabel, happenedInBoth, type MatchedStep, type Run, type RunStep } from './step.ts';
 
 /** The error of a test's own function is already a finding. That of a hook is not. */
-const testCallee = /^(?:test|it)(?:\.|$)/;
+const testCallee = new RegExp(`^(?:${testCalls.test})(?:\\.|$)`);
 
 export function compareOutcomes(a: Run, b: Run): readonly Divergence[] {
   return [...findRejections(a), ...findRejections(b), ...compareStatuses(a)];

@@ -1,7 +1,6 @@
 // Finds the moment that represents an item in questions about causes and order.
 
-import { lastEventOfRequest } from '../../analysis/activities/linksFromEnd.ts';
-import { isAnsweredAtWatch } from '../../analysis/activities/taskActivities.ts';
+import { isAnsweredAtWatch, lastEventOfRequest } from '../../analysis/activities/taskActivities.ts';
 import type { Code } from '../../analysis/causes/findEffects.ts';
 import { arrivalStep, type ChainStep, eventStep, momentOfPoint, resumeStep } from '../../analysis/causes/step.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread } from '../../analysis/path/blocks.ts';

@@ -1,5 +1,6 @@
 // The rule `sequential-awaits`: independent calls that are awaited one after another.
 
+import { testCalls } from '../../../model/testRunners.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
@@ -11,7 +12,7 @@ import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 
 /** A test checks what happens in a certain order. */
-const testCallback = /^(?:\w+\.)?(?:test|it)(?:\.\w+)?\(/;
+const testCallback = new RegExp(`^(?:\\w+\\.)?(?:${testCalls.test})(?:\\.\\w+)?\\(`);
 
 interface Series {
   /** The first wait of each step. */
