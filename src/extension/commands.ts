@@ -50,7 +50,7 @@ export function commandHandlers(
       if (newest === null) return showNoRuns(dependencies);
       await openWideTimeline(newest, timelines.find(newest) === undefined ? { viewColumn: columnBesideEditor() } : {});
     },
-    chooseNodeInEditor,
+    chooseNode: chooseNodeInEditor,
     async openManual() {
       await vscode.commands.executeCommand('markdown.showPreview', vscode.Uri.joinPath(context.extensionUri, 'docs/editor.md'));
     },
