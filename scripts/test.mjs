@@ -6,7 +6,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, rmSync } from 'node:fs';
-import { getPriority, setPriority } from 'node:os';
 import { dirname } from 'node:path';
 import { ensureChromium } from './ensureChromium.mjs';
 import { ensureNodes } from './ensureNodes.mjs';
@@ -39,8 +38,6 @@ async function vitest(suite, names, env) {
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  // VS Code and its tests poll while they wait, so they take less CPU time in total if they get it first.
-  if (suite !== 'vscode') setPriority(child.pid, Math.min(19, getPriority() + 4));
   child.stdout.pipe(process.stdout, { end: false });
   child.stderr.pipe(process.stderr, { end: false });
   const [code] = await once(child, 'close');

@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
-import { isThorough } from '../support/thorough.ts';
+import { isThorough, onlyThorough } from '../support/thorough.ts';
 import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
 import { root } from '../support/vscode/server.ts';
 import { closeEditors, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
@@ -133,6 +133,8 @@ describe('runs and traces', () => {
     });
 
   it('a note is still there when the trace is opened again', async () => {
+    await closeEditors(workbench);
+    await workbench.open('one.ctrace');
     const timeline = await workbench.timeline();
     await timeline.locator('.timeline').press('Shift+M');
     const field = timeline.getByRole('textbox', { name: 'Note' });
@@ -231,7 +233,7 @@ describe('runs and traces', () => {
   it('writes no other files into the workspace', () => {
     expect(existsSync(join(workspace, 'one.ctrace'))).toBe(true);
     const programs = readdirSync(join(root, 'test/fixtures/workspace'));
-    const outputFiles = ['.trace-concurrency', 'one.ctrace', 'one.html', 'one.ndjson', 'other.ctrace', 'report.json'];
+    const outputFiles = ['.trace-concurrency', 'one.ctrace', ...onlyThorough('one.html'), 'one.ndjson', 'other.ctrace', 'report.json'];
     expect(readdirSync(workspace).sort()).toEqual(['.vscode', ...programs, ...outputFiles].sort());
   });
 });
