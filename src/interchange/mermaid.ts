@@ -34,11 +34,11 @@ export function mermaidOf(diagram: Diagram, { dots, arrows, folds, breaks, parti
   return text;
 }
 
-function arrowLine({ names }: Diagram, { fromRow, toRow, name, isLost }: Arrow): string {
+function arrowLine({ names }: Diagram, { fromRow, toRow, name, isLost, isInDoubt }: Arrow): string {
   const text = escapeText(names[name].text || '…');
   if (fromRow < 0 || toRow < 0)
     return `Note over n${Math.max(fromRow, toRow)}: ${fromRow < 0 ? '? →' : '→ ?'} ${text}${isLost ? ' ✕' : ''}`;
-  return `n${fromRow}${names[name].isReply ? '--' : '-'}${isLost ? 'x' : '>>'}n${toRow}: ${text}`;
+  return `n${fromRow}${names[name].isReply ? '--' : '-'}${isLost ? 'x' : isInDoubt ? '>' : '>>'}n${toRow}: ${text}${isInDoubt ? ' ?' : ''}`;
 }
 
 /** Most signs mean something to Mermaid or to HTML, so they become its codes. So does a colon, as in `wrap:`. */

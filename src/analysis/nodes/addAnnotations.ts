@@ -27,7 +27,7 @@ export function addAnnotations(trace: Trace, draft: GraphDraft, nodeOf: Int32Arr
     const [own, nowNs] = [nodeOf[thread], timeOf(annotation)];
     const node = annotation.node === '' || annotation.node === trace.threads[thread].node!.name ? own : draft.nodeNamed(annotation.node);
     const add = (kind: number, detail: number): number => draft.addPoint(node, kind, event, nowNs, detail, -1, ownNs);
-    const isInOrder = node !== own && keepsOrder(thread);
+    const isInOrder = node !== own && keepsOrder(thread) && (step === 'state' || step === 'down' || step === 'up');
     known.add(node);
     if (isInOrder) draft.addLink(own, event, nowNs, node);
     if (step === 'mark' || step === 'down' || step === 'up') add(pointCode[step], draft.texts.push(text) - 1);

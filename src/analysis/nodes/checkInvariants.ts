@@ -38,6 +38,9 @@ export const checkInvariants: (trace: Trace) => readonly InvariantResult[] = onc
 });
 
 function findObstacle({ threads }: Trace): TranslatableText | null {
+  const names = threads.flatMap(({ node }) => (node?.name && node.predecessor < 0 ? node.name : []));
+  const shared = [...Map.groupBy(names, (name) => name).values()].find(({ length }) => length > 1);
+  if (shared !== undefined) return translatableText('several threads have the name {0} at once', shared[0]);
   if (threads.some(({ node }) => node?.hasMalformed)) return translatableText('some annotations are malformed');
   const hasStates = threads.some(({ node }) => node?.annotations.some(({ step }) => step === 'state'));
   return hasStates ? null : translatableText('no node has published a state');

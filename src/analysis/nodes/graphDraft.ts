@@ -111,15 +111,14 @@ export class GraphDraft {
     return { nodes, points, messages, names: this.#names, texts, states, partitions, hasOwnTime: this.#ownNs.size > 0 };
   }
 
-  /** A point without such a time has the last one of its node; the end of a thread has the latest one so far. */
+  /** A point without such a time has the latest one so far. A link must not move its node forward. */
   #sortByOwnTime(order: number[]): void {
     const { node, kind } = this.points;
     const [timeNs, lastNs] = [this.#timeNs, new Float64Array(this.nodes.length)];
     let latestNs = 0;
     for (const point of order) {
-      const isEnd = kind.at(point) === pointCode.down || kind.at(point) === pointCode.end;
       const own = node.at(point);
-      timeNs[point] = lastNs[own] = Math.max(lastNs[own], this.#ownNs.get(point) ?? (isEnd ? latestNs : 0));
+      timeNs[point] = lastNs[own] = Math.max(lastNs[own], this.#ownNs.get(point) ?? (kind.at(point) === pointCode.link ? 0 : latestNs));
       latestNs = Math.max(latestNs, timeNs[point]);
     }
     order.sort((a, b) => timeNs[a] - timeNs[b]);

@@ -15,13 +15,16 @@ import { fateCode, type NodeGraph, pointCode } from './nodeGraph.ts';
 
 /** Further peers that were not traced share one line. */
 const maxPeers = 8;
+/** A thread that is stopped so shortly before the end of the run ends with it. */
+const shutdownNs = 100e6;
 const internal: ReadonlySet<number> = new Set([transportCode.ipcInternal, transportCode.atomics, transportCode.workerStdio]);
 
 /** O(events + points log points), once per trace. */
 export const graphOf: (trace: Trace) => NodeGraph = oncePerTrace((trace) => {
   const draft = new GraphDraft();
-  const nodeOf = addThreads(trace, draft);
+
   const declares = trace.threads.map(({ node }) => node?.annotations.some(({ step, id }) => id !== '' && step !== 'drop') ?? false);
+  const nodeOf = addThreads(trace, draft, declares.includes(true));
   // The threads of a simulation say nothing about its order.
   const hasOwnTime = trace.threads.some(({ node }) => node?.annotations.some(({ ownNs }) => !Number.isNaN(ownNs)));
   const messageNs = addMessages(trace, draft, nodeOf, declares);
@@ -36,15 +39,15 @@ export const graphOf: (trace: Trace) => NodeGraph = oncePerTrace((trace) => {
   return draft.finish();
 });
 
-/** Returns the node of each thread. */
-function addThreads(trace: Trace, draft: GraphDraft): Int32Array {
+/** Returns the node of each thread. Two threads that have one name at once are two nodes, unless declared messages go by names. */
+function addThreads(trace: Trace, draft: GraphDraft, hasDeclared: boolean): Int32Array {
   const nodeOf = new Int32Array(trace.threads.length);
   const givenName = (thread: ThreadIndex): string => trace.threads[thread].node?.name || trace.threads[thread].node?.title || '';
   const byName = Map.groupBy(new Set(livesOf(trace).map(({ first }) => first)), givenName);
   for (const thread of inOrderOfCreation(trace)) {
     const { first, restarts } = livesOf(trace)[thread];
-    // Two threads that have one name at once are two nodes.
-    const node = draft.nodeNamed((byName.get(givenName(first))!.length === 1 && givenName(first)) || threadName(trace, first));
+    const isUsable = byName.get(givenName(first))!.length === 1 || (hasDeclared && trace.threads[first].node?.name);
+    const node = draft.nodeNamed((isUsable && givenName(first)) || threadName(trace, first));
     draft.nodes[node].threads.push(thread);
     nodeOf[thread] = node;
     if (restarts > 0) draft.addPoint(node, pointCode.up, eventAt(trace.threads[thread], 1), trace.threads[thread].startNs);
@@ -144,15 +147,23 @@ function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares:
 function addEnds(trace: Trace, draft: GraphDraft, { annotationNs, lastNs }: Record<'annotationNs' | 'lastNs', number>): Int32Array {
   const restarted = new Set(trace.threads.map(({ node }) => node?.predecessor));
   const ends = new Int32Array(trace.threads.length).fill(-1);
-  for (const [node, { threads }] of draft.nodes.entries()) {
-    for (const index of threads) {
+  for (const [node, { name, threads }] of draft.nodes.entries()) {
+    for (const [at, index] of threads.entries()) {
       const thread = trace.threads[index];
       const { endNs, exitCode, eventCount, gaps } = thread;
       if (thread.node?.annotations.length)
         for (const { fromNs } of gaps) draft.addPoint(node, pointCode.state, eventAt(thread, 1), fromNs + 1);
       if (Number.isNaN(endNs)) continue;
-      const isDown = restarted.has(index) || (exitCode !== 0 && endNs < lastNs);
-      const kind = isDown ? pointCode.down : endNs < annotationNs ? pointCode.end : pointCode.link;
+      const isAlive = (other: ThreadIndex): boolean => {
+        const twin = trace.threads[other];
+        return twin.node?.name === name && twin.startNs < endNs && !(twin.endNs <= endNs);
+      };
+      // In a rolling restart, the node lives on in another thread.
+      if (thread.node?.name === name && threads.slice(at + 1, at + 3).some(isAlive)) continue;
+      const hasFailed = exitCode !== 0 && (endNs < lastNs || endNs < trace.header.durationNs - shutdownNs);
+      // A worker that is terminated after its work has the exit code of one that failed.
+      const isDown = restarted.has(index) || (hasFailed && (endNs < lastNs || thread.threadId === 0));
+      const kind = isDown ? pointCode.down : hasFailed || endNs < annotationNs ? pointCode.end : pointCode.link;
       const text = exitCode === null ? translatableText('killed') : translatableText('exit code {0}', String(exitCode));
       ends[index] = draft.addPoint(node, kind, eventAt(thread, eventCount), endNs, draft.texts.push(text) - 1, ends[index]);
     }

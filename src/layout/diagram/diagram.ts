@@ -74,7 +74,7 @@ export interface Arrow extends Extent {
   readonly send: number;
   readonly receive: number;
   readonly isLost: boolean;
-  /** Set if its receiver was traced, but has no record of it. */
+  /** Set if its receiver has no record of it, although it was traced or the message was declared. */
   readonly isInDoubt: boolean;
 }
 

@@ -70,7 +70,7 @@ function arrowsOf(
     if (toX < range.fromX || fromX > range.toX || diagram.names[messages.name[message]].isHidden) continue;
     const [fromRow, toRow] = [rowOf[messages.from[message]] ?? -1, rowOf[messages.to[message]] ?? -1];
     const isLost = messages.fate[message] === fateCode.lost;
-    const isInDoubt = !isLost && receives[message] < 0 && nodes[messages.to[message]]?.threads.length !== 0;
+    const isInDoubt = !isLost && receives[message] < 0 && (messages.row[message] < 0 || nodes[messages.to[message]]?.threads.length !== 0);
     if (arrows.push({ fromX, toX, fromRow, toRow, name: messages.name[message], send, receive, isLost, isInDoubt }) > max) return null;
   }
   return arrows;

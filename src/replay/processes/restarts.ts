@@ -9,6 +9,9 @@ const maxCandidates = 100;
 
 /** By thread; undefined if there is nothing to say. `ends`: NaN for a thread that may still run. O(threads log threads). */
 export function describeNodes(threads: readonly KnownThread[], ends: readonly number[]): readonly (ThreadNode | undefined)[] {
+  // A thread that acts for a single node is that node, unless it only reports on a thread of that name.
+  const declared = new Set(threads.map(({ replay }) => replay.node.name));
+  const names = threads.map(({ replay: { node } }) => node.name || (declared.has(node.soleNode) ? '' : node.soleNode));
   const predecessors = threads.map(() => -1);
   const isContinued = new Set<number>();
   const byKey = new Map<string, number[]>();
@@ -16,7 +19,7 @@ export function describeNodes(threads: readonly KnownThread[], ends: readonly nu
   const sharedNames = new Set<string>();
   for (const thread of [...threads.keys()].sort((a, b) => threads[a].header.startNs - threads[b].header.startNs)) {
     const hasEnded = (other: number): boolean => ends[other] <= threads[thread].header.startNs;
-    const keys = keysOf(threads[thread]);
+    const keys = keysOf(threads[thread], names[thread]);
     for (const { kind, key } of keys) {
       const earlier = entryOf(byKey, key, () => []);
       if (kind === 'name' && !earlier.every(hasEnded)) sharedNames.add(key);
@@ -31,7 +34,7 @@ export function describeNodes(threads: readonly KnownThread[], ends: readonly nu
     }
   }
   return threads.map(({ replay }, thread) => {
-    const { name, title, addresses } = replay.node;
+    const [name, { title, addresses }] = [names[thread], replay.node];
     // Replay goes on after a snapshot.
     const annotations = replay.node.annotations.slice();
     const hasMalformed = replay.node.malformed.count > 0;
@@ -49,8 +52,8 @@ interface NodeKey {
 }
 
 /** What identifies the node of a thread, the most reliable first. A file does not: it also runs for each job, or for each test. */
-function keysOf({ replay, header }: KnownThread): readonly NodeKey[] {
-  const { name, title, addresses } = replay.node;
+function keysOf({ replay, header }: KnownThread, name: string): readonly NodeKey[] {
+  const { title, addresses } = replay.node;
   if (name !== '') return [{ kind: 'declared', key: `declared ${name}` }];
   if (replay.activities.testCount > 0) return [];
   const keys = Array.from(

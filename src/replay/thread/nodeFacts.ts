@@ -16,6 +16,7 @@ const textIn = (value: StoredValue | undefined): string => (typeof value === 'st
 const numberIn = (value: StoredValue | undefined): number => (typeof value === 'number' ? value : 0);
 
 export class NodeFacts {
+  name = '';
   title = '';
   /** By address: whether the system has chosen its port. */
   readonly addresses: Map<string, boolean> = new Map();
@@ -24,7 +25,7 @@ export class NodeFacts {
   size = 0;
   /** The number of malformed annotations, and what was wrong with the first. */
   readonly malformed = { count: 0, problem: '' };
-  #ownName = '';
+
   /** The first two nodes for which the thread has acted. Its own one is empty. */
   readonly #actors = new Set<string>();
   readonly #state: ThreadTasks;
@@ -37,9 +38,9 @@ export class NodeFacts {
     this.#keepsAnnotations = keepsAnnotations;
   }
 
-  /** A thread that has not named itself, and acts for a single node, is that node. */
-  get name(): string {
-    return this.#ownName || (this.#actors.size === 1 ? [...this.#actors][0] : '');
+  /** The only node for which the thread has acted; empty if there are several. */
+  get soleNode(): string {
+    return this.#actors.size === 1 ? [...this.#actors][0] : '';
   }
 
   /** Returns false if the observation is about something else. */
@@ -64,7 +65,7 @@ export class NodeFacts {
     const name = this.#clean(textIn(values[places.node]));
     const to = this.#clean(textIn(values[places.to]));
     const text = this.#clean(textIn(values[places.text]));
-    if (isThread && name !== '') this.#ownName = name;
+    if (isThread && name !== '') this.name = name;
     if (step === 'malformed') {
       this.malformed.count++;
       this.malformed.problem ||= text;

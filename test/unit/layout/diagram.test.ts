@@ -169,6 +169,11 @@ describe('exports', () => {
     expect([svg.includes('&#60;b&#62;&#38;; end'), /<b>|<\/text>#/.test(svg)]).toEqual([true, false]);
   });
 
+  it('do not draw a message as delivered if its arrival is unknown', () => {
+    const remote = traceOfAnnotations([{ step: 'send', node: 'a', to: 'browser', id: '1', text: 'push' }]);
+    expect(exportDiagram(remote, 'mermaid', allTime)).toContain('n0->n1: push ?');
+  });
+
   it('say when Mermaid would refuse the diagram', () => {
     const rare = Array.from({ length: 2500 }, (_, id) => exchange('a', 'b', `${id}`, `a long name of a message ${id % 150}`)).flat();
     expect(() => exportDiagram(traceOfAnnotations(rare), 'mermaid', allTime)).toThrow(/too large for Mermaid/);
