@@ -89,9 +89,9 @@ describe('translated timeline', () => {
     expect(await page.locator('.status').innerText()).toContain('2.063');
     // The buttons for live traces need space too.
     await page.locator('.live-tools').evaluate((tools) => tools.removeAttribute('hidden'));
-    for (const width of [1301, 900, 481, 320]) {
+    for (const width of [1501, 1100, 900, 481, 320]) {
       await page.setViewportSize({ width, height: 640 });
-      expect(await findOverflowing(page)).toEqual([]);
+      expect(await findOverflowing(page), `at ${width}`).toEqual([]);
     }
     await forEachDialog(page, async () => expect(await findOverflowing(page)).toEqual([]));
   });
