@@ -188,6 +188,18 @@ describe('live timeline', () => {
     await takeScreenshot(page, '5-following');
   });
 
+    it('keeps the matches of a search under the pointer during updates', async () => {
+    const { page, grow } = await openPartialRun(0.3);
+    await page.getByRole('combobox').fill('fetchPage');
+    const match = await page.getByRole('option', { name: 'fetchPage' }).first().elementHandle();
+    const count = () => page.locator('.search .count').textContent();
+    const before = await count();
+    await grow(0.6);
+    await expect.poll(count).not.toBe(before);
+    await match!.click();
+    await page.locator('[data-page=selection] .headline', { hasText: 'fetchPage' }).waitFor();
+  });
+
   it('U pauses live updates while the program runs and ends, and then shows the rest', async () => {
     const { page, push, end } = await openPartialRun(0.3);
     await page.keyboard.press('u');

@@ -3,7 +3,7 @@
 import type { SearchResult, Selection } from '../../../src/protocol/timelineSource.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
-import { element, replaceChildren } from '../../dom/element.ts';
+import { element } from '../../dom/element.ts';
 
 export const noMatches: SearchResult = { total: 0, matches: [], problem: null };
 
@@ -41,7 +41,7 @@ export class SearchResults {
 
   show(query: string, answer: SearchResult): void {
     this.#query = query;
-    this.#highlighted = -1;
+    this.#highlight(-1);
     this.update(answer);
   }
 
@@ -93,29 +93,33 @@ export class SearchResults {
   }
 }
 
+/** Keeps the elements of the options, so that an update of a live trace does not take one from under the pointer or a screen reader. */
 function fill(list: HTMLElement, answer: SearchResult, query: string, choose: (index: number) => void): void {
-  const options = answer.matches.map((match, index) => {
-    const option = element(
-      'li',
-      { role: 'option', id: `match-${index}`, 'aria-selected': 'false' },
-      element('span', { class: 'name' }, match.title),
-      element('span', { class: 'facts' }, match.facts),
-    );
-    // Not `click`: the input would lose the focus before, which closes the list.
-    option.addEventListener('pointerdown', (event) => {
-      event.preventDefault();
-      choose(index);
-    });
-    return option;
-  });
-  const note =
+  const options = [...list.querySelectorAll('[role="option"]')];
+  for (const outdated of [...options.splice(answer.matches.length), ...list.querySelectorAll('.note')]) outdated.remove();
+  for (const [index, { title, facts }] of answer.matches.entries()) {
+    const option = options[index] ?? list.appendChild(createOption(index, choose));
+    for (const [at, text] of [title, facts].entries()) if (option.children[at]!.textContent !== text) option.children[at]!.textContent = text;
+  }
+const note =
     answer.problem ??
     (answer.total === 0
       ? t('No results found for “{0}”.', query)
       : answer.total > answer.matches.length
         ? t('Showing the first {0} of {1} results.', String(answer.matches.length), formatCount(answer.total))
         : null);
-  const noteItem = (text?: string | null): HTMLElement | null =>
-    text ? element('li', { class: 'note', role: 'presentation' }, text) : null;
-  replaceChildren(list, noteItem(answer.note), ...options, noteItem(note));
+    const noteItem = (text: string): HTMLElement => element('li', { class: 'note', role: 'presentation' }, text);
+  if (answer.note) list.prepend(noteItem(answer.note));
+  if (note) list.append(noteItem(note));
+}
+
+function createOption(index: number, choose: (index: number) => void): HTMLElement {
+  const attributes = { role: 'option', id: `match-${index}`, 'aria-selected': 'false' };
+  const option = element('li', attributes, element('span', { class: 'name' }), element('span', { class: 'facts' }));
+  // Not `click`: the input would lose the focus before, which closes the list.
+  option.addEventListener('pointerdown', (event) => {
+    event.preventDefault();
+    choose(index);
+  });
+  return option;
 }
