@@ -93,10 +93,10 @@ it('check --invariants reports each result, and refuses a predicate that throws'
   const { findings, invariants } = JSON.parse(checked.stdout);
   expect([checked.code, findings[0], invariants]).toMatchObject([
     1,
-    { rule: 'invariant-violated', severity: 'error', place: { line: 13 } },
+    { rule: 'invariant-violated', severity: 'error', place: { line: 16 } },
     [
       { name: 'near', result: 'violated' },
-      { name: 'alone', result: 'holds', cuts: 3 },
+      { name: 'alone', result: 'holds', cuts: 4 },
     ],
   ]);
   expect(JSON.parse(malformed.stdout).invariants).toMatchObject([{ result: 'unknown' }, { result: 'unknown' }]);
