@@ -1,9 +1,9 @@
 // Installs the few packages that the build needs, if `npm ci` has not run: for `npm pack` in a fresh clone, and for a global installation.
 
-import { execFileSync } from 'node:child_process';
+
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { npmEnvironment } from './npmEnvironment.mjs';
+import { runNpm } from './npmEnvironment.mjs';
 
 /** The bundler, and what it bundles. */
 const buildPackages = [
@@ -13,6 +13,7 @@ const buildPackages = [
   'get-tsconfig',
   'resolve-pkg-maps',
   'chart.js',
+  'cross-spawn',
   '@modelcontextprotocol/server',
 ];
 const staging = 'build/packages';
@@ -27,22 +28,7 @@ export function ensureBuildPackages() {
   writeFileSync(join(staging, 'package.json'), JSON.stringify({ name, version, devDependencies: needed }));
   copyFileSync('package-lock.json', join(staging, 'package-lock.json'));
   // Unlike `npm ci`, it skips the packages of the lock file that this manifest does not need.
-  const options = [
-    '--include=dev',
-    '--include=optional',
-    '--ignore-scripts',
-    '--no-bin-links',
-    '--no-audit',
-    '--no-fund',
-    '--loglevel=error',
-  ];
-  execFileSync('npm', ['install', ...options], {
-    cwd: staging,
-    env: npmEnvironment(),
-    // `npm pack` prints the name of its file to stdout.
-    stdio: ['ignore', process.stderr, 'inherit'],
-    shell: process.platform === 'win32',
-  });
+  runNpm(['install', '--include=dev', '--include=optional', '--ignore-scripts', '--no-bin-links'], { cwd: staging });
   movePackages(join(staging, 'node_modules'), 'node_modules');
   rmSync(staging, { recursive: true });
 }

@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { npmEnvironment } from './npmEnvironment.mjs';
+import { runNpm } from './npmEnvironment.mjs';
 
 const folder = resolve(import.meta.dirname, '../tools/nodes');
 const majors = [22, 26];
@@ -11,7 +11,7 @@ const majors = [22, 26];
 function pathOf(major) {
   const configured = process.env[`NODE_${major}`];
   if (configured !== undefined && configured !== '') return configured;
-  return join(folder, 'node_modules', `node${major}-${process.platform}-${process.arch}`, 'bin', 'node');
+  return join(folder, 'node_modules', `node${major}-${process.platform}-${process.arch}`, 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
 }
 
 function checkMajor(major) {
@@ -25,14 +25,7 @@ function checkMajor(major) {
  * Throws an Error with instructions if a version can't be installed.
  */
 export function ensureNodes() {
-  if (majors.some((major) => !existsSync(pathOf(major)))) {
-    execFileSync('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], {
-      cwd: folder,
-      env: npmEnvironment(),
-      stdio: 'inherit',
-      shell: process.platform === 'win32',
-    });
-  }
+  if (majors.some((major) => !existsSync(pathOf(major)))) runNpm(['ci'], { cwd: folder });
   const missing = majors.filter((major) => !existsSync(pathOf(major)));
   if (missing.length > 0) {
     throw new Error(

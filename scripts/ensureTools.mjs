@@ -1,20 +1,15 @@
 // Installs the pinned packages of the folder in tools/ that the argument names, and prints the path of that folder.
 
-import { execFileSync } from 'node:child_process';
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { npmEnvironment } from './npmEnvironment.mjs';
+import { runNpm } from './npmEnvironment.mjs';
 
 const folder = resolve(import.meta.dirname, '../tools', process.argv[2]);
 const packages = Object.keys(JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).dependencies);
 
 if (packages.some((name) => !existsSync(join(folder, 'node_modules', name, 'package.json')))) {
   // None of the packages needs its install script.
-  execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], {
-    cwd: folder,
-    env: npmEnvironment(),
-    stdio: ['ignore', process.stderr, 'inherit'],
-    shell: process.platform === 'win32',
-  });
+  runNpm(['ci', '--ignore-scripts'], { cwd: folder });
 }
 process.stdout.write(folder);

@@ -1,10 +1,10 @@
 // Installs code-server, the VS Code for the tests, from npm. Runs no install scripts, so no compiler is needed.
 
-import { execFileSync } from 'node:child_process';
+
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
-import { npmEnvironment } from './npmEnvironment.mjs';
+import { npmEnvironment, runNpm } from './npmEnvironment.mjs';
 
 const folder = resolve(import.meta.dirname, '../tools/vscode');
 const modules = join(folder, 'node_modules');
@@ -19,7 +19,7 @@ function lockHash() {
 
 /** Runs npm with the Node version that code-server needs, which is a package of the lock file, first on the PATH. */
 function npm(cwd, args) {
-  execFileSync('npm', [...args, '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], {
+  runNpm([...args, '--ignore-scripts'], {
     cwd,
     env: { ...npmEnvironment(), PATH: [join(modules, '.bin'), process.env.PATH].join(delimiter) },
     stdio: ['ignore', 'ignore', 'inherit'],

@@ -15,7 +15,8 @@ export function isExecutable(path) {
 
 function find(names) {
   const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== '');
-  return names.flatMap((name) => folders.map((folder) => resolve(folder, name))).find(isExecutable) ?? null;
+  const suffix = process.platform === 'win32' ? '.exe' : '';
+  return names.flatMap((name) => folders.map((folder) => resolve(folder, name + suffix))).find(isExecutable) ?? null;
 }
 
 /** Returns the first of the names or absolute paths that exists, or null. Only root on Debian installs the package. */

@@ -10,6 +10,7 @@ import { dirname } from 'node:path';
 import { ensureChromium } from './ensureChromium.mjs';
 import { ensureNodes } from './ensureNodes.mjs';
 import { ensureVscode } from './ensureVscode.mjs';
+import { isPathLeftOut, leftOutPaths } from './skips.mjs';
 import { findOrInstall } from './systemPrograms.mjs';
 import { readResults, reportOf } from './testReports.mjs';
 
@@ -33,7 +34,8 @@ function suiteOf(name) {
 async function vitest(suite, names, env) {
   const options = optionsOf[suite] ?? [];
   const output = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(suite)}`];
-  const files = [...names.map((name) => `test/${name}`), '--dir', `test/${suite}`];
+  const excluded = leftOutPaths.filter((path) => suiteOf(path) === suite).map((path) => path.slice(suite.length + 1).replace(/\/$/, '/**'));
+  const files = [...names.map((name) => `test/${name}`), '--dir', `test/${suite}`, ...excluded.map((path) => `--exclude=${path}`)];
   const child = spawn(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...files, ...options, ...output], {
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -62,12 +64,14 @@ async function runRow(row, namesBySuite, env) {
 
 async function runAll() {
   const requested = process.argv.slice(2);
-  const selected = requested.length > 0 ? requested : suites;
+  const selected = (requested.length > 0 ? requested : suites).filter((name) => !isPathLeftOut(`${name}/`));
+  if (leftOutPaths.length > 0) console.log(`Left out on this platform (test/skips.md): ${leftOutPaths.join(', ')}`);
   const unknown = selected.find((name) => !suites.includes(suiteOf(name)));
   if (unknown !== undefined) throw new Error(`Unknown suite ${unknown}: expected ${suites.join(', ')}, or a path under one of them.`);
   const namesBySuite = Map.groupBy(selected, suiteOf);
   const nodes = ensureNodes();
-  const env = { ...process.env, CHROMIUM_PATH: ensureChromium(), NODE_22: nodes[22], NODE_26: nodes[26] };
+  const env = { ...process.env, NODE_22: nodes[22], NODE_26: nodes[26] };
+  if (namesBySuite.has('ui') || namesBySuite.has('vscode')) env.CHROMIUM_PATH = ensureChromium();
   // Here, because several test files would install them at the same time.
   if (namesBySuite.has('e2e')) execFileSync(process.execPath, ['scripts/ensureTools.mjs', 'loaders']);
   if (namesBySuite.has('vscode')) ensureVscode();

@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
+import { isPathLeftOut, maySkip } from './skips.mjs';
 
 const folder = 'build/tests';
 
@@ -9,12 +10,12 @@ export function reportOf(suite) {
   return `${folder}/${suite}.json`;
 }
 
-const isLeftOut = (path) => path.endsWith('.slow.test.ts') && process.env.TEST_THOROUGH !== 'true';
+const isLeftOut = (path) => isPathLeftOut(path) || (path.endsWith('.slow.test.ts') && process.env.TEST_THOROUGH !== 'true');
 
 /** The test files whose paths start with `test/` and this name. */
 function testFilesOf(name) {
   return readdirSync('test', { recursive: true }).filter(
-    (path) => path.replaceAll('\\', '/').startsWith(name) && path.endsWith('.test.ts') && !isLeftOut(path),
+    (path) => path.replaceAll('\\', '/').startsWith(name) && path.endsWith('.test.ts') && !isLeftOut(path.replaceAll('\\', '/')),
   );
 }
 
@@ -42,12 +43,6 @@ function indent(text) {
     .join('');
 }
 
-/** Names of the tests that may be skipped: test/skips.md lists them in backticks, each followed by the reason. */
-function readSkipReasons() {
-  const lines = readFileSync('test/skips.md', 'utf8').split('\n');
-  return new Set(lines.flatMap((line) => /^- `([^`]+)`: \S/.exec(line)?.[1] ?? []));
-}
-
 /**
  * Returns the counts of a suite, and a text for each failed and each repeated test.
  * `names`: the suite itself, or paths in it. `exitCode`: of vitest, which also reports errors outside of tests.
@@ -64,9 +59,9 @@ export function readResults(suite, names, exitCode) {
     .concat(names.filter((name) => testFilesOf(name).length === 0))
     .map((file) => ({ name: `${file} has no results`, status: 'failed', error: '' }));
   const tests = [...testsOf(report), ...missing];
-  const skipReasons = readSkipReasons();
+  
   const passed = tests.filter((test) => test.status === 'passed');
-  const skipped = tests.filter((test) => test.status !== 'passed' && test.status !== 'failed' && skipReasons.has(test.name));
+  const skipped = tests.filter((test) => test.status !== 'passed' && test.status !== 'failed' && maySkip(test.name));
   const failed = tests.filter((test) => !passed.includes(test) && !skipped.includes(test));
   const failures = failed.map((test) => `${suite}: ${test.name}${test.error}`);
   if (exitCode !== 0 && failed.length === 0) failures.push(`${suite}: an error outside of the tests, see the output above`);

@@ -57,12 +57,13 @@ Exit codes
 `;
 
 export const runHelp: string = `Usage: trace-concurrency run [options] program [args…]
-       trace-concurrency run [options] -- command [args…]
+       trace-concurrency run [options] [--] command [args…]
 
-Runs a TypeScript or JavaScript program and records it. After "--", runs any
-command that starts Node.js processes, such as "run -- npm test". The program
-keeps its own input, output, signals and exit code. After it ends, how it ended
-and what went wrong is printed to stderr.
+Runs a TypeScript or JavaScript program and records it, or any command that
+starts Node.js processes, such as "run npm test". After "--", it is a command
+even if a file has its name. The program keeps its own input, output, signals
+and exit code. After it ends, how it ended and what went wrong is printed to
+stderr.
 
 Options (must come before the program)
   --out FILE     Write the trace to FILE. Default:

@@ -1,5 +1,6 @@
 // Entry point of the extension: registers its commands, views and editors.
 
+import { pathOf } from './pathOf.ts';
 import * as vscode from 'vscode';
 import { cleanText } from '../model/texts/cleanText.ts';
 import { setLocale } from '../text/translate.ts';
@@ -42,7 +43,7 @@ export function activate(context: vscode.ExtensionContext): void {
     return channel;
   };
   const activeRuns = new ActiveRuns();
-  const traces = new OpenedTraces(context.extensionUri, log, ({ fsPath }) => activeRuns.findStarted(fsPath));
+  const traces = new OpenedTraces(context.extensionUri, log, (trace) => activeRuns.findStarted(pathOf(trace)));
   const runFindings = new RunFindings(context.workspaceState, traces);
   const view = new RunsView(activeRuns, runFindings, context);
   const timelines = new Timelines();

@@ -1,5 +1,6 @@
 // The handlers of the extension's commands.
 
+import { pathOf } from './pathOf.ts';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import type { CommandHandler } from './commandHandler.ts';
@@ -44,7 +45,7 @@ export function commandHandlers(
     newFromTemplate: async (id) => startChosen(await newFromTemplate(dist, id)),
     openTrace,
     exportTrace: forTrace((trace) => exportTrace(trace, dist)),
-    openInBrowser: forTrace((trace) => openInBrowser(trace, dist, context.globalStorageUri.fsPath)),
+    openInBrowser: forTrace((trace) => openInBrowser(trace, dist, pathOf(context.globalStorageUri))),
     async showTimeline() {
       const newest = newestTrace(activeRuns, view);
       if (newest === null) return showNoRuns(dependencies);

@@ -1,5 +1,6 @@
 // Reads the extension's settings for a resource.
 
+import { pathOf } from './pathOf.ts';
 import { isAbsolute, join } from 'node:path';
 import * as vscode from 'vscode';
 import { parseSettings, type Settings } from './parseSettings.ts';
@@ -14,7 +15,7 @@ export function readSettings(scope: vscode.Uri | undefined): Settings {
 /** Absolute path of the traces folder of a workspace folder. */
 export function tracesFolderOf(folder: vscode.WorkspaceFolder): string {
   const { tracesFolder } = readSettings(folder.uri);
-  return isAbsolute(tracesFolder) ? tracesFolder : join(folder.uri.fsPath, tracesFolder);
+  return isAbsolute(tracesFolder) ? tracesFolder : join(pathOf(folder.uri), tracesFolder);
 }
 
 /** Absolute path of the file with the invariants for a trace; null if there is none, or if its code must not run. */
@@ -22,5 +23,5 @@ export function invariantsFileOf(trace: vscode.Uri): string | null {
   const folder = vscode.workspace.getWorkspaceFolder(trace) ?? vscode.workspace.workspaceFolders?.[0];
   const { invariants } = readSettings(folder?.uri);
   if (invariants === '' || !vscode.workspace.isTrusted) return null;
-  return isAbsolute(invariants) ? invariants : folder === undefined ? null : join(folder.uri.fsPath, invariants);
+  return isAbsolute(invariants) ? invariants : folder === undefined ? null : join(pathOf(folder.uri), invariants);
 }

@@ -1,5 +1,7 @@
 // Calls a tool for coding agents in a new process, so that it can be canceled, and a large trace can't block or crash the caller.
 
+import { withVariables } from './system/environment.ts';
+import { endCommandLine } from './system/processTree.ts';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
@@ -31,14 +33,14 @@ export async function callTool(launch: ToolLaunch, name: string, input: unknown,
     signal.throwIfAborted();
     const child = spawn(launch.node, [launch.commandLine, 'tool', ...launch.options, name, JSON.stringify(input)], {
       cwd: launch.cwd,
-      env: { ...process.env, ...launch.environment, [lifelineVariable]: String(lifelineDescriptor) },
+      env: withVariables(process.env, { ...launch.environment, [lifelineVariable]: String(lifelineDescriptor) }),
       stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
       windowsHide: true,
     });
     const lifeline = child.stdio[lifelineDescriptor]!.on('error', () => undefined);
     signal.addEventListener('abort', () => {
       lifeline.destroy();
-      child.kill();
+      endCommandLine(child);
     });
     const [answer, error, [code, killedBy]] = await Promise.all([readText(child.stdout!), readText(child.stderr!), once(child, 'exit')]);
     lifeline.destroy();

@@ -31,7 +31,7 @@ export function resolveAsTypeScript(specifier: string, folder: string, condition
   if (isPath(specifier)) return findFile(resolve(folder, specifier));
   // tsx and ts-node apply one tsconfig.json to all files: that of the current folder or of the entry point.
   const folders = [folder, dirname(process.argv[1] ?? folder), process.cwd()];
-  const aliased = findFirst(folders, (each) => findFirst(matchPaths(specifier, each), findFile));
+  const aliased = findFirst(folders, (each) => findFirst(matchPaths(specifier, each), (path) => findFile(resolve(path))));
   return aliased ?? resolveInPackage(specifier, folder, condition);
 }
 

@@ -1,10 +1,16 @@
-// Runs before each test file: gives all property tests their seed, and shares compiled modules between the workers of all suites.
+// Runs before each test file: seeds the property tests, shares compiled modules between workers, and skips what the platform can't run.
 
 import { enableCompileCache } from 'node:module';
 import fc from 'fast-check';
+import { beforeEach } from 'vitest';
+import { isTestLeftOut } from '../../scripts/skips.mjs';
 import { compileCacheFolder } from './compileCache.ts';
 import { seed } from './seed.ts';
 
 fc.configureGlobal({ seed });
 // Unlike NODE_COMPILE_CACHE, this does not apply to the programs that tests start.
 enableCompileCache(compileCacheFolder);
+
+beforeEach(({ task, skip }) => {
+  if (isTestLeftOut(task.fullTestName.replaceAll(' > ', ' '))) skip();
+});

@@ -6,7 +6,7 @@ import { takeLifeline } from '../../host/launch/lifeline.ts';
 export async function watchCancelation(): Promise<AbortSignal> {
   const controller = new AbortController();
   const cancel = (): void => controller.abort();
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(name, cancel);
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGBREAK'] as const) process.on(name, cancel);
   void (await takeLifeline(process.env))?.cut.then(cancel);
   return controller.signal;
 }

@@ -7,7 +7,7 @@ import { translateText } from '../../text/translate.ts';
 import { joinBlocks, markdownCode, markdownPlace, markdownText } from '../output/markdownText.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, showPath, type TextStyle, wrap } from '../terminal/style.ts';
-import { quoteForShell } from './quoteForShell.ts';
+import { quoteForShell } from '../../host/system/quoteForShell.ts';
 
 /** A sentence, which may end with a place or with something to type. */
 interface Line {

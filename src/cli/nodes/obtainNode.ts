@@ -3,7 +3,7 @@
 import { readSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import { HostError } from '../../host/errors.ts';
-import { exitLike } from '../../host/launch/signals.ts';
+import { exitLike } from '../../host/system/endings.ts';
 import { downloadFolderOf, downloadNode, isDownloadForbidden, noDownloadVariable } from '../../host/nodes/downloadNode.ts';
 import { findInstalledNode } from '../../host/nodes/installedNodes.ts';
 import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';

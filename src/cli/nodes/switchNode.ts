@@ -3,7 +3,8 @@
 import { type StdioOptions, spawn } from 'node:child_process';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { lifelineVariable } from '../../host/launch/lifeline.ts';
-import { exitLike, programSignals, SignalForwarding } from '../../host/launch/signals.ts';
+import { type Ending, exitLike } from '../../host/system/endings.ts';
+import { programSignals, SignalForwarding } from '../../host/launch/signals.ts';
 import { linkNode } from '../../host/nodes/nodeOnPath.ts';
 import { chooseNode, type NodeInUse } from '../../host/nodes/nodeVersion.ts';
 import { recorderSignal } from '../../model/contract/triggers.ts';
@@ -36,10 +37,10 @@ export function takeOverFromOldNode(parsed: ParsedOptions, kinds: OptionKinds): 
   return { ...parsed, values: new Map([...parsed.values, ['node', node]]), flags: new Set([...parsed.flags, switchedFlag]) };
 }
 
-function runWith({ path }: NodeInUse, args: readonly string[]): Promise<Parameters<typeof exitLike>[0]> {
+function runWith({ path }: NodeInUse, args: readonly string[]): Promise<Ending> {
   const child = spawn(path, args, { stdio: inheritedStreams(), env: { ...process.env, [switchedVariable]: process.argv[1] } });
   const forwarding = new SignalForwarding(child, [...programSignals, recorderSignal]);
-  return new Promise<Parameters<typeof exitLike>[0]>((done, fail) => {
+  return new Promise<Ending>((done, fail) => {
     child.once('exit', (code, signal) => done({ code, signal }));
     child.once('error', (error) => fail(new HostError('NODE_MISSING', `${path} can't be started: ${describeSystemError(error)}`)));
   }).finally(() => forwarding.stop());

@@ -1,5 +1,6 @@
 // `trace-concurrency replay`: runs a command in the order of a saved failure.
 
+import { namesCommand } from '../arguments/readProgram.ts';
 import { resolve } from 'node:path';
 import { type Divergence, findDivergence } from '../../explore/divergence.ts';
 import { classifyRun, type Run } from '../../explore/run.ts';
@@ -15,7 +16,7 @@ import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { replayHelp } from '../explore/help.ts';
 import { readCount, readMs } from '../explore/optionValues.ts';
-import { quoteForShell } from '../explore/quoteForShell.ts';
+import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable } from '../terminal/printable.ts';
@@ -63,11 +64,11 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
 
 function chooseCommand({ positionals, hasSeparator }: ParsedOptions, file: ScheduleFile): Pick<CommandRequest, 'kind' | 'command' | 'cwd'> {
   const [, given, ...rest] = positionals;
-  if (given !== undefined && !hasSeparator) throw new UsageError(`expected "--" before the command, found ${JSON.stringify(given)}`);
+  if (given !== undefined && !hasSeparator && !namesCommand(given)) throw new UsageError(`expected "--" before the command, found ${JSON.stringify(given)}`);
   if (given !== undefined) return { kind: 'command', command: [given, ...rest], cwd: process.cwd() };
   const [own, ...args] = findExploredCommand(file) ?? [];
   if (own !== undefined) return { kind: file.isProgram ? 'program' : 'command', command: [own, ...args], cwd: file.cwd };
-  const command = [...(file.isProgram ? ['node'] : []), ...file.command].map(quoteForShell).join(' ');
+  const command = [...(file.isProgram ? ['node'] : []), ...file.command].map((word) => quoteForShell(word)).join(' ');
   throw new UsageError(
     `expected the command, because this file is from another machine, or secrets were removed from it. If you trust it, add: -- ${command}`,
   );

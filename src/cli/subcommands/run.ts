@@ -7,7 +7,7 @@ import { checkReplaceable } from '../../host/files/atomicFile.ts';
 import { createFolders } from '../../host/files/createFolders.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
-import { exitLike } from '../../host/launch/signals.ts';
+import { exitLike } from '../../host/system/endings.ts';
 import { RecordCount } from '../../host/runFolder/countRecords.ts';
 import type { RunPaths } from '../../host/runFolder/runFolder.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';

@@ -1,5 +1,6 @@
 // Registers the tools for coding agents as language model tools and as an MCP server.
 
+import { pathOf } from '../pathOf.ts';
 import { join, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import type { ToolLaunch } from '../../host/callTool.ts';
@@ -33,7 +34,8 @@ function createTool(name: ToolName, extensionPath: string): vscode.LanguageModel
 
 /** Shows the input as JSON, in which an argument can't end the code block or hide a part of the command. */
 function confirmationOf(name: ToolName, { command, cwd = '.' }: Input): vscode.LanguageModelToolConfirmationMessages {
-  const folder = resolve(toolFolder()?.uri.fsPath ?? '', cwd);
+  const root = toolFolder();
+  const folder = resolve(root === undefined ? '' : pathOf(root.uri), cwd);
   const code = `command: ${JSON.stringify(command)}\ncwd: ${JSON.stringify(folder)}`.replaceAll(/[\p{Cf}\p{Zl}\p{Zp}]/gu, '\ufffd');
   const title = name === 'explore' ? vscode.l10n.t('Run this command many times?') : vscode.l10n.t('Run and record this command?');
   return { title, message: new vscode.MarkdownString().appendCodeblock(code, 'yaml') };
@@ -65,7 +67,7 @@ async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
   if (folder === undefined) throw new Error(vscode.l10n.t('Open a trusted folder to use this tool.'));
   const settings = readSettings(folder.uri);
   const { node: configured, environment, ignoredRules } = settings;
-  const node = await findNode(configured, folder.uri.fsPath);
+  const node = await findNode(configured, pathOf(folder.uri));
   if ('tried' in node)
     throw new Error(vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', node.wanted, node.tried.join(', ')));
   return {
@@ -78,7 +80,7 @@ async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
       ...recordingOf({ ...settings, startPaused: false }).args,
       ...(ignoredRules.length === 0 ? [] : ['--ignore', ignoredRules.join(',')]),
     ],
-    cwd: folder.uri.fsPath,
+    cwd: pathOf(folder.uri),
     environment,
   };
 }

@@ -1,5 +1,6 @@
 // The command Compare Traces…, and those of the rows of its result.
 
+import { pathOf } from '../pathOf.ts';
 import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
 import { translateText } from '../../text/translate.ts';
@@ -39,7 +40,7 @@ export function compareCommands(
 }
 
 function traceFileOf(target: unknown): readonly string[] {
-  if (target instanceof vscode.Uri) return target.path.endsWith('.ctrace') ? [target.fsPath] : [];
+  if (target instanceof vscode.Uri) return target.path.endsWith('.ctrace') ? [pathOf(target)] : [];
   const node = target as RunNode | undefined;
   return node?.kind === 'run' ? [node.run.file] : [];
 }

@@ -1,5 +1,6 @@
 // Lets the user choose the two runs to compare, and offers the most useful partner of a run first.
 
+import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { type ListedRun, readRunAt } from '../runs/readRun.ts';
@@ -19,7 +20,7 @@ export async function pickRuns(view: RunsView, selected: readonly string[]): Pro
 
 function pickFirst(view: RunsView): Promise<ListedRun | null> {
   const trace = activeTrace();
-  const active = trace === null ? null : readRunAt(trace.fsPath);
+  const active = trace === null ? null : readRunAt(pathOf(trace));
   const others = view.all().filter(({ file }) => file !== active?.file);
   return pickRun(view, active === null ? others : [active, ...others], vscode.l10n.t('Select the first run'));
 }
@@ -45,7 +46,7 @@ async function pickRun(view: RunsView, runs: readonly ListedRun[], placeHolder: 
   const picked = await vscode.window.showQuickPick([...items, browse], { title, placeHolder, matchOnDescription: true });
   if (picked?.run !== null) return picked?.run ?? null;
   const [uri] = (await vscode.window.showOpenDialog({ title, filters: { [vscode.l10n.t('Concurrency traces')]: ['ctrace'] } })) ?? [];
-  return uri === undefined ? null : readRunAt(uri.fsPath);
+  return uri === undefined ? null : readRunAt(pathOf(uri));
 }
 
 function hasSucceeded({ manifest }: ListedRun): boolean {

@@ -1,5 +1,7 @@
 // Adds recording to the debug configurations that ask for it, and provides the debugger type "Node.js with Timeline".
 
+import { readVariable } from '../../host/system/environment.ts';
+import { pathOf } from '../pathOf.ts';
 import { readFileSync } from 'node:fs';
 import { basename, dirname, sep } from 'node:path';
 import { parseEnv } from 'node:util';
@@ -65,7 +67,7 @@ function withoutRecording(folder: vscode.WorkspaceFolder | undefined, config: vs
 
 /** With an unsupported Node.js, the program runs without being recorded. */
 async function warnAboutOldNode({ runtimeExecutable, runtimeVersion, env }: vscode.DebugConfiguration): Promise<void> {
-  if (!isNodeCommand(runtimeExecutable ?? '') || (runtimeVersion ?? 'default') !== 'default' || env?.PATH !== undefined) return;
+  if (!isNodeCommand(runtimeExecutable ?? '') || (runtimeVersion ?? 'default') !== 'default' || readVariable(env ?? {}, 'PATH') !== undefined) return;
   const node = await findNode(runtimeExecutable);
   if (!('tried' in node)) return;
   void vscode.window.showWarningMessage(
@@ -94,13 +96,13 @@ async function configurationFor(uri: vscode.Uri | undefined): Promise<vscode.Deb
   const file = await currentFile(uri);
   if (file === null) return undefined;
   const settings = readSettings(file);
-  const node = await findNodeToRun(settings.node, dirname(file.fsPath));
+  const node = await findNodeToRun(settings.node, dirname(pathOf(file)));
   if (node === null) return undefined;
   return {
     type: 'node',
     request: 'launch',
-    name: vscode.l10n.t('{0} with Timeline', basename(file.fsPath)),
-    program: file.fsPath,
+    name: vscode.l10n.t('{0} with Timeline', basename(pathOf(file))),
+    program: pathOf(file),
     args: settings.arguments,
     env: settings.environment,
     runtimeExecutable: node.path,

@@ -1,5 +1,6 @@
 // The runs of debug sessions: opens their timelines, shows the stops there, and runs the debugger commands of a timeline.
 
+import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import type { DebugFocus, DebugState } from '../../protocol/debugMessages.ts';
 import type { DebugRequest } from '../../protocol/editorMessages.ts';
@@ -65,7 +66,7 @@ export class DebugRuns implements TimelineDebugger {
   }
 
   #runOf(trace: vscode.Uri): AdoptedRun | undefined {
-    return [...this.#runs].find(({ file }) => vscode.Uri.file(file).fsPath === trace.fsPath);
+    return [...this.#runs].find(({ file }) => pathOf(vscode.Uri.file(file)) === pathOf(trace));
   }
 
   /** As a preview in the column of the last timeline, so that restarts don't add tabs. */

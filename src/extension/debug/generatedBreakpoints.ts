@@ -1,5 +1,6 @@
 // Adds a breakpoint for an item of the timeline as an ordinary conditional breakpoint. The user picks its kind and its line.
 
+import { pathOf } from '../pathOf.ts';
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import type { BreakpointKind, BreakpointOffer } from '../../protocol/debugMessages.ts';
@@ -36,7 +37,7 @@ export async function addBreakpoint(offers: readonly BreakpointOffer[], ended: P
 /** js-debug ignores the message of a logpoint that has a condition, so the condition itself logs, and is never true. */
 function conditionOf({ kind, subject, condition }: BreakpointOffer, { uri, range }: vscode.Location): string {
   if (kind !== 'log') return condition;
-  const message = t('{0} reached {1}', subject, `${basename(uri.fsPath)}:${range.start.line + 1}`);
+  const message = t('{0} reached {1}', subject, `${basename(pathOf(uri))}:${range.start.line + 1}`);
   return `${condition} && void console.log(${JSON.stringify(message)})`;
 }
 

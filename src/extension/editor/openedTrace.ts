@@ -1,5 +1,6 @@
 // An open trace in the extension: owns the worker that reads it, and connects the worker to the views of the trace.
 
+import { pathOf } from '../pathOf.ts';
 import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
 import { displayLanguage } from '../displayLanguage.ts';
@@ -110,7 +111,7 @@ export class OpenedTrace implements vscode.CustomDocument {
   async #read(): Promise<void> {
     await this.#findStartedRun(this.uri)?.visible;
     if (this.uri.scheme === 'file') {
-      this.#send({ kind: 'read', from: { path: this.uri.fsPath } });
+      this.#send({ kind: 'read', from: { path: pathOf(this.uri) } });
       return;
     }
     const bytes = new Uint8Array(await vscode.workspace.fs.readFile(this.uri)).buffer;
@@ -149,7 +150,7 @@ export class OpenedTrace implements vscode.CustomDocument {
   }
 
   #setState(message: TraceState): void {
-    if (message.kind === 'unreadable') this.#log.error(`${this.uri.fsPath}: ${message.message} (${message.code})`);
+    if (message.kind === 'unreadable') this.#log.error(`${pathOf(this.uri)}: ${message.message} (${message.code})`);
     this.#state = message;
     for (const listener of this.#views.values()) listener(message);
   }
@@ -164,7 +165,7 @@ export class OpenedTraces {
 
   /** @param extension - the folder of the extension */
   constructor(extension: vscode.Uri, log: () => vscode.LogOutputChannel, findStartedRun: FindStartedRun) {
-    this.#script = vscode.Uri.joinPath(extension, 'dist', 'timelineWorker.cjs').fsPath;
+    this.#script = pathOf(vscode.Uri.joinPath(extension, 'dist', 'timelineWorker.cjs'));
     this.#log = log;
     this.#findStartedRun = findStartedRun;
   }

@@ -1,5 +1,6 @@
 // The custom editor for `.ctrace` files: connects a webview to the trace that it shows.
 
+import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { DebugState } from '../../protocol/debugMessages.ts';
@@ -153,7 +154,7 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
         case 'compare':
           return void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace.uri);
         case 'lookCloser':
-          return lookCloserAt(trace.uri.fsPath);
+          return lookCloserAt(pathOf(trace.uri));
         case 'stop':
           return void vscode.commands.executeCommand('traceConcurrency.stopRunOfTrace', trace.uri);
         case 'runAgain':

@@ -1,5 +1,6 @@
 // The title of a timeline's tab.
 
+import { pathOf } from '../pathOf.ts';
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
@@ -10,7 +11,7 @@ const maxNameLength = 40;
 
 /** `Timeline: crawler.ts (9:15 AM)`, or the name of the file if the user has chosen it. */
 export function timelineTitle(trace: vscode.Uri): string {
-  const run = trace.scheme === 'file' && hasGeneratedName(trace.fsPath) ? readRunAt(trace.fsPath) : null;
+  const run = trace.scheme === 'file' && hasGeneratedName(pathOf(trace)) ? readRunAt(pathOf(trace)) : null;
   if (run?.manifest == null) return basename(trace.path);
   const name = nameOfRun(run);
   const time = new Date(run.manifest.startedAt).toLocaleTimeString(vscode.env.language, { timeStyle: 'short' });

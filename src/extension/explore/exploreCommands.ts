@@ -1,5 +1,6 @@
 // The commands Make This Test Fail and Make This File Fail, and those of their result.
 
+import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { orderMarks } from '../../model/schedule/report.ts';
 import type { CommandHandler } from '../commandHandler.ts';
@@ -120,7 +121,7 @@ async function chooseFile(dist: string, target: unknown): Promise<ExploredProgra
 }
 
 /** A file of node:test also runs without `--test`. That saves a process in each run, and one that no debugger can attach to. */
-function toExplored(program: Program, { fsPath }: vscode.Uri): ExploredProgram {
+function toExplored(program: Program, file: vscode.Uri): ExploredProgram {
   const args = program.kind === 'command' ? program.args.filter((argument) => argument !== '--test') : program.args;
-  return { ...program, args, file: fsPath };
+  return { ...program, args, file: pathOf(file) };
 }

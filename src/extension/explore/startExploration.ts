@@ -1,5 +1,6 @@
 // Explores a test or program with the user's settings, with a notification that shows the progress and can cancel it.
 
+import { withVariables } from '../../host/system/environment.ts';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
@@ -72,7 +73,7 @@ const maxErrorLength = 1000;
 async function runExplore(options: ExploreOptions, { commandLine, out, signal, onProgress }: Launch): Promise<ExplorationReport> {
   const child = spawn(options.node, [commandLine, 'explore', '--json', '--progress', '--out', out, ...argumentsOf(options)], {
     cwd: options.program.cwd,
-    env: { ...process.env, ...options.environment, [lifelineVariable]: String(lifelineDescriptor) },
+    env: withVariables(process.env, { ...options.environment, [lifelineVariable]: String(lifelineDescriptor) }),
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     windowsHide: true,
   });

@@ -1,5 +1,6 @@
 // The command Write a Regression Test: saves the generated files, opens the test, and offers to install the package that it needs.
 
+import { pathOf } from '../pathOf.ts';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
@@ -46,7 +47,7 @@ async function offerToInstall(message: string, program: ExploredProgram, extensi
  * Another package manager than npm gets its command in a terminal. Shows the result. @param extension - the folder of the extension
  */
 async function installPackage({ file, folder, cwd }: ExploredProgram, extension: string): Promise<void> {
-  const project = findPackageFolder(dirname(file), folder?.uri.fsPath ?? cwd);
+  const project = findPackageFolder(dirname(file), folder ? pathOf(folder.uri) : cwd);
   await withCancelableProgress(vscode.l10n.t('Installing trace-concurrency'), async (signal) => {
     try {
       await install(project, extension, signal);

@@ -1,5 +1,6 @@
 // Commands that connect source code, findings and the timeline.
 
+import { pathOf } from '../pathOf.ts';
 import { once } from 'node:events';
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
@@ -75,7 +76,7 @@ async function showCursorLine(timelines: Timelines, trace: vscode.Uri, editor: v
 }
 
 async function showProblems({ traces, problems, runFindings }: RunDependencies, trace: vscode.Uri): Promise<void> {
-  const manifest = readRunAt(trace.fsPath)?.manifest ?? null;
+  const manifest = readRunAt(pathOf(trace))?.manifest ?? null;
   const command = manifest?.command ?? [];
   const run = { program: keyOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), trace };
   let count = 0;
@@ -85,7 +86,7 @@ async function showProblems({ traces, problems, runFindings }: RunDependencies, 
     count = findings.length;
     isComplete = gaps.length === 0 && excerpt === null;
     problems.show(run, findings);
-    runFindings.set(trace.fsPath, findings, durationNs);
+    runFindings.set(pathOf(trace), findings, durationNs);
   });
   if ((await showProgress(done, stop)) === 'cancelled') return;
   const name = nameOfTrace(trace);
@@ -110,7 +111,7 @@ async function showProgress(analysis: Promise<void>, stop: () => void): Promise<
 
 /** The display name of the run. */
 function nameOfTrace(trace: vscode.Uri): string {
-  const run = trace.scheme === 'file' ? readRunAt(trace.fsPath) : null;
+  const run = trace.scheme === 'file' ? readRunAt(pathOf(trace)) : null;
   return run === null ? basename(trace.path, '.ctrace') : nameOfRun(run);
 }
 

@@ -1,5 +1,6 @@
 // Shows the findings of each program's last run in the Problems panel, with links to their evidence on the timeline.
 
+import { pathOf } from '../pathOf.ts';
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
@@ -97,13 +98,13 @@ export class Problems implements vscode.Disposable {
   #watch({ program, trace }: AnalyzedRun): vscode.Disposable {
     const watcher = vscode.workspace.createFileSystemWatcher(
       // Not the name of the trace, which may contain glob characters.
-      new vscode.RelativePattern(vscode.Uri.file(dirname(trace.fsPath)), '*.ctrace'),
+      new vscode.RelativePattern(vscode.Uri.file(dirname(pathOf(trace))), '*.ctrace'),
       true,
       true,
       false,
     );
     watcher.onDidDelete((deleted) => {
-      if (deleted.fsPath === trace.fsPath) this.clear(program);
+      if (pathOf(deleted) === pathOf(trace)) this.clear(program);
     });
     return watcher;
   }

@@ -1,5 +1,6 @@
 // Maps file names in a trace to workspace files, and back.
 
+import { pathOf } from '../pathOf.ts';
 import { isAbsolute, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as vscode from 'vscode';
@@ -22,7 +23,7 @@ export function findWorkspaceFile(file: string): vscode.Uri | null {
     ...(vscode.workspace.workspaceFolders ?? []).map(({ uri }) => uri).filter(({ scheme }) => scheme === 'file'),
     ...Array.from(createdFolders, (folder) => vscode.Uri.file(folder)),
   ];
-  const paths = folders.map(({ fsPath }) => fsPath);
+  const paths = folders.map((folder) => pathOf(folder));
   const found = findInWorkspace(paths, path);
   return found === null ? null : vscode.Uri.joinPath(folders[found.folder]!, found.relativePath.replaceAll(sep, '/'));
 }
@@ -35,7 +36,7 @@ export function workspaceFile(file: string): vscode.Uri | null {
 
 /** The path of the file, and its real path if they differ. */
 export function namesOf(file: vscode.Uri): readonly string[] {
-  return [...new Set([file.fsPath, realPath(file.fsPath)])];
+  return [...new Set([pathOf(file), realPath(pathOf(file))])];
 }
 
 /** Returns null for other names, such as `node:fs`. */

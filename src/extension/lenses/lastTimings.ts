@@ -1,5 +1,6 @@
 // The times of functions and awaits in each source file, from the last run that executed the file.
 
+import { pathOf } from '../pathOf.ts';
 import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import type { SiteTiming } from '../../protocol/siteTiming.ts';
@@ -40,7 +41,7 @@ export class LastTimings implements vscode.Disposable {
     const timings = namesOf(file)
       .map((name) => this.#files.get(name))
       .find((found) => found !== undefined);
-    return timings !== undefined && isEnabled() && existsSync(timings.trace.fsPath) ? timings : undefined;
+    return timings !== undefined && isEnabled() && existsSync(pathOf(timings.trace)) ? timings : undefined;
   }
 
   dispose(): void {
@@ -53,7 +54,7 @@ export class LastTimings implements vscode.Disposable {
     const [{ startedAt, excerpt }, all] = await Promise.all([source.overview(), source.siteTimings()]);
     for (const [path, sites] of Map.groupBy(all, ({ location }) => workspacePathOf(location.file))) {
       if (path !== null)
-        this.#files.set(vscode.Uri.file(path).fsPath, { trace, startedAtMs: Date.parse(startedAt), isExcerpt: excerpt !== null, sites });
+        this.#files.set(pathOf(vscode.Uri.file(path)), { trace, startedAtMs: Date.parse(startedAt), isExcerpt: excerpt !== null, sites });
     }
     this.#changed.fire();
   }

@@ -1,5 +1,6 @@
 // The code lenses that run a program, above its entry point, or make it fail, also above asynchronous tests.
 
+import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { isInPackage } from '../../model/userCode.ts';
 import { settingsSection } from '../settings.ts';
@@ -52,5 +53,5 @@ function entryOf(document: vscode.TextDocument): number | null {
   const entry = text.length > maxTextLength ? null : findEntry(text);
   if (entry !== null) return entry;
   const folder = vscode.workspace.getWorkspaceFolder(document.uri);
-  return folder !== undefined && isPackageTarget(document.uri.fsPath, folder.uri.fsPath) ? 0 : null;
+  return folder !== undefined && isPackageTarget(pathOf(document.uri), pathOf(folder.uri)) ? 0 : null;
 }

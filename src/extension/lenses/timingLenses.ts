@@ -1,5 +1,6 @@
 // Shows the times of the last run in the source code: a code lens above each async function, and an inlay hint after each await.
 
+import { pathOf } from '../pathOf.ts';
 import { statSync } from 'node:fs';
 import * as vscode from 'vscode';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -79,5 +80,5 @@ function commandFor({ trace, isExcerpt }: FileTimings, site: SiteTiming, prefix:
 
 /** The lines of the run may no longer be those of the document. */
 function isOutdated({ isDirty, uri }: vscode.TextDocument, { startedAtMs }: FileTimings): boolean {
-  return isDirty || (statSync(uri.fsPath, { throwIfNoEntry: false })?.mtimeMs ?? Infinity) > startedAtMs;
+  return isDirty || (statSync(pathOf(uri), { throwIfNoEntry: false })?.mtimeMs ?? Infinity) > startedAtMs;
 }

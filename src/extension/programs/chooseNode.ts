@@ -1,5 +1,6 @@
 // Lets the user choose or download the Node.js executable that runs traced programs.
 
+import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { downloadNode, isDownloadForbidden } from '../../host/nodes/downloadNode.ts';
 import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';
@@ -32,7 +33,7 @@ export async function chooseNodeInEditor(): Promise<void> {
   const title = vscode.l10n.t('Select the Node.js that runs traced programs');
   const [picked] = (await vscode.window.showOpenDialog({ title, canSelectMany: false })) ?? [];
   if (picked === undefined) return;
-  const found = await findNode(picked.fsPath);
+  const found = await findNode(pathOf(picked));
   const node = 'tried' in found ? await offerNode(found, null) : found;
   if (node !== null) await saveNode(node);
 }

@@ -1,5 +1,9 @@
 // The command New from Template: creates a project, installs its dependencies, opens its README and offers to run it.
 
+import { withNodeOnPath } from '../../host/nodes/nodeOnPath.ts';
+import { findInstalledNode } from '../../host/nodes/installedNodes.ts';
+import { findOnPath } from '../../host/system/commands.ts';
+import { pathOf } from '../pathOf.ts';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
@@ -25,7 +29,7 @@ export async function newFromTemplate(dist: string, id: unknown): Promise<Progra
   const parent = template && (await pickParent(template));
   const name = parent && (await askName(template, parent));
   if (!template || !parent || !name) return undefined;
-  const project = createProject(template, join(parent.fsPath, name), name);
+  const project = createProject(template, join(pathOf(parent), name), name);
   includeFolder(project);
   completeStep('template');
   // Completes the step of this template in the walkthrough of the labs.
@@ -69,7 +73,10 @@ const nameProblems: Readonly<Record<NameProblem, string>> = {
 async function installWithProgress(project: string, name: string): Promise<boolean> {
   const title = vscode.l10n.t('Installing the dependencies of {0}', name);
   try {
-    return await withCancelableProgress(title, (signal) => installDependencies(project, signal, () => {}));
+    // npm is beside Node.js, which may not be on the editor's PATH.
+    const node = findOnPath('npm', process.env).length > 0 ? null : await findInstalledNode(null, process.env);
+    const environment = node === null ? process.env : withNodeOnPath(node.path, process.env);
+    return await withCancelableProgress(title, (signal) => installDependencies(project, signal, () => {}, environment));
   } catch (error) {
     void vscode.window.showWarningMessage(
       vscode.l10n.t('{0} Run npm install in the project when the cause is resolved.', (error as Error).message),

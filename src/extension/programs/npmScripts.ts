@@ -1,5 +1,6 @@
 // Lets the user pick an npm script of the workspace.
 
+import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import type { Program } from './program.ts';
 
@@ -31,7 +32,7 @@ function byDepth(one: vscode.Uri, other: vscode.Uri): number {
 async function itemsOf(file: vscode.Uri): Promise<readonly ScriptItem[]> {
   const scripts = await readScripts(file);
   if (scripts.length === 0) return [];
-  const cwd = vscode.Uri.joinPath(file, '..').fsPath;
+  const cwd = pathOf(vscode.Uri.joinPath(file, '..'));
   const folder = vscode.workspace.getWorkspaceFolder(file);
   return [
     { label: vscode.workspace.asRelativePath(file), kind: vscode.QuickPickItemKind.Separator },

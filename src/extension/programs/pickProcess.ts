@@ -1,5 +1,6 @@
 // Lets the user select a running Node.js process to attach to.
 
+import { pathOf } from '../pathOf.ts';
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { listNodeProcesses, type NodeProcess } from '../../host/attach/nodeProcess.ts';
@@ -43,6 +44,6 @@ function itemOf({ identity: { pid }, command, cwd }: NodeProcess): vscode.QuickP
     description: String(pid),
     detail: cleanText(cwd),
     isInWorkspace: own !== undefined,
-    program: { name: vscode.l10n.t('Process {0}', pid), kind: 'process', args: [String(pid)], cwd: folder?.uri.fsPath ?? cwd, folder },
+    program: { name: vscode.l10n.t('Process {0}', pid), kind: 'process', args: [String(pid)], cwd: folder ? pathOf(folder.uri) : cwd, folder },
   };
 }

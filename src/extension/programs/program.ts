@@ -1,5 +1,6 @@
 // A program to trace (a source file, an npm script or a running process), and the file that a command refers to.
 
+import { pathOf } from '../pathOf.ts';
 import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import type { RunManifest } from '../../model/contract/launch.ts';
@@ -32,8 +33,8 @@ export function programOf(manifest: RunManifest): Program {
 /** A source file, with the arguments from the settings. */
 export function programOfFile(file: vscode.Uri): Program {
   const folder = vscode.workspace.getWorkspaceFolder(file);
-  const args = [file.fsPath, ...readSettings(file).arguments];
-  return { name: basename(file.fsPath), kind: 'program', args, cwd: folder?.uri.fsPath ?? dirname(file.fsPath), folder };
+  const args = [pathOf(file), ...readSettings(file).arguments];
+  return { name: basename(pathOf(file)), kind: 'program', args, cwd: folder ? pathOf(folder.uri) : dirname(pathOf(file)), folder };
 }
 
 const sourceName = /\.[cm]?[jt]sx?$/;
@@ -73,7 +74,7 @@ function listOpenFiles(): readonly vscode.Uri[] {
 }
 
 async function pickFile(files: readonly vscode.Uri[]): Promise<vscode.Uri | undefined> {
-  const items = files.map((file) => ({ label: basename(file.fsPath), description: vscode.workspace.asRelativePath(file), file }));
+  const items = files.map((file) => ({ label: basename(pathOf(file)), description: vscode.workspace.asRelativePath(file), file }));
   return (await vscode.window.showQuickPick(items, { placeHolder: vscode.l10n.t('Select the file to run') }))?.file;
 }
 

@@ -1,5 +1,6 @@
 // The command Run the Sample: copies the sample program to the extension's storage, so that it needs no workspace and can be edited.
 
+import { pathOf } from '../pathOf.ts';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
@@ -8,7 +9,7 @@ import type { Program } from './program.ts';
 const entry = 'crawler.ts';
 
 export function sampleFolder({ globalStorageUri }: vscode.ExtensionContext): string {
-  return join(globalStorageUri.fsPath, 'sample');
+  return join(pathOf(globalStorageUri), 'sample');
 }
 
 /** Opens the source of the sample and returns its program. Keeps the user's changes. @param keepsEditor - opens it behind the active tab */
@@ -21,5 +22,5 @@ export async function openSample(context: vscode.ExtensionContext, keepsEditor: 
   const file = vscode.Uri.file(join(cwd, entry));
   await vscode.commands.executeCommand('vscode.open', file, { viewColumn: vscode.ViewColumn.One, preview: false, background: keepsEditor });
   await (await vscode.workspace.openTextDocument(file)).save();
-  return { name: entry, kind: 'program', args: [file.fsPath], cwd, folder: undefined };
+  return { name: entry, kind: 'program', args: [pathOf(file)], cwd, folder: undefined };
 }

@@ -1,5 +1,6 @@
 // Runs that start by themselves: provides the environment that makes programs record themselves, and adopts their runs.
 
+import { pathOf } from '../pathOf.ts';
 import { existsSync, type FSWatcher, realpathSync, rmSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
@@ -34,7 +35,7 @@ export class AutoRuns implements vscode.Disposable {
     this.#dependencies = dependencies;
     this.#dist = realpathSync(join(extensionPath, 'dist'));
     // Both folders belong to one window, so that no run is adopted twice.
-    this.#inbox = join((storageUri ?? logUri).fsPath, 'inbox');
+    this.#inbox = join(pathOf(storageUri ?? logUri), 'inbox');
     if (vscode.workspace.isTrusted && existsSync(this.#inbox)) valueOrNull(() => this.#watch());
   }
 
@@ -57,7 +58,7 @@ export class AutoRuns implements vscode.Disposable {
     this.#watch();
     const { storageUri, globalStorageUri } = this.#dependencies.context;
     const { options } = recordingOf(readSettings(folder?.uri));
-    const traces = folder === undefined ? (storageUri ?? globalStorageUri).fsPath : tracesFolderOf(folder);
+    const traces = folder === undefined ? pathOf(storageUri ?? globalStorageUri) : tracesFolderOf(folder);
     return { dist: this.#dist, inbox: this.#inbox, traces, tag, isDebugged, replacesTool, ...options };
   }
 

@@ -1,5 +1,6 @@
 // Exports a trace with the bundled command line, showing progress.
 
+import { pathOf } from '../pathOf.ts';
 import { execFile } from 'node:child_process';
 import { appendFileSync, existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -14,7 +15,7 @@ import { runFolderOf } from '../editor/traceOnDisk.ts';
 export async function exportTrace(trace: vscode.Uri, dist: string): Promise<void> {
   const formats = exportFormats.map(({ description, ...format }) => ({ ...format, detail: vscode.l10n.t(description) }));
   const chosen = await vscode.window.showQuickPick<(typeof formats)[number] | vscode.QuickPickItem>([...formats, ...contentNotice()], {
-    placeHolder: vscode.l10n.t('Select the export format for {0}', basename(trace.fsPath)),
+    placeHolder: vscode.l10n.t('Select the export format for {0}', basename(pathOf(trace))),
   });
   if (chosen === undefined || !('extension' in chosen)) return;
   const { name, label, extension } = chosen;
@@ -26,7 +27,7 @@ export async function exportTrace(trace: vscode.Uri, dist: string): Promise<void
 export async function shareView(trace: vscode.Uri, view: string, dist: string): Promise<void> {
   const out = await askForFile(trace, 'HTML', 'html');
   if (out === undefined || !(await writeExport(trace, 'html', out, dist))) return;
-  appendFileSync(out.fsPath, viewElement(view));
+  appendFileSync(pathOf(out), viewElement(view));
   await showExported(out);
 }
 
@@ -54,9 +55,9 @@ export async function openInBrowser(trace: vscode.Uri, dist: string, storage: st
 
 /** Returns false if the user cancels, or after showing an error. */
 async function writeExport(trace: vscode.Uri, format: string, out: vscode.Uri, dist: string): Promise<boolean> {
-  const input = existsSync(trace.fsPath) ? trace.fsPath : runFolderOf(trace.fsPath);
-  const error = await withCancelableProgress(vscode.l10n.t('Exporting {0}', basename(trace.fsPath)), (signal) =>
-    runCommandLine(dist, ['export', input, '--format', format, '-o', out.fsPath], signal),
+  const input = existsSync(pathOf(trace)) ? pathOf(trace) : runFolderOf(pathOf(trace));
+  const error = await withCancelableProgress(vscode.l10n.t('Exporting {0}', basename(pathOf(trace))), (signal) =>
+    runCommandLine(dist, ['export', input, '--format', format, '-o', pathOf(out)], signal),
   );
   if (error !== null && error !== 'cancelled') void vscode.window.showErrorMessage(error);
   return error === null;

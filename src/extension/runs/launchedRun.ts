@@ -1,13 +1,13 @@
 // A run in the integrated terminal: starts it, shows the terminal when there is a reason, pauses and resumes recording, and stops it.
 
-import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync,  rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import type { NodeInUse } from '../../host/nodes/nodeVersion.ts';
 import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
 import { isRunning } from '../../host/runFolder/writers.ts';
-import { signalProcess } from '../../host/system/processes.ts';
+import { replaceText } from '../../host/system/fileEntries.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
@@ -54,7 +54,7 @@ export class LaunchedRun implements ActiveRun {
     this.program = program;
     this.file = file;
     this.isPaused = options.recording.options.startPaused;
-    // Only the owner can write to this folder, because the report determines which process `stop` signals.
+    
     this.#report = join(mkdtempSync(join(tmpdir(), 'trace-concurrency-')), 'report.json');
     this.#terminal = vscode.window.createTerminal(terminalOptions(options, this.#report));
     // Not earlier, because the panel closes with its last terminal.
@@ -80,12 +80,11 @@ export class LaunchedRun implements ActiveRun {
   printFindings(text: string): void {
     const report = this.#readReport();
     const file = findingsFileOf(this.#report);
-    if (report === null || !isRunning(report.terminal.pid)) {
+    if (report === null || !isRunning(report.terminal)) {
       rmSync(dirname(file), { recursive: true, force: true });
       return;
     }
-    writeFileSync(`${file}.part`, text);
-    renameSync(`${file}.part`, file);
+    replaceText(file, text);
   }
 
   #closeEarlierTerminals(): void {
@@ -95,9 +94,8 @@ export class LaunchedRun implements ActiveRun {
 
   stop(): void {
     this.#isStopped = true;
-    const report = this.#readReport();
-    if (report === null) this.#terminal.dispose();
-    else signalProcess(report.terminal, 'SIGTERM');
+    // Closing the terminal ends the run too, for example if the disk is full.
+    if (this.#readReport() === null || valueOrNull(() => writeFileSync(stopFileOf(this.#report), '')) === null) this.#terminal.dispose();
   }
 
   async #awaitEnd(): Promise<RunEnd> {
@@ -126,6 +124,10 @@ function findingsFileOf(report: string): string {
   return join(dirname(report), 'findings.txt');
 }
 
+function stopFileOf(report: string): string {
+  return join(dirname(report), 'stop');
+}
+
 /** Resolves when the file exists, or after {@link startTimeoutMs}. */
 async function waitForFile(file: string): Promise<true> {
   for (let waitedMs = 0; waitedMs < startTimeoutMs && !existsSync(file); waitedMs += visiblePollMs)
@@ -138,6 +140,7 @@ function terminalOptions({ program, node, file, environment, recording, dist }: 
     parentPid: process.pid,
     report,
     findings: findingsFileOf(report),
+    stop: stopFileOf(report),
     args: [
       // The summary of the command line is long enough to push the program's last output, such as its error, out of view.
       ...(program.kind === 'process' ? ['attach'] : ['run', '--quiet', '--node', node.path]),

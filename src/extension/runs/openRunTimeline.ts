@@ -1,5 +1,6 @@
 // Opens the timeline of a new run, in place of the timelines of the program's earlier runs.
 
+import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
@@ -38,7 +39,7 @@ export function columnBesideEditor(): vscode.ViewColumn {
 
 function isReplacedBy({ input, isPinned }: vscode.Tab, { file, program }: ActiveRun): boolean {
   if (isPinned || !(input instanceof vscode.TabInputCustom)) return false;
-  const path = input.uri.fsPath;
+  const path = pathOf(input.uri);
   const manifest = path !== file && hasGeneratedName(path) ? readRunAt(path)?.manifest : null;
   return manifest?.ended !== undefined && keyOf({ args: manifest.command, cwd: manifest.cwd }) === keyOf(program);
 }

@@ -1,5 +1,6 @@
 // Commands that act on one run: stop, pause, look closer, open, repeat, rename and delete.
 
+import { pathOf } from '../pathOf.ts';
 import { basename, dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
@@ -64,20 +65,20 @@ function forRun(act: RunAction): CommandHandler {
 }
 
 function stopRunOfTrace(trace: vscode.Uri, activeRuns: ActiveRuns): void {
-  const activeRun = activeRuns.find(trace.fsPath);
+  const activeRun = activeRuns.find(pathOf(trace));
   if (activeRun !== undefined) activeRun.stop();
-  else if (readRunAt(trace.fsPath)?.kind === 'unfinished')
+  else if (readRunAt(pathOf(trace))?.kind === 'unfinished')
     void vscode.window.showInformationMessage(vscode.l10n.t('This window did not start the program. Stop it where it was started.'));
 }
 
 /** Stops the program first if it still runs, because two instances may need the same port or files. */
 async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDependencies): Promise<void> {
-  const activeRun = dependencies.activeRuns.find(trace.fsPath);
+  const activeRun = dependencies.activeRuns.find(pathOf(trace));
   if (activeRun?.program.kind === 'process')
     return void vscode.window.showInformationMessage(vscode.l10n.t('This window did not start the program. Stop it where it was started.'));
-  const run = trace.scheme === 'file' ? readRunAt(trace.fsPath) : null;
+  const run = trace.scheme === 'file' ? readRunAt(pathOf(trace)) : null;
   // A run that ended without a trace has no command on disk.
-  const program = run === null ? dependencies.activeRuns.findStarted(trace.fsPath)?.program : await programToRepeat(run);
+  const program = run === null ? dependencies.activeRuns.findStarted(pathOf(trace))?.program : await programToRepeat(run);
   if (program === undefined) return showNoCommand();
   if (program === null) return;
   activeRun?.stop();

@@ -1,5 +1,6 @@
 // The tree view of the workspace's runs: newest first, grouped by workspace folder if several have runs.
 
+import { pathOf } from '../pathOf.ts';
 import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { liveWriters } from '../../host/runFolder/writers.ts';
@@ -51,7 +52,7 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
   constructor(activeRuns: ActiveRuns, findings: RunFindings, context: vscode.ExtensionContext) {
     this.#activeRuns = activeRuns;
     this.#findings = findings;
-    this.#storage = (context.storageUri ?? context.globalStorageUri).fsPath;
+    this.#storage = pathOf(context.storageUri ?? context.globalStorageUri);
     this.#state = context.workspaceState;
     activeRuns.onChange(() => {
       const folders = new Set([...activeRuns.running.map(({ file }) => dirname(file)), ...this.#otherFolders()]);

@@ -1,5 +1,6 @@
 // Runs a program with tracing: starts it in a terminal, and shows its timeline and findings.
 
+import { pathOf } from '../pathOf.ts';
 import { accessSync, constants, existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
@@ -94,7 +95,7 @@ export function tracePathInWorkspace(program: Program, context: vscode.Extension
   try {
     return newTracePath(folder, name, new Date());
   } catch (error) {
-    const storage = (context.storageUri ?? context.globalStorageUri).fsPath;
+    const storage = pathOf(context.storageUri ?? context.globalStorageUri);
     const path = newTracePath(storage, name, new Date());
     const shown = vscode.workspace.asRelativePath(folder);
     void vscode.window.showWarningMessage(

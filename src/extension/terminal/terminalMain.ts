@@ -1,18 +1,19 @@
 // The process in the integrated terminal: runs the command line, ends it with the terminal, and keeps the terminal open afterwards.
 
+import { replaceText } from '../../host/system/fileEntries.ts';
 import { spawn } from 'node:child_process';
-import { existsSync, fstatSync, futimesSync, readFileSync, renameSync, rmSync, writeFileSync, writeSync } from 'node:fs';
+import { existsSync, fstatSync, futimesSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { lifelineVariable } from '../../host/launch/lifeline.ts';
 import { isRunning } from '../../host/runFolder/writers.ts';
-import { findProcess } from '../../host/system/processes.ts';
+
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { RunReport, TerminalRun } from './terminalRun.ts';
 
 const resetColors = '\u001b[0m';
 const run = JSON.parse(process.argv[2] ?? '{}') as TerminalRun;
-const watchIntervalMs = 500;
+const watchIntervalMs = 100;
 const pollMs = 50;
 /** The analysis of a long run takes a while. The closing text waits for the findings only this long. */
 const findingsWaitMs = 3000;
@@ -23,9 +24,8 @@ let hasEnded = false;
 
 function report(ended: RunReport['ended']): void {
   if (run.report === null) return;
-  const content: RunReport = { terminal, commandLine, hasOutput: hasOutput(), ended };
-  writeFileSync(`${run.report}.part`, JSON.stringify(content));
-  renameSync(`${run.report}.part`, run.report);
+  const content: RunReport = { terminal: process.pid, commandLine, hasOutput: hasOutput(), ended };
+  replaceText(run.report, JSON.stringify(content));
 }
 
 /** Writes nothing once the terminal is closing, because it may no longer exist. */
@@ -41,7 +41,7 @@ const child = spawn(process.execPath, [join(__dirname, 'cli.cjs'), ...run.args],
 const lifeline = child.stdio[lifelineDescriptor] as Writable | null;
 lifeline?.on('error', () => undefined);
 const commandLine = child.pid ?? 0;
-const terminal = { pid: process.pid, startTime: findProcess(process.pid)?.startTime ?? '' };
+
 report(null);
 const outputPoll = setInterval(() => {
   if (!hasOutput()) return;
@@ -82,13 +82,15 @@ function close(): void {
 // The terminal also sends these signals to the program, which decides whether it exits.
 process.on('SIGINT', () => undefined);
 process.on('SIGQUIT', () => undefined);
+process.on('SIGBREAK', () => undefined);
 // Sent when the terminal is closed or the window reloads.
 process.on('SIGHUP', close);
-// Sent when the user stops the program. Its output stays visible.
+
 process.on('SIGTERM', endRun);
 process.stdout.on('error', () => undefined);
 const watch = setInterval(() => {
   if (!isRunning(run.parentPid)) close();
+  else if (run.stop !== null && existsSync(run.stop)) endRun();
 }, watchIntervalMs);
 
 child.on('exit', (code, signal) => {

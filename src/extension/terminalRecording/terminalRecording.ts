@@ -1,5 +1,6 @@
 // Turns the recording of the workspace's terminals on and off, and shows in the status bar that it is on.
 
+import { pathOf } from '../pathOf.ts';
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
@@ -47,7 +48,7 @@ function applyState(context: vscode.ExtensionContext, autoRuns: AutoRuns): boole
   const { storageUri, workspaceState, extensionPath, environmentVariableCollection: variables } = context;
   if (storageUri === undefined || workspaceState.get(stateKey) === undefined) return false;
   // Not the global storage, which VS Code deletes when the extension is uninstalled.
-  const folder = join(storageUri.fsPath, 'terminals');
+  const folder = join(pathOf(storageUri), 'terminals');
   try {
     if (vscode.workspace.isTrusted && workspaceState.get(stateKey) === true) {
       const script = enableTerminals(folder, join(extensionPath, 'dist'), createSettings(autoRuns));
@@ -64,11 +65,11 @@ function applyState(context: vscode.ExtensionContext, autoRuns: AutoRuns): boole
 }
 
 function createSettings(autoRuns: AutoRuns): TerminalSettings {
-  const local = (vscode.workspace.workspaceFolders ?? []).filter(({ uri }) => uri.scheme === 'file' && existsSync(uri.fsPath));
+  const local = (vscode.workspace.workspaceFolders ?? []).filter(({ uri }) => uri.scheme === 'file' && existsSync(pathOf(uri)));
   const folders = local.map((folder) => {
     const recording = autoRuns.prepare({ folder, tag: 'terminal', isDebugged: false });
     const bytes = parseSize(readSettings(folder.uri).limits.limit) ?? defaultLimitBytes;
-    return { ...recording, root: realpathSync.native(folder.uri.fsPath), limits: { ...recording.limits, bytes } };
+    return { ...recording, root: realpathSync.native(pathOf(folder.uri)), limits: { ...recording.limits, bytes } };
   });
   return { owner: process.pid, folders: folders.sort((a, b) => b.root.length - a.root.length) };
 }

@@ -1,5 +1,6 @@
 // The program that runs the test at a line, or at the cursor.
 
+import { pathOf } from '../pathOf.ts';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
@@ -28,9 +29,9 @@ export async function testAtLine(dist: string, file: vscode.Uri, line: number | 
   const bundle = join(dist, 'transform.cjs');
   const { findTest } = createRequire(bundle)(bundle) as { readonly findTest: FindTest };
   // The runner reports syntax errors.
-  const test = line === null ? null : valueOrNull(() => findTest(source, file.fsPath, line + 1));
-  const command = testCommand(file.fsPath, source, test);
-  const fileName = basename(file.fsPath);
+  const test = line === null ? null : valueOrNull(() => findTest(source, pathOf(file), line + 1));
+  const command = testCommand(pathOf(file), source, test);
+  const fileName = basename(pathOf(file));
   if (command === null) {
     void vscode.window.showInformationMessage(
       vscode.l10n.t('No test runner found for {0}. Install Vitest, Jest, Mocha or Playwright Test, or import node:test.', fileName),

@@ -1,6 +1,7 @@
 // Reads and writes the announcements of runs that have started by themselves.
 
-import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { replaceText } from '../system/fileEntries.ts';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Announcement } from './autoRecording.ts';
 
@@ -16,6 +17,5 @@ export function readAnnouncement(path: string): Announcement {
 }
 
 export function writeAnnouncement(path: string, announcement: Announcement): void {
-  writeFileSync(`${path}.part`, JSON.stringify(announcement), { mode: 0o600 });
-  renameSync(`${path}.part`, path);
+  replaceText(path, JSON.stringify(announcement));
 }

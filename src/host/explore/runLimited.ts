@@ -1,11 +1,13 @@
 // Runs a command with a time limit, and ends all its processes afterwards.
 
-import { execFile, spawn } from 'node:child_process';
+
+import { endTree } from '../system/processTree.ts';
+import { startCommand } from '../system/commands.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
-import { describeSystemError, HostError } from '../errors.ts';
+
 import { captureOutput } from '../launch/captureOutput.ts';
 import type { CommandLine } from '../launch/runTraced.ts';
-import { descendantsOf, identifyProcess, listPids, readEnvironment, signalProcess } from '../system/processes.ts';
+import {  identifyProcess, listPids, readEnvironment, signalProcess } from '../system/processes.ts';
 
 export interface LimitedCommand {
   readonly line: CommandLine;
@@ -26,15 +28,9 @@ export async function runLimited({
 }: LimitedCommand): Promise<ScheduledRun['ended']> {
   signal.throwIfAborted();
   // In a process group of its own, which also contains the processes whose parent has ended.
-  const child = spawn(file, args, {
-    cwd,
-    env,
-    stdio: ['ignore', 'pipe', 'pipe'],
-    detached: process.platform !== 'win32',
-    windowsHide: true,
-  });
+  const { child, started } = startCommand(file, args, { cwd, env, isCaptured: true, hasOwnGroup: true });
   let isTimedOut = false;
-  const stop = (): void => killTree(child.pid);
+  const stop = (): void => void endTree(child, 'SIGKILL');
   const onLimit = (): void => {
     isTimedOut = true;
     stop();
@@ -45,11 +41,9 @@ export async function runLimited({
   try {
     const ended = await new Promise<ScheduledRun['ended']>((resolve, reject) => {
       child.once('exit', (code, killedBy) => resolve(isTimedOut ? 'timeLimit' : (code ?? killedBy!)));
-      child.once('error', (error) =>
-        reject(new HostError('COMMAND_NOT_FOUND', `${file}: cannot be started: ${describeSystemError(error)}`)),
-      );
+      started.catch(reject);
     });
-    killGroup(child.pid!);
+    stop();
     await output;
     signal.throwIfAborted();
     return ended;
@@ -67,17 +61,3 @@ export function killLeftovers(variable: string): void {
   }
 }
 
-function killTree(pid: number | undefined): void {
-  if (pid === undefined) return;
-  if (process.platform === 'win32') execFile('taskkill', ['/T', '/F', '/PID', String(pid)], () => {});
-  for (const descendant of descendantsOf(pid)) signalProcess(descendant, 'SIGKILL');
-  killGroup(pid);
-}
-
-function killGroup(pid: number): void {
-  try {
-    process.kill(-pid, 'SIGKILL');
-  } catch {
-    // The group is empty, or this is Windows.
-  }
-}

@@ -1,5 +1,6 @@
 // Runs one command under the scheduler as often as needed, several times at once, each time in a copy of its folder.
 
+import { readVariable, withVariables } from '../system/environment.ts';
 import { mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
@@ -132,10 +133,10 @@ export class ScheduledCommand {
   #requestIn({ logs, copy }: Slot, isScheduled: boolean): CommandRequest {
     const { command, environment: inherited, scheduler } = this.#request;
     const cwd = copy?.root ?? this.#cwd;
-    const environment = Object.fromEntries(Object.entries(inherited).filter(([name]) => !runnerVariables.test(name)));
-    if (copy !== undefined) Object.assign(environment, { PWD: cwd, TMPDIR: copy.temporary, TEMP: copy.temporary, TMP: copy.temporary });
-    if (isScheduled)
-      Object.assign(environment, { NODE_OPTIONS: withPreload(inherited.NODE_OPTIONS, scheduler), [schedulerVariable]: logs });
+    const environment = withVariables(Object.fromEntries(Object.entries(inherited).filter(([name]) => !runnerVariables.test(name))), {
+      ...(copy !== undefined && { PWD: cwd, TMPDIR: copy.temporary, TEMP: copy.temporary, TMP: copy.temporary }),
+      ...(isScheduled && { NODE_OPTIONS: withPreload(readVariable(inherited, 'NODE_OPTIONS'), scheduler), [schedulerVariable]: logs }),
+    });
     const inCopy = command.map((argument) =>
       argument.replaceAll(this.#cwd + sep, cwd + sep).replaceAll(this.#request.cwd + sep, cwd + sep),
     );

@@ -1,5 +1,6 @@
 // A copy of the project for one run at a time, so that runs neither disturb each other nor change the user's files.
 
+import { linkEntry } from '../system/fileEntries.ts';
 import {
   constants,
   copyFileSync,
@@ -10,7 +11,7 @@ import {
   realpathSync,
   rmSync,
   type Stats,
-  symlinkSync,
+  
   utimesSync,
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
@@ -38,7 +39,7 @@ export class ScratchCopy {
 
   /**
    * @param folder - an empty folder
-   * @throws the Node.js system error
+   * @throws HostError OUTPUT_UNWRITABLE
    */
   constructor(source: string, folder: string) {
     this.#source = source;
@@ -50,7 +51,11 @@ export class ScratchCopy {
     this.#parent = realpathSync(dirname(this.root));
     for (let [from, to] = [source, this.root]; from !== top; [from, to] = [dirname(from), dirname(to)]) {
       const others = readdirSync(dirname(from)).filter((name) => name !== basename(from) && !omitted.has(name));
-      for (const name of others) symlinkSync(join(dirname(from), name), join(dirname(to), name), 'junction');
+      try {
+ for (const name of others) linkEntry(join(dirname(from), name), join(dirname(to), name));
+} catch (error) {
+ throw this.#failure(error);
+}
     }
   }
 
@@ -63,9 +68,13 @@ export class ScratchCopy {
       this.#total = { files: 0, bytes: 0 };
       this.#copyFolder(this.#source, this.root);
     } catch (error) {
-      const problem = `${this.#source} can't be copied: ${describeSystemError(error)}`;
-      throw new HostError('OUTPUT_UNWRITABLE', `${problem}; use --in-place to run in the folder itself`, { cause: error });
+      throw this.#failure(error);
     }
+  }
+
+  #failure(cause: unknown): HostError {
+    const problem = `${this.#source} can't be copied: ${describeSystemError(cause)}`;
+    return new HostError('OUTPUT_UNWRITABLE', `${problem}; use --in-place to run in the folder itself`, { cause });
   }
 
   /** Packages are large and rarely written, so they are only linked. */
@@ -114,7 +123,7 @@ export class ScratchCopy {
     if (stats.isFile()) {
       copyFileSync(from, to, constants.COPYFILE_FICLONE);
       utimesSync(to, stats.atime, stats.mtime);
-    } else symlinkSync((stats.isSymbolicLink() && this.#findCopyOfTarget(from)) || from, to, 'junction');
+    } else linkEntry((stats.isSymbolicLink() && this.#findCopyOfTarget(from)) || from, to, from);
     this.#copied.set(to, stateOf(to));
   }
 }

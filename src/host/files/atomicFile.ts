@@ -1,6 +1,7 @@
 // Atomic file writes: the content goes to a temporary file in the same folder, which is then renamed.
 
-import { closeSync, openSync, readSync, renameSync, statSync, unlinkSync, writeSync } from 'node:fs';
+import { replaceFile } from '../system/fileEntries.ts';
+import { closeSync, openSync, readSync, statSync, unlinkSync, writeSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { HostError } from '../errors.ts';
 
@@ -50,7 +51,7 @@ export function openAtomicFile(path: string, mode = 0o666): AtomicFile {
     write: append,
     finish(to = path) {
       close();
-      renameSync(temporaryPath, to);
+      replaceFile(temporaryPath, to);
       state = 'gone';
     },
     discard() {

@@ -1,9 +1,9 @@
 // The user's cache folder for instrumented source. Programs execute its files, so no other user may be able to write them.
 
 import { statSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { isWritableOnlyBy } from '../../model/contract/fileModes.ts';
+import { platformCache } from '../system/paths.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { createFolders } from './createFolders.ts';
 
@@ -13,12 +13,6 @@ export const launcherCacheName = 'launcher';
 /** The folder may not exist yet. */
 export function cacheFolder(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string {
   return join(platformCache(environment, platform), 'trace-concurrency');
-}
-
-function platformCache(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string {
-  if (platform === 'win32') return environment.LOCALAPPDATA ?? join(homedir(), 'AppData', 'Local');
-  if (environment.XDG_CACHE_HOME) return environment.XDG_CACHE_HOME;
-  return platform === 'darwin' ? join(homedir(), 'Library', 'Caches') : join(homedir(), '.cache');
 }
 
 /** Returns the cache folder like {@link openPrivateFolder}. Also null if the user has no home, as in some containers. */

@@ -1,6 +1,7 @@
 // The files of a run's folder that report triggers. An empty one has saved its trace, and keeps threads from reporting its kind again.
 
-import { lstatSync, readFileSync, readlinkSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { replaceFile } from '../system/fileEntries.ts';
+import { lstatSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Trigger, type TriggerKind, triggerFileName } from '../../model/contract/triggers.ts';
 import { parseTrigger } from '../../model/stored/manifest.ts';
@@ -39,7 +40,7 @@ export function markAsSaved(folder: string, kind: TriggerKind): void {
   // Neither `wx` nor the rename follows a link.
   rmSync(`${path}.part`, { force: true });
   writeFileSync(`${path}.part`, '', { flag: 'wx', mode: 0o600 });
-  renameSync(`${path}.part`, path);
+  replaceFile(`${path}.part`, path);
 }
 
 export function clearTrigger(folder: string, kind: TriggerKind): void {

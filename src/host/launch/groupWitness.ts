@@ -1,6 +1,7 @@
 // Finds out which signals were sent to the whole process group of this process, with a small shell that is in the same group.
 // A signal handler can't see how its signal was addressed, but the shell gets only those that were sent to the group.
 
+import { hasProcessGroups } from '../system/processes.ts';
 import { type ChildProcess, spawn } from 'node:child_process';
 
 const shell = '/bin/sh';
@@ -26,7 +27,7 @@ export class GroupWitness {
   constructor(signals: readonly NodeJS.Signals[], onSignal: (signal: NodeJS.Signals) => void) {
     this.#signals = signals;
     this.#onSignal = onSignal;
-    if (process.platform !== 'win32') this.#start();
+    if (hasProcessGroups) this.#start();
   }
 
   get isWatching(): boolean {

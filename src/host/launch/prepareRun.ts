@@ -1,5 +1,6 @@
 // Writes the manifest of a new run, and creates its launch contract.
 
+import { withVariables } from '../system/environment.ts';
 import {
   defaultLimits,
   type LaunchContract,
@@ -96,9 +97,8 @@ export function makeRunId(): string {
 
 /** The environment variables that load the tracer into a program. The preload removes them again. */
 export function programEnvironment(environment: NodeJS.ProcessEnv, contract: LaunchContract): NodeJS.ProcessEnv {
-  return {
-    ...environment,
+  return withVariables(environment, {
     NODE_OPTIONS: withPreload(contract.nodeOptions ?? undefined, contract.preload),
     [launchVariable]: JSON.stringify(contract),
-  };
+  });
 }

@@ -1,6 +1,9 @@
 // Runs a program with the tracer and writes its trace file.
 
-import { spawn } from 'node:child_process';
+
+import { readVariable } from '../system/environment.ts';
+import { type Ending, recordedEnding } from '../system/endings.ts';
+import { isBatch, startCommand } from '../system/commands.ts';
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
@@ -42,7 +45,8 @@ export interface RunRequest extends RecordingOptions {
 }
 
 export interface RunResult extends PackedRun {
-  readonly ended: { readonly code: number | null; readonly signal: NodeJS.Signals | null };
+  /** As the system has reported it. */
+  readonly ended: Ending;
 }
 
 /**
@@ -62,8 +66,9 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
     const processes: RunProcesses = { id: manifest.runId, folder: paths.folder, launcher: process.pid, program: program.pid };
     const awaitCleanup = endWithLifeline(request.lifeline ?? null, processes, program.forwarding);
     const ended = await program.ended;
-    await awaitCleanup(ended);
-    return { ended, ...(await finish(ended)) };
+    const wasStopped = await awaitCleanup(ended);
+    const wasBatchInterrupted = program.isBatch && program.forwarding?.wasInterrupted === true;
+    return { ended, ...(await finish(recordedEnding(ended, { wasStopped, wasBatchInterrupted }))) };
   } finally {
     // Until here, signals do not end this process, so that the trace is written completely.
     program.forwarding?.stop();
@@ -83,25 +88,28 @@ function makeFolder({ cwd, out, tracesFolder, command }: RunRequest): RunPaths {
 /** If a signal ended the program, the terminal may be closing too: time to wait for the lifeline to close. */
 const signalGraceMs = 250;
 
-/** Ends all processes of the run when the lifeline closes. The returned function waits for that if the lifeline has closed. */
+/** Ends all processes of the run when the lifeline closes. The returned function waits for that, and says whether it happened. */
 function endWithLifeline(
   lifeline: Lifeline | null,
   run: RunProcesses,
   forwarding: SignalForwarding | null,
-): (ended: RunResult['ended']) => Promise<void> {
+): (ended: Ending) => Promise<boolean> {
   const ending = lifeline?.cut.then(() => {
     // The starter may also have sent SIGTERM, which each process now gets from `endRun`.
     forwarding?.mute();
     return endRun(run);
   });
   return async ({ signal }) => {
-    if (lifeline !== null && (await lifeline.isCut(signal === null ? 0 : signalGraceMs))) await ending;
+    const isCut = lifeline !== null && (await lifeline.isCut(signal === null ? 0 : signalGraceMs));
+    if (isCut) await ending;
+    return isCut;
   };
 }
 
 interface RunningProgram {
   readonly pid: number;
-  readonly ended: Promise<RunResult['ended']>;
+  readonly isBatch: boolean;
+  readonly ended: Promise<Ending>;
   readonly forwarding: SignalForwarding | null;
 }
 
@@ -113,7 +121,7 @@ async function start(
 ): Promise<{ manifest: RunManifest; program: RunningProgram }> {
   try {
     const options = { replacesTool: request.kind === 'program', ...request };
-    const { manifest, contract } = prepareRun(paths.folder, options, request.environment.NODE_OPTIONS ?? findEnvFileOptions(request));
+    const { manifest, contract } = prepareRun(paths.folder, options, readVariable(request.environment, 'NODE_OPTIONS') ?? findEnvFileOptions(request));
     const env = refusesPreload(request.command, contract.nodeOptions) ? environment : programEnvironment(environment, contract);
     return { manifest, program: await spawnProgram(file, args, request, env) };
   } catch (error) {
@@ -123,26 +131,23 @@ async function start(
   }
 }
 
-function spawnProgram(
+async function spawnProgram(
   file: string,
   args: readonly string[],
   { cwd, onOutput, isShielded = false }: RunRequest,
   env: NodeJS.ProcessEnv,
 ): Promise<RunningProgram> {
-  const detached = isShielded && process.platform !== 'win32';
-  const child = spawn(file, args, { cwd, env, detached, stdio: onOutput === undefined ? 'inherit' : ['ignore', 'pipe', 'pipe'] });
+  const { child, started } = startCommand(file, args, { cwd, env, isCaptured: onOutput !== undefined, hasOwnGroup: isShielded });
   const output = onOutput === undefined ? Promise.resolve() : captureOutput(child, onOutput);
   const forwarding = isShielded ? null : new SignalForwarding(child);
-  const ended = new Promise<RunResult['ended']>((done) => {
+  const ended = new Promise<Ending>((done) => {
     child.once('exit', (code, signal) => done(output.then(() => ({ code, signal }))));
   });
-  return new Promise((started, failed) => {
-    child.once('spawn', () => started({ pid: child.pid!, ended, forwarding }));
-    child.once('error', (error) => {
-      forwarding?.stop();
-      failed(new HostError('COMMAND_NOT_FOUND', `${file}: cannot be started: ${describeSystemError(error)}`, { cause: error }));
-    });
+  await started.catch((error: unknown) => {
+    forwarding?.stop();
+    throw error;
   });
+  return { pid: child.pid!, isBatch: isBatch(child), ended, forwarding };
 }
 
 export type CommandLine = readonly [file: string, args: readonly string[], environment: NodeJS.ProcessEnv];

@@ -1,14 +1,14 @@
-// Forwards the signals that only this process has got to the program, and ends this process with the exit code or signal of the program.
+// Forwards the signals that only this process has got to the program.
 
-import { constants } from 'node:os';
+
 import { isatty } from 'node:tty';
-import { readStat } from '../system/processes.ts';
+import { consoleSignals, readStat } from '../system/processes.ts';
 import { GroupWitness } from './groupWitness.ts';
 
 /** Signals that a terminal sends to its whole foreground group, which includes the program. */
 const terminalSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGQUIT', 'SIGHUP'];
 /** Includes SIGUSR1, which would otherwise start the debugger in this process instead of the program. */
-export const programSignals: readonly NodeJS.Signals[] = [...terminalSignals, 'SIGTERM', 'SIGUSR1', 'SIGUSR2'];
+export const programSignals: readonly NodeJS.Signals[] = [...new Set([...terminalSignals, 'SIGTERM', 'SIGUSR1', 'SIGUSR2', ...consoleSignals] as const)];
 
 /** `timeout` and service managers signal this process and the rest of its group in turn. Within this time, that is one signal. */
 const sameSignalMs = 50;
@@ -30,6 +30,9 @@ export class SignalForwarding {
   /** The signals that this process has got, and that the group has not got so far. */
   readonly #undecided = new Set<{ readonly signal: NodeJS.Signals }>();
   #isMuted = false;
+  /** Whether this process has got SIGINT. */
+  wasInterrupted = false;
+
 
   /** `program`: a child process that has just been started in the group of this process. */
   constructor(program: SignalTarget, signals: readonly NodeJS.Signals[] = programSignals) {
@@ -53,7 +56,8 @@ export class SignalForwarding {
   }
 
   #onOwnSignal(signal: NodeJS.Signals): void {
-    if (this.#isMuted) return;
+    this.wasInterrupted ||= signal === 'SIGINT';
+    if (this.#isMuted || consoleSignals.includes(signal)) return;
     if (hasLeftGroup(this.#program.pid)) this.#program.kill(signal);
     else if (this.#witness.isWatching) void this.#forwardUnlessInGroup(signal);
     else if (!mayBeFromTerminal(signal)) this.#program.kill(signal);
@@ -89,20 +93,8 @@ function listen(signal: NodeJS.Signals, listener: () => void): void {
   }
 }
 
-/** Ends this process like the program. If the signal does not end it, the exit code is 128 + signal number, as in shells. */
-export function exitLike(ended: { readonly code: number | null; readonly signal: NodeJS.Signals | null }): void {
-  if (ended.signal === null) {
-    process.exitCode = ended.code ?? 1;
-    return;
-  }
-  process.exitCode = 128 + (constants.signals[ended.signal] ?? 0);
-  process.removeAllListeners(ended.signal);
-  process.kill(process.pid, ended.signal);
-}
-
 /**
- * Facts about the process group of this process, which decide whether a signal reaches the program without being forwarded.
- * Whether this process is in the foreground group of a terminal. Ctrl+C is then sent to every process of the group, which includes the
+  * Whether this process is in the foreground group of a terminal. Ctrl+C is then sent to every process of the group, which includes the
  * program. On other platforms than Linux, assumes so if a standard stream is a terminal.
  */
 function isInForeground(): boolean {

@@ -1,13 +1,14 @@
 // Downloads a build of Node.js into the cache folder with the user's npm. The executable appears there complete and checked, or not at all.
 
+import { replaceFile } from '../system/fileEntries.ts';
 import { execFile } from 'node:child_process';
-import { linkSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import { linkSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describeSystemError, HostError } from '../errors.ts';
 import { cacheFolder, openCacheFolder, openPrivateFolder } from '../files/cacheFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import type { NodeBuild } from './nodeBuilds.ts';
-import { nodeFileName } from './nodeOnPath.ts';
+import { nodeFileName } from '../system/commands.ts';
 import { askNodeVersion, type NodeInUse } from './nodeVersion.ts';
 import { type NpmRequest, runNpm } from './runNpm.ts';
 
@@ -96,6 +97,6 @@ async function putInPlace(unpacked: string, path: string, { version }: NodeBuild
   try {
     linkSync(unpacked, path);
   } catch {
-    if ((await askNodeVersion(path)) !== version) renameSync(unpacked, path);
+    if ((await askNodeVersion(path)) !== version) replaceFile(unpacked, path);
   }
 }

@@ -1,31 +1,14 @@
 // Makes a chosen Node.js the `node` of one command, through the PATH of that command.
 
-import { accessSync, constants, realpathSync, statSync, symlinkSync } from 'node:fs';
-import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
+import { withFolderOnPath } from '../system/environment.ts';
+import { findOnPath, nodeFileName } from '../system/commands.ts';
+import { realpathSync, symlinkSync } from 'node:fs';
+import { basename,  dirname, isAbsolute, join, resolve } from 'node:path';
 import { HostError } from '../errors.ts';
 import { openCacheFolder, openPrivateFolder } from '../files/cacheFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
-/** The file that the command `node` starts. */
-export const nodeFileName: string = process.platform === 'win32' ? 'node.exe' : 'node';
-
 const maxNameLength = 120;
-
-/** All executables with this file name on the PATH, in its order. Relative entries, such as the current folder, are skipped. */
-export function findOnPath(name: string, environment: NodeJS.ProcessEnv): readonly string[] {
-  const file = process.platform === 'win32' && !/\.exe$/i.test(name) ? `${name}.exe` : name;
-  const folders = (environment.PATH ?? '').split(delimiter).filter((folder) => isAbsolute(folder));
-  return folders.map((folder) => join(folder, file)).filter(isExecutable);
-}
-
-export function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
-}
 
 /**
  * Returns an environment in which the command `node` starts this Node.js.
@@ -38,7 +21,7 @@ export function withNodeOnPath(node: string, environment: NodeJS.ProcessEnv): No
   const named = basename(file) === nodeFileName ? file : (linkNode(file, environment) ?? realpathSync(file));
   if (basename(named) !== nodeFileName)
     throw new HostError('NODE_NOT_USABLE', `${node} can't be put on the PATH: expected a file named ${nodeFileName}`);
-  return { ...environment, PATH: [dirname(named), environment.PATH].filter(Boolean).join(delimiter) };
+  return withFolderOnPath(dirname(named), environment);
 }
 
 /**

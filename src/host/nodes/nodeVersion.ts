@@ -35,17 +35,17 @@ function parseNodeVersion(output: string): string | null {
   return /^v(\d+\.\d+\.\d+\S*)\s*$/.exec(output)?.[1] ?? null;
 }
 
-/** The version without the `v`, or null if the file is not a working Node.js executable. */
-export function askNodeVersion(path: string): Promise<string | null> {
+/** The version without the `v`, or null if the file is not a working Node.js executable. The shim of a version manager asks `cwd`. */
+export function askNodeVersion(path: string, cwd?: string): Promise<string | null> {
   return new Promise<string | null>((answer) => {
-    execFile(path, ['--version'], versionOptions(), (_error, stdout) => answer(parseNodeVersion(stdout)));
+    execFile(path, ['--version'], { ...versionOptions(), cwd }, (_error, stdout) => answer(parseNodeVersion(stdout)));
   }).catch(() => null);
 }
 
-function versionOptions(): { readonly encoding: 'utf8'; readonly env: NodeJS.ProcessEnv; readonly timeout: number } {
+function versionOptions(): { readonly encoding: 'utf8'; readonly env: NodeJS.ProcessEnv; readonly timeout: number; readonly windowsHide: true } {
   // NODE_OPTIONS could preload modules, which may print or fail.
   const { NODE_OPTIONS: _, ...env } = process.env;
-  return { encoding: 'utf8', env, timeout: 10_000 };
+  return { encoding: 'utf8', env, timeout: 10_000, windowsHide: true };
 }
 
 function readNodeVersion(path: string): NodeInUse {

@@ -1,6 +1,8 @@
 // Runs the user's npm without a terminal, and explains why it has failed.
 
-import { type ChildProcess, spawn } from 'node:child_process';
+
+import { endTree } from '../system/processTree.ts';
+import { startCommand } from '../system/commands.ts';
 import { describeSystemError } from '../errors.ts';
 
 /** Part of an error report that npm prints. */
@@ -16,44 +18,26 @@ export interface NpmRequest {
   readonly onOutput?: (line: string) => void;
 }
 
-/** Resolves to null, or to the reason of the failure. @param args - must not need quotes in a shell */
+/** Resolves to null, or to the reason of the failure.  */
 export async function runNpm(args: readonly string[], { cwd, environment, signal, onOutput }: NpmRequest): Promise<string | null> {
   const output: string[] = [];
-  // npm is a batch file on Windows, which only a shell can start. Separate arguments are deprecated for a shell.
-  const shell = process.platform === 'win32';
-  const npm = spawn(shell ? ['npm', ...args].join(' ') : 'npm', shell ? [] : args, {
-    cwd,
-    env: environment,
-    shell,
-    detached: !shell,
-    stdio: ['ignore', 'pipe', 'pipe'],
-    windowsHide: true,
-  });
-  const stop = (): void => stopProcessGroup(npm);
+  const { child: npm, started } = startCommand('npm', args, { cwd, env: environment, isCaptured: true, hasOwnGroup: true });
+  const stop = (): void => void endTree(npm, 'SIGTERM');
   signal.addEventListener('abort', stop);
-  for (const stream of [npm.stdout, npm.stderr]) {
+  for (const stream of [npm.stdout!, npm.stderr!]) {
     stream.setEncoding('utf8').on('data', (text: string) => {
-      for (const line of text.split('\n').filter((each) => each.trim() !== '')) {
+      for (const line of text.split(/\r?\n/).filter((each) => each.trim() !== '')) {
         output.push(line);
         onOutput?.(line);
       }
     });
   }
   const failure = await new Promise<string | null>((done) => {
-    npm.once('error', (error) => done(`npm cannot be started: ${describeSystemError(error)}`));
-    npm.once('close', (code) => done(code === 0 ? null : describeFailure(output)));
+    npm.once('close', (code) => npm.pid !== undefined && done(code === 0 ? null : describeFailure(output)));
+    started.catch(({ cause }: Error) => done(`npm cannot be started: ${describeSystemError(cause)}`));
   });
   signal.removeEventListener('abort', stop);
   return failure;
-}
-
-function stopProcessGroup(npm: ChildProcess): void {
-  try {
-    if (process.platform === 'win32') npm.kill();
-    else process.kill(-npm.pid!, 'SIGTERM');
-  } catch {
-    // It has ended already, or never started.
-  }
 }
 
 function describeFailure(output: readonly string[]): string {

@@ -1,6 +1,7 @@
 // Requests a closer look of a running recording: its threads check a file in the run's folder when they continue after an event.
 
-import { lutimesSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { replaceFile } from '../system/fileEntries.ts';
+import { lutimesSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lookFileName } from '../../model/contract/levels.ts';
 
@@ -15,7 +16,7 @@ export function lookCloser(folder: string, durationNs: number): void {
   writeFileSync(part, '', { flag: 'wx' });
   try {
     lutimesSync(part, until, until);
-    renameSync(part, join(folder, lookFileName));
+    replaceFile(part, join(folder, lookFileName));
   } finally {
     rmSync(part, { force: true });
   }

@@ -1,5 +1,6 @@
 // The folder of a run: its path, its manifest, and the segments to which the threads of the program append.
 
+import { replaceFile } from '../system/fileEntries.ts';
 import {
   constants,
   existsSync,
@@ -85,7 +86,7 @@ export function writeManifest(folder: string, manifest: RunManifest): void {
     rmSync(`${file}.part`, { force: true });
     // `wx` does not follow a link.
     writeFileSync(`${file}.part`, text, { flag: 'wx', mode: 0o600 });
-    renameSync(`${file}.part`, file);
+    replaceFile(`${file}.part`, file);
   } catch (error) {
     // Another user could have put a hard link in place of the manifest.
     if (!existsSync(file) || belongsToOtherUser(folder)) throw error;

@@ -9,6 +9,11 @@ export interface RunningProcess extends ProcessIdentity {
   readonly parentPid: number;
 }
 
+export const hasProcessGroups: boolean = process.platform !== 'win32';
+
+/** On Windows, these are events of the console, which all of its processes get. Sending one of them would kill a process. */
+export const consoleSignals: readonly NodeJS.Signals[] = process.platform === 'win32' ? ['SIGINT', 'SIGBREAK', 'SIGHUP'] : [];
+
 const graceMs = 2000;
 const pollMs = 50;
 
@@ -67,15 +72,13 @@ function readPs(selection: readonly string[]): readonly RunningProcess[] {
   if (process.platform === 'win32') return [];
   // The start time is a local date, whose format depends on the language.
   const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' };
-  const ps = spawnSync('ps', [...selection, '-o', 'pid=,ppid=,lstart='], { encoding: 'utf8', env });
-  return ps.stdout.split('\n').flatMap((line) => {
+  const ps = spawnSync('/bin/ps', [...selection, '-o', 'pid=,ppid=,lstart='], { encoding: 'utf8', env });
+  return (ps.stdout ?? '').split('\n').flatMap((line) => {
     const [, pid, parentPid, startTime] = /^\s*(\d+)\s+(\d+)\s+(.*\S)/.exec(line) ?? [];
     // The list includes `ps` itself, which has ended.
     return startTime === undefined || Number(pid) === ps.pid ? [] : [{ pid: Number(pid), parentPid: Number(parentPid), startTime }];
   });
 }
-
-// Finds the child processes of a process, and ends processes.
 
 /** All current descendants, parents before children. Always empty on Windows, where `taskkill` ends process trees. */
 export function descendantsOf(pid: number, processes: readonly RunningProcess[] = listProcesses()): readonly RunningProcess[] {

@@ -1,6 +1,7 @@
 // Finds and ends all processes of a run, including detached ones.
 
-import { execFile } from 'node:child_process';
+
+import { terminateTree } from './processTree.ts';
 import { statSync } from 'node:fs';
 import type { ProcessIdentity } from '../../model/contract/launch.ts';
 import { type ListedSegment, listSegments } from '../runFolder/runFolder.ts';
@@ -52,7 +53,7 @@ function listSegmentsIfAny(folder: string): readonly ListedSegment[] {
  */
 export async function endRun(run: RunProcesses): Promise<void> {
   if (process.platform !== 'win32') return endProcesses(() => findRunProcesses(run));
-  await new Promise<void>((done) => execFile('taskkill', ['/T', '/F', '/PID', String(run.program)], () => done()));
+  await terminateTree(run.program);
 }
 
 /** Like {@link endRun}, for a program that the launcher has not started. */

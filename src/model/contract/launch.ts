@@ -167,6 +167,9 @@ export type OlderLayout = 'first';
 /** Node.js exits with this code if nothing is left that could end a top-level `await`. */
 export const unsettledExitCode = 13;
 
+/** Windows ends a process with this code if it does not handle Ctrl+C. */
+export const interruptedExitCode = 0xc000013a;
+
 /** The `signal` of an adopted program that has ended without an exit code. Only the parent of a process knows which signal it was. */
 export const unknownSignal = 'unknown';
 

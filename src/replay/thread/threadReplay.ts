@@ -1,5 +1,6 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
+import { interruptedExitCode } from '../../model/contract/launch.ts';
 import { eventCode, markCode, outcomeCode, spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import { type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
@@ -377,7 +378,8 @@ export class ThreadReplay implements Records {
     this.childExits.push({ kind: 'thread', event, timeNs: time, id: threadId, code, signal: '' });
   }
 
-  processExited(time: number, pid: number, code: number, signal: string): void {
+  processExited(time: number, pid: number, exitCode: number, exitSignal: string): void {
+    const [code, signal] = exitCode === interruptedExitCode ? [0, 'SIGINT'] : [exitCode, exitSignal];
     const event = this.#event(time, eventCode.join, signal === '' ? `exit code ${code}` : signal);
     this.childExits.push({ kind: 'process', event, timeNs: time, id: pid, code, signal });
   }

@@ -1,5 +1,6 @@
 // Records the start and exit of child processes, and passes the preload and the launch contract to those that run Node.js.
 
+import { externalPipesOfChild } from '../messages/pipeIdentity.ts';
 import { resolve } from 'node:path';
 import { optionsFromEnvFiles } from '../../model/contract/envFiles.ts';
 import { type LaunchContract, launchVariable } from '../../model/contract/launch.ts';
@@ -27,6 +28,7 @@ interface SpawnOptions {
   readonly args?: unknown;
   readonly cwd?: unknown;
   readonly envPairs?: unknown;
+  readonly stdio?: unknown;
 }
 
 /**
@@ -58,7 +60,7 @@ function patchSpawn(recorder: Recorder, addTracer: AddTracer, registerPatch: Reg
       const isOptions = typeof args[0] === 'object' && args[0] !== null;
       const options: SpawnOptions = isOptions
         ? (args[0] as SpawnOptions)
-        : { file: args[0], args: args[1], cwd: args[2], envPairs: args[3] };
+        : { file: args[0], args: args[1], cwd: args[2], envPairs: args[3], stdio: args[4] };
       const envPairs = addTracer(options);
       const time = recorder.now();
       const error: unknown = Reflect.apply(
@@ -160,7 +162,8 @@ function addTracerToPairs(spawned: SpawnOptions, contract: LaunchContract): stri
     optionsFromEnvFiles(command, (path) => readNodeOptions(resolve(typeof spawned.cwd === 'string' ? spawned.cwd : '', path)));
   if (refusesPreload(command, options) || !isReadable(contract.preload)) return environment;
   const others = environment.filter((pair) => !pair.startsWith(prefix) && !pair.startsWith(`${launchVariable}=`));
-  return others.concat(prefix + withPreload(options, contract.preload), `${launchVariable}=${contractFor(options, contract)}`);
+  const inherited = { ...contract, externalPipes: externalPipesOfChild(contract.externalPipes ?? [], spawned.stdio) };
+  return others.concat(prefix + withPreload(options, contract.preload), `${launchVariable}=${contractFor(options, inherited)}`);
 }
 
 /** Whether Node.js accepts this environment. An invalid one is passed on unchanged, so that the program gets the original error. */

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { mkdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { findOnPath } from '../../../src/host/nodes/nodeOnPath.ts';
+import { findOnPath } from '../../../src/host/system/commands.ts';
 import { commandLine, type Ending, makeFolder } from './runs.ts';
 
 export interface Machine {

@@ -3,10 +3,11 @@
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 const root = join(import.meta.dirname, '../../..');
-const { prepareDocuments } = (await import(join(root, 'scripts/extensionDocuments.mjs'))) as {
+const { prepareDocuments } = (await import(pathToFileURL(join(root, 'scripts/extensionDocuments.mjs')).href)) as {
   readonly prepareDocuments: (folder: string, baseUrl?: string) => void;
 };
 

@@ -22,7 +22,7 @@ describe('findingsText', () => {
     const findings = ['/app/src/shop.ts', '/lib/lock.ts', null, '/app/a.ts', '/app/b.ts'].map((file) => findingAt(file));
     expect(stripVTControlCharacters(findingsText(findings, '/app')).split('\r\n')).toEqual([
       '',
-      ...['src/shop.ts:9 ', '/lib/lock.ts:9 ', ''].flatMap((location) => ['error: order waits.', `  ${location}(deadlock)`]),
+      ...[join('src', 'shop.ts:9 '), '/lib/lock.ts:9 ', ''].flatMap((location) => ['error: order waits.', `  ${location}(deadlock)`]),
       '… and 2 more on the timeline',
     ]);
   });

@@ -1,6 +1,7 @@
 // The folder for instrumented source: where it is, and when it is safe to use.
 
 import { chmodSync, chownSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { cacheFolder, openPrivateFolder } from '../../../src/host/files/cacheFolder.ts';
@@ -8,9 +9,10 @@ import { makeTemporaryFolder } from './recordedFolder.ts';
 
 describe('cacheFolder', () => {
   it('is in the cache folder of the user, for each platform', () => {
-    expect(cacheFolder({ XDG_CACHE_HOME: '/x' }, 'linux')).toBe('/x/trace-concurrency');
-    expect(cacheFolder({}, 'linux')).toMatch(/\/\.cache\/trace-concurrency$/);
-    expect(cacheFolder({}, 'darwin')).toMatch(/\/Library\/Caches\/trace-concurrency$/);
+    expect(cacheFolder({ XDG_CACHE_HOME: '/x' }, 'linux')).toBe(join('/x/trace-concurrency'));
+    expect(cacheFolder({}, 'linux')).toBe(join(homedir(), '.cache/trace-concurrency'));
+    expect(cacheFolder({}, 'darwin')).toBe(join(homedir(), 'Library/Caches/trace-concurrency'));
+    expect(cacheFolder({ LOCALAPPDATA: '/x' }, 'win32')).toBe(join('/x/trace-concurrency'));
   });
 });
 

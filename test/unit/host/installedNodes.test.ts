@@ -2,9 +2,10 @@
 
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { listNodes } from '../../../src/host/nodes/installedNodes.ts';
+import { nodeFileName } from '../../../src/host/system/commands.ts';
 
 /** Creates these executables in a home folder. `list` returns paths relative to it. */
 function makeHome(paths: readonly string[]): { home: string; list(variables?: Record<string, string>): readonly string[] } {
@@ -12,10 +13,13 @@ function makeHome(paths: readonly string[]): { home: string; list(variables?: Re
   onTestFinished(() => rmSync(home, { recursive: true }));
   for (const path of paths) {
     mkdirSync(dirname(join(home, path)), { recursive: true });
-    writeFileSync(join(home, path), '', { mode: 0o755 });
+    writeFileSync(join(home, path.replace(/node$/, nodeFileName)), '', { mode: 0o755 });
   }
   const list = (variables = {}): readonly string[] =>
-    listNodes(join(home, 'project/app'), { HOME: home, XDG_CACHE_HOME: home, ...variables }).map((path) => relative(home, path));
+    listNodes(join(home, 'project/app'), { HOME: home, USERPROFILE: home, XDG_CACHE_HOME: home, LOCALAPPDATA: home, ...variables })
+.map((path) => relative(home, path).replaceAll(sep, '/').replace(/\.exe$/, ''))
+// The Node.js of Homebrew.
+.filter((path) => !path.startsWith('..'));
   return { home, list };
 }
 
@@ -48,7 +52,10 @@ describe('listNodes', () => {
 
   it.each([
     ['.nvmrc', 'v22\n'],
-    ['.node-version', '22.20.0'],
+    ['.nvmrc', '# for CI\r\nlts/Jod # until 2027\r\n'],
+    ['.nvmrc', Buffer.from('\ufeffv22.20.0\r\n', 'utf16le')],
+    ['.node-version', '\ufeff22.20.0'],
+    ['package.json', '{ "volta": { "node": "22.20.0" } }'],
     ['.tool-versions', 'ruby 3.3.0\nnodejs 22.20.0\n'],
   ])('prefers the version that %s names', (file, content) => {
     const { home, list } = makeHome(['project/app/x', '.nvm/versions/node/v24.1.0/bin/node', '.nvm/versions/node/v22.20.0/bin/node']);

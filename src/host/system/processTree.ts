@@ -1,0 +1,33 @@
+// Ends a child process, with the processes that it has started.
+
+import { type ChildProcess, execFile } from 'node:child_process';
+import { win32 } from 'node:path';
+import { valueOrNull } from '../valueOrNull.ts';
+import { descendantsOf, signalProcess } from './processes.ts';
+
+/** A process that watches its lifeline has ended its runs and written their traces by then. */
+const lifelineGraceMs = 10_000;
+
+/** On Windows, the processes can't react, and those whose parent has ended are not found. `child` must have a group of its own. */
+export async function endTree(child: ChildProcess, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+  const { pid } = child;
+  if (pid === undefined) return;
+  const isRunning = child.exitCode === null && child.signalCode === null;
+  if (process.platform === 'win32') return isRunning ? terminateTree(pid) : undefined;
+  if (isRunning && signal === 'SIGKILL') for (const descendant of descendantsOf(pid)) signalProcess(descendant, signal);
+  // It throws if the group is empty.
+  valueOrNull(() => process.kill(-pid, signal));
+}
+
+/** Windows only. */
+export async function terminateTree(pid: number): Promise<void> {
+  // By its path, because Windows would look for the name in the current folder first.
+  const taskkill = win32.join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe');
+  await new Promise((done) => execFile(taskkill, ['/T', '/F', '/PID', String(pid)], { windowsHide: true }, done));
+}
+
+/** Ends a command line whose lifeline was just closed. On Windows, it could not clean up after a signal, so it gets time first. */
+export function endCommandLine(child: ChildProcess): void {
+  if (process.platform === 'win32') setTimeout(() => child.kill(), lifelineGraceMs).unref();
+  else child.kill();
+}

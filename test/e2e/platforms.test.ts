@@ -1,0 +1,72 @@
+// Starting and stopping commands, which each platform does in its own way. `npm run soak -- windows` also runs these tests under Wine.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { findNode } from '../../src/extension/programs/findNode.ts';
+import { isRunning } from '../../src/host/runFolder/writers.ts';
+import { nodeFileName } from '../../src/host/system/commands.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { allNodes } from '../support/nodes.ts';
+import { exportLinesOf, makeFolder, programs, root, runTraced } from './support/runs.ts';
+
+const node = process.execPath;
+const words = ['a b', 'say "hi"', 'x&y|z>w', '%PATH%', '100%', '^!', 'C:\\dir\\', '', 'é'];
+
+function makeProject(files: Record<string, string>): string {
+  const cwd = join(makeFolder(), 'my app (é)');
+  mkdirSync(cwd);
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text, { mode: 0o755 });
+  return cwd;
+}
+
+it('a command on the PATH needs no "--", gets its arguments as they are, and runs with the chosen Node.js', async () => {
+  const bin = makeProject({ tool: '#!/bin/sh\nexec node print.cjs "$@"', 'tool.cmd': '@node print.cjs %*' });
+  const { PATH, Path, ...others } = process.env;
+  // Windows spells it so, but Wine does not.
+  const env = { ...others, [process.platform === 'win32' ? 'Path' : 'PATH']: bin };
+  const project = makeProject({ 'print.cjs': "require('fs').writeFileSync('printed', JSON.stringify([process.version, ...process.argv.slice(2)]));" });
+  expect(await runTraced(['tool', ...words], { node: allNodes[0].path, cwd: project, env })).toMatchObject({ code: 0, stderr: '' });
+  expect(JSON.parse(readFileSync(join(project, 'printed'), 'utf8'))).toEqual([expect.stringMatching(/^v22/), ...words]);
+});
+
+it('"run npm test" records the script, but a file with the name of a command is still a program', async () => {
+  const manifest = JSON.stringify({ scripts: { test: 'node main.cjs' } });
+  const cwd = makeProject({ 'package.json': manifest, 'main.cjs': 'process.exitCode = 3;', 'npx.js': 'process.exitCode = 4;' });
+  const [script, file] = await Promise.all([runTraced(['npm', 'test'], { node, cwd }), runTraced(['npx'], { node, cwd })]);
+  expect([script.code, file.code]).toEqual([3, 4]);
+  expect(JSON.stringify(exportLinesOf(script.trace, 'thread'))).toContain('main.cjs');
+});
+
+it('Stop Program ends a program and its child, and the trace says what they waited for', async () => {
+  const cwd = makeProject({ 'parent.cjs': "require('child_process').spawn(process.execPath, ['hang.ts'], { detached: true });" });
+  copyFileSync(join(programs, 'platforms/hang.ts'), join(cwd, 'hang.ts'));
+  const [stop, trace, ready] = ['stop', 'run.ctrace', 'ready'].map((name) => join(cwd, name));
+  const run = { parentPid: process.pid, report: join(cwd, 'report'), findings: null, stop, args: ['run', '--out', trace, 'parent.cjs'] };
+  const terminal = spawn(node, [join(root, 'dist/terminalMain.cjs'), JSON.stringify(run)], { cwd, stdio: 'ignore' });
+  onTestFinished(() => void terminal.kill());
+  await expect.poll(() => existsSync(ready)).toBe(true);
+  writeFileSync(stop, '');
+  await once(terminal, 'exit');
+  const loaded = loadTrace(trace).trace;
+  expect(loaded.header.ended).toMatchObject({ code: null, signal: 'SIGTERM' });
+  expect(collectFindings(loaded)).toContainEqual(expect.objectContaining({ rule: 'never-settled', name: 'waitForReply' }));
+  expect([isRunning(Number(readFileSync(ready, 'utf8'))), existsSync(join(cwd, 'run'))]).toEqual([false, false]);
+});
+
+it("the editor prefers the Node.js of a project's .nvmrc to that of its PATH", async () => {
+  const [project, manager] = [makeProject({ '.nvmrc': '22\r\n' }), makeFolder()];
+  const installed = join(manager, 'node-versions/v22.18.0/installation', nodeFileName);
+  mkdirSync(dirname(installed), { recursive: true });
+  copyFileSync(allNodes[0].path, installed);
+  vi.stubEnv('FNM_DIR', manager);
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(manager, { recursive: true });
+  });
+  expect(await findNode('', project)).toMatchObject({ version: expect.stringMatching(/^22/) });
+  expect(await findNode(node, project)).toMatchObject({ path: node });
+});
