@@ -5,7 +5,6 @@
 #include "addon.h"
 
 #include <stdlib.h>
-#include <uv.h>
 
 typedef struct {
   napi_env env;

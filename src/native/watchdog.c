@@ -4,16 +4,7 @@
 
 #include "addon.h"
 
-#include <fcntl.h>
-#include <pthread.h>
-#include <signal.h>
 #include <stdio.h>
-#include <unistd.h>
-#include <uv.h>
-
-#ifdef __linux__
-#include <sys/prctl.h>
-#endif
 
 /** A stall is sampled for the first time after one to two ticks. */
 #define TICK_NS 10000000ULL
@@ -25,8 +16,10 @@
 #define BACKOFF 16
 #define MAX_SAMPLE_LENGTH 4096
 
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static pthread_cond_t woken = PTHREAD_COND_INITIALIZER;
+static uv_mutex_t lock;
+static uv_cond_t woken;
+/** Whether `lock` and `woken` exist. Used only by the main thread. */
+static bool has_lock;
 
 /** Guarded by `lock`. */
 static struct {
@@ -45,24 +38,48 @@ static struct {
   size_t length;
 } samples;
 
+static void remove_file(const char *path) {
+  uv_fs_t request;
+  uv_fs_unlink(NULL, &request, path, NULL);
+  uv_fs_req_cleanup(&request);
+}
+
 static void note_progress(void) {
   state.progress_ns = state.sampled_ns = uv_hrtime();
-  if (state.has_file) unlink(state.file);
+  if (state.has_file) remove_file(state.file);
   state.has_file = false;
 }
 
+/** Always writes a new file, because the folder can belong to another user, who could replace an existing one by a hard link. */
+static bool write_samples(const char *path) {
+  uv_fs_t request;
+  uv_file file = uv_fs_open(NULL, &request, path, UV_FS_O_WRONLY | UV_FS_O_CREAT | UV_FS_O_EXCL, 0600, NULL);
+  uv_fs_req_cleanup(&request);
+  if (file < 0) return false;
+  uv_buf_t text = uv_buf_init(samples.text, (unsigned)samples.length);
+  bool is_written = uv_fs_write(NULL, &request, file, &text, 1, 0, NULL) == (int)samples.length;
+  uv_fs_req_cleanup(&request);
+  uv_fs_close(NULL, &request, file, NULL);
+  uv_fs_req_cleanup(&request);
+  return is_written;
+}
+
+static bool rename_file(const char *from, const char *to) {
+  uv_fs_t request;
+  int error = uv_fs_rename(NULL, &request, from, to, NULL);
+  uv_fs_req_cleanup(&request);
+  return error == 0;
+}
+
 /**
- * On the main thread, so that its JavaScript never sees the descriptor in use. Always writes a new file, because the folder can belong to
- * another user, who could replace an existing one by a hard link.
+ * On the main thread, so that its JavaScript never sees the descriptor in use. While the launcher reads the file, Windows refuses
+ * to replace it. The next sample is then saved with this one.
  */
 static void save_samples(void) {
   char part[MAX_PATH_LENGTH + sizeof ".part"];
   snprintf(part, sizeof part, "%s.part", state.file);
-  int file = open(part, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-  bool is_written = file >= 0 && write(file, samples.text, samples.length) == (ssize_t)samples.length;
-  if (file >= 0) close(file);
-  if (is_written && rename(part, state.file) == 0) state.has_file = true;
-  else unlink(part);
+  if (write_samples(part) && rename_file(part, state.file)) state.has_file = true;
+  else remove_file(part);
 }
 
 static void add_sample(void) {
@@ -80,29 +97,26 @@ static void add_sample(void) {
 
 static void on_interrupt(void *isolate, void *data) {
   (void)data;
-  pthread_mutex_lock(&lock);
+  uv_mutex_lock(&lock);
   // The request is outdated if the event loop has continued since.
   if (state.isolate == isolate && uv_hrtime() - state.progress_ns >= TICK_NS) add_sample();
   state.is_requested = false;
-  pthread_mutex_unlock(&lock);
+  uv_mutex_unlock(&lock);
 }
 
 static void request_sample(bool is_main_script) {
   uint64_t now_ns = uv_hrtime(), blocked_ns = now_ns - state.progress_ns;
   if (state.is_requested || now_ns - state.sampled_ns < blocked_ns / BACKOFF || (is_main_script && blocked_ns < LONG_NS)) return;
   state.is_requested = true;
-  request_interrupt(state.isolate, on_interrupt);
+  v8.request_interrupt(state.isolate, on_interrupt, NULL);
 }
 
 /** The event loop is blocked if it has neither waited nor started an iteration since the last tick. */
-static void *watch(void *data) {
-#ifdef __linux__
-  prctl(PR_SET_NAME, "trace watchdog");
-#endif
+static void watch(void) {
   uint64_t iterations = 0, idle_ns = 0;
   for (;;) {
-    usleep(TICK_NS / 1000);
-    pthread_mutex_lock(&lock);
+    uv_sleep(TICK_NS / 1000000);
+    uv_mutex_lock(&lock);
     if (state.isolate == NULL) break;
     uv_metrics_t metrics;
     uv_metrics_info(state.loop, &metrics);
@@ -110,7 +124,7 @@ static void *watch(void *data) {
     if (waited_ns == 0 && metrics.loop_count == iterations) request_sample(iterations == 0);
     else note_progress();
     if (waited_ns >= PARK_NS && !state.is_woken) {
-      pthread_cond_wait(&woken, &lock);
+      uv_cond_wait(&woken, &lock);
       if (state.isolate == NULL) break;
       uv_metrics_info(state.loop, &metrics);
       note_progress();
@@ -118,29 +132,18 @@ static void *watch(void *data) {
     state.is_woken = false;
     iterations = metrics.loop_count;
     idle_ns = uv_metrics_idle_time(state.loop);
-    pthread_mutex_unlock(&lock);
+    uv_mutex_unlock(&lock);
   }
-  pthread_mutex_unlock(&lock);
-  return data;
+  uv_mutex_unlock(&lock);
 }
 
 /** Called before Node.js disposes of the isolate. */
 static void stop(void *data) {
   (void)data;
-  pthread_mutex_lock(&lock);
+  uv_mutex_lock(&lock);
   state.isolate = NULL;
   note_progress();
-  pthread_mutex_unlock(&lock);
-}
-
-/** With all signals blocked, so that they reach the threads of the program. */
-static void start_thread(void) {
-  sigset_t all, before;
-  pthread_t thread;
-  sigfillset(&all);
-  pthread_sigmask(SIG_SETMASK, &all, &before);
-  if (pthread_create(&thread, NULL, watch, NULL) == 0) pthread_detach(thread);
-  pthread_sigmask(SIG_SETMASK, &before, NULL);
+  uv_mutex_unlock(&lock);
 }
 
 /** startWatchdog(file: string, tracerFolder: string, origin: bigint). Only for the main thread. Does nothing if it fails. */
@@ -148,18 +151,21 @@ napi_value start_watchdog(napi_env env, napi_callback_info info) {
   size_t count = 3;
   napi_value arguments[3];
   bool is_lossless;
-  pthread_mutex_lock(&lock);
+  has_lock = has_lock || (uv_mutex_init(&lock) == 0 && uv_cond_init(&woken) == 0);
+  if (!has_lock) return NULL;
+  uv_mutex_lock(&lock);
   if (napi_get_cb_info(env, info, &count, arguments, NULL, NULL) == napi_ok &&
       napi_get_value_string_utf8(env, arguments[0], state.file, MAX_PATH_LENGTH, NULL) == napi_ok &&
       napi_get_value_string_utf8(env, arguments[1], state.tracer_folder, MAX_PATH_LENGTH, NULL) == napi_ok &&
       napi_get_value_bigint_uint64(env, arguments[2], &state.origin_ns, &is_lossless) == napi_ok && state.env == NULL &&
       napi_get_uv_event_loop(env, &state.loop) == napi_ok && napi_add_env_cleanup_hook(env, stop, NULL) == napi_ok) {
     state.env = env;
-    state.isolate = bind_v8();
+    state.isolate = bind_v8() ? v8.current_isolate() : NULL;
     note_progress();
-    if (state.isolate != NULL) start_thread();
+    if (state.isolate != NULL) start_thread(watch);
   }
-  pthread_mutex_unlock(&lock);
+  use_slashes(state.tracer_folder);
+  uv_mutex_unlock(&lock);
   return NULL;
 }
 
@@ -167,19 +173,22 @@ napi_value start_watchdog(napi_env env, napi_callback_info info) {
 napi_value wake_watchdog(napi_env env, napi_callback_info info) {
   (void)env;
   (void)info;
-  pthread_mutex_lock(&lock);
+  if (!has_lock) return NULL;
+  uv_mutex_lock(&lock);
   state.is_woken = true;
-  pthread_mutex_unlock(&lock);
-  pthread_cond_signal(&woken);
+  uv_mutex_unlock(&lock);
+  uv_cond_signal(&woken);
   return NULL;
 }
 
 /** takeSamples(): string. The samples of the last stall. */
 napi_value take_samples(napi_env env, napi_callback_info info) {
   (void)info;
-  pthread_mutex_lock(&lock);
-  note_progress();
-  pthread_mutex_unlock(&lock);
+  if (has_lock) {
+    uv_mutex_lock(&lock);
+    note_progress();
+    uv_mutex_unlock(&lock);
+  }
   napi_value text;
   return napi_create_string_utf8(env, samples.text, samples.length, &text) == napi_ok ? text : NULL;
 }

@@ -39,7 +39,7 @@ import { installUserChange } from './process/userChange.ts';
 import { installWorkerThreads } from './process/workerThreads.ts';
 import { Recorder } from './recorder.ts';
 import { startFlushTimer } from './recording/flushTimer.ts';
-import { loadMapping } from './recording/mapping.ts';
+import { loadAddon } from './recording/loadAddon.ts';
 import { WorkerSegment } from './recording/workerSegment.ts';
 import { Requests } from './requests/requests.ts';
 import { installStacks } from './stacks/installStacks.ts';
@@ -62,9 +62,9 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const contract = { ...launch.contract, externalPipes, isDebugged: launch.contract.isDebugged === true || isInspectorOpenAtStart() };
   const clock = new Clock(BigInt(contract.origin), contract.isDebugged ? nativeElapsedMs : undefined);
   const location = { folder: contract.folder, runId: contract.runId, pid: process.pid, startNs: clock.time, threadId };
-  const mapping = contract.writeMode === 'mapped' ? loadMapping(contract.preload) : undefined;
+  const { addon, failure } = contract.writeMode === 'mapped' ? loadAddon(contract.preload, contract.folder) : {};
   const shared = launch.segment === undefined ? undefined : new WorkerSegment(launch.segment);
-  const recorder = new Recorder(location, clock, contract.limits, mapping, shared);
+  const recorder = new Recorder(location, clock, contract.limits, addon, shared);
   recorder.copy = contract.copy;
   recorder.start(JSON.stringify(describeThread(launch, recorder)));
   const note = (text: string): void => recorder.note(text);
@@ -78,6 +78,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     }
   };
 
+  if (failure !== undefined) note(failure);
   guarded(() => applyIgnoredNodeOptions(note));
   const counters = attempt('counters', () => new LoopCounters(recorder, process.platform));
   let loading: Loading | undefined;
@@ -112,7 +113,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
           resources,
           promises,
           stallDetector,
-          addon: mapping,
+          addon,
           hasProgramHooks: () => isAttached || loading?.hasProgramHooks() === true,
         });
 
@@ -178,7 +179,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     }),
   );
   const stacks = attempt('stacks', () =>
-    installStacks({ contract, recorder, resources, stallDetector, loading, obstacles, watchdog: mapping }),
+    installStacks({ contract, recorder, resources, stallDetector, loading, obstacles, watchdog: addon }),
   );
   recorder.beforeEnd = () => {
     requests?.end();

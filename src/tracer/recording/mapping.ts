@@ -1,7 +1,5 @@
-// Loads the native addon that maps files into memory.
+// The functions of the native addon, which maps files into memory.
 
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import type { Descriptors } from './openSegment.ts';
 
 /**
@@ -34,21 +32,4 @@ export interface TurnCounter {
   countTurns(count: ArrayBuffer, longNs: number, onLongTurn: () => void): (() => number) | undefined;
 }
 
-/** CPU architectures on which the order of stores, which readers rely on, is known to hold. */
-const supportedArchitectures: ReadonlySet<string> = new Set(['x64', 'arm64']);
-
-/**
- * Loads the addon from the `native` folder next to the preload. Uses `process.dlopen` to keep it out of `require.cache`.
- * @returns undefined if there is no addon for this platform, or Node.js refuses addons (`--no-addons`, `--permission`)
- */
-export function loadMapping(preload: string): (Mapping & Watchdog & TurnCounter) | undefined {
-  const file = join(dirname(preload), 'native', `mapping-${process.platform}-${process.arch}.node`);
-  if (!supportedArchitectures.has(process.arch) || !existsSync(file)) return undefined;
-  try {
-    const module = { exports: {} as Mapping & Watchdog & TurnCounter };
-    process.dlopen(module, file);
-    return module.exports;
-  } catch {
-    return undefined;
-  }
-}
+export type Addon = Mapping & Watchdog & TurnCounter;

@@ -1,6 +1,6 @@
 // Records which line ran during a stall of the main thread, from the samples of the addon's watchdog.
 
-import { dirname, join, sep } from 'node:path';
+import { dirname, join, sep, toNamespacedPath } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import { busiestStack, parseSamples, samplesFileSuffix } from '../../model/contract/stackSamples.ts';
@@ -28,7 +28,8 @@ export function sampleStalls(
 ): StallListener | undefined {
   const isTested = testedNodes.includes(Number.parseInt(process.versions.node, 10)) && process.versions.electron === undefined;
   if (!isMainThread || !isTested || contract.isDebugged) return undefined;
-  watchdog.startWatchdog(join(contract.folder, process.pid + samplesFileSuffix), dirname(contract.preload) + sep, BigInt(contract.origin));
+  const file = toNamespacedPath(join(contract.folder, process.pid + samplesFileSuffix));
+  watchdog.startWatchdog(file, dirname(contract.preload) + sep, BigInt(contract.origin));
   let wokenAtIdleNs = 0;
   return {
     onTurn(idleNs) {

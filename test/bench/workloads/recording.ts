@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { defaultLimits, manifestFileName, parseSegmentFileName } from '../../../src/model/contract/launch.ts';
 import { Clock } from '../../../src/tracer/clock.ts';
 import { Recorder } from '../../../src/tracer/recorder.ts';
-import { loadMapping } from '../../../src/tracer/recording/mapping.ts';
+import { loadAddon } from '../../../src/tracer/recording/loadAddon.ts';
 
 const [, , writeMode, folder = '.', preload = ''] = process.argv;
 const calls = 2_000_000;
 /** An async function that awaits once has six records per call. */
 const recordsPerCall = 6;
 
-const mapping = writeMode === 'mapped' ? loadMapping(preload) : undefined;
+const mapping = writeMode === 'mapped' ? loadAddon(preload, folder).addon : undefined;
 const place = { folder, runId: 'run', pid: process.pid, startNs: 0, threadId: 0 };
 writeFileSync(join(folder, manifestFileName), JSON.stringify({ runId: place.runId }));
 const recorder = new Recorder(place, new Clock(process.hrtime.bigint()), defaultLimits, mapping);

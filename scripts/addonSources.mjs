@@ -1,0 +1,51 @@
+// What every build of the native addon needs: its sources, the headers of Node.js, the options of the compiler and the name of the file.
+//
+// The addon uses only Node-API and libuv, so one build works with every Node version of its platform, and the headers of any version will do.
+
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+
+export const compilerOptions = ['-O2', '-Wall', '-Wextra', '-Werror', '-fPIC', '-fvisibility=hidden'];
+
+/**
+ * The tracer loads this file from `native/`, next to the preload bundle.
+ * @param {string} platform - for example `win32-x64` or `linux-x64-musl`
+ */
+export function addonName(platform) {
+  return `mapping-${platform}.node`;
+}
+
+/** @type {(platform: string) => string[]} */
+function listFiles(platform) {
+  const folders = ['', platform.startsWith('win32') ? 'windows' : 'posix'].map((name) => join(root, 'src/native', name));
+  return folders.flatMap((folder) => readdirSync(folder).map((name) => join(folder, name))).sort();
+}
+
+/** @param {string} platform */
+export function listSources(platform) {
+  return listFiles(platform).filter((path) => path.endsWith('.c'));
+}
+
+/** @param {string} platform */
+export function hashSources(platform) {
+  const files = listFiles(platform).filter((path) => /\.[ch]$/.test(path));
+  return files.reduce((hash, path) => hash.update(readFileSync(path)), createHash('sha256')).digest('hex');
+}
+
+/**
+ * Looks in NODE_HEADERS, in the running Node, in the npm package `node`, and in Debian's package `libnode-dev`.
+ * @returns {string | undefined} the folder of node_api.h and uv.h
+ */
+export function findHeaders() {
+  const packages = [`node-${process.platform}-${process.arch}`, `node-bin-${process.platform}-${process.arch}`];
+  return [
+    ...(process.env.NODE_HEADERS ? [process.env.NODE_HEADERS] : []),
+    join(dirname(process.execPath), '../include/node'),
+    ...packages.flatMap((name) => ['node_modules/node/node_modules', 'node_modules'].map((at) => join(root, at, name, 'include/node'))),
+    '/usr/include/node',
+  ].find((folder) => existsSync(join(folder, 'node_api.h')));
+}
