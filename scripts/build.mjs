@@ -24,17 +24,25 @@ const bundles = {
   startRegistered: 'src/cli/register/startRegistered.ts',
   helperMain: 'src/host/flight/helperMain.ts',
   extension: 'src/extension/activate.ts',
-  timelineWorker: 'src/extension/editor/timelineWorker.ts',
-  compareWorker: 'src/extension/compare/compareWorker.ts',
   terminalMain: 'src/extension/terminal/terminalMain.ts',
 };
 
-/** As in a browser, TypeScript then neither loads modules of Node.js nor changes the process. Its frames are in no stack of a program. */
-const compilerOptions = { define: { 'process.browser': 'true' }, minifyIdentifiers: true };
+/** The workers of the extension have most of their code in common. Each is a file of one line that starts its part of workers.cjs. */
+const workers = {
+  timelineWorker: 'src/extension/editor/timelineWorker.ts',
+  compareWorker: 'src/extension/compare/compareWorker.ts',
+};
 
-async function buildForNode(name, entry) {
+/** Nobody sees a stack of these bundles, so short names only make the package smaller. */
+const withShortNames = ['compile', 'mcpServer', 'workers'];
+
+/** As in a browser, TypeScript then neither loads modules of Node.js nor changes the process. */
+const compilerOptions = { define: { 'process.browser': 'true' } };
+
+/** `input`: the options of esbuild that name the entry point. */
+async function buildForNode(name, input) {
   const result = await build({
-    entryPoints: [entry],
+    ...input,
     outfile: `dist/${name}.cjs`,
     bundle: true,
     external: ['vscode'],
@@ -49,12 +57,19 @@ async function buildForNode(name, entry) {
     // Loading the bundles is half of the startup overhead of a small program. Identifiers stay readable for stack traces.
     minifySyntax: true,
     minifyWhitespace: true,
+    minifyIdentifiers: withShortNames.includes(name),
     legalComments: 'inline',
     metafile: true,
     logLevel: 'warning',
     ...(name === 'compile' && compilerOptions),
   });
   await writeFile(`build/meta/${name}.json`, JSON.stringify(result.metafile));
+}
+
+async function buildWorkers() {
+  const starts = Object.entries(workers).map(([name, entry]) => `exports.${name} = () => require('./${entry}');`);
+  await buildForNode('workers', { stdin: { contents: starts.join('\n'), resolveDir: '.' } });
+  for (const name of Object.keys(workers)) await writeFile(`dist/${name}.cjs`, `require('./workers.cjs').${name}();\n`);
 }
 
 /**
@@ -78,7 +93,7 @@ await mkdir('build/meta', { recursive: true });
 // There are none before the first build.
 await Promise.allSettled(versionedFiles.map((name) => rename(`dist/${name}`, `build/previous-${name}`)));
 await rm('dist', { recursive: true, force: true });
-await Promise.all(Object.entries(bundles).map(([name, entry]) => buildForNode(name, entry)));
+await Promise.all([...Object.entries(bundles).map(([name, entry]) => buildForNode(name, { entryPoints: [entry] })), buildWorkers()]);
 await hideFromExcerpts('dist/tracer.cjs');
 await copyFile('node_modules/typescript6/lib/lib.es5.d.ts', 'dist/lib.es5.d.ts');
 await Promise.all(versionedFiles.map(keepIfUnchanged));

@@ -1,7 +1,8 @@
-// Packs the templates into one data file, dist/templates.json, from which projects are created.
+// Packs the templates into dist/, from where projects are created: their list, their text files, and their pictures.
 
 import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { brotliCompressSync, constants } from 'node:zlib';
 
 const labs = ['threads', 'messages', 'agreement', 'cloud'];
 /** In the order in which they are offered. */
@@ -11,9 +12,19 @@ const root = 'src/templates';
 const excluded = /(^|\/)node_modules\/|^template\.json$/;
 const binary = /\.(png|jpg|webp)$/;
 
+/** The best quality takes 15 times as long, for 9% less. */
+const brotliOptions = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } };
+
 function readFile(path, source) {
-  const content = readFileSync(source, binary.test(path) ? 'base64' : 'utf8');
-  return { path: path.replace(/^gitignore$/, '.gitignore'), content, binary: binary.test(path) };
+  if (binary.test(path)) return { path, source };
+  return { path: path.replace(/^gitignore$/, '.gitignore'), content: readFileSync(source, 'utf8') };
+}
+
+/** A picture is compressed already, so it stays a file. The walkthrough of the labs shows the same one. */
+function storePicture(id, { path, source }) {
+  const stored = labs.includes(id) && path === 'timeline.webp' ? `lab-${id}.webp` : `template-${id}-${path.replaceAll('/', '-')}`;
+  copyFileSync(source, join('dist', stored));
+  return { path, stored };
 }
 
 function readShared(path, source) {
@@ -37,11 +48,12 @@ function packTemplate(id) {
     .sort()
     .map((path) => readFile(path, join(folder, path)));
   const copied = Object.entries(shared).flatMap(([path, name]) => readShared(path, join(root, 'shared', name)));
-  return { id, ...template, files: [...own, ...copied] };
+  return { id, ...template, files: [...own, ...copied].map((file) => ('source' in file ? storePicture(id, file) : file)) };
 }
 
 export function packTemplates() {
-  writeFileSync('dist/templates.json', JSON.stringify(templates.map(packTemplate)));
-  // For the walkthrough.
-  for (const id of labs) copyFileSync(join(root, id, 'timeline.webp'), `dist/lab-${id}.webp`);
+  const packed = templates.map(packTemplate);
+  writeFileSync('dist/templates.json', JSON.stringify(packed.map(({ files, ...description }) => description)));
+  // Unlike the ZIP format of the package, Brotli finds what the templates have in common.
+  writeFileSync('dist/templateFiles.br', brotliCompressSync(JSON.stringify(packed.map(({ files }) => files)), brotliOptions));
 }

@@ -4,7 +4,7 @@
 //   node scripts/package.mjs --target linux-x64  build/trace-concurrency-linux-x64.vsix, for this platform
 //   node scripts/package.mjs --base-url URL      the extension's page also has pictures and links, to the repository's files under URL
 //
-// Each contains the native addon for this platform if it could be built. On other platforms, a package without a target uses buffered recording.
+// Each contains the addons in dist/native: after `npm run build`, only that of this platform. See release.mjs for a package with all of them.
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';

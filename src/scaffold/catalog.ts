@@ -1,6 +1,8 @@
-// The templates that can be scaffolded, read from the data file that `scripts/packTemplates.mjs` creates.
+// The templates that can be scaffolded, read from the data files that `scripts/packTemplates.mjs` creates.
 
 import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
 import { HostError } from '../host/errors.ts';
 
 export interface Template {
@@ -21,11 +23,22 @@ export interface Template {
   readonly files: readonly { readonly path: string; readonly content: string; readonly binary: boolean }[];
 }
 
-/** @throws HostError INPUT_MISSING if the installation is incomplete */
+/** A text, or the name of a file next to the list. */
+type PackedFile = { readonly path: string } & ({ readonly content: string } | { readonly stored: string });
+
+/** `file`: the list of the templates. @throws HostError INPUT_MISSING if the installation is incomplete */
 export function readCatalog(file: string): readonly Template[] {
   try {
-    return JSON.parse(readFileSync(file, 'utf8')) as Template[];
+    const folder = dirname(file);
+    const descriptions = JSON.parse(readFileSync(file, 'utf8')) as Omit<Template, 'files'>[];
+    const files = JSON.parse(brotliDecompressSync(readFileSync(join(folder, 'templateFiles.br'))).toString()) as PackedFile[][];
+    return descriptions.map((description, index) => ({ ...description, files: files[index]!.map((each) => unpack(each, folder)) }));
   } catch (error) {
     throw new HostError('INPUT_MISSING', `${file}: expected the templates; reinstall Trace Concurrency`, { cause: error });
   }
+}
+
+function unpack(file: PackedFile, folder: string): Template['files'][number] {
+  if ('content' in file) return { ...file, binary: false };
+  return { path: file.path, content: readFileSync(join(folder, file.stored), 'base64'), binary: true };
 }

@@ -89,7 +89,7 @@ describe('contents of the bundles', () => {
     expect(findForbidden(inputsOf('transform'), /^(src\/transform\/|src\/model\/|node_modules\/@babel\/)/)).toEqual([]);
   });
 
-  it.each(['timelineWorker', 'compareWorker', 'terminalMain', 'cli', 'commandLine'])(
+  it.each(['workers', 'terminalMain', 'cli', 'commandLine'])(
     'the %s bundle, which runs outside the extension host, does not import vscode',
     (name) => {
       expect(inputsOf(name)).not.toContain('vscode');

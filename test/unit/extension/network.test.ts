@@ -16,7 +16,7 @@ const modules = /^(?:node:)?(?:http|https|http2|net|tls|dgram|dns|inspector|quic
 const globals = /\b(?:fetch|WebSocket|EventSource|XMLHttpRequest|sendBeacon|importScripts)\s*\(/;
 
 describe('network access', () => {
-  it.each(['extension', 'timelineWorker', 'compareWorker', 'terminalMain', 'startOwnRun', 'adoptMain'])(
+  it.each(['extension', 'workers', 'terminalMain', 'startOwnRun', 'adoptMain'])(
     'is not used by the %s bundle',
     (bundle) => {
       const { outputs } = JSON.parse(readFileSync(join(root, `build/meta/${bundle}.json`), 'utf8')) as Meta;

@@ -1,0 +1,70 @@
+// `npm run release`: builds the VSIX and the npm package into build/release, each with the native addon of every platform. Needs zig.
+//
+//   npm run release -- --base-url URL    see package.mjs
+
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { gunzipSync } from 'node:zlib';
+import { addonName } from './addonSources.mjs';
+import { crossBuild, releasePlatforms, requireZig } from './crossBuild.mjs';
+import { npmEnvironment } from './npmEnvironment.mjs';
+
+const out = resolve('build/release');
+/** No part of the npm package. Without `src`, the script `prepare` does not build dist/ again, which would delete the addons. */
+const notCopied = ['.git', 'build', 'node_modules', 'src', 'test', 'tools'];
+
+/** @type {(script: string, ...args: string[]) => void} */
+function runScript(script, ...args) {
+  execFileSync(process.execPath, [script, ...args], { stdio: 'inherit' });
+}
+
+/** @type {(baseUrl: string | undefined) => string} */
+function packExtension(baseUrl) {
+  runScript('scripts/package.mjs', ...(baseUrl === undefined ? [] : ['--base-url', baseUrl]));
+  const file = join(out, 'trace-concurrency.vsix');
+  renameSync('build/trace-concurrency.vsix', file);
+  return file;
+}
+
+/** @returns {string} */
+function packCommandLine() {
+  const copy = mkdtempSync(join(tmpdir(), 'trace-concurrency-release-'));
+  try {
+    for (const name of readdirSync('.')) if (!notCopied.includes(name)) cpSync(name, join(copy, name), { recursive: true });
+    const options = { cwd: copy, env: npmEnvironment(), encoding: 'utf8', shell: process.platform === 'win32' };
+    const name = execFileSync('npm', ['pack', '--silent'], options).trim();
+    cpSync(join(copy, name), join(out, name));
+    return join(out, name);
+  } finally {
+    rmSync(copy, { recursive: true });
+  }
+}
+
+/** Both ZIP and tar store the names of their files as plain text. @type {(file: string, archive: Buffer, folder: string) => void} */
+function checkAddons(file, archive, folder) {
+  const missing = releasePlatforms.filter((platform) => !archive.includes(`${folder}/dist/native/${addonName(platform)}`));
+  if (missing.length > 0) throw new Error(`${file} has no addon for ${missing.join(', ')}.`);
+  console.log(`${file}: ${statSync(file).size} bytes, with the addons for ${releasePlatforms.join(', ')}`);
+}
+
+try {
+  const { 'base-url': baseUrl } = parseArgs({ options: { 'base-url': { type: 'string' } } }).values;
+  requireZig();
+  rmSync(out, { recursive: true, force: true });
+  mkdirSync(out, { recursive: true });
+  runScript('scripts/build.mjs');
+  for (const platform of releasePlatforms) {
+    console.log(`Building the addon for ${platform}`);
+    crossBuild(platform, 'dist/native');
+  }
+  const extension = packExtension(baseUrl);
+  checkAddons(extension, readFileSync(extension), 'extension');
+  const commandLine = packCommandLine();
+  checkAddons(commandLine, gunzipSync(readFileSync(commandLine)), 'package');
+} catch (error) {
+  console.error(error.message);
+  process.exitCode = 1;
+}
