@@ -34,6 +34,10 @@ export class Recorder extends TaskRecorder {
   requestFlush: (isUrgent?: boolean) => void = () => {};
   /** Records the stall of the last turn of the event loop, which no further turn ends. */
   endLastTurn: () => void = () => {};
+  /** Called before records are buffered again, so that the file shows when that was. */
+  beforeBuffering: () => void = () => {};
+  /** Whether the thread expects to be killed at any moment. {@link resumeBuffering} then does nothing. */
+  expectsKill = false;
   /** Called before the last record. */
   beforeEnd: () => void = () => {};
   /**
@@ -240,6 +244,24 @@ export class Recorder extends TaskRecorder {
     this.recover();
     this.#flushedAt = this.clock.time;
     this.#segments.flush();
+  }
+
+  /**
+   * To be called before the thread waits. Without the addon, a reader can then tell a thread that was killed while it waited, and has
+   * lost nothing, from one whose code never returned to the event loop.
+   */
+  suspendBuffering(): void {
+    this.flush();
+    this.#segments.suspendBuffering();
+  }
+
+  /** To be called when the thread continues to work. */
+  resumeBuffering(): void {
+    if (!this.#segments.isWritingThrough || this.expectsKill) return;
+    this.beforeBuffering();
+    this.recover();
+    this.#segments.resumeBuffering();
+    this.requestFlush();
   }
 
   /** Writes the last record and closes the file. */

@@ -184,12 +184,15 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   recorder.beforeEnd = () => {
     requests?.end();
     guarded(() => recordIdentity?.());
-    // At level `watch`, only this sample shows the work of the last callbacks.
-    if (recorder.journal !== undefined) guarded(() => counters?.sample());
+    // At level `watch`, only this sample shows the work of the last callbacks. Outside of Linux, nothing else shows their CPU time.
+    if (recorder.journal !== undefined || process.platform !== 'linux') guarded(() => counters?.sample());
   };
   syncBuiltinESMExports();
   // Flushed immediately, so that the trace contains the thread even if it is killed soon.
-  recorder.flush();
+  recorder.suspendBuffering();
+  // Both changes are recorded, from which readers know that this thread reports its waits.
+  recorder.resumeBuffering();
+  recorder.beforeBuffering = () => guarded(() => counters?.sample());
   // Installed last: these hooks attribute everything that happens afterwards to the program.
   attempt('callbacks', () => (levels === undefined ? resources.enable(isAttached) : levels.update()));
   attempt('async hooks', () => loading?.watchHooks(createHookEnabler(recorder, resources)));

@@ -1,6 +1,6 @@
 // The critical path: the steps that determined when a run, a task, a request or a test ended.
 
-import { functionCodes } from '../../model/codes.ts';
+import { functionCodes, spanCode } from '../../model/codes.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { openWaitOf, resourceOf, taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -94,9 +94,20 @@ function boundsOfUnfinished(trace: Trace, thread: ThreadIndex, fromNs: Nanosecon
   const last = pointOfThread(trace, thread, toNs);
   for (let task = 0; task < tasks.count && last?.atNs !== toNs; task++) {
     const isOwn = tasks.thread[task] === thread && functionCodes.has(tasks.kind[task]) && tasks.createdNs.at(task) >= fromNs;
-    if (isOwn && tasks.createdNs.at(task) < toNs && openWaitOf(trace, task) >= 0) return { ...boundsOfTask(trace, task), fromNs, toNs };
+    if (isOwn && tasks.createdNs.at(task) < toNs && openWaitOf(trace, task) >= 0)
+      return { ...boundsOfTask(trace, task), fromNs, toNs: Math.max(last?.atNs ?? fromNs, Math.min(toNs, blockedFrom(trace, thread))) };
   }
   return { fromNs, toNs, last, open: [] };
+}
+
+/** From this time on, code without records may have been running, so it is unknown whether a wait has continued. Infinity if there is none. */
+function blockedFrom({ header, threads, spans }: Trace, thread: ThreadIndex): Nanoseconds {
+  const { pid, threadId, endNs } = threads[thread];
+  let fromNs = header.endlessStalls?.find((stall) => stall.pid === pid && threadId === 0)?.startNs ?? Infinity;
+  for (let span = 0; span < spans.count; span++)
+    if (spans.kind[span] === spanCode.gap && spans.thread[span] === thread && spans.endNs.at(span) >= endNs)
+      fromNs = Math.min(fromNs, spans.startNs.at(span));
+  return fromNs;
 }
 
 function boundsOfTask(trace: Trace, task: TaskIndex): Bounds {

@@ -20,8 +20,8 @@ interface ProcessUse {
   readonly pid: number;
   /** Total CPU time of the process's threads. */
   readonly runningNs: Nanoseconds;
-  /** Total time in which the threads were ready to run but waited for a CPU. */
-  readonly runnableNs: Nanoseconds;
+  /** Total time in which the threads were ready to run but waited for a CPU. Null if the system does not report it. */
+  readonly runnableNs: Nanoseconds | null;
   /** Null if it was not sampled. */
   readonly maxMemoryBytes: number | null;
 }
@@ -84,9 +84,10 @@ function usageOfProcess(trace: Run, process: number, own: readonly number[]): Pr
   const sum = (kind: 'running' | 'runnable'): number =>
     findSeries(trace, own, kind, isWhole).reduce((total, series) => total + integralOf(trace, series), 0);
   const memory = findSeries(trace, own, 'memory');
+  const runnableNs = trace.header.machine.unsampled === undefined ? sum('runnable') : null;
   if (memory.length === 0 && findSeries(trace, own, 'running', isWhole).length === 0) return null;
   const peak = memory.length === 0 ? null : memory.reduce((most, series) => Math.max(most, maxOf(trace, series)), 0);
-  return { name, pid, runningNs: sum('running'), runnableNs: sum('runnable'), maxMemoryBytes: peak };
+  return { name, pid, runningNs: sum('running'), runnableNs, maxMemoryBytes: peak };
 }
 
 function maxOf({ counters }: Run, series: number): number {

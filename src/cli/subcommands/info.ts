@@ -39,6 +39,15 @@ function writeModeText({ threads }: RunTotals): string {
   return mapped === 0 ? 'write mode buffered' : `write mode mapped in ${mapped} of ${threads.length} threads`;
 }
 
+/** What this platform or installation can't measure. It is the same in every run, so only `info` says it. */
+function unmeasuredTexts({ header, threads }: RunTotals): readonly string[] {
+  const hasAddon = threads.length === 0 || threads.some(({ writeMode }) => writeMode === 'mapped');
+  return [
+    ...(header.machine.unsampled === undefined ? [] : [header.machine.unsampled]),
+    ...(hasAddon ? [] : ['Without the native addon, no stacks are sampled, so stalls name a task but not the line that ran.']),
+  ];
+}
+
 /** The output of `--json`. */
 function infoFields(path: string, totals: RunTotals, summary: Summary): object {
   const { runId, startedAt, clockErrorNs, bytes, command, cwd, machine, processes, sampler } = totals.header;
@@ -54,6 +63,7 @@ function infoFields(path: string, totals: RunTotals, summary: Summary): object {
     machines: [machine],
     processes,
     sampler,
+    unmeasured: unmeasuredTexts(totals),
     lanes,
     writeModes: totals.threads.map(({ pid, threadId, writeMode }) => ({ pid, threadId, writeMode })),
     ...summary,
@@ -71,6 +81,7 @@ function infoLines(format: number, totals: RunTotals, summary: Summary): readonl
     `recorded ${printable(header.startedAt)} on ${printable(hostname)} (${printable(`${platform} ${architecture}`)})`,
     machineText(header.machine),
     ...processTexts(header.processes),
+    ...unmeasuredTexts(totals).map(printable),
     ...summaryLines(summary, style),
     ...missingSection(missingTexts(totals), style),
   ];

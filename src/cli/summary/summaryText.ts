@@ -135,18 +135,19 @@ const unmatchedTexts = {
 
 function machineSection(machine: MachineUse | null, style: TextStyle): readonly string[] {
   if (machine === null) return [];
+  const hasWaits = machine.processes.some(({ runnableNs }) => runnableNs !== null);
   const columns: Column[] = [
     { title: 'Processes', align: 'left', cut: 'end' },
     { title: 'pid', align: 'right' },
     { title: 'on CPU', align: 'right' },
-    { title: 'waiting for CPU', align: 'right' },
+    ...(hasWaits ? [{ title: 'waiting for CPU', align: 'right' } as const] : []),
     { title: 'memory', align: 'right' },
   ];
   const rows = machine.processes.map(({ name, pid, runningNs, runnableNs, maxMemoryBytes }) => [
     printable(name),
     String(pid),
     formatDuration(runningNs),
-    formatDuration(runnableNs),
+    ...(runnableNs === null ? [] : [formatDuration(runnableNs)]),
     maxMemoryBytes === null ? '' : formatBytes(maxMemoryBytes),
   ]);
   const warnings = warningTexts(machine).flatMap((text) => ['', ...wrap(text, style.width - indent.length).map((line) => indent + line)]);

@@ -28,6 +28,7 @@ export interface EndlessStall {
   readonly startNs: number;
   /** The function that ran for most of the time; empty if it is anonymous. */
   readonly name: string;
+  /** Empty if no stack was sampled. */
   readonly file: string;
   /** 0 if unknown. */
   readonly line: number;

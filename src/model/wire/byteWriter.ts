@@ -23,6 +23,7 @@ export class ByteWriter {
   isRecordOpen = false;
   #words: Int32Array;
   #isOrdered = true;
+  #onCommit: (() => void) | undefined;
 
   constructor(capacity: number) {
     this.bytes = new Uint8Array(capacity);
@@ -33,12 +34,13 @@ export class ByteWriter {
   /**
    * Continues in another buffer, which the caller owns. `bytes` must start at a multiple of four in its ArrayBuffer.
    * `readers`: whether other processes read the bytes while they are written, and if so, whether the CPU makes stores visible to them
-   * in program order (x86) or not (ARM).
+   * in program order (x86) or not (ARM). A function is called after each record, and copies the bytes to where they are read.
    */
-  writeInto(bytes: Uint8Array, readers: 'none' | 'ordered' | 'unordered'): void {
+  writeInto(bytes: Uint8Array, readers: 'none' | 'ordered' | 'unordered' | (() => void)): void {
     this.bytes = bytes;
     this.#words = new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length >> 2);
-    this.#isOrdered = readers !== 'unordered';
+    this.#isOrdered = readers === 'none' || readers === 'ordered';
+    this.#onCommit = typeof readers === 'function' ? readers : undefined;
   }
 
   /** Starts a frame at offset `at`, a multiple of four. `limit`: see {@link limit}. */
@@ -85,7 +87,12 @@ export class ByteWriter {
     // The record count must be visible before the length. Compiled code and x86 CPUs keep the order of stores; other CPUs need an atomic
     // store.
     if (this.#isOrdered) words[word] = bytes;
-    else Atomics.store(words, word, bytes);
+    else this.#publish(word, bytes);
+  }
+
+  #publish(word: number, bytes: number): void {
+    Atomics.store(this.#words, word, bytes);
+    this.#onCommit?.();
   }
 
   /** Removes the bytes of an incomplete record, and counts `records` records that were not written. */

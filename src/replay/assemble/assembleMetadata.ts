@@ -12,6 +12,7 @@ import { findUntraced } from '../processes/untracedProcesses.ts';
 import { countEvents } from '../rows/eventRows.ts';
 import { tooManyRows } from '../rows/rowBudget.ts';
 import { finalStall, withoutIdleStalls, withoutUnsampledStalls } from '../stalls/busyStalls.ts';
+import { findSilentEnd, type SilentEnd, spanOfSilence, withSilentStall } from '../stalls/silentEnds.ts';
 import { combineLevels } from '../thread/levels.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
@@ -80,14 +81,16 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
     if (state !== 'growing' && known[thread].replay.ended === null) known[thread].replay.addExit(ends[thread]);
   const mayGoOn = ({ header, replay }: KnownThread, thread: number): boolean =>
     thread > 0 && header.threadId === 0 && replay.ended === null && !seenToEnd.has(thread);
-  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, manifest });
+  const isUpToDate = manifest.ended === undefined ? isRunning(manifest) : !live;
+  const silentEnds = known.map((thread, index) => (isUpToDate ? findSilentEnd(thread, ends[index] || durationNs) : null));
+  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, silentEnds, manifest });
   const gaps = describeGaps(
     manifest,
     known,
     untraced,
     headless.map(({ damage }) => damage ?? 'it is not a thread header'),
     samplers,
-    { live, isCut: inputs.some(({ damage }) => damage === tooManyRows) },
+    { live, silentEnds, isCut: inputs.some(({ damage }) => damage === tooManyRows) },
   );
   return {
     live,
@@ -99,7 +102,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
     parts,
     threads: describeThreads(known, parts, lanes, joins, ends, manifest),
     header: {
-      ...describeRun(manifest, known, durationNs),
+      ...describeRun(withSilentStall(manifest, known[0], silentEnds[0]), known, durationNs),
       ...countLosses(manifest, known, live),
       hasUnreadRecords: inputs.some(({ damage }) => damage !== null),
       ...((untraced.length > 0 || (manifest.ended?.signal === null && known.some(mayGoOn))) && { hasUnseenProcesses: true as const }),
@@ -122,10 +125,11 @@ interface PartsInput extends Pick<RunMetadata, 'processes' | 'known' | 'live'> {
   readonly durationNs: number;
   readonly sampled: SampledThreads;
   readonly ends: readonly number[];
+  readonly silentEnds: readonly (SilentEnd | null)[];
   readonly manifest: RunManifest;
 }
 
-function describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, manifest }: PartsInput): readonly ThreadPart[] {
+function describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, silentEnds, manifest }: PartsInput): readonly ThreadPart[] {
   const processOf = processes.flatMap(({ threads }, process) => threads.map(() => process));
   const stalls = new Map(manifest.endlessStalls?.map((stall) => [stall.pid, stall]));
   return known.map(({ replay, header }, thread) => {
@@ -133,7 +137,7 @@ function describeParts({ processes, known, seenToEnd, live, durationNs, sampled,
     const spans = withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(replay.spans, own) : replay.spans, own);
     const lastNs = Math.min(ends[thread] || durationNs, durationNs);
     const stall = finalStall(known[thread], stalls.get(header.pid), lastNs);
-    const open = [...replay.pauses.openUntil(lastNs), ...stall.spans];
+    const open = [...replay.pauses.openUntil(lastNs), ...stall.spans, ...spanOfSilence(replay, silentEnds[thread])];
     const ranUntilNs = Math.max(replay.state.nowNs, stall.isStillRunning ? lastNs : 0);
     return {
       replay,

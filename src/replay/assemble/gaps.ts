@@ -4,6 +4,7 @@ import type { ExpiredThreads, RunManifest } from '../../model/contract/launch.ts
 import type { KnownThread } from '../processes/processes.ts';
 import type { UntracedProcess } from '../processes/untracedProcesses.ts';
 import { tooManyRows } from '../rows/rowBudget.ts';
+import type { SilentEnd } from '../stalls/silentEnds.ts';
 import { type GapSummary, gapDescriptions } from '../thread/threadGaps.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
 
@@ -56,24 +57,35 @@ function seconds(ns: number): string {
   return `${(ns / 1e9).toFixed(3)} s`;
 }
 
+interface Circumstances {
+  readonly live: boolean;
+  readonly isCut: boolean;
+  /** By thread. */
+  readonly silentEnds: readonly (SilentEnd | null)[];
+}
+
+function describeSilence(silence: SilentEnd | null): string {
+  return silence === null ? '' : ` Its event loop may have been blocked since ${seconds(silence.startNs)}, as by an endless loop.`;
+}
+
 export function describeGaps(
   manifest: RunManifest,
   threads: readonly KnownThread[],
   untraced: readonly UntracedProcess[],
   headless: readonly string[],
   samplers: readonly ThreadReplay[],
-  { live, isCut }: { readonly live: boolean; readonly isCut: boolean },
+  { live, isCut, silentEnds }: Circumstances,
 ): readonly string[] {
   const gaps: string[] = [];
   if (isCut) gaps.push(cutText);
   for (const why of headless)
     if (why !== tooManyRows) gaps.push(`A segment was skipped because its first record could not be read: ${why}.`);
-  for (const { replay, header, cutBytes, damage } of threads) {
+  for (const [thread, { replay, header, cutBytes, damage }] of threads.entries()) {
     const name = `${header.threadId === 0 ? 'The main thread' : `Thread ${header.threadId}`} of process ${header.pid} (${header.name})`;
     if (damage === tooManyRows) gaps.push(`${name}: records after ${seconds(replay.state.nowNs)} were not read.`);
     else if (damage !== null) gaps.push(`${name} has damaged records. Only the records before the damage were read: ${damage}.`);
     else if (replay.ended === null && !live && replay.bufferBytes + cutBytes > 0) {
-      gaps.push(`${name} was stopped before it wrote its last records: up to ${replay.bufferBytes + cutBytes} bytes are missing.`);
+      gaps.push(`${name} was stopped before it wrote its last records: up to ${replay.bufferBytes + cutBytes} bytes are missing.${describeSilence(silentEnds[thread])}`);
     }
     for (const dropped of replay.gaps.byReason.values()) if (dropped.reason !== 'notLoaded') gaps.push(describeGap(name, dropped));
     if (replay.gaps.open !== null) gaps.push(describeOpenGap(name, replay.gaps.open));
@@ -88,7 +100,6 @@ export function describeGaps(
     gaps.push(
       `Process ${pid} (${name}) was not traced: the tracer could not be loaded into it, or could not write to the folder of the run.`,
     );
-  if (manifest.machine.unsampled !== undefined && threads.length > 0) gaps.push(manifest.machine.unsampled);
   const notes = [...new Set(threads.flatMap(({ replay }) => [...replay.notes]))];
   gaps.push(...notes.slice(0, maxNotes));
   if (notes.length > maxNotes) gaps.push(`${notes.length - maxNotes} more notes from the tracer are in the trace as marks.`);

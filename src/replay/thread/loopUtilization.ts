@@ -21,6 +21,11 @@ export class LoopUtilization {
     this.#thread = thread;
   }
 
+  /** The time of the last sample, or of the last restart. */
+  get sampledNs(): number {
+    return this.#fromNs;
+  }
+
   /** The next sample covers the time from now on. To be called when the series starts, and at the end of a gap. */
   restart(nowNs: number): void {
     this.#fromNs = nowNs;

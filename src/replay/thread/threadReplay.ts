@@ -84,6 +84,8 @@ export class ThreadReplay implements Records {
   readonly utilization: LoopUtilization;
   /** Maximum size of the records that are lost if the thread is killed. */
   bufferBytes = 0;
+  /** Whether the thread stops buffering while it waits. Earlier releases didn't. */
+  reportsWaits = false;
   /** Set if the thread closed its segment properly. */
   ended: { readonly exitCode: number; readonly lost: number } | null = null;
   #calledExit = false;
@@ -420,6 +422,7 @@ export class ThreadReplay implements Records {
 
   buffering(bytes: number): void {
     this.bufferBytes = bytes;
+    this.reportsWaits ||= bytes === 0;
   }
 
   end(time: number, exitCode: number, lost: number): void {

@@ -11,6 +11,9 @@ export class BufferedFrameWriter implements FrameWriter {
   readonly #file: SegmentFile;
   readonly #buffer: Uint8Array;
   #hasFailed = false;
+  #isWritingThrough = false;
+  /** Offset in the current frame up to which its records are in the file. */
+  #writtenEnd = frameHeaderBytes;
 
   /** `buffer`: {@link frameBytes} bytes. */
   constructor(output: ByteWriter, file: SegmentFile, buffer: Uint8Array) {
@@ -22,8 +25,28 @@ export class BufferedFrameWriter implements FrameWriter {
 
   #beginFrame(): void {
     this.#buffer.fill(0, 0, frameHeaderBytes);
-    this.#output.writeInto(this.#buffer, 'none');
+    this.#writtenEnd = frameHeaderBytes;
+    this.#use(this.#buffer);
     this.#output.beginFrame(0, frameBytes - reserveBytes);
+  }
+
+  #use(bytes: Uint8Array): void {
+    this.#output.writeInto(bytes, this.#isWritingThrough ? this.#writeRecord : 'none');
+  }
+
+  readonly #writeRecord = (): void => {
+    const { bytes, length } = this.#output;
+    if (this.#file.writeOpenFrame(bytes.subarray(0, length), this.#writtenEnd)) this.#writtenEnd = length;
+  };
+
+  /** Whether each record is also written at once, as in a mapped file. That takes three system calls. The file must have a frame. */
+  get isWritingThrough(): boolean {
+    return this.#isWritingThrough;
+  }
+
+  set isWritingThrough(value: boolean) {
+    this.#isWritingThrough = value;
+    this.#use(this.#output.bytes);
   }
 
   get frameStart(): number {
@@ -31,7 +54,7 @@ export class BufferedFrameWriter implements FrameWriter {
   }
 
   get hasUnwritten(): boolean {
-    return !this.#output.isEmpty && !this.#hasFailed;
+    return this.#output.length > this.#writtenEnd && !this.#hasFailed;
   }
 
   makeRoom(textBytes: number): boolean {
@@ -39,7 +62,7 @@ export class BufferedFrameWriter implements FrameWriter {
     const output = this.#output;
     const needed = output.length + textBytes + reserveBytes;
     if (needed > output.bytes.length) {
-      output.writeInto(new Uint8Array(needed), 'none');
+      this.#use(new Uint8Array(needed));
       output.beginFrame(0, needed - reserveBytes);
     }
     return true;

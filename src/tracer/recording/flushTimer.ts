@@ -44,7 +44,8 @@ export function startFlushTimer(recorder: Recorder, { afterActivity, hasProgramH
       isNeeded = afterActivity();
     });
     isArmed = isNeeded || recorder.hasUnwritten;
-    recorder.flush();
+    if (isArmed) recorder.flush();
+    else recorder.suspendBuffering();
     lastRunNs = recorder.clock.time;
     // More records are likely to follow.
     if (isArmed) start();

@@ -3,7 +3,7 @@
 import { ftruncateSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { manifestFileName } from '../../model/contract/launch.ts';
-import { segmentHeader, segmentHeaderBytes } from '../../model/stored/segment.ts';
+import { frameHeaderBytes, segmentHeader, segmentHeaderBytes } from '../../model/stored/segment.ts';
 import { fstatUnobserved, preserveStatValues } from '../patching/fstatUnobserved.ts';
 import { closeSync, readFileSync } from '../patching/originalFs.ts';
 import { createSegment, type Descriptors, type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';
@@ -89,6 +89,19 @@ export class SegmentFile {
     });
     if (!isWritten) this.release();
     return isWritten;
+  }
+
+  /**
+   * Writes the open frame after the last one, where {@link append} later replaces it. Its header comes last, for readers. Never throws.
+   * @param from - offset in the frame up to which it was written before
+   * @returns whether it was written
+   */
+  writeOpenFrame(frame: Uint8Array, from: number): boolean {
+    return this.#attempt(() => {
+      if (frame.length > reservedFileBytes / 2) this.#write(zeros, this.end + frame.length);
+      this.#write(frame.subarray(from), this.end + from);
+      this.#write(frame.subarray(0, frameHeaderBytes), this.end);
+    });
   }
 
   /** Whether there is space for at least `bytes` more. Never throws. */

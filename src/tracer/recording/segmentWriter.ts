@@ -137,6 +137,37 @@ export class SegmentWriter {
     this.#shareFrame();
   }
 
+  /** Whether buffering is suspended. */
+  get isWritingThrough(): boolean {
+    return this.#frames instanceof BufferedFrameWriter && this.#frames.isWritingThrough;
+  }
+
+  /** Flushes. From then on, writes each record at once, and tells readers that none can be lost. Does nothing for a mapped file. */
+  suspendBuffering(): void {
+    const frames = this.#frames;
+    if (!(frames instanceof BufferedFrameWriter) || frames.isWritingThrough) return;
+    requireStack();
+    const isWritten = frames.flush();
+    this.#shareFrame();
+    if (!isWritten || this.#file.end === 0) return;
+    frames.isWritingThrough = true;
+    this.#recordBufferBytes(0);
+  }
+
+  resumeBuffering(): void {
+    if (!this.isWritingThrough) return;
+    requireStack();
+    this.#ensureRoom(0);
+    if (!(this.#frames instanceof BufferedFrameWriter)) return;
+    this.#recordBufferBytes(frameBytes);
+    this.#frames.isWritingThrough = false;
+  }
+
+  #recordBufferBytes(bytes: number): void {
+    this.#recordedBufferBytes = bytes;
+    this.writer.buffering(bytes);
+  }
+
   /** Writes the last record, which includes the number of lost ones. Later records are ignored. */
   end(time: number, exitCode: number): void {
     this.#isBusy = true;
@@ -209,8 +240,7 @@ export class SegmentWriter {
   /** Used if the next part of the file can't be mapped: the disk is full, or the file was deleted. */
   #switchToBuffering(): void {
     // Written into the last window, so that readers know about the buffer even if it is never written.
-    this.#recordedBufferBytes = frameBytes;
-    this.writer.buffering(frameBytes);
+    this.#recordBufferBytes(frameBytes);
     this.#frames.close();
     this.#frames = this.#createBuffer();
   }
@@ -284,8 +314,6 @@ export class SegmentWriter {
     this.writer.writeCheckpoint(time, counts, all, (textBytes) => this.#ensureRoom(textBytes));
     this.#ensureRoom(0);
     const { bufferBytes } = this.#frames;
-    if (bufferBytes === this.#recordedBufferBytes) return;
-    this.#recordedBufferBytes = bufferBytes;
-    this.writer.buffering(bufferBytes);
+    if (bufferBytes !== this.#recordedBufferBytes) this.#recordBufferBytes(bufferBytes);
   }
 }

@@ -42,6 +42,10 @@ function installWait({ recorder, buffers, registerPatch }: AtomicsDependencies):
     recorder.beginCreation().sleep(recorder.now(), location.buffer, location.offset);
     return true;
   };
+  const recordWaking = (result: WakeResult): void => {
+    recorder.begin().awake(recorder.now(), codeOf(wakeResults, result));
+    recorder.resumeBuffering();
+  };
   replaceFunction(Atomics, 'wait', registerPatch, () => ({
     apply(target, self, args: unknown[]) {
       if (recorder.isSuppressed) return Reflect.apply(target, self, args as never[]);
@@ -49,10 +53,11 @@ function installWait({ recorder, buffers, registerPatch }: AtomicsDependencies):
       guarded(() => {
         sleeps = recordSleep(args);
         recorder.creationSite = 0;
-        recorder.flush();
+        if (sleeps) recorder.suspendBuffering();
+        else recorder.flush();
       });
       const result: unknown = Reflect.apply(target, self, args as never[]);
-      if (sleeps) guarded(() => recorder.begin().awake(recorder.now(), codeOf(wakeResults, result as WakeResult)));
+      if (sleeps) guarded(() => recordWaking(result as WakeResult));
       return result;
     },
   }));

@@ -186,6 +186,8 @@ export class RecordedResources implements AsyncResources {
     clock.ran = ranSinceReading.program;
     if (this.#depth++ === 0) this.#startTurn(lastActive, isKnownTick);
     recorder.begin().at(clock).asyncBeforeNow(asyncId);
+    // Only now, so that the file shows which callback has ended the wait.
+    recorder.resumeBuffering();
     if (isKnownTick) return;
     const { time } = clock;
     if (asyncId < this.#firstSeenId && !this.#earlierIds.has(asyncId)) this.#meetEarlier(asyncId);

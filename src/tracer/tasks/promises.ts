@@ -162,6 +162,7 @@ export class Promises {
     if (ran === ranSinceReading.microtasks) {
       // Node.js settles the promise outside of any callback.
       this.#stallDetector.startTurn(lastActive, clock.time);
+      recorder.resumeBuffering();
       recorder.requestFlush();
     }
     recorder.settle(id);

@@ -33,6 +33,12 @@ export class TestRecorder {
     this.#recorder.flush();
   }
 
+  /** Whether the worker has no more tests to run. Its runner may then kill it as soon as it has answered. */
+  setFinished(isFinished: boolean): void {
+    this.#recorder.expectsKill = isFinished;
+    if (isFinished) this.#recorder.suspendBuffering();
+  }
+
   /** Does nothing unless the test is running. */
   end(test: object, outcome: ActivityOutcome, error?: unknown): void {
     const activity = this.#running.get(test);

@@ -13,7 +13,7 @@ interface VitestTask {
 
 const outcomes: Readonly<Record<string, ActivityOutcome>> = { pass: 'succeeded', fail: 'failed', skip: 'skipped' };
 
-/** Vitest assigns a test to `current` when it starts, and its suite when it has ended. */
+/** Vitest assigns a test to `current` when it starts, its suite when it has ended, and nothing after the last file. */
 export function watchVitest(globals: object, tests: TestRecorder): void {
   const worker: { current?: VitestTask } | undefined = Reflect.get(globals, '__vitest_worker__');
   if (worker === undefined) return;
@@ -26,6 +26,7 @@ export function watchVitest(globals: object, tests: TestRecorder): void {
       running.delete(test);
       tests.end(test, outcomes[result.state] ?? 'unknown', result.errors?.[0]);
     }
+    tests.setFinished(task === undefined);
     if (task?.type !== 'test') return;
     running.add(task);
     tests.start(task, titlesOf(task));

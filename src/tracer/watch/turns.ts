@@ -75,5 +75,6 @@ export class Turns {
     this.count[0] = (this.count[0]! + 1) & 0x3fffffff;
     const time = this.#recorder.now();
     this.#stalls.startTurn(time, time);
+    this.#recorder.resumeBuffering();
   }
 }

@@ -116,9 +116,9 @@ describe('replay, for counters', () => {
     expect([trace.counters.count, trace.lanes.some(({ kind }) => kind === 'system')]).toEqual([0, false]);
   });
 
-  it('reports why the machine was not sampled', () => {
+  it('does not count what the machine cannot sample as a gap of the run', () => {
     const machine = { ...testManifest.machine, unsampled: 'Not supported.' };
-    expect(replay({ ...testManifest, machine }, [segmentOf({}, endAt(1))]).header.gaps).toEqual(['Not supported.']);
+    expect(replay({ ...testManifest, machine }, [segmentOf({}, endAt(1))]).header.gaps).toEqual([]);
   });
 
   it('reports that the first samples were deleted', () => {

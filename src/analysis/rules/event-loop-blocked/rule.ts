@@ -142,10 +142,20 @@ function describeStall(thread: Thread, { name, file, line, startNs }: EndlessSta
     location,
     count: 1,
     evidence: [{ kind: 'event', index: eventAt(thread, thread.eventCount) }],
-    message: endlessMessage(header, subject, duration),
-    suggestion: translatableText('Check that this code can end. Timers and I/O do not run between ticks or awaits of settled promises.'),
+    message: file === '' ? silentMessage(header, duration) : endlessMessage(header, subject, duration),
+    suggestion: file === '' ? silentSuggestion : translatableText('Check that this code can end. Timers and I/O do not run between ticks or awaits of settled promises.'),
     related: [],
   };
+}
+
+const silentSuggestion = translatableText('Look for a loop that never ends. Only the native addon records the line that was running.');
+
+/** The thread has only stopped to report, so nothing is known about its code. */
+function silentMessage({ isRunning, trigger }: Trace['header'], duration: TextValue): TranslatableText {
+  if (!isRunning) return translatableText('The event loop had not run for {0} when the process was stopped.', duration);
+  return trigger === undefined
+    ? translatableText('The event loop has not run for {0}.', duration)
+    : translatableText('The event loop had not run for {0} when the trace was saved.', duration);
 }
 
 function endlessMessage({ isRunning, trigger }: Trace['header'], subject: TextValue, duration: TextValue): TranslatableText {
