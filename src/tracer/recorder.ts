@@ -8,8 +8,9 @@ import { observationTypes } from '../model/facts/observations.ts';
 import type { Site } from '../model/facts/sites.ts';
 import { siteFields } from '../model/facts/sites.ts';
 import { maskUrls } from '../model/texts/secrets.ts';
-import { type ActivityOutcome, activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../model/vocabulary.ts';
+import { activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../model/vocabulary.ts';
 import type { RecordWriter } from '../model/wire/recordWriter.ts';
+import type { Activity, ActivityResult } from './activity.ts';
 import type { Clock } from './clock.ts';
 import { requireStack } from './patching/stackOverflow.ts';
 import type { Mapping } from './recording/mapping.ts';
@@ -255,7 +256,7 @@ export class Recorder extends TaskRecorder {
     this.#segments.suspendBuffering();
   }
 
-  /** To be called when the thread continues to work. */
+  /** To be called when the thread continues to work, after a reading of the clock. */
   resumeBuffering(): void {
     if (!this.#segments.isWritingThrough || this.expectsKill) return;
     this.beforeBuffering();
@@ -285,24 +286,6 @@ export class Recorder extends TaskRecorder {
     this.#flushedAt = this.clock.time;
     this.#segments.makeRoom(textBytes, this.clock.time);
   }
-}
-
-export interface Activity {
-  readonly id: number;
-  /** Code in {@link spanKinds}. */
-  readonly kind: number;
-  readonly name: string;
-}
-
-/** See `Records.activityEnd`. */
-export interface ActivityResult {
-  readonly outcome: ActivityOutcome;
-  readonly name?: string;
-  readonly detail?: string;
-  readonly status?: number;
-  readonly site?: number;
-  /** Of a distributed trace; empty if there is none. */
-  readonly traceId?: string;
 }
 
 function truncate(text: string): string {

@@ -192,7 +192,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   recorder.suspendBuffering();
   // Both changes are recorded, from which readers know that this thread reports its waits.
   recorder.resumeBuffering();
-  recorder.beforeBuffering = () => guarded(() => counters?.sample());
+  recorder.beforeBuffering = () => guarded(() => counters?.sampleAtLastReading());
   // Installed last: these hooks attribute everything that happens afterwards to the program.
   attempt('callbacks', () => (levels === undefined ? resources.enable(isAttached) : levels.update()));
   attempt('async hooks', () => loading?.watchHooks(createHookEnabler(recorder, resources)));

@@ -129,7 +129,17 @@ interface PartsInput extends Pick<RunMetadata, 'processes' | 'known' | 'live'> {
   readonly manifest: RunManifest;
 }
 
-function describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, silentEnds, manifest }: PartsInput): readonly ThreadPart[] {
+function describeParts({
+  processes,
+  known,
+  seenToEnd,
+  live,
+  durationNs,
+  sampled,
+  ends,
+  silentEnds,
+  manifest,
+}: PartsInput): readonly ThreadPart[] {
   const processOf = processes.flatMap(({ threads }, process) => threads.map(() => process));
   const stalls = new Map(manifest.endlessStalls?.map((stall) => [stall.pid, stall]));
   return known.map(({ replay, header }, thread) => {

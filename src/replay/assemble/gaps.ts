@@ -85,7 +85,9 @@ export function describeGaps(
     if (damage === tooManyRows) gaps.push(`${name}: records after ${seconds(replay.state.nowNs)} were not read.`);
     else if (damage !== null) gaps.push(`${name} has damaged records. Only the records before the damage were read: ${damage}.`);
     else if (replay.ended === null && !live && replay.bufferBytes + cutBytes > 0) {
-      gaps.push(`${name} was stopped before it wrote its last records: up to ${replay.bufferBytes + cutBytes} bytes are missing.${describeSilence(silentEnds[thread])}`);
+      gaps.push(
+        `${name} was stopped before it wrote its last records: up to ${replay.bufferBytes + cutBytes} bytes are missing.${describeSilence(silentEnds[thread])}`,
+      );
     }
     for (const dropped of replay.gaps.byReason.values()) if (dropped.reason !== 'notLoaded') gaps.push(describeGap(name, dropped));
     if (replay.gaps.open !== null) gaps.push(describeOpenGap(name, replay.gaps.open));

@@ -58,6 +58,11 @@ export class LoopCounters {
     clock.keepingReading(() => this.#sampleAt(clock.read()));
   }
 
+  /** As {@link sample}, if the clock has just been read. The next record may use the same reading. */
+  sampleAtLastReading(): void {
+    this.#sampleAt(this.#recorder.clock.time);
+  }
+
   #sampleAt(nowNs: number): void {
     const passedNs = nowNs - this.#lastNs;
     if (passedNs < minIntervalNs) return;

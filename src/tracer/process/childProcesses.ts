@@ -154,12 +154,14 @@ function addTracerToPairs(spawned: SpawnOptions, contract: LaunchContract): stri
   const command = commandOf(spawned);
   const environment = Array.isArray(pairs) ? pairs.map(String) : Object.keys(process.env).map((name) => `${name}=${process.env[name]}`);
   const prefix = 'NODE_OPTIONS=';
-  const ownOptions = environment.find((pair) => pair.startsWith(prefix))?.slice(prefix.length);
+  // On Windows, the case of a name does not matter.
+  const isOptions = (pair: string): boolean => (process.platform === 'win32' ? pair.toUpperCase() : pair).startsWith(prefix);
+  const ownOptions = environment.find(isOptions)?.slice(prefix.length);
   const options =
     ownOptions ??
     optionsFromEnvFiles(command, (path) => readNodeOptions(resolve(typeof spawned.cwd === 'string' ? spawned.cwd : '', path)));
   if (refusesPreload(command, options) || !isReadable(contract.preload)) return environment;
-  const others = environment.filter((pair) => !pair.startsWith(prefix) && !pair.startsWith(`${launchVariable}=`));
+  const others = environment.filter((pair) => !isOptions(pair) && !pair.startsWith(`${launchVariable}=`));
   return others.concat(prefix + withPreload(options, contract.preload), `${launchVariable}=${contractFor(options, contract)}`);
 }
 

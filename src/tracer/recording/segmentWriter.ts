@@ -1,4 +1,6 @@
 // Writes one thread's records to its segment files: chooses how to write them, starts and ends gaps, and rotates the file.
+//
+// It is long because these are the transitions of one state machine, and each of them replaces the frame writer.
 
 import { join } from 'node:path';
 import { type RecordingLimits, type SegmentName, segmentFileName } from '../../model/contract/launch.ts';

@@ -1,7 +1,7 @@
 // Stores the open requests of a connection in private fields of its handle, which is faster than a `WeakMap`.
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Activity } from '../recorder.ts';
+import type { Activity } from '../activity.ts';
 import { ReturnsItsArgument } from '../tasks/promiseStamp.ts';
 
 /** The message of Node's diagnostics channels. */

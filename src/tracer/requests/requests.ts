@@ -1,11 +1,12 @@
 // Records each request to an HTTP/1 server as an activity, from its headers until its response is sent or its connection closes.
 
 import { statusOf } from '../../model/wire/responses.ts';
+import type { Activity, ActivityResult } from '../activity.ts';
 import { subscribe } from '../messages/httpNames.ts';
 import { ownerOf } from '../messages/socketIdentity.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import type { Obstacles } from '../obstacles/obstacles.ts';
-import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
+import type { Recorder } from '../recorder.ts';
 import { Connection, type Exchange, type OpenRequest } from './connection.ts';
 import { createNameLimit, FrameworkRoutes, normalizePath, urlPathOf } from './frameworkRoutes.ts';
 import { OmittedRequests, RequestBudget } from './requestBudget.ts';

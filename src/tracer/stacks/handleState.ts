@@ -22,6 +22,7 @@ export interface Handle {
   readonly recvStart?: unknown;
   /** Undefined once the handle is closed. */
   hasRef?(): boolean | undefined;
+  getsockname?(into: object): number;
   getpeername?(into: { port?: number }): number;
 }
 
@@ -45,7 +46,9 @@ export function stateOf(kind: HandleKind, resource: object | undefined): 'open' 
 }
 
 function isReading(handle: Handle): boolean {
-  return handle.recvStart === undefined ? handle.reading === true : handle.fd! >= 0;
+  if (handle.recvStart === undefined) return handle.reading === true;
+  // Whether it is bound. On Windows, a UDP socket has no descriptor.
+  return handle.fd! >= 0 || (process.platform === 'win32' && handle.getsockname?.({}) === 0);
 }
 
 /** Empty unless the socket is connected to a port. */

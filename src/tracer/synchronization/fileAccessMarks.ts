@@ -2,16 +2,16 @@
 //
 // A mark is recorded when a file is closed or gets its final name, because all data has been read or written by then.
 
-import { readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
 import { maskUrls } from '../../model/texts/secrets.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
-import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
+import { descriptorPathsOn, opensForReading } from './descriptorPaths.ts';
 
-// Captured at startup, because the program may replace them.
-const [readFile, readLink, realPath] = [readFileSync, readlinkSync, realpathSync.native];
+// Captured at startup, because the program may replace it.
+const OwnMap = Map;
+const descriptorPaths = descriptorPathsOn(process.platform);
 
 /** The maximum number of marks per thread. Further file accesses are not observed, so they have no overhead. */
 const maxMarks = 10_000;
@@ -19,14 +19,9 @@ const maxMarks = 10_000;
 const maxOpen = 1000;
 /** The number of consecutive closed descriptors without a matching path after which all paths are forgotten. */
 const maxMisses = 20;
-/** The maximum number of open paths whose real paths are compared with that of a descriptor. */
-const maxResolvedPaths = 8;
 
 const read = codeOf(markKinds, 'fs.read');
 const written = codeOf(markKinds, 'fs.write');
-
-const accessModes = 3;
-const readOnly = 0;
 
 /** Folders of the operating system, which contain no data of the program. */
 const foreignFolders = ['/proc/', '/sys/', '/dev/'];
@@ -69,7 +64,7 @@ export class FileAccessMarks {
 
   /** To be called when a file is opened. `path`: as passed by the program; `descriptor`: a number if the file was opened synchronously. */
   opened(path: unknown, flags: unknown, descriptor: unknown): void {
-    const isRead = (Number(flags) & accessModes) === readOnly;
+    const isRead = opensForReading(Number(flags));
     const file = this.#userPath(path, isRead);
     if (file === undefined) return;
     if (typeof descriptor === 'number') {
@@ -94,11 +89,12 @@ export class FileAccessMarks {
       return this.#mark(openFile.isRead ? read : written, openFile.file);
     }
     if (this.#openPaths.size === 0) return;
-    const file = this.#findOpenPath(descriptor);
+    const file = this.#recorder.withoutRecording(() => descriptorPaths.find(descriptor, this.#openPaths));
     const counts = file === undefined ? undefined : this.#openPaths.get(file);
     if (file === undefined || counts === undefined) return this.#recordMiss();
     this.#misses = 0;
-    const isRead = counts.writes === 0 || (counts.reads > 0 && isReadOnly(descriptor));
+    const isRead = counts.writes === 0 || (counts.reads > 0 && descriptorPaths.isReadOnly(descriptor));
+    if (isRead === undefined) return void this.#openPaths.delete(file);
     if (isRead) counts.reads--;
     else counts.writes--;
     if (counts.reads + counts.writes <= 0) this.#openPaths.delete(file);
@@ -138,42 +134,17 @@ export class FileAccessMarks {
     return file;
   }
 
-  /** Whether the descriptor still refers to the file. True if the operating system doesn't provide that information. */
+  /** Whether the descriptor still refers to the file. True if that can't be found out. */
   #isStillOpen(file: string, descriptor: number): boolean {
     try {
-      return this.#recorder.withoutRecording(() => {
-        const real = readLink(linkOf(descriptor));
-        return real === file || real === realPath(file);
-      });
+      return this.#recorder.withoutRecording(() => descriptorPaths.find(descriptor, new OwnMap<string, true>().set(file, true))) === file;
     } catch {
       return true;
     }
   }
-
-  /** The path in `#openPaths` that the descriptor refers to. If there are many, paths with symbolic links are not found. */
-  #findOpenPath(descriptor: number): string | undefined {
-    const real = this.#recorder.withoutRecording(() => readLink(linkOf(descriptor)));
-    if (this.#openPaths.has(real) || this.#openPaths.size > maxResolvedPaths) return real;
-    let found: string | undefined;
-    this.#openPaths.forEach((_, file) => {
-      guarded(() => {
-        if (this.#recorder.withoutRecording(() => realPath(file)) === real) found = file;
-      });
-    });
-    return found;
-  }
-}
-
-function linkOf(descriptor: number): string {
-  return `/proc/self/fd/${descriptor}`;
 }
 
 function isLoaderFile(file: string): boolean {
   const kind = file.slice(file.lastIndexOf('.') + 1);
   return loadedKinds.has(kind) || (kind === 'json' && loadedJson.test(file));
-}
-
-function isReadOnly(descriptor: number): boolean {
-  const flags = /^flags:\s*([0-7]+)/m.exec(readFile(`/proc/self/fdinfo/${descriptor}`, 'latin1'))?.[1] ?? '';
-  return (Number.parseInt(flags, 8) & accessModes) === readOnly;
 }

@@ -3,11 +3,12 @@
 import { maskUrls } from '../../model/texts/secrets.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
+import type { Activity, ActivityResult } from '../activity.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import { ErrorSites } from '../marks/failureMarks.ts';
 import { util } from '../patching/nodeUtil.ts';
 import { guarded } from '../patching/patchMethod.ts';
-import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
+import type { Recorder } from '../recorder.ts';
 
 const maxMessageLength = 200;
 

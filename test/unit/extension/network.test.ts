@@ -16,17 +16,14 @@ const modules = /^(?:node:)?(?:http|https|http2|net|tls|dgram|dns|inspector|quic
 const globals = /\b(?:fetch|WebSocket|EventSource|XMLHttpRequest|sendBeacon|importScripts)\s*\(/;
 
 describe('network access', () => {
-  it.each(['extension', 'workers', 'terminalMain', 'startOwnRun', 'adoptMain'])(
-    'is not used by the %s bundle',
-    (bundle) => {
-      const { outputs } = JSON.parse(readFileSync(join(root, `build/meta/${bundle}.json`), 'utf8')) as Meta;
-      const imported = Object.values(outputs).flatMap(({ imports }) => imports.map(({ path }) => path));
-      expect(imported).toContain('node:path');
-      // Only the command line imports node:net, to open an existing pipe (the lifeline).
-      expect(imported.filter((path) => modules.test(path))).toEqual([]);
-      expect(readFileSync(join(root, `dist/${bundle}.cjs`), 'utf8')).not.toMatch(globals);
-    },
-  );
+  it.each(['extension', 'workers', 'terminalMain', 'startOwnRun', 'adoptMain'])('is not used by the %s bundle', (bundle) => {
+    const { outputs } = JSON.parse(readFileSync(join(root, `build/meta/${bundle}.json`), 'utf8')) as Meta;
+    const imported = Object.values(outputs).flatMap(({ imports }) => imports.map(({ path }) => path));
+    expect(imported).toContain('node:path');
+    // Only the command line imports node:net, to open an existing pipe (the lifeline).
+    expect(imported.filter((path) => modules.test(path))).toEqual([]);
+    expect(readFileSync(join(root, `dist/${bundle}.cjs`), 'utf8')).not.toMatch(globals);
+  });
 
   it('is not used by the timeline page', () => {
     expect(readFileSync(join(root, 'dist/webview/timeline.js'), 'utf8')).not.toMatch(globals);

@@ -1,6 +1,17 @@
 // The native addon: which file is loaded, its self-test, and what mapping guarantees.
 
-import { constants, copyFileSync, existsSync, ftruncateSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  constants,
+  copyFileSync,
+  existsSync,
+  ftruncateSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -41,7 +52,9 @@ describe.runIf(existsSync(join(dist, 'native')))('the native addon', () => {
   it('is not used if its file is no library, and the reason is given', () => {
     mkdirSync(join(folder, 'native'));
     for (const name of readdirSync(join(dist, 'native'))) copyFileSync(import.meta.filename, join(folder, 'native', name));
-    expect(loadAddon(join(folder, 'preload.cjs'), folder)).toEqual({ failure: expect.stringMatching(/not used because it could not be loaded \(.+\)/) });
+    expect(loadAddon(join(folder, 'preload.cjs'), folder)).toEqual({
+      failure: expect.stringMatching(/not used because it could not be loaded \(.+\)/),
+    });
   });
 
   it.each<[string, Partial<Record<keyof Addon, unknown>>]>([

@@ -10,10 +10,10 @@ afterAll(() => waitAsync.mockRestore());
 
 /** Starts the timer of a thread that was last active at time 0, and waits for its first run. */
 async function idleThread(): Promise<Recorder> {
-  const parts = { clock: { time: 0 }, journal: {}, bufferBytes: 0, hasUnwritten: false, flush: vi.fn() };
+  const parts = { clock: { time: 0 }, journal: {}, bufferBytes: 0, hasUnwritten: false, suspendBuffering: vi.fn() };
   const recorder = { ...parts, withoutRecording: (body: () => unknown) => body() } as unknown as Recorder;
   startFlushTimer(recorder, { afterActivity: () => false, hasProgramHooks: () => false });
-  await vi.waitUntil(() => parts.flush.mock.calls.length > 0, { timeout: 10_000 });
+  await vi.waitUntil(() => parts.suspendBuffering.mock.calls.length > 0, { timeout: 10_000 });
   return recorder;
 }
 

@@ -240,3 +240,30 @@ describe('SegmentWriter, in several files', () => {
     expect(readFileSync(join(folder, 'notes.txt'), 'utf8')).toBe('mine');
   });
 });
+
+describe('a thread that buffers its records and is killed', () => {
+  function kill({ timeNs }: Thread): Trace {
+    writeManifest(folder, { ...testManifest, ended: { atNs: timeNs, code: null, signal: 'SIGKILL' } });
+    const { manifest, threads } = readRecordedRun(folder);
+    return replay(manifest, threads);
+  }
+
+  // The second number fills several frames.
+  it.each([1, 5000])('has lost none of %d calls that it made while buffering was suspended', (calls) => {
+    const thread = new Thread(noLimits);
+    thread.work(3, 1000);
+    thread.segments.suspendBuffering();
+    thread.work(calls, 1000);
+    const { header, tasks } = kill(thread);
+    expect([header.gaps, header.lostAtMost, tasks.count]).toEqual([[], 0, 1 + 3 + calls]);
+  });
+
+  it('may have lost its buffer after it has resumed buffering', () => {
+    const thread = new Thread(noLimits);
+    thread.segments.suspendBuffering();
+    thread.segments.resumeBuffering();
+    thread.work(3, 1000);
+    const { header, tasks } = kill(thread);
+    expect([header.lostAtMost, tasks.count]).toEqual([65_536, 1]);
+  });
+});

@@ -143,7 +143,10 @@ function describeStall(thread: Thread, { name, file, line, startNs }: EndlessSta
     count: 1,
     evidence: [{ kind: 'event', index: eventAt(thread, thread.eventCount) }],
     message: file === '' ? silentMessage(header, duration) : endlessMessage(header, subject, duration),
-    suggestion: file === '' ? silentSuggestion : translatableText('Check that this code can end. Timers and I/O do not run between ticks or awaits of settled promises.'),
+    suggestion:
+      file === ''
+        ? silentSuggestion
+        : translatableText('Check that this code can end. Timers and I/O do not run between ticks or awaits of settled promises.'),
     related: [],
   };
 }

@@ -1,0 +1,93 @@
+// An installation without the native addon: what it says about a stopped program is true, and test runs lose nothing.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { beforeAll, expect, it } from 'vitest';
+import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
+import { testsOf } from '../../src/analysis/tests.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
+import { translateText } from '../../src/text/translate.ts';
+import { env } from '../support/runners/checkRunner.ts';
+import { byEffort, onlyThorough } from '../support/thorough.ts';
+import { makeFolder, root, run } from './support/runs.ts';
+
+const installation = makeFolder();
+const commandLine = join(installation, 'dist/cli.cjs');
+
+beforeAll(() => {
+  cpSync(join(root, 'package.json'), join(installation, 'package.json'));
+  for (const name of readdirSync(join(root, 'dist')).filter((each) => each.endsWith('.cjs')))
+    cpSync(join(root, 'dist', name), join(installation, 'dist', name), { preserveTimestamps: true });
+});
+
+/** The timer is open long enough to be blamed. `stop` has the program killed from outside a second later. */
+const start = `import { writeSync } from 'node:fs';
+  const pause = (ms) => new Promise((resume) => setTimeout(resume, ms));
+  const stop = () => writeSync(1, String(process.pid));\n`;
+
+async function recordUntilKilled(source: string, level: string): Promise<Trace> {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'app.mjs'), start + source);
+  const args = [commandLine, 'run', '--quiet', '--level', level, '--out', 'a.ctrace', 'app.mjs'];
+  const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
+  const [pid] = await once(child.stdout, 'data');
+  await setTimeout(1000);
+  process.kill(Number(pid), 'SIGKILL');
+  await once(child, 'close');
+  return loadTrace(join(cwd, 'a.ctrace')).trace;
+}
+
+const messagesOf = (trace: Trace): readonly string[] => collectFindings(trace).map(({ message }) => translateText(message));
+
+const loops = [
+  ['after an await', 'async function main() { await pause(200); stop(); for (;;); } await main();'],
+  ...onlyThorough(
+    ['in a timer', 'setTimeout(() => {}, 1e6); setTimeout(() => { stop(); for (;;); }, 200);'],
+    ['at the top level', 'setInterval(() => {}, 100); stop(); for (;;);'],
+    ['of awaits', 'async function main() { await pause(200); stop(); for (;;) { await 0; for (let i = 0; i < 1e5; i++); } } await main();'],
+  ),
+];
+const levels = byEffort(['full'], ['full', 'watch']);
+
+it.each(levels.flatMap((level) => loops.map(([name, source]) => ({ name, source, level }))))(
+  'an endless loop $name is reported without a line, and not as a wait, at level $level',
+  async ({ name, source, level }) => {
+    const trace = await recordUntilKilled(source, level);
+    expect(messagesOf(trace)).toEqual([expect.stringMatching(/^The event loop had not run for .* when the process was stopped\.$/)]);
+    // That loop has records, so its path goes on.
+    if (name !== 'of awaits')
+      expect(Math.max(0, ...Array.from(criticalPath(trace), ({ endNs }) => endNs))).toBeLessThan(trace.header.durationNs - 500e6);
+  },
+);
+
+it.each(onlyThorough('full'))('a loop in a worker is not blamed on its timer, at level %s', async (level) => {
+  const trace = await recordUntilKilled(
+    `import { isMainThread, Worker } from 'node:worker_threads';
+    async function work() { await pause(600); stop(); for (;;); }
+    if (isMainThread) new Worker(import.meta.filename); else await work();`,
+    level,
+  );
+  expect(messagesOf(trace)).toEqual([expect.stringContaining('kept open by a worker')]);
+  expect(trace.header.gaps).toEqual([expect.stringMatching(/^Thread 1 .* may have been blocked/)]);
+});
+
+it.each(onlyThorough('full'))('a program that waits has lost nothing, and its timer is reported, at level %s', async (level) => {
+  const trace = await recordUntilKilled('async function main() { stop(); await pause(1e6); } await main();', level);
+  expect([messagesOf(trace), trace.header.gaps]).toEqual([[expect.stringContaining('kept open by a timeout')], []]);
+});
+
+it.each(['forks', ...onlyThorough('threads')])('a run of Vitest in the pool %s loses nothing', async (pool) => {
+  const cwd = makeFolder();
+  symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'), 'junction');
+  writeFileSync(join(cwd, 'a.test.mjs'), "import { test } from 'vitest'; test('passes', async () => {});");
+  const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--no-cache', `--pool=${pool}`];
+  const { code } = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', 'a.ctrace', ...vitest], { cwd, env });
+  const { trace } = loadTrace(join(cwd, 'a.ctrace'));
+  expect([code, testsOf(trace).length, trace.header.gaps, trace.header.lostAtMost]).toEqual([0, 1, [], 0]);
+  expect(new Set(trace.threads.map(({ writeMode }) => writeMode))).toEqual(new Set(['buffered']));
+});

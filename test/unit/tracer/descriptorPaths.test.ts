@@ -1,0 +1,20 @@
+// Which path a descriptor refers to, with and without /proc.
+
+import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { descriptorPathsOn } from '../../../src/tracer/synchronization/descriptorPaths.ts';
+
+it.each([...new Set([process.platform, 'darwin' as const])])('the path of a descriptor is found among others as on %s', (platform) => {
+  const folder = mkdtempSync(join(tmpdir(), 'descriptors-'));
+  const [missing, other, own] = ['missing', 'other', 'own'].map((name) => join(folder, name));
+  writeFileSync(other, '');
+  const descriptor = openSync(own, 'w');
+  onTestFinished(() => {
+    closeSync(descriptor);
+    rmSync(folder, { recursive: true });
+  });
+  const findAmong = (...paths: string[]): unknown => descriptorPathsOn(platform).find(descriptor, new Map(paths.map((path) => [path, 0])));
+  expect([findAmong(missing, other, own), findAmong(missing, other)]).toEqual([own, undefined]);
+});
