@@ -1,12 +1,9 @@
 // Calls a tool for coding agents in a new process, so that it can be canceled, and a large trace can't block or crash the caller.
 
-import { withVariables } from './system/environment.ts';
-import { endCommandLine } from './system/processTree.ts';
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { describeSystemError } from './errors.ts';
-import { lifelineVariable } from './launch/lifeline.ts';
+import { startCommandLine } from './system/commandLineProcess.ts';
 
 export interface ToolLaunch {
   readonly node: string;
@@ -24,26 +21,17 @@ export interface ToolResult {
   readonly isError: boolean;
 }
 
-const lifelineDescriptor = 3;
 const maxErrorLength = 1000;
 
 /** Never rejects. A recorded program is stopped when `signal` aborts or this process ends. */
 export async function callTool(launch: ToolLaunch, name: string, input: unknown, signal: AbortSignal): Promise<ToolResult> {
   try {
     signal.throwIfAborted();
-    const child = spawn(launch.node, [launch.commandLine, 'tool', ...launch.options, name, JSON.stringify(input)], {
-      cwd: launch.cwd,
-      env: withVariables(process.env, { ...launch.environment, [lifelineVariable]: String(lifelineDescriptor) }),
-      stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
-      windowsHide: true,
-    });
-    const lifeline = child.stdio[lifelineDescriptor]!.on('error', () => undefined);
-    signal.addEventListener('abort', () => {
-      lifeline.destroy();
-      endCommandLine(child);
-    });
+    const args = [launch.commandLine, 'tool', ...launch.options, name, JSON.stringify(input)];
+    const { child, cut, end } = startCommandLine(launch.node, args, launch.cwd, launch.environment);
+    signal.addEventListener('abort', end);
     const [answer, error, [code, killedBy]] = await Promise.all([readText(child.stdout!), readText(child.stderr!), once(child, 'exit')]);
-    lifeline.destroy();
+    cut();
     if (code === 0) return { text: answer.trimEnd(), isError: false };
     return { text: error.trim().slice(-maxErrorLength) || `The tool ended with ${killedBy ?? code}.`, isError: true };
   } catch (error) {

@@ -8,8 +8,9 @@ import { observationTypes } from '../model/facts/observations.ts';
 import type { Site } from '../model/facts/sites.ts';
 import { siteFields } from '../model/facts/sites.ts';
 import { maskUrls } from '../model/texts/secrets.ts';
-import { type ActivityOutcome, activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../model/vocabulary.ts';
+import { activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../model/vocabulary.ts';
 import type { RecordWriter } from '../model/wire/recordWriter.ts';
+import type { Activity, ActivityResult } from './activity.ts';
 import type { Clock } from './clock.ts';
 import { requireStack } from './patching/stackOverflow.ts';
 import type { Mapping } from './recording/mapping.ts';
@@ -34,6 +35,10 @@ export class Recorder extends TaskRecorder {
   requestFlush: (isUrgent?: boolean) => void = () => {};
   /** Records the stall of the last turn of the event loop, which no further turn ends. */
   endLastTurn: () => void = () => {};
+  /** Called before records are buffered again, so that the file shows when that was. */
+  beforeBuffering: () => void = () => {};
+  /** Whether the thread expects to be killed at any moment. {@link resumeBuffering} then does nothing. */
+  expectsKill = false;
   /** Called before the last record. */
   beforeEnd: () => void = () => {};
   /**
@@ -242,6 +247,24 @@ export class Recorder extends TaskRecorder {
     this.#segments.flush();
   }
 
+  /**
+   * To be called before the thread waits. Without the addon, a reader can then tell a thread that was killed while it waited, and has
+   * lost nothing, from one whose code never returned to the event loop.
+   */
+  suspendBuffering(): void {
+    this.flush();
+    this.#segments.suspendBuffering();
+  }
+
+  /** To be called when the thread continues to work, after a reading of the clock. */
+  resumeBuffering(): void {
+    if (!this.#segments.isWritingThrough || this.expectsKill) return;
+    this.beforeBuffering();
+    this.recover();
+    this.#segments.resumeBuffering();
+    this.requestFlush();
+  }
+
   /** Writes the last record and closes the file. */
   end(exitCode: number): void {
     if (this.#hasEnded) return;
@@ -263,24 +286,6 @@ export class Recorder extends TaskRecorder {
     this.#flushedAt = this.clock.time;
     this.#segments.makeRoom(textBytes, this.clock.time);
   }
-}
-
-export interface Activity {
-  readonly id: number;
-  /** Code in {@link spanKinds}. */
-  readonly kind: number;
-  readonly name: string;
-}
-
-/** See `Records.activityEnd`. */
-export interface ActivityResult {
-  readonly outcome: ActivityOutcome;
-  readonly name?: string;
-  readonly detail?: string;
-  readonly status?: number;
-  readonly site?: number;
-  /** Of a distributed trace; empty if there is none. */
-  readonly traceId?: string;
 }
 
 function truncate(text: string): string {

@@ -22,7 +22,7 @@ import { Listeners } from './messages/listeners.ts';
 import type { SharedMemoryTracker } from './messages/messageRecorder.ts';
 import { MessageNames } from './messages/names/messageNames.ts';
 import { stdioFileIds } from './messages/pipeIdentity.ts';
-import { followIdentity } from './nodes/followIdentity.ts';
+import { followIdentity, readTitle } from './nodes/followIdentity.ts';
 import { installAnnotations } from './nodes/installAnnotations.ts';
 import { withObstacles } from './obstacles/obstacleProbe.ts';
 import { Obstacles } from './obstacles/obstacles.ts';
@@ -39,7 +39,7 @@ import { installUserChange } from './process/userChange.ts';
 import { installWorkerThreads } from './process/workerThreads.ts';
 import { Recorder } from './recorder.ts';
 import { startFlushTimer } from './recording/flushTimer.ts';
-import { loadMapping } from './recording/mapping.ts';
+import { loadAddon } from './recording/loadAddon.ts';
 import { WorkerSegment } from './recording/workerSegment.ts';
 import { Requests } from './requests/requests.ts';
 import { installStacks } from './stacks/installStacks.ts';
@@ -62,9 +62,9 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const contract = { ...launch.contract, externalPipes, isDebugged: launch.contract.isDebugged === true || isInspectorOpenAtStart() };
   const clock = new Clock(BigInt(contract.origin), contract.isDebugged ? nativeElapsedMs : undefined);
   const location = { folder: contract.folder, runId: contract.runId, pid: process.pid, startNs: clock.time, threadId };
-  const mapping = contract.writeMode === 'mapped' ? loadMapping(contract.preload) : undefined;
+  const { addon, failure } = contract.writeMode === 'mapped' ? loadAddon(contract.preload, contract.folder) : {};
   const shared = launch.segment === undefined ? undefined : new WorkerSegment(launch.segment);
-  const recorder = new Recorder(location, clock, contract.limits, mapping, shared);
+  const recorder = new Recorder(location, clock, contract.limits, addon, shared);
   recorder.copy = contract.copy;
   recorder.start(JSON.stringify(describeThread(launch, recorder)));
   const note = (text: string): void => recorder.note(text);
@@ -78,6 +78,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     }
   };
 
+  if (failure !== undefined) note(failure);
   guarded(() => applyIgnoredNodeOptions(note));
   const counters = attempt('counters', () => new LoopCounters(recorder, process.platform));
   let loading: Loading | undefined;
@@ -112,7 +113,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
           resources,
           promises,
           stallDetector,
-          addon: mapping,
+          addon,
           hasProgramHooks: () => isAttached || loading?.hasProgramHooks() === true,
         });
 
@@ -178,17 +179,20 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     }),
   );
   const stacks = attempt('stacks', () =>
-    installStacks({ contract, recorder, resources, stallDetector, loading, obstacles, watchdog: mapping }),
+    installStacks({ contract, recorder, resources, stallDetector, loading, obstacles, watchdog: addon }),
   );
   recorder.beforeEnd = () => {
     requests?.end();
     guarded(() => recordIdentity?.());
-    // At level `watch`, only this sample shows the work of the last callbacks.
-    if (recorder.journal !== undefined) guarded(() => counters?.sample());
+    // At level `watch`, only this sample shows the work of the last callbacks. Outside of Linux, nothing else shows their CPU time.
+    if (recorder.journal !== undefined || process.platform !== 'linux') guarded(() => counters?.sample());
   };
   syncBuiltinESMExports();
   // Flushed immediately, so that the trace contains the thread even if it is killed soon.
-  recorder.flush();
+  recorder.suspendBuffering();
+  // Both changes are recorded, from which readers know that this thread reports its waits.
+  recorder.resumeBuffering();
+  recorder.beforeBuffering = () => guarded(() => counters?.sampleAtLastReading());
   // Installed last: these hooks attribute everything that happens afterwards to the program.
   attempt('callbacks', () => (levels === undefined ? resources.enable(isAttached) : levels.update()));
   attempt('async hooks', () => loading?.watchHooks(createHookEnabler(recorder, resources)));
@@ -244,7 +248,7 @@ function describeThread(launch: Launch, { clock, bufferBytes }: Recorder): Threa
     parentPid: process.ppid,
     threadId,
     parentThreadId: launch.parentThreadId,
-    name: launch.workerName ?? basename(maskText(process.argv[1] ?? process.title)),
+    name: launch.workerName ?? basename(maskText(process.argv[1] ?? String(readTitle() ?? 'node'))),
     nodeVersion: process.versions.node,
     v8Version: process.versions.v8,
     uvVersion: process.versions.uv,

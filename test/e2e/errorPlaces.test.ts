@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+
 import { dirname, join, relative } from 'node:path';
 import { buildSync } from 'esbuild';
 import { describe, expect, it } from 'vitest';
@@ -12,7 +12,7 @@ import { nodes } from '../support/nodes.ts';
 import { record } from './support/record.ts';
 import { makeFolder } from './support/runs.ts';
 
-const tsx = createRequire(import.meta.url).resolve('tsx');
+const tsx = import.meta.resolve('tsx');
 
 /** A helper without async code, which the tracer does not change. `enum` must be compiled, which moves the lines after it. */
 const helper = `enum Mode {

@@ -1,6 +1,6 @@
 // A hang is explained while it lasts, and a program that is idle or making progress is not accused.
 
-import { spawn } from 'node:child_process';
+import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,14 +22,18 @@ const patiently = { timeout: 90_000, interval: 400 };
 
 function start(program: string) {
   const cwd = makeFolder();
-  const child = spawn(process.execPath, [commandLine, 'run', '--quiet', '--out', 'run.ctrace', program], { cwd, stdio: 'ignore' });
+  const { child, cut } = startCommandLine(process.execPath, [commandLine, 'run', '--quiet', '--out', 'run.ctrace', program], cwd, {});
+  for (const stream of [child.stdout, child.stderr]) stream!.resume();
   const closed = once(child, 'close');
-  onTestFinished(async () => void (child.kill() && (await closed)));
+  onTestFinished(async () => {
+ cut();
+ await closed;
+});
   const folder = join(cwd, 'run');
   const report = (): CheckReport => createCheckReport(replayRun(folder, readRunUntilNow(folder)), null);
   const stop = async (): Promise<OpenTrace> => {
-    child.kill();
-    await closed;
+    cut();
+ await closed;
     return new OpenTrace(loadTrace(join(cwd, 'run.ctrace')).trace, { numbering: '', isPartial: false, damage: null });
   };
   return { child, cwd, closed, folder, report, stop };

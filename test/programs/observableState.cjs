@@ -90,7 +90,7 @@ const examples = {
   asyncPromise: (async () => {})(),
   asyncFunction: async () => {},
   error: new Error('example'),
-  child: spawn('true'),
+  child: spawn('whoami'),
   udp: createSocket('udp4').unref(),
   storage: new AsyncLocalStorage(),
   resource: new AsyncResource('example'),

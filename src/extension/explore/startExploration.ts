@@ -1,11 +1,9 @@
 // Explores a test or program with the user's settings, with a notification that shows the progress and can cancel it.
 
-import { withVariables } from '../../host/system/environment.ts';
-import { spawn } from 'node:child_process';
+import { startCommandLine } from '../../host/system/commandLineProcess.ts';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import * as vscode from 'vscode';
-import { lifelineVariable } from '../../host/launch/lifeline.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
@@ -63,7 +61,6 @@ interface Launch {
   readonly onProgress: (progress: ExplorationProgress) => void;
 }
 
-const lifelineDescriptor = 3;
 const maxErrorLength = 1000;
 
 /**
@@ -71,14 +68,9 @@ const maxErrorLength = 1000;
  * @throws Error with the message of the command line if it prints no report
  */
 async function runExplore(options: ExploreOptions, { commandLine, out, signal, onProgress }: Launch): Promise<ExplorationReport> {
-  const child = spawn(options.node, [commandLine, 'explore', '--json', '--progress', '--out', out, ...argumentsOf(options)], {
-    cwd: options.program.cwd,
-    env: withVariables(process.env, { ...options.environment, [lifelineVariable]: String(lifelineDescriptor) }),
-    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
-    windowsHide: true,
-  });
-  const lifeline = child.stdio[lifelineDescriptor]!.on('error', () => undefined);
-  signal.addEventListener('abort', () => lifeline.destroy());
+  const args = [commandLine, 'explore', '--json', '--progress', '--out', out, ...argumentsOf(options)];
+  const { child, cut } = startCommandLine(options.node, args, options.program.cwd, options.environment);
+  signal.addEventListener('abort', cut);
   let error = '';
   createInterface(child.stderr!).on('line', (line) => {
     const progress = parse<ExplorationProgress>(line);

@@ -5,9 +5,6 @@ import { win32 } from 'node:path';
 import { valueOrNull } from '../valueOrNull.ts';
 import { descendantsOf, signalProcess } from './processes.ts';
 
-/** A process that watches its lifeline has ended its runs and written their traces by then. */
-const lifelineGraceMs = 10_000;
-
 /** On Windows, the processes can't react, and those whose parent has ended are not found. `child` must have a group of its own. */
 export async function endTree(child: ChildProcess, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
   const { pid } = child;
@@ -26,8 +23,3 @@ export async function terminateTree(pid: number): Promise<void> {
   await new Promise((done) => execFile(taskkill, ['/T', '/F', '/PID', String(pid)], { windowsHide: true }, done));
 }
 
-/** Ends a command line whose lifeline was just closed. On Windows, it could not clean up after a signal, so it gets time first. */
-export function endCommandLine(child: ChildProcess): void {
-  if (process.platform === 'win32') setTimeout(() => child.kill(), lifelineGraceMs).unref();
-  else child.kill();
-}

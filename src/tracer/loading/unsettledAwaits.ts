@@ -118,7 +118,8 @@ export class UnsettledAwaits {
     const texts = unsettled.map((one) => formatWarning(one, this.#files));
     // If one warning can't be formatted, Node prints all of them.
     if (texts.length === 0 || texts.includes(undefined)) return;
-    writeSync(2, texts.join(''));
+    // Node.js prints this through the C library, which ends lines in the way of the platform.
+    writeSync(2, texts.join('').replaceAll('\n', process.platform === 'win32' ? '\r\n' : '\n'));
     process.exitCode = unsettledExitCode;
   }
 }

@@ -39,7 +39,7 @@ export function followIdentity(recorder: Recorder, recordsTitle: boolean): () =>
     recorder.observe('listening', 0, { address, isAssigned });
   });
 
-  const initialTitle = process.title;
+  const initialTitle = readTitle();
   let title: unknown = initialTitle;
   let { checkpoints } = recorder;
   return () => {
@@ -47,8 +47,13 @@ export function followIdentity(recorder: Recorder, recordsTitle: boolean): () =>
     ({ checkpoints } = recorder);
     for (let at = 0; isRepeated && at < addresses.length; at++) recorder.observe('listening', 0, addresses[at]!);
     const before = isRepeated ? initialTitle : title;
-    if (recordsTitle && isMainThread) title = dataProperty(process, 'title');
+    if (recordsTitle && isMainThread) title = readTitle();
     if (title !== before && typeof title === 'string' && title.length <= maxTitleLength)
       recorder.observe('processTitle', 0, { title: maskText(title) });
   };
+}
+
+/** On Windows, this is the title of the console, and libuv up to 1.51 aborts the process if that is empty. */
+export function readTitle(): unknown {
+  return process.platform === 'win32' ? undefined : dataProperty(process, 'title');
 }

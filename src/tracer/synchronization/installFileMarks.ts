@@ -1,7 +1,8 @@
 // Records reads and writes of files, in Node's internal `fs` binding that all APIs for files use, and the changes that watchers report.
 
+import { absolutePath } from './absolutePath.ts';
 import { accessSync, constants, existsSync } from 'node:fs';
-import { resolve, sep } from 'node:path';
+import { sep } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
 import { bindingWithoutWarning } from '../patching/bindingWithoutWarning.ts';
@@ -107,7 +108,7 @@ function isInRecording(path: string, runFolder: string): boolean {
   let file = path;
   // Throws if the current folder was deleted.
   guarded(() => {
-    file = resolve(path);
+    file = absolutePath(path);
   });
   return (file + sep).startsWith(runFolder + sep) || file.includes(sep + tracesFolderName + sep);
 }

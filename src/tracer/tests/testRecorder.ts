@@ -3,11 +3,12 @@
 import { maskUrls } from '../../model/texts/secrets.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
+import type { Activity, ActivityResult } from '../activity.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import { ErrorSites } from '../marks/failureMarks.ts';
 import { util } from '../patching/nodeUtil.ts';
 import { guarded } from '../patching/patchMethod.ts';
-import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
+import type { Recorder } from '../recorder.ts';
 
 const maxMessageLength = 200;
 
@@ -31,6 +32,12 @@ export class TestRecorder {
     if (this.#running.has(test)) return;
     this.#running.set(test, this.#recorder.startActivity('test', maskUrls(titles.join(' › '))));
     this.#recorder.flush();
+  }
+
+  /** Whether the worker has no more tests to run. Its runner may then kill it as soon as it has answered. */
+  setFinished(isFinished: boolean): void {
+    this.#recorder.expectsKill = isFinished;
+    if (isFinished) this.#recorder.suspendBuffering();
   }
 
   /** Does nothing unless the test is running. */

@@ -116,8 +116,8 @@ it.each(['2025-11-25', '2026-07-28'])('reports the progress of a long call, in t
     { name: 'test', version: '1' },
     revision === '2026-07-28' ? { versionNegotiation: { mode: { pin: revision } } } : {},
   );
-  onTestFinished(() => client.close());
   const cwd = makeFolder({ 'app.mjs': hanging });
+  onTestFinished(() => client.close());
   await client.connect(new StdioClientTransport({ command: process.execPath, args: [commandLine, 'mcp'], cwd }), { timeout });
   expect(client.getNegotiatedProtocolVersion()).toBe(revision);
   const controller = new AbortController();

@@ -19,7 +19,7 @@ const holdsSecrets = `
   import http from 'node:http';
   import { BroadcastChannel, Worker } from 'node:worker_threads';
   if (process.argv[2] === 'child') process.exit();
-  await once(spawn('true', ['--password=secretA', '--api-key', 'secretB', 'mysql://ada:secretC@db/x', 'plainA']), 'exit');
+  await once(spawn('whoami', ['--password=secretA', '--api-key', 'secretB', 'mysql://ada:secretC@db/x', 'plainA']), 'exit');
   execFileSync('sh', ['-c', 'API_TOKEN=secretD true --secret "secretE secretF" plainB']);
   await once(fork(process.argv[1], ['child', '--token', 'secretG', 'plainC']), 'exit');
   await once(new Worker('0', { eval: true, name: 'plainD --token secretH', argv: ['plainE'] }), 'exit');

@@ -189,7 +189,7 @@ describe('run, when recording fails', () => {
     const folder = makeFolder({ 'app.mjs': 'import { mkdirSync } from "node:fs"; mkdirSync("a.ctrace"); process.exitCode = 6' });
     const { stdout, stderr, code } = await runCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
     expect([stdout, code]).toEqual(['', 6]);
-    expect(stderr).toMatch(/^trace-concurrency: .*\/a\.ctrace: cannot be written: .* \(E\w+\); the recorded data is in .*\/a\n$/);
+    expect(stderr).toMatch(/^trace-concurrency: .*[\\/]a\.ctrace: cannot be written: .* \(E\w+\); the recorded data is in .*[\\/]a\n$/);
     expect((await runCli(folder, 'info', 'a')).stdout).toContain('Exit code 6');
     expect(readdirSync(folder).sort()).toEqual(['a', 'a.ctrace', 'app.mjs']);
   });

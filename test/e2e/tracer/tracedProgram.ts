@@ -104,7 +104,7 @@ async function run(node: string, source: string, options: TracedOptions, sharedP
         ...options.contract,
       };
       environment[launchVariable] = JSON.stringify(contract);
-      environment.NODE_OPTIONS = `${environment.NODE_OPTIONS ?? ''} --require="${preloadFile}"`.trim();
+      environment.NODE_OPTIONS = `${environment.NODE_OPTIONS ?? ''} --require=${JSON.stringify(preloadFile)}`.trim();
     }
     const result = await runToEnd(node, [program, ...(options.args ?? [])], environment, folder);
     return { ...result, segments: readSegments(folder) };

@@ -82,7 +82,7 @@ async function doNothing() {
   fs.writeFileSync(at('module.cjs'), 'module.exports = 1;');
   did('fs.write', 'module.cjs');
   createRequire(import.meta.url)(at('module.cjs'));
-  await import(at('module.cjs'));
+  await import((await import('node:url')).pathToFileURL(at('module.cjs')));
   fs.writeFileSync(at('package.json'), '{}');
   did('fs.write', 'package.json');
   fs.readFileSync(at('package.json'));

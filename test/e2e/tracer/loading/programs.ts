@@ -1,7 +1,7 @@
 // Runs small programs with and without the module loader of the tracer.
 
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync,  writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { buildSync } from 'esbuild';
@@ -26,7 +26,7 @@ export function buildBundles(): Bundles {
     target: 'node22.18',
     minify: true,
   });
-  for (const name of ['transform.cjs', 'resolve.cjs', 'compile.cjs']) symlinkSync(join(root, 'dist', name), join(folder, name));
+  for (const name of ['transform.cjs', 'resolve.cjs', 'compile.cjs']) copyFileSync(join(root, 'dist', name), join(folder, name));
   return { folder, preload: join(folder, 'preload.cjs'), remove: () => rmSync(folder, { recursive: true }) };
 }
 

@@ -1,0 +1,43 @@
+// Starts our command line as a child that cleans up when this process ends or asks it to.
+
+import { type ChildProcess, spawn } from 'node:child_process';
+import { lifelineVariable } from '../launch/lifeline.ts';
+import { withVariables } from './environment.ts';
+
+const lifelineDescriptor = 3;
+/** The command line has ended its runs and written their traces by then. */
+const cleanupMs = 10_000;
+
+export interface CommandLineProcess {
+  /** Its output is piped. */
+  readonly child: ChildProcess;
+  /** Closes the lifeline, which ends its runs. */
+  cut(): void;
+  /** Also ends a subcommand that does not watch the lifeline. */
+  end(): void;
+}
+
+/** @param variables - in addition to those of this process */
+export function startCommandLine(node: string, args: readonly string[], cwd: string, variables: NodeJS.ProcessEnv): CommandLineProcess {
+  const isWindows = process.platform === 'win32';
+  const child = spawn(node, args, {
+    cwd,
+    env: withVariables(process.env, { ...variables, [lifelineVariable]: String(lifelineDescriptor) }),
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+    // Otherwise Windows kills it together with this process, before it has written its trace.
+    detached: isWindows,
+    windowsHide: true,
+  });
+  const lifeline = child.stdio[lifelineDescriptor]!.on('error', () => undefined);
+  const cut = (): void => void lifeline.destroy();
+  return {
+    child,
+    cut,
+    end() {
+      cut();
+      // On Windows, it can't handle the signal.
+      if (isWindows) setTimeout(() => child.kill(), cleanupMs).unref();
+      else child.kill();
+    },
+  };
+}
