@@ -1,7 +1,7 @@
 // The scheduler's preload: takes over the event loop of a thread when its user code starts.
 
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { isInternalThread, isMainThread, threadId } from 'node:worker_threads';
 import { contractFileName, type SchedulerContract, schedulerVariable, unsupportedFileName } from '../model/schedule/contract.ts';
 import { isInPackage } from '../model/userCode.ts';
@@ -11,7 +11,7 @@ import { isEntryToUserCode, Project } from './project.ts';
 import { Scripts } from './scripts.ts';
 import { takeParent } from './sources/otherThreads.ts';
 import { startScheduling, type Thread } from './startScheduling.ts';
-import { openThreadLog } from './threadLog.ts';
+import { openThreadLog, threadName } from './threadLog.ts';
 
 const folder = process.env[schedulerVariable];
 // A process can outlive its run.
@@ -26,7 +26,9 @@ function prepare(folder: string): void {
   let isStarted = false;
   const start = (entry: string): void => {
     isStarted = true;
-    const identity = [parent?.origin, project.withoutRoot(entry), parent === undefined && !isInTool ? threadId : ''].join(' ');
+    const native = [parent?.origin, project.withoutRoot(entry), parent === undefined && !isInTool ? threadId : ''].join(' ');
+    // A schedule is the same on all platforms, except those that an earlier release has stored on Windows, which name a thread by backslashes.
+    const identity = threadName(native, 1) in contract.plan.delays ? native : native.replaceAll(sep, '/');
     startScheduling(thread, openThreadLog(internals, folder, identity), isInTool);
   };
   const onScript = (path: string): void => {

@@ -18,12 +18,16 @@ export interface ThreadLog {
   write(line: LogLine): void;
 }
 
+export function threadName(identity: string, ordinal: number): string {
+  return `${hashText(identity).toString(36)}-${ordinal}`;
+}
+
 /** @param identity - what distinguishes this thread from the others of the run. @throws the Node.js system error */
 export function openThreadLog({ binding }: Internals, folder: string, identity: string): ThreadLog {
   const files = binding('fs') as unknown as NativeFiles;
   const writeString = files.writeString.bind(files);
   for (let ordinal = 1; ; ordinal++) {
-    const name = `${hashText(identity).toString(36)}-${ordinal}`;
+    const name = threadName(identity, ordinal);
     try {
       const descriptor = files.open(join(folder, name + logExtension), constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL, 0o600);
       return { name, write: (line) => writeString(descriptor, `${stringify(line)}\n`, null, 'utf8', undefined, {}) };

@@ -37,7 +37,9 @@ export class TraceTexts {
   }
 
   /** Returns the source of the first site; the others follow. Threads that loaded the same version of a file share its sources. */
-  addFile(path: string, sites: readonly Site[]): number {
+  addFile(recordedPath: string, sites: readonly Site[]): number {
+    // Vite writes the paths of Windows with forward slashes.
+    const path = /^[A-Z]:\//i.test(recordedPath) ? recordedPath.replaceAll('/', '\\') : recordedPath;
     const key = JSON.stringify([path, sites]);
     const known = this.#files.get(key);
     if (known !== undefined) return known;
