@@ -1,13 +1,16 @@
-// Creates a project from a template: completely or not at all, and without overwriting anything.
+// Creates a project from a template: without overwriting anything. After an error, it removes what it has created.
 
-import { mkdtempSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { closeSync, existsSync, openSync, readdirSync, rmdirSync, unlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { describeSystemError, HostError } from '../host/errors.ts';
 import { createFolders } from '../host/files/createFolders.ts';
 import type { Template } from './catalog.ts';
 
 /** Longest path that every Windows program can open. */
 const maxWindowsPath = 259;
+
+/** Each function removes a file or folder that was created. */
+type Undo = (() => void)[];
 
 /**
  * Creates `folder`, which must not exist or be empty. `name` becomes the package name.
@@ -17,17 +20,14 @@ const maxWindowsPath = 259;
 export function createProject(template: Template, folder: string, name: string): string {
   const target = resolve(folder);
   checkTarget(target, template);
-  const parent = dirname(target);
-  let draft: string | undefined;
+  // The files are written in place: Windows can't replace a current folder, or rename one in which a virus scanner is reading.
+  const undo: Undo = [];
   try {
-    createFolders(parent);
-    draft = mkdtempSync(join(parent, `.${basename(target)}-`));
-    writeFiles(template, draft, name);
-    removeEmptyFolder(target);
-    renameSync(draft, target);
+    createFolder(target, undo);
+    for (const file of template.files) writeFile(target, file, name, undo);
     return target;
   } catch (error) {
-    if (draft !== undefined) rmSync(draft, { recursive: true, force: true });
+    removeCreated(undo);
     if (error instanceof HostError) throw error;
     throw new HostError('OUTPUT_UNWRITABLE', `${target}: cannot be created: ${describeSystemError(error)}`, { cause: error });
   }
@@ -53,21 +53,31 @@ function listFolder(folder: string): readonly string[] {
   }
 }
 
-/** `rename` replaces an empty folder on POSIX systems, but not on Windows. */
-function removeEmptyFolder(folder: string): void {
+function createFolder(folder: string, undo: Undo): void {
+  if (!existsSync(folder) && dirname(folder) !== folder) createFolder(dirname(folder), undo);
+  if (createFolders(folder)) undo.push(() => rmdirSync(folder));
+}
+
+function writeFile(target: string, { path, content, binary }: Template['files'][number], name: string, undo: Undo): void {
+  const file = join(target, path);
+  if (relative(target, file).split(sep)[0] === '..') throw new HostError('OUTPUT_UNWRITABLE', `${path}: expected a path in the project`);
+  createFolder(dirname(file), undo);
+  const descriptor = openSync(file, 'wx');
+  undo.push(() => unlinkSync(file));
   try {
-    rmdirSync(folder);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    writeFileSync(descriptor, binary ? Buffer.from(content, 'base64') : rename(content, path, name));
+  } finally {
+    closeSync(descriptor);
   }
 }
 
-function writeFiles(template: Template, draft: string, name: string): void {
-  for (const { path, content, binary } of template.files) {
-    const file = join(draft, path);
-    if (relative(draft, file).split(sep)[0] === '..') throw new HostError('OUTPUT_UNWRITABLE', `${path}: expected a path in the project`);
-    createFolders(dirname(file));
-    writeFileSync(file, binary ? Buffer.from(content, 'base64') : path.startsWith('package') ? rename(content, path, name) : content);
+function removeCreated(undo: Undo): void {
+  for (const remove of undo.reverse()) {
+    try {
+      remove();
+    } catch {
+      // Another program uses it, or has put something into it. The first error is the one to report.
+    }
   }
 }
 

@@ -1,6 +1,6 @@
 // Creation of projects from templates: complete or not at all, and never over existing files.
 
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -34,10 +34,12 @@ describe('createProject', () => {
     expect([...readFileSync(join(project, 'timeline.png'))]).toEqual([137, 80, 0, 255]);
   });
 
-  it('uses an existing empty folder', () => {
-    const parent = makeParent();
-    mkdirSync(join(parent, 'app'));
-    expect(existsSync(join(createProject(template, join(parent, 'app'), 'app'), 'src/main.ts'))).toBe(true);
+  it('keeps an existing empty folder, which can be the current folder of a shell', () => {
+    const folder = join(makeParent(), 'my ápp');
+    mkdirSync(folder);
+    const { ino } = statSync(folder, { bigint: true });
+    expect(existsSync(join(createProject(template, folder, 'app'), 'src/main.ts'))).toBe(true);
+    expect(statSync(folder, { bigint: true }).ino).toBe(ino);
   });
 
   it('rejects a folder that contains files, and changes nothing', () => {
@@ -50,8 +52,10 @@ describe('createProject', () => {
   it('leaves nothing behind if a file cannot be written', () => {
     const parent = makeParent();
     const impossible = { ...template, files: [...template.files, file('src/main.ts/inside.ts', '')] };
-    expect(() => createProject(impossible, join(parent, 'app'), 'app')).toThrow(/cannot be created: .*\((?:EEXIST|ENOTDIR)\)$/);
-    expect(readdirSync(parent)).toEqual([]);
+    for (const folder of [join(parent, 'new/app'), parent]) {
+      expect(() => createProject(impossible, folder, 'app')).toThrow(/cannot be created: .*\((?:EEXIST|ENOTDIR)\)$/);
+      expect(readdirSync(parent)).toEqual([]);
+    }
   });
 
   it('rejects a template with a path outside the project', () => {
