@@ -10,8 +10,10 @@ import { nodeOf, trace } from '../src/annotations.ts';
 import type { ServerId } from '../src/core/messages.ts';
 import type { Observation, Observe } from '../src/observation.ts';
 import { findFreeAddresses } from '../test/support/freeAddresses.ts';
-import type { DiskState, Faults, Link, Report, ServerSettings } from './server.ts';
+import type { DiskState, Faults, Link, Order, Report, ServerSettings } from './server.ts';
 
+/** Windows can only kill a process. So there, a message asks a server to stop or to pause. */
+const hasSignals = process.platform !== 'win32';
 const perfect: Link = { lossRate: 0, delayMs: 0 };
 export const cut: Link = { lossRate: 1, delayMs: 0 };
 
@@ -33,6 +35,7 @@ export class Cluster {
   readonly #observe: Observe;
   readonly #reports = new EventEmitter();
   readonly #processes = new Map<ServerId, ChildProcess>();
+  readonly #paused = new WeakSet<ChildProcess>();
   readonly #ending = new Map<ServerId, Promise<unknown>>();
   readonly #links = new Map<string, Link>();
   readonly #disks = new Map<ServerId, DiskState>();
@@ -60,7 +63,11 @@ export class Cluster {
     if (this.isUp(id)) return;
     const [http, folder] = [this.addresses[id]!, join(this.#folder, id)];
     const settings: ServerSettings = { id, members: this.#members, http, folder, faults: this.#faultsOf(id) };
-    const server = fork(`${import.meta.dirname}/server.ts`, [JSON.stringify(settings)]);
+    const server = fork(`${import.meta.dirname}/server.ts`, [JSON.stringify(settings)], {
+      stdio: [hasSignals ? 'inherit' : 'pipe', 'inherit', 'inherit', 'ipc'],
+    });
+    // The process may end before it continues.
+    server.stdin?.on('error', () => {});
     // Faults wait for their confirmation while a server is paused.
     server.setMaxListeners(Number.POSITIVE_INFINITY);
     this.#processes.set(id, server);
@@ -71,26 +78,33 @@ export class Cluster {
     });
     server.once('exit', () => this.#processes.delete(id));
     await received(server, 'started');
-    if (server.exitCode !== null) throw new Error(`Server ${id} did not start.`);
+    if (server.exitCode) throw new Error(`Server ${id} did not start.`);
   }
 
   /** What the server has not saved is lost, as in a power cut. */
   kill(id: ServerId): Promise<void> {
-    return this.#end(id, 'SIGKILL');
+    return this.#end(id, (server) => server.kill('SIGKILL'));
   }
 
   /** If the server is the leader, it hands over first. */
   stop(id: ServerId): Promise<void> {
-    return this.#end(id, 'SIGTERM');
+    return this.#end(id, (server) => (hasSignals ? server.kill('SIGTERM') : send(server, 'shutdown')));
   }
 
-  /** The process stops working and answering, but does not notice it. Not on Windows. */
+  /** The process stops working and answering, but does not notice it. */
   pause(id: ServerId): void {
-    this.#processes.get(id)?.kill('SIGSTOP');
+    const server = this.#processes.get(id);
+    if (server === undefined || this.#paused.has(server)) return;
+    this.#paused.add(server);
+    if (hasSignals) server.kill('SIGSTOP');
+    else send(server, 'pause');
   }
 
   resume(id: ServerId): void {
-    this.#processes.get(id)?.kill('SIGCONT');
+    const server = this.#processes.get(id);
+    if (server === undefined || !this.#paused.delete(server)) return;
+    if (hasSignals) server.kill('SIGCONT');
+    else server.stdin!.write('\n');
   }
 
   /** Changes the connection between two servers in one direction. */
@@ -137,14 +151,14 @@ export class Cluster {
     await rm(this.#folder, { recursive: true });
   }
 
-  async #end(id: ServerId, signal: NodeJS.Signals): Promise<void> {
+  async #end(id: ServerId, end: (server: ChildProcess) => void): Promise<void> {
     const server = this.#processes.get(id);
     if (server === undefined) return;
     const ended = once(server, 'exit');
     this.#ending.set(id, ended);
-    server.kill(signal);
+    end(server);
     // A paused process ends when it continues.
-    server.kill('SIGCONT');
+    this.resume(id);
     await ended;
   }
 
@@ -162,10 +176,14 @@ export class Cluster {
   async #sendFaults(id: ServerId): Promise<void> {
     const server = this.#processes.get(id);
     if (!server?.connected) return;
-    // The process may be about to end.
-    server.send(this.#faultsOf(id), () => {});
+    send(server, this.#faultsOf(id));
     await received(server, 'changed');
   }
+}
+
+function send(server: ChildProcess, order: Order): void {
+  // The process may be about to end.
+  server.send(order, () => {});
 }
 
 /** Also resolves if the process ends. */

@@ -63,10 +63,11 @@ const help = Object.values(commands)
   .join('\n');
 console.log(help);
 const terminal = createInterface({ input: process.stdin, output: process.stdout });
-terminal.prompt();
+let isOpen = true;
+terminal.once('close', () => (isOpen = false)).prompt();
 for await (const line of terminal) {
   await execute(line);
-  terminal.prompt();
+  if (isOpen) terminal.prompt();
 }
 client.close();
 await cluster.close();

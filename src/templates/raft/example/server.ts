@@ -1,5 +1,6 @@
 // The process of one server of the example. It runs the real server, but the cluster can break its disk and its network.
 
+import { readSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nameOf, nodeOf, publishDropped, trace } from '../src/annotations.ts';
 import type { ServerId } from '../src/core/messages.ts';
@@ -34,6 +35,9 @@ export interface Faults {
 
 export type DiskState = 'good' | 'slow' | 'full';
 
+/** What the cluster sends to the process. */
+export type Order = Faults | 'pause' | 'shutdown';
+
 /** What the process reports to the cluster. */
 export type Report = 'started' | 'changed' | readonly Observation[];
 
@@ -54,8 +58,11 @@ function report(message: Report): void {
   process.send!(message);
 }
 
-process.on('message', (changed: Faults) => {
-  faults = changed;
+process.on('message', (order: Order) => {
+  if (order === 'shutdown') return void handOverAndEnd();
+  // This blocks the thread until the cluster writes a byte.
+  if (order === 'pause') return void readSync(0, Buffer.alloc(1));
+  faults = order;
   limitSpace();
   report('changed');
 });
@@ -109,7 +116,9 @@ server = await startServer({ id, folder, members, send, disk, observe });
 await serveHttp(server, http);
 report('started');
 
-process.once('SIGTERM', async function handOverAndEnd() {
-  await server.stop();
+process.once('SIGTERM', handOverAndEnd);
+
+async function handOverAndEnd(): Promise<void> {
+  await server?.stop();
   process.exit();
-});
+}

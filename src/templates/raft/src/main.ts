@@ -35,8 +35,12 @@ server = await startServer({ id, folder, members, send: peers.send, observe });
 const stopHttp = await serveHttp(server, http);
 console.log(`Server ${id} answers clients at http://${http}`);
 
-process.once('SIGTERM', async function handOverAndEnd() {
-  await server.stop();
+async function handOverAndEnd(): Promise<void> {
+  await server!.stop();
   stopHttp();
   process.exit();
-});
+}
+
+// Windows has no SIGTERM. There, use Ctrl+C, or let the parent process send the message "shutdown".
+process.once('SIGTERM', handOverAndEnd).once('SIGINT', handOverAndEnd);
+process.on('message', (message) => message === 'shutdown' && handOverAndEnd());

@@ -11,7 +11,7 @@ import { Random } from './simulation/random.ts';
 import { StoreHistory } from './support/linearizabilityOfStore.ts';
 import { SafetyMonitor, type Violation } from './support/monitor.ts';
 
-/** Longer runs find more: CHAOS_SECONDS=600 node --test test/chaos.test.ts */
+/** Longer runs find more: set the environment variable CHAOS_SECONDS to 600. */
 const chaosMs = 1000 * Number(process.env['CHAOS_SECONDS'] ?? 8);
 const keys = ['a', 'b', 'c'];
 const random = new Random(Date.now());
@@ -39,6 +39,21 @@ test('a leader that is cut off does not answer with old values', async (t) => {
       await cluster.heal();
       await sleep(100);
     }
+  });
+});
+
+test('a leader that stands still is replaced, catches up when it continues, and can be stopped while it stands still', async (t) => {
+  await checkDuring(t, async (cluster) => {
+    const { id, term } = cluster.leader;
+    cluster.pause(id);
+    cluster.pause(id);
+    await cluster.elected(term);
+    cluster.resume(id);
+    await cluster.caughtUp(id);
+    cluster.pause(id);
+    await cluster.stop(id);
+    assert.equal(cluster.isUp(id), false);
+    await cluster.start(id);
   });
 });
 

@@ -13,9 +13,9 @@ import { Client, ClientError, type ClientOptions } from '../src/client.ts';
 import { maxSessions } from '../src/kv/sessions.ts';
 import { serveHttp } from '../src/network/http.ts';
 import { type Server, startServer } from '../src/server.ts';
-import { findFreeAddresses } from './support/freeAddresses.ts';
+import { findFreeAddresses, reserveClosedAddress } from './support/freeAddresses.ts';
 
-const unusedAddress = '127.0.0.1:1';
+const unusedAddress = await reserveClosedAddress();
 
 /** A cluster of one server. */
 async function startCluster(t: TestContext): Promise<{ readonly server: Server; readonly address: string }> {

@@ -24,7 +24,7 @@ class Cluster {
     this.processes = peers.map((_, index) => {
       const id = ids[index]!;
       const options = ['--id', id, '--members', members, '--http', http[index]!, '--folder', join(folder, id)];
-      return spawn(process.execPath, [main, ...options], { stdio: 'inherit' });
+      return spawn(process.execPath, [main, ...options], { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
     });
     t.after(async () => {
       for (const child of this.processes) child.kill('SIGKILL');
@@ -155,12 +155,18 @@ test('a command with a session is executed once, whichever server receives it', 
   assert.deepEqual(revisions, ['2', '2', '2']);
 });
 
-test('on SIGTERM, a leader hands over before it ends', async (t) => {
+async function checkHandOver(t: TestContext, stop: (server: ChildProcess) => void): Promise<void> {
   const cluster = await start(t, 3);
   const leader = await cluster.findLeader();
   const other = (leader + 1) % 3;
-  cluster.processes[leader]!.kill('SIGTERM');
+  stop(cluster.processes[leader]!);
   assert.deepEqual(await once(cluster.processes[leader]!, 'exit'), [0, null]);
   assert.notEqual(await cluster.findLeader(other), leader);
   assert.equal((await cluster.ask(other, '/v3/kv/put', { key: 'Zm9v' })).status, 200);
-});
+}
+
+test('on SIGTERM, a leader hands over before it ends', { skip: process.platform === 'win32' && 'Windows has no SIGTERM' }, (t) =>
+  checkHandOver(t, (server) => server.kill('SIGTERM')),
+);
+
+test('on the message "shutdown", it does the same', (t) => checkHandOver(t, (server) => server.send('shutdown')));

@@ -1,4 +1,4 @@
-// Random schedules of requests and faults, in virtual time. `SEED=17 node test/schedules.test.ts` repeats one schedule and prints what happened.
+// Random schedules of requests and faults, in virtual time. The environment variable SEED repeats one schedule and prints what happened.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

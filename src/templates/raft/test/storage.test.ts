@@ -1,9 +1,9 @@
 // The saved state of a server, on disks that lose power, have no space, or break.
 
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Entry } from '../src/core/messages.ts';
@@ -17,14 +17,21 @@ const initial: SavedState = { currentTerm: 0, votedFor: null, snapshot, entries:
 const entry = (index: number, command: string): Entry => ({ index, term: 1, kind: 'command', command });
 const entries = (...list: Entry[]): Write => ({ kind: 'entries', entries: list });
 
+const opened: Storage[] = [];
+
 function createFolder(t: TestContext): string {
   const folder = mkdtempSync(join(tmpdir(), 'raft-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  t.after(async () => {
+    // Windows can refuse to remove open files.
+    for (const storage of opened.splice(0)) await storage.close();
+    rmSync(folder, { recursive: true });
+  });
   return folder;
 }
 
 async function open(folder: string, disk: Disk = realDisk, failed: (error: unknown) => void = assert.ifError) {
   const storage = new Storage(disk, folder, failed);
+  opened.push(storage);
   const saved = await storage.open(initial);
   const write = (...writes: Write[]) => new Promise<void>((resolve) => storage.write(writes, resolve));
   return { storage, saved, write };
@@ -48,6 +55,35 @@ test('a snapshot replaces everything before it', async (t) => {
   await write(entries(entry(3, 'z')), { kind: 'snapshot', ...state }, entries(entry(2, 'after')));
   assert.deepEqual((await open(folder)).saved, { ...state, entries: [entry(2, 'after')] });
   assert.doesNotMatch(readFileSync(join(folder, 'raft.log'), 'utf8'), /"z"/);
+});
+
+test('a snapshot is confirmed when it is on disk under the name of the log, and no file is open while it is renamed', async (t) => {
+  const steps: string[] = [];
+  const disk: Disk = {
+    ...realDisk,
+    open(path) {
+      const file = realDisk.open(path);
+      const note = (step: string) => void steps.push(`${step} ${basename(path)}`);
+      note('open');
+      return { ...file, sync: () => file.sync().then(() => note('sync')), close: () => [file.close(), note('close')] };
+    },
+    rename: (from, to) => [realDisk.rename(from, to), steps.push('rename')],
+  };
+  const { write } = await open(createFolder(t), disk);
+  steps.length = 0;
+  await write({ kind: 'snapshot', ...initial });
+  assert.equal(
+    steps.join(', '),
+    'open raft.log.new, sync raft.log.new, close raft.log.new, close raft.log, rename, open raft.log, sync raft.log',
+  );
+});
+
+test('a snapshot is saved although another program has the log open for a while', async (t) => {
+  const folder = createFolder(t);
+  const { write } = await open(folder);
+  const reader = openSync(join(folder, 'raft.log'), 'r');
+  await Promise.all([write({ kind: 'snapshot', ...initial, currentTerm: 7 }), sleep(300).then(() => closeSync(reader))]);
+  assert.equal((await open(folder)).saved.currentTerm, 7);
 });
 
 test('all writes of one turn and all that arrive while the disk is busy are saved together', async (t) => {

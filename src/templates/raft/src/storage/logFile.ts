@@ -1,17 +1,20 @@
 // The file that contains the saved state of a server. It grows until a snapshot replaces it.
 
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { SavedState, Write } from '../core/state.ts';
 import type { Disk, DiskFile } from './disk.ts';
 import { decodeLog, encodeBatch } from './format.ts';
 
 /** A smaller file needs no snapshot. */
 const minSnapshotBytes = 8 * 1024 * 1024;
+/** Windows refuses to replace a file while another program, such as a virus scanner, has it open. */
+const maxRenameMs = 10_000;
 
 export class LogFile {
   readonly #disk: Disk;
   readonly #path: string;
-  #file!: DiskFile;
+  #file: DiskFile | undefined;
   #length = 0;
   #snapshotLength = 0;
 
@@ -33,17 +36,14 @@ export class LogFile {
       throw new Error(`There is no space for ${this.#path}`);
     }
     const { saved, length } = decodeLog(this.#path, bytes);
-    this.#file = this.#disk.open(this.#path);
-    this.#length = length;
-    this.#snapshotLength = bytes.indexOf('\n');
-    await cut(this.#file, length);
+    await this.#continueAt(length, bytes.indexOf('\n'));
     return saved;
   }
 
   /** Returns false if there is no space. */
   async append(writes: readonly Write[]): Promise<boolean> {
     const batch = encodeBatch(writes);
-    const isSaved = await save(this.#file, batch, this.#length);
+    const isSaved = await save(this.#file!, batch, this.#length);
     if (isSaved) this.#length += batch.length;
     return isSaved;
   }
@@ -53,19 +53,34 @@ export class LogFile {
     const batch = encodeBatch(writes);
     const file = this.#disk.open(`${this.#path}.new`);
     file.truncate(0);
-    if (!(await save(file, batch, 0))) {
-      file.close();
-      return false;
-    }
-    this.#disk.rename(`${this.#path}.new`, this.#path);
-    this.#file?.close();
-    this.#file = file;
-    this.#length = this.#snapshotLength = batch.length;
+    if (!(await save(file, batch, 0).finally(file.close))) return false;
+    this.close();
+    await rename(this.#disk, `${this.#path}.new`, this.#path);
+    await this.#continueAt(batch.length, batch.length);
     return true;
   }
 
   close(): void {
-    this.#file.close();
+    this.#file?.close();
+    this.#file = undefined;
+  }
+
+  /** Also makes the name of the file safe. A process that was killed after the rename may not have done that. */
+  async #continueAt(length: number, snapshotLength: number): Promise<void> {
+    this.#file = this.#disk.open(this.#path);
+    this.#length = length;
+    this.#snapshotLength = snapshotLength;
+    await cut(this.#file, length);
+  }
+}
+
+async function rename(disk: Disk, from: string, to: string): Promise<void> {
+  for (const endMs = performance.now() + maxRenameMs; ; await sleep(20)) {
+    try {
+      return disk.rename(from, to);
+    } catch (error) {
+      if (!['EPERM', 'EBUSY'].includes((error as NodeJS.ErrnoException).code!) || performance.now() > endMs) throw error;
+    }
   }
 }
 

@@ -15,6 +15,7 @@ export class LocalCluster {
   readonly disks = new Map<ServerId, FaultyDisk>();
   /** Servers that neither send nor receive. */
   readonly isolated = new Set<ServerId>();
+  readonly #closing: unknown[] = [];
   readonly #folder = mkdtempSync(join(tmpdir(), 'raft-'));
 
   readonly #options: Partial<ServerOptions>;
@@ -56,7 +57,7 @@ export class LocalCluster {
   }
 
   end(id: ServerId): void {
-    void this.servers.get(id)?.close();
+    this.#closing.push(this.servers.get(id)?.close());
     this.servers.delete(id);
   }
 
@@ -76,8 +77,10 @@ export class LocalCluster {
     setImmediate(() => this.servers.get(message.to)?.receive(JSON.parse(json) as PeerMessage));
   }
 
-  #close(): void {
+  async #close(): Promise<void> {
     for (const id of [...this.servers.keys()]) this.end(id);
+    // Windows can refuse to remove open files.
+    await Promise.all(this.#closing);
     rmSync(this.#folder, { recursive: true, force: true });
   }
 }
