@@ -11,7 +11,7 @@ import { startFastOrigin } from '../test/support/fastOrigin.ts';
 
 const [urls = 200_000, rounds = 3] = process.argv.slice(2).map(Number);
 const connections = 64;
-const python = process.env.PYTHON ?? 'python3';
+const python = process.env.PYTHON ?? (process.platform === 'win32' ? 'python' : 'python3');
 const node = [process.execPath, '--import', 'data:text/javascript,process.on("exit",()=>console.log(process.resourceUsage().maxRSS))'];
 const folder = mkdtempSync(join(tmpdir(), 'fetch-bench-'));
 const [certificateFile, out] = [join(folder, 'origin.pem'), join(folder, 'results.db')];

@@ -13,7 +13,7 @@ async function main(): Promise<number> {
   if (flags.help) console.log(help);
   else if (command === 'fetch' && words.length > 0) return fetchCommand(words, flags, stopOnSignals(flags));
   else if (command === 'export' && (words.length === 1 || words.length === 2)) await exportCommand(words[0], words[1], flags);
-  else if (command === 'worker' && words.length === 0) await workerCommand(flags, stopOnSignals(flags));
+  else if (command === 'worker' && words.length === 0) await workerCommand(flags, stopOnSignals(flags)().signal);
   else throw new Error(help);
   return 0;
 }
@@ -45,21 +45,25 @@ async function workerCommand(flags: Flags, signal: AbortSignal): Promise<void> {
   await work(redis, { connections, cache, hooks }, signal);
 }
 
-/** The first signal drains. The second ends the process at once, which loses no stored result. */
-function stopOnSignals({ quiet }: Flags): AbortSignal {
-  const stop = new AbortController();
+/**
+ * A signal ends the process at once, which loses no stored result. Call the returned function before the first request: from then on,
+ * the first signal drains.
+ */
+function stopOnSignals({ quiet }: Flags): () => AbortController {
+  let stop: AbortController | undefined;
   function onSignal(): void {
-    if (stop.signal.aborted) process.exit(3);
+    if (stop === undefined || stop.signal.aborted) process.exit(3);
     if (!quiet) console.error(`${process.stderr.isTTY ? '\r\x1b[J' : ''}Waiting for the requests in flight. Press Ctrl+C to stop at once.`);
     stop.abort();
   }
   process.on('SIGINT', onSignal).on('SIGTERM', onSignal);
-  return stop.signal;
+  // Windows has no SIGTERM. There, a parent process can send this message.
+  process.on('message', (message) => message === 'shutdown' && onSignal());
+  return () => (stop = new AbortController());
 }
 
 const exitCode = await main().catch((error) => {
-  const isFromRedis = error?.name === 'ReplyError';
-  if (isFromRedis)
+  if (error?.name === 'ReplyError')
     console.error(`Redis refused a command: ${(error.previousErrors?.[0] ?? error).message} Run the same command to continue.`);
   else console.error(error instanceof Error ? error.message : error);
   return 1;

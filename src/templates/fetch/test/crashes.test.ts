@@ -1,4 +1,4 @@
-// However a run ends, the next one completes it. KILLS=100 makes the first two tests longer.
+// However a run ends, the next one completes it. The environment variable KILLS makes the first two tests longer.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -16,7 +16,7 @@ import {
   until,
 } from './support/runs.ts';
 
-const needsUnix = { skip: process.platform === 'win32' };
+const isWindows = process.platform === 'win32';
 
 for (const pages of [1, 25]) {
   test(`a run that is killed at random loses no ${pages === 1 ? 'URL' : 'page'} and stores none twice`, async (context) => {
@@ -60,27 +60,42 @@ test('after a crash, a POST is sent again only with its key or with permission',
     assert.match((await startCommand(...args).exited).stderr, /has 1 result\./);
 });
 
-test('after a stop, a run with POST continues without permission', needsUnix, async () => {
+test('after a stop, a run with POST continues without permission', async () => {
   const { origin, out, args } = await planRun(200, delayed(20), '--method=POST');
   const run = startCommand(...args, '--rate=10');
   await until(() => origin.requests > 2);
-  await run.stop('SIGTERM');
+  await run.stop('shutdown');
   await startCommand(...args).exited;
   assertEachOnce(out, 200);
   assert.equal(origin.requests, 200);
 });
 
-test('SIGTERM stores the answer to every request that was sent', needsUnix, async () => {
-  const { origin, out, args } = await planRun(1_000_000, delayed(50));
-  const run = startCommand(...args);
-  await until(() => origin.requests > 100);
-  assert.equal((await run.stop('SIGTERM')).code, 3);
-  assertEachOnce(out, origin.requests);
+for (const how of ['shutdown', 'SIGTERM'] as const) {
+  const skip = how === 'SIGTERM' && isWindows && 'Windows has no SIGTERM';
+  test(`${how} stores the answer to every request that was sent`, { skip }, async () => {
+    const { origin, out, args } = await planRun(1_000_000, delayed(50));
+    const run = startCommand(...args);
+    await until(() => origin.requests > 100);
+    assert.equal((await run.stop(how)).code, 3);
+    assertEachOnce(out, origin.requests);
+  });
+}
+
+test('a stop ends a run at once while it reads its list', async () => {
+  const run = startCommand('fetch', '-', '--out', temporaryFile('.db'));
+  const { code, stderr } = await run.stop('shutdown');
+  assert.equal(code, 3);
+  assert.doesNotMatch(stderr, /in flight/);
 });
 
-test('a full disk ends the run with one error, and the next run completes it', needsUnix, async () => {
+/** Windows has no limit for the size of files, so SQLite gets one. */
+const withSmallDisk = isWindows
+  ? commandLine.toSpliced(1, 0, '--import', import.meta.resolve('./support/smallDatabase.ts'))
+  : ['bash', '-c', 'ulimit -f 80; exec "$@"', '-', ...commandLine];
+
+test('a full disk ends the run with one error, and the next run completes it', async () => {
   const { out, args } = await planRun(6000);
-  const { code, stderr } = await startProcess(['bash', '-c', 'ulimit -f 80; exec "$@"', '-', ...commandLine, ...args]).exited;
+  const { code, stderr } = await startProcess([...withSmallDisk, ...args]).exited;
   assert.match(stderr, /Can't write .* Earlier results are safe/);
   assert.equal(code, 1);
   await startCommand(...args).exited;

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { test } from 'node:test';
 import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:zlib';
 import { Call } from '../src/engine/call.ts';
@@ -38,11 +38,15 @@ for (const [fault, [what, outcome, attempts]] of Object.entries(expected)) {
   });
 }
 
-test('an untrusted certificate, a closed port, an unknown host and invalid URLs each have their outcome', async () => {
-  const [untrusted, closed] = [await serve(echo, createCertificate()), await serve()];
-  closed.close();
+test('an untrusted certificate, a closed port, an unknown host and invalid URLs each have their outcome', async (context) => {
+  const untrusted = await serve(echo, createCertificate());
+  // Nothing listens at the port of a client. A free port could be given to the next connection, which then connects to itself.
+  const client = connect(Number(new URL(untrusted.url).port), '127.0.0.1');
+  context.after(() => client.destroy());
+  await once(client, 'connect');
+  const closed = `https://127.0.0.1:${client.localPort}`;
   // The label is too long for DNS, so the resolver fails without the network.
-  const { results } = await fetchUrls([untrusted.url, closed.url, `https://${'a'.repeat(64)}.invalid`, 'example.com', 'ftp://example.com']);
+  const { results } = await fetchUrls([untrusted.url, closed, `https://${'a'.repeat(64)}.invalid`, 'example.com', 'ftp://example.com']);
   assert.deepEqual(
     results.map(({ outcome }) => outcome),
     ['tls', 'connection', 'dns', 'badUrl', 'badUrl'],

@@ -155,10 +155,19 @@ test('a pattern takes encoded columns', async () => {
 });
 
 test('a JSON number is requested as it is written', async () => {
-  for (const number of ['1.10', '0.0000001', '1234567890.1234567891']) {
+  for (const number of ['1.10', '2.00', '0.0000001', '1234567890.1234567891', '1e3', '1.5E-3', '-0']) {
     for (const json of [`[{"id":${number}}]`, `{"id":${number}}\n`]) {
       assert.deepEqual(await urlsOf(await fill('http://a/{id}', json)), [`http://a/${number}`]);
     }
+  }
+});
+
+test('the JSON number 1.0 is treated like 1.0 in a table, and never as 1', async () => {
+  const lines = (...ids: string[]) => ids.map((id) => `{"id":${id}}`);
+  for (const toJson of [(rows: string[]) => `[${rows}]`, (rows: string[]) => `${rows.join('\n')}\n`]) {
+    await assert.rejects(fill('http://a/{id}', toJson(lines('1.0'))), /"1.0" looks like a whole number/);
+    assert.deepEqual(await urlsOf(await fill('http://a/{id}', toJson(lines('1.0')), { asIs: true })), ['http://a/1.0']);
+    assert.deepEqual(await urlsOf(await fill('http://a/{id}', toJson(lines('1.0', '1.1')))), ['http://a/1.0', 'http://a/1.1']);
   }
 });
 

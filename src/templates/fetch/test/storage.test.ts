@@ -1,7 +1,7 @@
 // Each URL is stored exactly once, and can be read again.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { closeSync, openSync, readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { test } from 'node:test';
 import { asyncBufferFromFile, parquetReadObjects } from 'hyparquet';
@@ -118,6 +118,14 @@ test('an export replaces an earlier one, but not a list', async () => {
     await exportFile([results], path);
     await assert.rejects(exportFile([results], temporaryFile(extension, 'url\n')), /not an earlier export/);
   }
+});
+
+test('an export to a file that is open succeeds, or on Windows says what to do', async (context) => {
+  const path = temporaryFile('.csv', '');
+  const reader = openSync(path, 'r');
+  context.after(() => closeSync(reader));
+  const exported = exportFile([], path);
+  await (process.platform === 'win32' ? assert.rejects(exported, /If another program has it open, close it there/) : exported);
 });
 
 test('exports contain text, binary bodies and failures', async () => {

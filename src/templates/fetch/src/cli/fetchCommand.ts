@@ -11,12 +11,14 @@ import { type Flags, readInputOptions, readNumber, readRedisUrl, readSettings } 
 import { formatCount, formatCounts, formatDuration, showProgress } from './progress.ts';
 
 /** Returns the exit code. */
-export async function fetchCommand(sources: readonly string[], flags: Flags, signal: AbortSignal): Promise<number> {
+export async function fetchCommand(sources: readonly string[], flags: Flags, drainOnSignal: () => AbortController): Promise<number> {
   const settings = await readSettings(flags);
   const input = await openInput(sources, readInputOptions(flags)).catch((error) => {
-    throw error.errstr ? new Error(`Can't write a temporary file (${error.errstr}). Set TMPDIR to a folder with more room.`) : error;
+    throw error.errstr ? new Error(`Can't write a temporary file (${error.errstr}). Set TMPDIR (Windows: TMP) to a larger disk.`) : error;
   });
-  if (!flags.quiet) console.error(input.description);
+  const { signal } = drainOnSignal();
+  const say = (text: string) => flags.quiet || console.error(text);
+  say(input.description);
   let status: (() => Status) | undefined;
   let hideProgress: (() => void) | undefined;
   if (flags.metrics !== undefined) await serveMetrics(flags.metrics, () => status?.());
@@ -35,10 +37,9 @@ export async function fetchCommand(sources: readonly string[], flags: Flags, sig
   const last = await (usesWorkers ? fetchWithWorkers(input, options, flags) : fetchAll(input, options)).finally(() => hideProgress?.());
   if (!signal.aborted && sum(last.counts) === (last.counts.badUrl ?? 0))
     throw new Error('The input has no valid URL with https:// or http://.');
-  if (!flags.quiet) console.error(summarize(last, flags.out, signal.aborted));
-  if (!flags.quiet && input.duplicates() > 0)
-    console.error(`Duplicates ${flags.unique ? 'dropped' : 'kept'}: ${formatCount(input.duplicates())}.`);
-  if (!flags.quiet) for (const note of input.notes?.() ?? []) console.error(`In the list, ${note}.`);
+  say(summarize(last, flags.out, signal.aborted));
+  if (input.duplicates() > 0) say(`Duplicates ${flags.unique ? 'dropped' : 'kept'}: ${formatCount(input.duplicates())}.`);
+  for (const note of input.notes?.() ?? []) say(`In the list, ${note}.`);
   return signal.aborted ? 3 : 0;
 }
 

@@ -6,8 +6,8 @@ import { ListError, peek, type Row, type Rows } from './rows.ts';
 const maxLineLength = 10_000_000;
 const { rawJSON, isRawJSON } = JSON as unknown as { rawJSON(text: string): unknown; isRawJSON(value: unknown): boolean };
 
-/** A number would turn a long ID into another one, the version 1.10 into 1.1, and 0.0000001 into 1e-7. */
-const isFragile = /[\d.]{15}|\.0{6}|\.\d*[1-9]0+\b/;
+/** A number would turn a long ID into another one, the versions 1.0 and 1.10 into 1 and 1.1, 0.0000001 into 1e-7, and 1e3 into 1000. */
+const isFragile = /[\d.]{15}|\.0{6}|\.\d*0\b|\b\d+e[-+]?\d+\b|-0\b/i;
 const toNumber = (text: string): unknown => (isFragile.test(text) ? rawJSON(text) : Number(text));
 
 type ToRow = (line: number, value: unknown) => Row;

@@ -2,6 +2,7 @@
 
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { setImmediate } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { createSpool } from '../spool.ts';
 import { fromIterable, type Input, isUrl, type Range, type Ranges } from '../urls.ts';
@@ -71,7 +72,8 @@ async function openList(path: string, pattern: Pattern | undefined, options: Inp
   const checked = createSpool();
   const { rows, notes, isSorted } = await check(list.ranges, name, checked.put);
   let duplicates = 0;
-  if (!isSorted) for await (const _ of findDuplicates(checked.all(), false, (count) => (duplicates += count)));
+  // SQLite is synchronous, and Ctrl+C is noticed only in a turn of the event loop.
+  if (!isSorted) for await (const _ of findDuplicates(checked.all(), false, (count) => (duplicates += count))) await setImmediate();
   if (duplicates > 0) notes.push(`${counted(duplicates, 'duplicate')} ${options.unique ? 'dropped' : 'kept (--unique drops them)'}`);
   const total = options.unique ? rows - duplicates : rows;
   const description = `Read ${name} as ${list.describe()}: ${[counted(total, 'URL'), ...notes].join(', ')}.`;

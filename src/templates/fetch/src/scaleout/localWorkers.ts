@@ -24,12 +24,8 @@ export function startWorkers(count: number, redisUrl: string, args: readonly str
   for (let index = 0; index < count; index++) start();
   return async () => {
     isStopping = true;
-    await Promise.all(
-      [...workers].map((worker) => {
-        // Their results have been collected, and a graceful stop would wait for a Redis that is down.
-        worker.kill('SIGKILL');
-        return once(worker, 'exit');
-      }),
-    );
+    // Their results have been collected, and a graceful stop would wait for a Redis that is down.
+    for (const worker of workers) worker.kill('SIGKILL');
+    await Promise.all([...workers].map((worker) => once(worker, 'exit')));
   };
 }

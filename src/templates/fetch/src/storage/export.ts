@@ -28,7 +28,9 @@ export async function exportFile(batches: Batches, path: string): Promise<void> 
   const partial = `${path}.partial`;
   try {
     await write(batches, partial);
-    await rename(partial, path);
+    await rename(partial, path).catch(({ code }) => {
+      throw new Error(`Can't replace ${path} (${code}). If another program has it open, close it there. Or use another name.`);
+    });
   } finally {
     await rm(partial, { force: true });
   }

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { existsSync, rmSync } from 'node:fs';
-import { test } from 'node:test';
+import { test as anywhere, type TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectRedis } from '../../src/scaleout/redis.ts';
 import { SharedPace } from '../../src/scaleout/sharedPace.ts';
@@ -19,6 +19,9 @@ import {
   until,
   urlsOf,
 } from '../support/runs.ts';
+
+const skip = process.platform === 'win32' && 'Redis has no server for Windows. Run these tests in WSL';
+const test = (name: string, run: (context: TestContext) => Promise<void>) => anywhere(name, { skip }, run);
 
 async function startRedis(socket = temporaryFile('')) {
   rmSync(socket, { force: true });

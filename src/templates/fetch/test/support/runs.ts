@@ -1,7 +1,7 @@
 // Runs for tests, in this process or on the command line. Their files, origins and processes are removed at the end.
 
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, type StdioOptions, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -49,12 +49,15 @@ export async function fetchUrls(urls: Iterable<string | Request>, { out = tempor
   return { ...status, out, results: readResults(out) };
 }
 
+const stdio: StdioOptions = ['pipe', 'pipe', 'pipe', 'ipc'];
+
 export function startProcess([command, ...args]: readonly string[], env = {}) {
-  const child = spawn(command, args, { cwd: folder, env: { ...process.env, ...env } });
+  const child = spawn(command, args, { cwd: folder, env: { ...process.env, ...env }, stdio }) as ChildProcessWithoutNullStreams;
   const ended = Promise.all([once(child, 'exit'), text(child.stdout), text(child.stderr)]);
   const exited = ended.then(([[code], stdout, stderr]) => ({ code, stdout, stderr }));
-  function stop(signal: NodeJS.Signals) {
-    child.kill(signal);
+  function stop(how: NodeJS.Signals | 'shutdown') {
+    if (how === 'shutdown') child.send(how);
+    else child.kill(how);
     return exited;
   }
   cleanups.push(() => stop('SIGKILL'));
