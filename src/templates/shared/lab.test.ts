@@ -137,7 +137,6 @@ test('partitions that overlap divide the nodes further, until the last one ends'
 
 const hasStarted = (count: number) => (history: History<number, { starts: number }>) =>
   notesOf(history).some(({ starts }) => starts === count);
-const withSignals = { skip: process.platform === 'win32' };
 
 test('a process that is killed restarts with what it has saved, and the diagram shows that', async (context) => {
   const lines = listen(context);
@@ -146,7 +145,7 @@ test('a process that is killed restarts with what it has saved, and the diagram 
   assert.match(lines.join(), /receiver {receive:.*receiver {down:true}.*receiver {down:false}.*receiver {receive:/);
 });
 
-test('a process stays paused when it restarts and when another pause ends, so the run fails at its limit', withSignals, async () => {
+test('a process stays paused when it restarts and when another pause ends, so the run fails at its limit', async () => {
   const faults: Counting['faults'] = [
     { kind: 'pause', nodes: [0, 1], fromMs: 0 },
     { kind: 'pause', nodes: [0], fromMs: 0, untilMs: 10 },
@@ -157,11 +156,11 @@ test('a process stays paused when it restarts and when another pause ends, so th
   await assert.rejects(runOnProcesses(sourceOf({ untilMs: 600, faults }), hasRun), /not done after 600 ms/);
 });
 
-test('a process that is killed from outside fails the run, also before it is ready', withSignals, async () => {
+test('a process that is killed from outside fails the run, also before it is ready', async () => {
   const { moduleUrl, args } = sourceOf({ names: ['alone'] });
   const source = { moduleUrl: `${moduleUrl}; if (process.argv[2] === 'alone') process.kill(process.pid, 'SIGKILL');`, args };
   await assert.rejects(
     runOnProcesses(source, () => false),
-    /alone has ended with SIGKILL/,
+    process.platform === 'win32' ? /alone has ended with exit code 1/ : /alone has ended with SIGKILL/,
   );
 });

@@ -1,7 +1,7 @@
 // Another actor library for Node.js, nact. It is installed into a temporary folder, because only this benchmark needs it.
 
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { execSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,9 +17,9 @@ type NactMessage = { readonly kind: 'add'; readonly by: number } | { readonly ki
 export function startNact(): (messages: number) => Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'nact-'));
   process.once('exit', () => rmSync(folder, { recursive: true }));
-  execFileSync('npm', ['install', '--prefix', folder, '--no-audit', '--no-fund', '--silent', 'nact@7.6.2'], {
-    shell: process.platform === 'win32',
-  });
+  writeFileSync(join(folder, 'package.json'), '{}');
+  // On Windows, only a shell can start npm.
+  execSync('npm install --no-audit --no-fund --silent nact@7.6.2', { cwd: folder });
   const { start, spawn, dispatch }: Nact = createRequire(join(folder, 'package.json'))('nact');
   const receive = (count = 0, message: NactMessage) => {
     if (message.kind === 'add') return count + message.by;

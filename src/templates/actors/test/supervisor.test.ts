@@ -13,7 +13,7 @@ import { testSystem } from './support/testSystem.ts';
 test('actors are stopped and started in the order of Erlang/OTP', async () => {
   const lines = readFileSync(new URL('./otp/restarts.txt', import.meta.url), 'utf8')
     .trim()
-    .split('\n');
+    .split(/\r?\n/);
   for (const line of lines.filter((text) => !text.startsWith('#'))) {
     const [rule, children, events] = line.split(' | ') as [string, string, string];
     assert.equal(`${rule} | ${children} | ${events} | ${await runScenario(rule, children, events)}`, line);

@@ -15,7 +15,7 @@ import { runGuest } from '../src/wasi/processVm.ts';
 
 const [seed, timeLimitMs] = [1, 120_000];
 
-test('a primary that was stopped by SIGSTOP is replaced and fenced', { skip: process.platform === 'win32' }, async () => {
+test('a primary whose process was paused is replaced and fenced', async () => {
   // The first pause begins when a write is prepared. If it is too late or too short, ever longer ones hit the replicas in turn.
   const turnMs = (turn: number) => 600 * turn + 17 * turn ** 2;
   const faults = range(70).map((turn): Fault => {

@@ -56,7 +56,7 @@ async function startProcess(file: string, connectTo: (port: number) => GrpcStock
   }
   function close(): Promise<unknown> {
     for (const open of [stock, observer, network]) open.close();
-    server.kill('SIGTERM');
+    server.send('shutdown');
     return once(server, 'exit');
   }
   return { stock, observer, line, buy: async () => stock.confirm(await stock.reserve(bolt)), leave, close };

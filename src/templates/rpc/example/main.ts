@@ -49,7 +49,7 @@ console.log(`A slow reader left after 20 items: the warehouse had read ${unread}
 
 unlucky.close();
 network.close();
-server.kill('SIGTERM');
+server.send('shutdown');
 const [exitCode] = await once(server, 'exit');
 stock.close();
 console.log(`The warehouse has stopped with exit code ${exitCode}`);

@@ -1,4 +1,4 @@
-// The process of the warehouse: `PORT=4000 node example/server.ts`. On SIGTERM it answers the calls that it has, then stops.
+// The process of the warehouse: `node example/server.ts`. It listens on the port in the environment variable PORT, or on a free one.
 
 import { mark, nameNode } from '../src/annotations.ts';
 import { type Handlers, RpcError } from '../src/contract.ts';
@@ -28,10 +28,15 @@ const server = await serve(stockContract, handlers, {
   repeated: (method) => mark(`${method} arrived again`),
 });
 
-process.once('SIGTERM', async () => {
+/** Answers the calls that it has first. */
+async function stop(): Promise<void> {
   await server.stop();
   if (process.connected) process.disconnect();
-});
+}
+
+// Windows has no SIGTERM. There, use Ctrl+C, or let the parent process send the message "shutdown".
+process.once('SIGTERM', stop).once('SIGINT', stop);
+process.on('message', (message) => message === 'shutdown' && stop());
 process.once('disconnect', () => process.exit());
 if (process.send === undefined) console.log(`The warehouse listens on port ${server.port}.`);
 else process.send(server.port);

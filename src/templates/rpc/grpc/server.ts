@@ -1,4 +1,4 @@
-// The same warehouse behind gRPC. Stops on SIGTERM, after the calls that it has.
+// The same warehouse behind gRPC. Stops on SIGTERM or the message "shutdown", after the calls that it has.
 
 import { type EventEmitter, once } from 'node:events';
 import { type handleUnaryCall, Server, ServerCredentials, type ServerWritableStream, status } from '@grpc/grpc-js';
@@ -44,6 +44,7 @@ server.addService(StockClient.service, {
   status: unary(async () => warehouse.status),
 });
 
-process.once('SIGTERM', () => server.tryShutdown(() => process.disconnect()));
+const stop = (): void => server.tryShutdown(() => process.disconnect());
+process.once('SIGTERM', stop).on('message', (message) => message === 'shutdown' && stop());
 process.once('disconnect', () => process.exit());
 server.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (_error, port) => process.send?.(port));

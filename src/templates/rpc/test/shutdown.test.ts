@@ -5,12 +5,12 @@ import { once } from 'node:events';
 import { test } from 'node:test';
 import { startClient, startNetwork, startServer, startServerProcess } from './support/service.ts';
 
-test('on SIGTERM a server answers its running calls, and new ones go to its successor', async (t) => {
+test('a server that stops answers its running calls, and new ones go to its successor', async (t) => {
   const { child, port } = await startServerProcess(t);
   const client = startClient(t, port);
   const running = client.write('from the old server');
   await once(child, 'message');
-  child.kill('SIGTERM');
+  child.send('shutdown');
   await once(child, 'message');
   await startServer(t, { write: async () => ({ text: 'from the new server' }) }, { port });
   assert.deepEqual(await client.write(''), { text: 'from the new server' });

@@ -1,4 +1,4 @@
-// Runs a scenario with a process for each node: real time, SIGKILL for a crash, and SIGSTOP for a pause (not on Windows).
+// Runs a scenario with a process for each node: real time, and SIGKILL for a crash.
 // This process is the network and the disks. Runs differ from each other, and a busy machine can make any timeout expire.
 
 import { type ChildProcess, fork } from 'node:child_process';
@@ -59,9 +59,8 @@ export async function runOnProcesses<Message, Note>(
     await once(child, 'message');
     return () => {
       if (killed.has(child) || hasFault(node, 'crash')) return;
-      if (hasFault(node, 'pause')) child.kill('SIGSTOP');
       started.add(child.on('message', (report: Report<Message, Note>) => started.has(child) && handle(node, report)));
-      order(child, { kind: 'boot', node, startMs, disk: disks[node] });
+      order(child, { kind: 'boot', node, startMs, disk: disks[node], isPaused: hasFault(node, 'pause') });
     };
   }
 
@@ -85,7 +84,10 @@ export async function runOnProcesses<Message, Note>(
         launch(node).then((start) => start(), ended.reject);
       },
     },
-    pause: { begin: (node) => children[node].kill('SIGSTOP'), end: (node) => hasFault(node, 'pause') || children[node].kill('SIGCONT') },
+    pause: {
+      begin: (node) => order(children[node], { kind: 'pause' }),
+      end: (node) => hasFault(node, 'pause') || order(children[node], { kind: 'resume' }),
+    },
     partition: { begin() {}, end() {} },
   };
 
