@@ -1,6 +1,6 @@
 // Every template as a user gets it: created outside of the repository, installed, type-checked, tested, started and traced.
 
-import { execFile, spawnSync } from 'node:child_process';
+import { exec, execFile, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -22,6 +22,8 @@ vi.setConfig({ testTimeout: 900_000, hookTimeout: 300_000 });
 const root = join(import.meta.dirname, '../..');
 const commandLine = join(root, 'dist/cli.cjs');
 const run = promisify(execFile);
+/** On Windows, only a shell can start npm. */
+const runInShell = promisify(exec);
 /** Durations differ from run to run. */
 const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#').replaceAll(/\s+/g, ' ');
 /** Without empty lines and comments. Much of `fetch` is optional: formats of lists, features of APIs, and workers. */
@@ -88,12 +90,13 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
     // With the cache, only the first process that loads a file strips its types.
     const env = { ...process.env, NODE_COMPILE_CACHE: join(parent, 'cache') };
     const runTests = (script: string): Promise<unknown> =>
-      run('npm', ['run', script], {
+      runInShell(`npm run ${script}`, {
         cwd: project,
         env: { ...env, ...shortRuns, NODE_OPTIONS: `--test-skip-pattern="${stressTests.join('|')}"` },
       });
     const inProject = (command: string, ...args: readonly string[]): Promise<{ stdout: string; stderr: string }> =>
       run(command, args, { cwd: project, env, maxBuffer: 1 << 28 });
+    const npm = (words: string): Promise<{ stdout: string }> => runInShell(`npm ${words}`, { cwd: project, env, maxBuffer: 1 << 28 });
 
     /** Whether to run the checks that use nothing of the product. Their results stay the same until the template changes. */
     const checksItself = changed.includes(template);
@@ -127,7 +130,7 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
     // The answer changes without a change of the template.
     if (isThorough)
       it('has no dependencies with known vulnerabilities', async (context) => {
-        const { stdout } = await inProject('npm', 'audit', '--json').catch((error: { stdout: string }) => error);
+        const { stdout } = await npm('audit --json').catch((error: { stdout: string }) => error);
         const { vulnerabilities } = JSON.parse(stdout) as { vulnerabilities?: Readonly<Record<string, unknown>> };
         if (vulnerabilities === undefined) return context.skip('the npm registry does not answer audits');
         expect(Object.keys(vulnerabilities)).toEqual([]);
@@ -154,7 +157,7 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
       const traced = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, start], options);
       expect(traced.stdout.split('\n').length).toBeGreaterThan(1);
       if (checksItself && !longExamples.includes(id)) {
-        const plain = await (isLab ? inProject(process.execPath, start) : inProject('npm', 'start'));
+        const plain = await (isLab ? inProject(process.execPath, start) : npm('start'));
         expect(withoutNumbers(plain.stdout)).toContain(withoutNumbers(traced.stdout));
       }
       const loaded = loadTrace(trace).trace;
@@ -174,7 +177,7 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
 
     if (isLab) {
       itself('compares its variants, and each README names all of them', async () => {
-        const { stdout } = await inProject('npm', 'start');
+        const { stdout } = await npm('start');
         const variants = stdout.match(/^[a-z\d-]+(?= {2})/gm) ?? [];
         expect(variants.length).toBeGreaterThan(10);
         for (const name of ['README.md', 'README.es.md', 'README.pt-br.md']) {
@@ -193,7 +196,7 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
           const failure = { code: 1, stdout: expect.stringContaining("failureType: 'testCodeFailure'") };
           await expect(inProject(process.execPath, '--test-reporter=tap', test), test).rejects.toMatchObject(failure);
         }
-        await run('npm', ['run', 'exercises'], { cwd: project, env: { ...env, SOLUTIONS: '1' } });
+        await runInShell('npm run exercises', { cwd: project, env: { ...env, SOLUTIONS: '1' } });
       });
     }
 
@@ -204,7 +207,7 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
       });
 
       itself('fetches the same URLs in five ways', async () => {
-        const { stdout } = await inProject('npm', 'run', 'compare', '--', '23');
+        const { stdout } = await npm('run compare -- 23');
         expect(stdout.match(/^[a-z ]+ 23 /gm)).toHaveLength(5);
       });
     }
@@ -219,7 +222,7 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
     // It installs gRPC.
     if (id === 'rpc' && isThorough) {
       it('compares itself with gRPC and remote objects', async () => {
-        const { stdout } = await inProject('npm', 'run', 'compare');
+        const { stdout } = await npm('run compare');
         const row = (start: string): readonly string[] => {
           const line = stdout.split('\n').find((each) => each.startsWith(start));
           return line?.trim().split(/ {2,}/).slice(1) ?? [];
