@@ -38,7 +38,10 @@ export function familyKey(trace: ThreadTables, thread: ThreadIndex): string {
 export function inOrderOfCreation(trace: ThreadTables): readonly ThreadIndex[] {
   const { threads } = trace;
   const lives = livesOf(trace);
-  const rank = (thread: ThreadIndex): number => (threads[thread].pid === threads[0].pid ? -1 : threads[thread].pid);
+  // Windows does not count its pids up.
+  const starts = new Map(trace.header.machine.platform === 'win32' ? threads.toReversed().map(({ pid, startNs }) => [pid, startNs]) : []);
+  const rankOf = (pid: number): number => (pid === threads[0].pid ? -1 : (starts.get(pid) ?? pid));
+  const rank = (thread: ThreadIndex): number => rankOf(threads[thread].pid);
   const compare = (a: ThreadIndex, b: ThreadIndex): number => rank(a) - rank(b) || threads[a].threadId - threads[b].threadId || a - b;
   return [...threads.keys()].sort((a, b) => compare(lives[a].first, lives[b].first) || lives[a].restarts - lives[b].restarts);
 }

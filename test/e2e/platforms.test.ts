@@ -38,7 +38,7 @@ it('"run npm test" records the script, but a file with the name of a command is 
   const cwd = makeProject({ 'package.json': manifest, 'main.cjs': 'process.exitCode = 3;', 'npx.js': 'process.exitCode = 4;' });
   const [script, file] = await Promise.all([runTraced(['npm', 'test'], { node, cwd }), runTraced(['npx'], { node, cwd })]);
   expect([script.code, file.code]).toEqual([3, 4]);
-  expect(JSON.stringify(exportLinesOf(script.trace, 'thread'))).toContain('main.cjs');
+  expect(JSON.stringify(exportLinesOf(script.trace, 'lane'))).toContain('main.cjs');
 });
 
 it('Stop Program ends a program and its child, and the trace says what they waited for', async () => {

@@ -6,7 +6,8 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { crossBuild } from '../../scripts/crossBuild.mjs';
 import { jest, mocha, nodeTest, playwright, vitest } from '../support/runners/setups.ts';
-import { checkCtrlC, checkRunnerWithNpm } from './platforms/windowsChecks.ts';
+import { templateChecks } from './platforms/templateChecks.ts';
+import { checkCtrlC, checkRunnerWithNpm, checkTemplate } from './platforms/windowsChecks.ts';
 import { checkout, updateCheckout } from './platforms/windowsCheckout.ts';
 import { runOnWindows, startWine } from './platforms/wine.ts';
 import { attempt, type SoakResult } from './soak.ts';
@@ -26,6 +27,10 @@ const checks: Readonly<Record<string, () => AsyncGenerator<SoakResult, void>>> =
   },
   async *runners() {
     for (const [name, setup] of Object.entries(runners)) yield attempt(`npm test with ${name}`, () => checkRunnerWithNpm(setup));
+  },
+  async *templates() {
+    for (const [name, ofTemplate] of Map.groupBy(templateChecks, ({ template }) => template))
+ yield attempt(`template ${name}`, () => checkTemplate(name, ofTemplate));
   },
 };
 

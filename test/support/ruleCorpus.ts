@@ -1,6 +1,6 @@
 // Runs the programs in test/programs/rules, and compares their findings with their comments.
 
-import { spawn } from 'node:child_process';
+import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { once } from 'node:events';
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -117,12 +117,14 @@ export async function findingsOf(
   return findings;
 }
 
-/** Stops the program as a user does, with a signal to the command line. Returns the path of the trace. */
+/** Stops the program as a user does, with a signal to the command line, or on Windows with Stop Program. Returns the path of the trace. */
 async function recordUntilStopped(args: readonly string[], node: string, cwd: string): Promise<string> {
   const command = [commandLine, 'run', '--quiet', '--out', 'run.ctrace', '--node', node, ...args];
-  const child = spawn(process.execPath, command, { cwd, stdio: ['ignore', 'pipe', 'ignore'] });
-  child.stdout.on('data', (chunk: Buffer) => {
-    if (chunk.includes(stopRequest)) void setTimeout(stopDelayMs).then(() => child.kill('SIGTERM'));
+  const { child, cut } = startCommandLine(process.execPath, command, cwd, {});
+  const stop = process.platform === 'win32' ? cut : () => child.kill('SIGTERM');
+  child.stderr!.resume();
+  child.stdout!.on('data', (chunk: Buffer) => {
+    if (chunk.includes(stopRequest)) void setTimeout(stopDelayMs).then(stop);
   });
   await once(child, 'close');
   return join(cwd, 'run.ctrace');

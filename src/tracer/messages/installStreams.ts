@@ -2,6 +2,7 @@
 
 import { guarded, type RegisterPatch, replaceFunction, wrapMethod } from '../patching/patchMethod.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
+import { watchBlockingWrites } from './blockingPipes.ts';
 import { HttpNames } from './httpNames.ts';
 import { isNodeInternal } from './ipcMessages.ts';
 import type { Listeners } from './listeners.ts';
@@ -173,10 +174,10 @@ function createPrototypePatcher(dependencies: PatchDependencies): (handle: objec
   };
 }
 
-function patchWrite(owner: object, name: string, dependencies: PatchDependencies): void {
-  const { streams, isRecording, recordedStream, recorder, registerPatch, names } = dependencies;
+/** Records a write before it happens. `data` and `areBuffers` are the arguments of the write method with this name. */
+function createWriteRecorder(name: string, { streams, recordedStream, recorder, names }: PatchDependencies): (handle: object, data: unknown, areBuffers?: unknown) => void {
   const measure = writtenBytes[name]!;
-  const record = (handle: object, data: unknown, areBuffers: unknown): void =>
+  return (handle, data, areBuffers) =>
     guarded(() => {
       const stream = recordedStream(handle);
       if (stream === undefined) return;
@@ -186,6 +187,11 @@ function patchWrite(owner: object, name: string, dependencies: PatchDependencies
       if (names !== undefined && start >= 0 && !isInternal && stream.identity?.transport !== 'http2')
         nameWrite(names, stream, data, areBuffers === true, start, bytes);
     });
+}
+
+function patchWrite(owner: object, name: string, dependencies: PatchDependencies): void {
+  const { isRecording, registerPatch } = dependencies;
+  const record = createWriteRecorder(name, dependencies);
   wrapMethod(owner, name, registerPatch, (original) => {
     const methods = {
       // No native write method takes more arguments, or counts them.
@@ -237,12 +243,18 @@ function patchConnect(owner: object, { streams, pipes, recorder, registerPatch }
   }));
 }
 
-function patchOpen(owner: object, { streams, pipes, registerPatch }: PatchDependencies): void {
+function patchOpen(owner: object, dependencies: PatchDependencies): void {
+  const { streams, pipes, isRecording, registerPatch } = dependencies;
+  const record = createWriteRecorder('writeBuffer', dependencies);
   replaceFunction(owner, 'open', registerPatch, () => ({
     apply(target, handle: object, args) {
       const result = apply(target, handle, args);
       const fd: unknown = args[0];
-      if (typeof fd === 'number' && streams.of(handle) !== undefined) guarded(() => pipes.opened(handle, fd));
+      if (typeof fd !== 'number' || streams.of(handle) === undefined) return result;
+      guarded(() => {
+        pipes.opened(handle, fd);
+        if (pipes.identify(handle) !== null) watchBlockingWrites(handle, fd, registerPatch, (bytes) => isRecording(handle) && record(handle, bytes));
+      });
       return result;
     },
   }));

@@ -12,8 +12,7 @@ const maxTitleLength = 40;
 const maxAddresses = 100;
 
 interface ServerHandle {
-  /** Missing in a worker of a cluster, whose handle only stands for that of the primary. */
-  readonly fd?: number;
+  
   getsockname?(into: Address): number;
 }
 
@@ -32,7 +31,8 @@ export function followIdentity(recorder: Recorder, recordsTitle: boolean): () =>
     const handle = dataProperty(server, '_handle') as ServerHandle;
     const bound: Address = {};
     if (typeof path !== 'string') handle.getsockname?.(bound);
-    const isAssigned = bound.port !== undefined && handle.fd !== undefined && !withOwnPort.has(server as object);
+    // A cluster gives all its workers the same port, and a handle with its own `close`.
+    const isAssigned = bound.port !== undefined && !Object.hasOwn(handle, 'close') && !withOwnPort.has(server as object);
     const address = typeof path === 'string' ? path : bound.port === undefined ? '' : formatAddress(bound);
     if (address === '') return;
     addresses[addresses.length] = { address, isAssigned };

@@ -2,9 +2,12 @@
 
 import { resolve } from 'node:path';
 
-/** On Windows, Node.js passes `\\?\C:\file` or `\\?\UNC\server\file` to its native functions. */
 export function absolutePath(path: string): string {
-  const file = resolve(path);
-  if (!file.startsWith('\\\\?\\')) return file;
-  return file.startsWith('UNC\\', 4) ? `\\${file.slice(7)}` : file.slice(4);
+  return resolve(withoutNamespace(path));
+}
+
+/** On Windows, Node.js passes `\\?\C:\file` or `\\?\UNC\server\file` to its native functions. */
+export function withoutNamespace(path: string): string {
+  if (!path.startsWith('\\\\?\\')) return path;
+  return path.startsWith('UNC\\', 4) ? `\\${path.slice(7)}` : path.slice(4);
 }

@@ -1,6 +1,6 @@
 // Records reads and writes of files, in Node's internal `fs` binding that all APIs for files use, and the changes that watchers report.
 
-import { absolutePath } from './absolutePath.ts';
+import { absolutePath, withoutNamespace } from './absolutePath.ts';
 import { accessSync, constants, existsSync } from 'node:fs';
 import { sep } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
@@ -94,7 +94,7 @@ export function installFileWatchMarks(
     patched.add(prototype);
     patchMethod(prototype, 'start', registerPatch, (self, args, proceed) => {
       const id = ids.get(self as object);
-      const path = String(args[0]);
+      const path = withoutNamespace(String(args[0]));
       // Vite watches the whole project. Each write of records would wake it, and so cause further records, without end.
       if (type === 'FSEVENTWRAP' && isInRecording(path, runFolder)) return 0;
       if (id !== undefined) resources.watch(id, () => guarded(() => recorder.mark(watched, path)));

@@ -36,7 +36,7 @@ describe('report of a run', () => {
     expect(lines.find((line) => line.includes('… and'))).toMatch(/^ {2}… and \d+ more: trace-concurrency check .*a\.ctrace$/);
     // Node prints 10 lines for an uncaught error, and a terminal has 24.
     expect(lines.length).toBeLessThanOrEqual(14);
-    for (const line of lines.filter((each) => !each.includes('/'))) expect(widthOf(line)).toBeLessThanOrEqual(80);
+    for (const line of lines.filter((each) => !/[\\/]/.test(each))) expect(widthOf(line)).toBeLessThanOrEqual(80);
   });
 
   it('shortens no path in a pipe', async () => {

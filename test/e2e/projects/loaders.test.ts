@@ -90,7 +90,7 @@ const ways: Readonly<Record<string, Way>> = {
   'the probes of the debugger': withOwnRun(true),
   async register(node, args, cwd) {
     // A trace is saved only if the program fails.
-    const options = `--require ${join(dist, 'register.cjs')} --require ./fail.cjs`;
+    const options = `--require ${JSON.stringify(join(dist, 'register.cjs'))} --require ./fail.cjs`;
     const env = { ...process.env, NODE_OPTIONS: options, TRACE_CONCURRENCY_OPTIONS: '--level full --traces traces' };
     const { stdout, signal, code } = await run(node, args, { cwd, env });
     await expect.poll(() => tracesIn(join(cwd, 'traces'))).toHaveLength(1);

@@ -1,7 +1,7 @@
 // Writes small projects that use the pinned compilers and loaders, and reads the findings of their traces.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync,  readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
@@ -31,9 +31,11 @@ stuck(1);
 
 /** The packages are installed in the parent folder, so that a project can have a node_modules of its own. */
 export function writeProject(files: Files, hasTools = true): string {
-  const parent = realpathSync(makeFolder());
+  // Wine has no junctions, so there the parent is beside the packages.
+  const isBeside = hasTools && process.env.WINEPREFIX !== undefined;
+  const parent = isBeside ? mkdtempSync(join(dirname(tools), 'test-')) : realpathSync(makeFolder());
   onTestFinished(() => rmSync(parent, { recursive: true, force: true }));
-  if (hasTools) symlinkSync(tools, join(parent, 'node_modules'));
+  if (hasTools && !isBeside) symlinkSync(tools, join(parent, 'node_modules'), 'junction');
   for (const [name, content] of Object.entries(files)) {
     const path = join(parent, 'project', name);
     mkdirSync(dirname(path), { recursive: true });

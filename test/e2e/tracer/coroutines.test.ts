@@ -8,7 +8,7 @@ import { runsUnder, type TracedOptions } from './tracedProgram.ts';
 
 /** The records from the first promise on, without strings, spans, source files and the end. */
 function taskRecords(lines: readonly Line[]): string[] {
-  const text = lines.filter((line) => !['string', 'span', 'sourceFile', 'end'].includes(line.name)).map(toText);
+  const text = lines.filter((line) => !['string', 'span', 'sourceFile', 'sample', 'end'].includes(line.name)).map(toText);
   return text.slice(text.findIndex((line) => line.startsWith('promise')));
 }
 

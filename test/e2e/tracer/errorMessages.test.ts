@@ -9,7 +9,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
 
   it('prints the original line of a fatal error with a long message', async () => {
     const line = `(async () => { await null; throw new Error('\\n    at ' + ' ('.repeat(300_000)); })();`;
-    expect((await runTraced(line)).stderr.split('\n')[1]).toBe(line);
+    expect((await runTraced(line)).stderr.split(/\r?\n/)[1]).toBe(line);
   });
 
   it.each(['', 'error.stack; error.message = "x";'])('prints no line of a file that a fatal error names: %s', async (change) => {

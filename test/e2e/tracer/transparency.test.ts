@@ -65,7 +65,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
     });
 
     it('causes no deprecation warning', async () => {
-      const [plain, traced] = await runBoth("console.log(1); require('node:child_process').execSync('true')", {
+      const [plain, traced] = await runBoth("console.log(1); require('node:child_process').execSync('exit 0')", {
         env: { NODE_OPTIONS: '--pending-deprecation --throw-deprecation' },
       });
       expect(traced).toEqual(plain);

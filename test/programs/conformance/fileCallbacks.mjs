@@ -1,7 +1,7 @@
 // Promises that a file operation has taken effect when its callback runs, and that each callback gets its own result.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { join } from 'node:path';
+import { join, toNamespacedPath } from 'node:path';
 import { promisify } from 'node:util';
 import { check, range, temporaryFolder } from './parts/checks.mjs';
 
@@ -11,7 +11,7 @@ const read = (path) => fs.readFileSync(path, 'utf8');
 
 check('effects are visible in the callback', async () => {
   const [inner, first, second] = ['a/b', 'a/b/first', 'a/b/second'].map((name) => join(folder, name));
-  assert.equal(await call('mkdir', inner, { recursive: true }), join(folder, 'a'));
+  assert.equal(toNamespacedPath(await call('mkdir', inner, { recursive: true })), toNamespacedPath(join(folder, 'a')));
   await call('writeFile', first, 'one');
   assert.equal(read(first), 'one');
   await call('appendFile', first, ' two');

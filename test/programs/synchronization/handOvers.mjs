@@ -89,7 +89,7 @@ async function doNothing() {
   fs.mkdirSync(at('node_modules'));
   fs.writeFileSync(at('node_modules/installed.txt'), '');
   fs.readFileSync(at('node_modules/installed.txt'));
-  fs.readFileSync('/dev/null');
+  if (process.platform !== 'win32') fs.readFileSync('/dev/null');
   fs.readFileSync(at('bytes.bin'));
   did('fs.read', 'bytes.bin');
   if (process.platform === 'linux') await promises.readFile('/proc/self/status');
@@ -102,10 +102,12 @@ else {
   await doNothing();
   await once(new Worker(new URL(import.meta.url), { workerData: folder }), 'exit');
   await once(fork(fileURLToPath(import.meta.url), [folder]), 'exit');
-  // Access through a symbolic link.
-  fs.symlinkSync(folder, at('link'));
-  await promises.readFile(at('link/text.json'));
-  did('fs.read', 'link/text.json');
+  // Access through a symbolic link, which Windows does not allow to every user.
+  if (process.platform !== 'win32') {
+    fs.symlinkSync(folder, at('link'));
+    await promises.readFile(at('link/text.json'));
+    did('fs.read', 'link/text.json');
+  }
   const handle = await promises.open(at('link/text.json'));
   await handle.close();
   did('fs.read', 'link/text.json');

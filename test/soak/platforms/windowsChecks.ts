@@ -1,4 +1,4 @@
-// What a user does on Windows that no test file can: pressing Ctrl+C in a console, and running each test runner through npm.
+// What a user does on Windows that no test file can: pressing Ctrl+C in a console, and running test runners and templates through npm.
 
 import assert from 'node:assert/strict';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,13 +9,14 @@ import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { programs } from '../../e2e/support/runs.ts';
 import { createProject } from '../../support/runners/checkRunner.ts';
 import type { Setup } from '../../support/runners/setups.ts';
-import { checkout } from './windowsCheckout.ts';
+import { type TemplateCheck, templateEnvironment } from './templateChecks.ts';
+import { checkout, installForWindows } from './windowsCheckout.ts';
 import { runOnWindows, toWindows } from './wine.ts';
 
-export const tool: readonly string[] = ['node', toWindows(join(checkout, 'dist/cli.cjs'))];
+const tool: readonly string[] = ['node', toWindows(join(checkout, 'dist/cli.cjs'))];
 const record = [...tool, 'run', '--out', 'run.ctrace'];
 
-export function emptyFolder(path: string): string {
+function emptyFolder(path: string): string {
   rmSync(path, { recursive: true, force: true });
   mkdirSync(path, { recursive: true });
   return path;
@@ -51,4 +52,17 @@ export async function checkRunnerWithNpm(setup: Setup): Promise<void> {
   const failures = collectFindings(loadTrace(join(cwd, 'run.ctrace')).trace).filter(({ rule }) => rule === 'test-failed');
   assert.deepEqual(failures.map(({ name }) => name), ['shop › fails', 'shop › hangs'], traced.output);
   assert.deepEqual([failures[0].location?.file, failures[0].location?.line], [toWindows(join(cwd, 'shop.ts')), 10]);
+}
+
+/** Creates the project in the current folder, runs its scripts, and records its example. */
+export async function checkTemplate(template: string, checks: readonly TemplateCheck[]): Promise<void> {
+  const cwd = emptyFolder(join(checkout, '../my projects', template));
+  const expectOutput = async (command: readonly string[], success: RegExp): Promise<void> => {
+    const { code, output } = await runOnWindows(cwd, command, { env: templateEnvironment }).ended;
+    assert.ok(code === 0 && success.test(output), `${command.join(' ')} ended with ${code}:\n${output.slice(-3000)}`);
+  };
+  await expectOutput([...tool, 'new', template, '.', '--no-install'], /npm/);
+  await installForWindows(cwd);
+  for (const { script, success } of checks)
+    await expectOutput(script === 'start' ? [...record, 'npm', 'start'] : ['cmd', '/c', 'npm', 'run', script], success);
 }

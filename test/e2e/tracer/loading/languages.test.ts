@@ -24,8 +24,8 @@ async function runInstrumented(node: string, { files, args }: Request): Promise<
   const folder = writeProgram(files);
   try {
     const { report, stdout, stderr, status } = await run({ node, folder, args, bundles });
-    const relative = (text: string): string => text.replaceAll(realpathSync(folder), '<folder>');
-    return { status, stdout: relative(stdout), stderr: relative(stderr), report: JSON.parse(relative(JSON.stringify(report))) };
+    const relative = (text: string): string => text.replaceAll(realpathSync(folder), '<folder>').replaceAll('\\', '/');
+    return { status, stdout: relative(stdout), stderr: relative(stderr), report: JSON.parse(JSON.stringify(report), (_, value) => (typeof value === 'string' ? relative(value) : value)) };
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -128,7 +128,7 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
     const folder = writeProgram(files);
     for (const name of ['tsx', 'esbuild', '@esbuild', 'get-tsconfig']) {
       mkdirSync(join(folder, 'node_modules'), { recursive: true });
-      symlinkSync(join(repository, 'node_modules', name), join(folder, 'node_modules', name));
+      symlinkSync(join(repository, 'node_modules', name), join(folder, 'node_modules', name), 'junction');
     }
     const args = ['--require', './node_modules/tsx/dist/preflight.cjs', '--import', './node_modules/tsx/dist/loader.mjs', entry];
     const plain = await run({ node, folder, args });
@@ -186,10 +186,10 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
       'linked/index.mjs': 'export async function p() { return 1; }\n',
       'linked/package.json': '{"exports":"./index.mjs"}',
     });
-    symlinkSync('../../linked', join(folder, 'app/node_modules/linked'));
+    symlinkSync(join(folder, 'linked'), join(folder, 'app/node_modules/linked'), 'junction');
     const { stdout, report } = await run({ node, folder, args: ['app/a.mjs'], bundles });
     rmSync(folder, { recursive: true });
     expect(stdout).toBe('1 2\n');
-    expect(report.sources.map(({ path }) => path.slice(folder.length)).sort()).toEqual(['/app/a.mjs', '/linked/index.mjs']);
+    expect(report.sources.map(({ path }) => path.slice(folder.length).replaceAll('\\', '/')).sort()).toEqual(['/app/a.mjs', '/linked/index.mjs']);
   });
 });
