@@ -23,7 +23,7 @@ const parts: Readonly<Record<string, Part>> = {
   addon: { files: [own], names: /^the addon/ },
   transparency: { files: ['e2e/transparency.test.ts'], names: /under Node '?24/ },
   rules: { files: [own], names: /^the rule corpus/ },
-  signals: { files: ['e2e/cli/run.test.ts'], names: /^run, with signals/ },
+  signals: { files: ['e2e/cli/run.test.ts', own], names: /^run, with signals (?!delivers Ctrl)|^Ctrl\+C/ },
   scripts: { files: [own], names: /^an npm script/ },
   runners: { files: [own], names: /^the test runner/, prepare: ensureArmRunners },
   explore: { files: ['e2e/explore.test.ts'], names: /^makes a flaky test fail/ },
@@ -52,7 +52,7 @@ async function runPart(name: string, { files, names, prepare }: Part, node: stri
   const report = join(armFolder, `${name}.json`);
   rmSync(report, { force: true });
   const startedMs = performance.now();
-  const options = ['--config', 'test/soak/arm/config.mjs', '--reporter=json', `--outputFile=${report}`, '-t', names.source];
+  const options = ['--config', 'test/soak/arm/config.mjs', '--reporter=json', `--outputFile=${report}`, `--testNamePattern=${names.source}`];
   const vitest = [
     process.execPath,
     join(root, 'node_modules/vitest/vitest.mjs'),
@@ -60,7 +60,9 @@ async function runPart(name: string, { files, names, prepare }: Part, node: stri
     ...files.map((file) => `test/${file}`),
     ...options,
   ];
-  const { code } = await runEmulated(vitest, { ARM_NODE: node, NODE_22: node, NODE_26: node });
+  // tsx would look for an esbuild for ARM.
+  const esbuild = join(root, 'node_modules/@esbuild/linux-x64/bin/esbuild');
+  const { code } = await runEmulated(vitest, { ESBUILD_BINARY_PATH: esbuild, ARM_NODE: node, NODE_22: node, NODE_26: node });
   const { testResults } = JSON.parse(readFileSync(report, 'utf8')) as Report;
   const tests = testResults.flatMap(({ assertionResults }) => assertionResults);
   const passed = tests.filter(({ status }) => status === 'passed').length;

@@ -92,18 +92,19 @@ function boundsOfSpan(trace: Trace, span: SpanIndex): Bounds {
 function boundsOfUnfinished(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Bounds {
   const { tasks } = trace;
   const last = pointOfThread(trace, thread, toNs);
+  const knownNs = Math.max(last?.atNs ?? fromNs, Math.min(toNs, blockedFrom(trace, thread)));
   for (let task = 0; task < tasks.count && last?.atNs !== toNs; task++) {
     const isOwn = tasks.thread[task] === thread && functionCodes.has(tasks.kind[task]) && tasks.createdNs.at(task) >= fromNs;
     if (isOwn && tasks.createdNs.at(task) < toNs && openWaitOf(trace, task) >= 0)
-      return { ...boundsOfTask(trace, task), fromNs, toNs: Math.max(last?.atNs ?? fromNs, Math.min(toNs, blockedFrom(trace, thread))) };
+      return { ...boundsOfTask(trace, task), fromNs, toNs: knownNs };
   }
-  return { fromNs, toNs, last, open: [] };
+  return { fromNs, toNs: knownNs, last, open: [] };
 }
 
 /** From this time on, code without records may have been running, so it is unknown whether a wait has continued. Infinity if there is none. */
 function blockedFrom({ header, threads, spans }: Trace, thread: ThreadIndex): Nanoseconds {
-  const { pid, threadId, endNs } = threads[thread];
-  let fromNs = header.endlessStalls?.find((stall) => stall.pid === pid && threadId === 0)?.startNs ?? Infinity;
+  const { pid, threadId, endNs, busySinceNs } = threads[thread];
+  let fromNs = header.endlessStalls?.find((stall) => stall.pid === pid && threadId === 0)?.startNs ?? busySinceNs ?? Infinity;
   for (let span = 0; span < spans.count; span++)
     if (spans.kind[span] === spanCode.gap && spans.thread[span] === thread && spans.endNs.at(span) >= endNs)
       fromNs = Math.min(fromNs, spans.startNs.at(span));

@@ -156,6 +156,8 @@ export interface Thread {
   readonly exitCode: number | null;
   /** Whether the thread ended because nothing was left to do: not by `process.exit`, by an error, or from outside. */
   readonly isFinished: boolean;
+  /** Set if the thread was killed in a callback that had recorded nothing for a long time: the time of its last record. */
+  readonly busySinceNs?: Nanoseconds;
   readonly lost: number;
   /** This and the next two are read through `analysis/coverage.ts`. */
   readonly level: TraceLevel;

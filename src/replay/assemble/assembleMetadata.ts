@@ -12,7 +12,7 @@ import { findUntraced } from '../processes/untracedProcesses.ts';
 import { countEvents } from '../rows/eventRows.ts';
 import { tooManyRows } from '../rows/rowBudget.ts';
 import { finalStall, withoutIdleStalls, withoutUnsampledStalls } from '../stalls/busyStalls.ts';
-import { findSilentEnd, type SilentEnd, spanOfSilence, withSilentStall } from '../stalls/silentEnds.ts';
+import { endsInCallback, findSilentEnd, type SilentEnd, spanOfSilence, withSilentStall } from '../stalls/silentEnds.ts';
 import { combineLevels } from '../thread/levels.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
@@ -179,6 +179,7 @@ function describeThreads(
     eventRanges: replay.eventRanges,
     exitCode: replay.ended?.exitCode ?? null,
     isFinished: replay.isFinished && !isDetached(manifest.ended),
+    ...(endsInCallback(replay, ends[thread]) && { busySinceNs: replay.state.nowNs }),
     lost: replay.ended?.lost ?? 0,
     level: replay.levels.level,
     complete: parts[thread].complete,

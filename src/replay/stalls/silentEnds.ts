@@ -1,6 +1,6 @@
-// Finds the threads whose event loop had stopped running when they were killed, in a recording without the addon.
+// Finds the threads whose event loop had stopped running when they were killed, without samples of their stack.
 //
-// Such a thread buffers records only while it works, and then samples its event loop about every 100 ms, from a timer.
+// Without the addon, a thread buffers records only while it works, and then samples its event loop about every 100 ms, from a timer.
 
 import { spanCode } from '../../model/codes.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
@@ -25,6 +25,13 @@ export function findSilentEnd({ replay, damage }: KnownThread, endNs: number): S
   if (!wasWorking || damage !== null || replay.gaps.open !== null || replay.pauses.isOpen) return null;
   const startNs = replay.utilization.sampledNs + sampleNs;
   return endNs - startNs >= minSilenceNs ? { startNs, endNs } : null;
+}
+
+/** Whether a callback was still running, for example in a library or in `execSync`. The end of top-level code usually has no record. */
+export function endsInCallback({ state, ended, bufferBytes, levels, gaps }: ThreadReplay, endNs: number): boolean {
+  const { stack, tasks, root, nowNs } = state;
+  if (ended !== null || bufferBytes > 0 || levels.isWatching || gaps.open !== null || stack.depth === 0) return false;
+  return stack.frameAt(0).task !== root && tasks.openWait[stack.task] < 0 && endNs - nowNs >= minSilenceNs;
 }
 
 /** The records of that time were still in the buffer. As after any gap, what was open before it may have ended. */

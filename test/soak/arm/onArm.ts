@@ -1,13 +1,16 @@
 // The tests of the soak `arm` that `npm test` doesn't have in this form.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { readCatalog } from '../../../src/scaffold/catalog.ts';
-import { exportLinesOf, makeFolder, root, runTraced } from '../../e2e/support/runs.ts';
+import { commandLine, exportLinesOf, makeFolder, root, runTraced } from '../../e2e/support/runs.ts';
 import { checkProgram, corpus, corpusFolder } from '../../support/ruleCorpus.ts';
 import { checkRunner } from '../../support/runners/checkRunner.ts';
 import { jest, mocha, nodeTest, playwright, vitest } from '../../support/runners/setups.ts';
@@ -37,6 +40,21 @@ it('a killed process has lost no call', async () => {
   const { trace, signal } = await runTraced(['--level', 'full', join(workloads, 'awaits.mjs'), String(calls), 'SIGKILL'], { node });
   expect([signal, loadArmTrace(trace).header.lostAtMost]).toEqual(['SIGKILL', 0]);
   expect(exportLinesOf(trace, 'task').length).toBeGreaterThan(calls);
+});
+
+// The command line runs natively: it reads its process group from /proc/self/stat, in which qemu has zeros.
+it('Ctrl+C in a terminal ends a program that hangs, and its timer is reported', async () => {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'app.cjs'), 'setInterval(() => {}, 1e6);\nconsole.log(process.arch);');
+  const command = `exec "${readlinkSync('/proc/self/exe')}" "${commandLine}" run --quiet --node "${node}" --out a.ctrace app.cjs`;
+  const terminal = spawn('script', ['-qec', command, '/dev/null'], { cwd, stdio: ['pipe', 'pipe', 'inherit'] });
+  const [output] = await once(terminal.stdout, 'data');
+  await setTimeout(2000);
+  terminal.stdin.write('\u0003');
+  await once(terminal, 'close');
+  const { trace } = loadTrace(join(cwd, 'a.ctrace'));
+  expect([String(output).trim(), trace.header.ended?.signal]).toEqual(['arm64', 'SIGINT']);
+  expect(collectFindings(trace)).toMatchObject([{ rule: 'keeps-process-open', location: { line: 1 } }]);
 });
 
 it('an npm script is traced, and gets its arguments', async () => {

@@ -29,7 +29,7 @@ export const eventLoopBlocked: Rule = {
   help: [
     'Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. It also shows an endless loop, or an endless chain of microtasks or ticks, if you stop the program.',
     'Use the asynchronous version of a `…Sync` function, move computations to a worker thread, or split them with `await setImmediate()` from `node:timers/promises`.',
-    'Stalls under 50 ms and time spent waiting for a CPU do not count. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer, and endless loops are not found.',
+    'Stalls under 50 ms and time spent waiting for a CPU do not count. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.',
   ].join('\n\n'),
   severity: 'warning',
   suggestion: translatableText('Split the work into smaller parts, or move it to a worker thread.'),

@@ -44,6 +44,8 @@ export const keepsProcessOpen: Rule = {
   suggestion,
   find(trace) {
     const found = findStops(trace)
+      // Handles are checked between callbacks, so the timer that has started the last one still looks open.
+      .filter(({ thread }) => trace.threads[thread].busySinceNs === undefined)
       .map((stop) => describeStop(trace, stop))
       .concat(findLingering(trace).map(describeLingering));
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
