@@ -27,9 +27,10 @@ const parts: Readonly<Record<string, Part>> = {
   scripts: { files: [own], names: /^an npm script/ },
   runners: { files: [own], names: /^the test runner/, prepare: ensureArmRunners },
   explore: { files: ['e2e/explore.test.ts'], names: /^makes a flaky test fail/ },
+  // Only traces that are saved at the end: qemu tells a process another start time than the kernel has, so its helper misses it while it runs.
   register: {
     files: ['e2e/flightRecorder.test.ts'],
-    names: /saves a trace with its trigger|an endless loop|leaves nothing behind|if it was killed/,
+    names: /if it fails, in Node '?24|leaves nothing behind|if it was killed/,
   },
   keep: { files: ['e2e/limits.test.ts'], names: /--keep/ },
   killed: { files: ['e2e/killedThreads.test.ts', own], names: /^an excerpt has no processes|^a killed process/ },
@@ -52,7 +53,13 @@ async function runPart(name: string, { files, names, prepare }: Part, node: stri
   const report = join(armFolder, `${name}.json`);
   rmSync(report, { force: true });
   const startedMs = performance.now();
-  const options = ['--config', 'test/soak/arm/config.mjs', '--reporter=json', `--outputFile=${report}`, `--testNamePattern=${names.source}`];
+  const options = [
+    '--config',
+    'test/soak/arm/config.mjs',
+    '--reporter=json',
+    `--outputFile=${report}`,
+    `--testNamePattern=${names.source}`,
+  ];
   const vitest = [
     process.execPath,
     join(root, 'node_modules/vitest/vitest.mjs'),
