@@ -1,13 +1,16 @@
 // The tests of the soak `arm` that `npm test` doesn't have in this form.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { readCatalog } from '../../../src/scaffold/catalog.ts';
-import { exportLinesOf, makeFolder, root, runTraced } from '../../e2e/support/runs.ts';
+import { commandLine, exportLinesOf, makeFolder, root, runTraced } from '../../e2e/support/runs.ts';
 import { checkProgram, corpus, corpusFolder } from '../../support/ruleCorpus.ts';
 import { checkRunner } from '../../support/runners/checkRunner.ts';
 import { jest, mocha, nodeTest, playwright, vitest } from '../../support/runners/setups.ts';
@@ -39,6 +42,21 @@ it('a killed process has lost no call', async () => {
   expect(exportLinesOf(trace, 'task').length).toBeGreaterThan(calls);
 });
 
+// The command line runs natively: it reads its process group from /proc/self/stat, in which qemu has zeros.
+it('Ctrl+C in a terminal ends a program that hangs, and its timer is reported', async () => {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'app.cjs'), 'setInterval(() => {}, 1e6);\nconsole.log(process.arch);');
+  const command = `exec "${readlinkSync('/proc/self/exe')}" "${commandLine}" run --quiet --node "${node}" --out a.ctrace app.cjs`;
+  const terminal = spawn('script', ['-qec', command, '/dev/null'], { cwd, stdio: ['pipe', 'pipe', 'inherit'] });
+  const [output] = await once(terminal.stdout, 'data');
+  await setTimeout(2000);
+  terminal.stdin.write('\u0003');
+  await once(terminal, 'close');
+  const { trace } = loadTrace(join(cwd, 'a.ctrace'));
+  expect([String(output).trim(), trace.header.ended?.signal]).toEqual(['arm64', 'SIGINT']);
+  expect(collectFindings(trace)).toMatchObject([{ rule: 'keeps-process-open', location: { line: 1 } }]);
+});
+
 it('an npm script is traced, and gets its arguments', async () => {
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'package.json'), JSON.stringify({ scripts: { test: 'node app.cjs' } }));
@@ -65,7 +83,10 @@ it.each([
   ['Playwright Test', playwright('module')],
 ])('the test runner %s has the same results, and its tests are recorded', (_name, setup) => checkRunner(setup, runnersFolder, node));
 
-it.each(readCatalog(join(root, 'dist/templates.json')))('the example of $id runs, and its trace has tasks', async ({ id, start }) => {
+/** The five servers of Raft hold elections in real time, for which emulation is too slow. */
+const templates = readCatalog(join(root, 'dist/templates.json')).filter(({ id }) => id !== 'raft');
+
+it.each(templates)('the example of $id runs, and its trace has tasks', async ({ id, start }) => {
   const { trace, code, stderr } = await runTraced([start], { node, cwd: join(templatesFolder, id) });
   expect(code, stderr).toBe(0);
   expect(loadArmTrace(trace).tasks.count).toBeGreaterThan(10);
