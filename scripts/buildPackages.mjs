@@ -1,6 +1,5 @@
 // Installs the few packages that the build needs, if `npm ci` has not run: for `npm pack` in a fresh clone, and for a global installation.
 
-
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runNpm } from './npmEnvironment.mjs';

@@ -11,7 +11,13 @@ const majors = [22, 26];
 function pathOf(major) {
   const configured = process.env[`NODE_${major}`];
   if (configured !== undefined && configured !== '') return configured;
-  return join(folder, 'node_modules', `node${major}-${process.platform}-${process.arch}`, 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
+  return join(
+    folder,
+    'node_modules',
+    `node${major}-${process.platform}-${process.arch}`,
+    'bin',
+    process.platform === 'win32' ? 'node.exe' : 'node',
+  );
 }
 
 function checkMajor(major) {

@@ -1,6 +1,5 @@
 // Installs the pinned packages of the folder in tools/ that the argument names, and prints the path of that folder.
 
-
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { runNpm } from './npmEnvironment.mjs';

@@ -1,6 +1,5 @@
 // Installs code-server, the VS Code for the tests, from npm. Runs no install scripts, so no compiler is needed.
 
-
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';

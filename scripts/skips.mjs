@@ -4,7 +4,10 @@ import { readFileSync } from 'node:fs';
 
 /** For each heading, whether its tests are left out on this platform. */
 const isLeftOutBy = {
- 'Only on Linux': process.platform !== 'linux', 'Not on Windows': process.platform === 'win32', 'Not under Wine': process.platform === 'win32' && process.env.WINEPREFIX !== undefined };
+  'Only on Linux': process.platform !== 'linux',
+  'Not on Windows': process.platform === 'win32',
+  'Not under Wine': process.platform === 'win32' && process.env.WINEPREFIX !== undefined,
+};
 
 const entries = readFileSync(new URL('../test/skips.md', import.meta.url), 'utf8')
   .split(/^## /m)

@@ -59,7 +59,7 @@ export function readResults(suite, names, exitCode) {
     .concat(names.filter((name) => testFilesOf(name).length === 0))
     .map((file) => ({ name: `${file} has no results`, status: 'failed', error: '' }));
   const tests = [...testsOf(report), ...missing];
-  
+
   const passed = tests.filter((test) => test.status === 'passed');
   const skipped = tests.filter((test) => test.status !== 'passed' && test.status !== 'failed' && maySkip(test.name));
   const failed = tests.filter((test) => !passed.includes(test) && !skipped.includes(test));

@@ -1,6 +1,5 @@
 // Entry point of the extension: registers its commands, views and editors.
 
-import { pathOf } from './pathOf.ts';
 import * as vscode from 'vscode';
 import { cleanText } from '../model/texts/cleanText.ts';
 import { setLocale } from '../text/translate.ts';
@@ -18,6 +17,7 @@ import { includeFolder } from './findings/workspaceFile.ts';
 import { LastTimings } from './lenses/lastTimings.ts';
 import { registerRunLenses } from './lenses/runLenses.ts';
 import { registerTimingLenses } from './lenses/timingLenses.ts';
+import { pathOf } from './pathOf.ts';
 import { sampleFolder } from './programs/sample.ts';
 import { ActiveRuns } from './runs/activeRuns.ts';
 import { AutoRuns } from './runs/autoRuns.ts';

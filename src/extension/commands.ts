@@ -1,6 +1,5 @@
 // The handlers of the extension's commands.
 
-import { pathOf } from './pathOf.ts';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import type { CommandHandler } from './commandHandler.ts';
@@ -9,6 +8,7 @@ import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
 import type { Timelines } from './editor/timelines.ts';
 import { exploreCommands } from './explore/exploreCommands.ts';
 import { findingCommands } from './findings/findingCommands.ts';
+import { pathOf } from './pathOf.ts';
 import { chooseNodeInEditor } from './programs/chooseNode.ts';
 import { newFromTemplate } from './programs/newFromTemplate.ts';
 import { pickNpmScript } from './programs/npmScripts.ts';

@@ -1,9 +1,9 @@
 // Reads the extension's settings for a resource.
 
-import { pathOf } from './pathOf.ts';
 import { isAbsolute, join } from 'node:path';
 import * as vscode from 'vscode';
 import { parseSettings, type Settings } from './parseSettings.ts';
+import { pathOf } from './pathOf.ts';
 
 export const settingsSection = 'traceConcurrency';
 

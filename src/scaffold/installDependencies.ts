@@ -11,7 +11,12 @@ import { runNpm } from '../host/nodes/runNpm.ts';
  * @returns false if it was aborted
  * @throws HostError INSTALL_FAILED with the reason and what to do
  */
-export async function installDependencies(folder: string, signal: AbortSignal, onOutput: (line: string) => void, environment: NodeJS.ProcessEnv = process.env): Promise<boolean> {
+export async function installDependencies(
+  folder: string,
+  signal: AbortSignal,
+  onOutput: (line: string) => void,
+  environment: NodeJS.ProcessEnv = process.env,
+): Promise<boolean> {
   const failure = await runNpm(['install', '--no-audit', '--no-fund'], { cwd: folder, environment, signal, onOutput });
   if (failure === null && !signal.aborted) return true;
   rmSync(join(folder, 'node_modules'), { recursive: true, force: true });

@@ -28,7 +28,9 @@ it('a command on the PATH needs no "--", gets its arguments as they are, and run
   const { PATH, Path, ...others } = process.env;
   // Windows spells it so, but Wine does not.
   const env = { ...others, [process.platform === 'win32' ? 'Path' : 'PATH']: bin };
-  const project = makeProject({ 'print.cjs': "require('fs').writeFileSync('printed', JSON.stringify([process.version, ...process.argv.slice(2)]));" });
+  const project = makeProject({
+    'print.cjs': "require('fs').writeFileSync('printed', JSON.stringify([process.version, ...process.argv.slice(2)]));",
+  });
   expect(await runTraced(['tool', ...words], { node: allNodes[0].path, cwd: project, env })).toMatchObject({ code: 0, stderr: '' });
   expect(JSON.parse(readFileSync(join(project, 'printed'), 'utf8'))).toEqual([expect.stringMatching(/^v22/), ...words]);
 });

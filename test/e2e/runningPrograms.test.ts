@@ -1,6 +1,5 @@
 // A hang is explained while it lasts, and a program that is idle or making progress is not accused.
 
-import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,6 +9,7 @@ import { hasListeningThread } from '../../src/analysis/handles/openHandles.ts';
 import { type CheckReport, createCheckReport } from '../../src/cli/check/checkReport.ts';
 import { followTrace } from '../../src/extension/editor/followTrace.ts';
 import { readRunUntilNow } from '../../src/host/runFolder/present.ts';
+import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { loadTrace, replayRun } from '../../src/host/traces/loadTrace.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { causesOf } from '../../src/viewmodel/causes/causesOf.ts';
@@ -26,14 +26,14 @@ function start(program: string) {
   for (const stream of [child.stdout, child.stderr]) stream!.resume();
   const closed = once(child, 'close');
   onTestFinished(async () => {
- cut();
- await closed;
-});
+    cut();
+    await closed;
+  });
   const folder = join(cwd, 'run');
   const report = (): CheckReport => createCheckReport(replayRun(folder, readRunUntilNow(folder)), null);
   const stop = async (): Promise<OpenTrace> => {
     cut();
- await closed;
+    await closed;
     return new OpenTrace(loadTrace(join(cwd, 'run.ctrace')).trace, { numbering: '', isPartial: false, damage: null });
   };
   return { child, cwd, closed, folder, report, stop };

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { crossBuild } from '../../scripts/crossBuild.mjs';
 import { jest, mocha, nodeTest, playwright, vitest } from '../support/runners/setups.ts';
 import { templateChecks } from './platforms/templateChecks.ts';
-import { checkCtrlC, checkRunnerWithNpm, checkTemplate } from './platforms/windowsChecks.ts';
 import { checkout, updateCheckout } from './platforms/windowsCheckout.ts';
+import { checkCtrlC, checkRunnerWithNpm, checkTemplate } from './platforms/windowsChecks.ts';
 import { runOnWindows, startWine } from './platforms/wine.ts';
 import { attempt, type SoakResult } from './soak.ts';
 
@@ -30,7 +30,7 @@ const checks: Readonly<Record<string, () => AsyncGenerator<SoakResult, void>>> =
   },
   async *templates() {
     for (const [name, ofTemplate] of Map.groupBy(templateChecks, ({ template }) => template))
- yield attempt(`template ${name}`, () => checkTemplate(name, ofTemplate));
+      yield attempt(`template ${name}`, () => checkTemplate(name, ofTemplate));
   },
 };
 

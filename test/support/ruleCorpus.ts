@@ -1,12 +1,12 @@
 // Runs the programs in test/programs/rules, and compares their findings with their comments.
 
-import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { once } from 'node:events';
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import type { Finding } from '../../src/analysis/findings/finding.ts';
+import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { loadInvariants } from '../../src/host/traces/loadInvariants.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { LevelOption } from '../../src/model/contract/levels.ts';

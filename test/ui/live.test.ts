@@ -188,7 +188,7 @@ describe('live timeline', () => {
     await takeScreenshot(page, '5-following');
   });
 
-    it('keeps the matches of a search under the pointer during updates', async () => {
+  it('keeps the matches of a search under the pointer during updates', async () => {
     const { page, grow } = await openPartialRun(0.3);
     await page.getByRole('combobox').fill('fetchPage');
     const match = await page.getByRole('option', { name: 'fetchPage' }).first().elementHandle();

@@ -1,8 +1,8 @@
 // Reads what a subcommand is to run: a program for Node.js, or a command.
 
-import { isCommand, isCommandFile } from '../../host/system/commands.ts';
 import { existsSync } from 'node:fs';
 import type { RunRequest } from '../../host/launch/runTraced.ts';
+import { isCommand, isCommandFile } from '../../host/system/commands.ts';
 import type { ParsedOptions } from './options.ts';
 import { UsageError } from './usageError.ts';
 

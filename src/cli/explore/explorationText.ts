@@ -1,5 +1,6 @@
 // Formats the result of an exploration, for a terminal or as Markdown.
 
+import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import type { DecidingEvent, ExplorationReport, FoundFailure } from '../../model/schedule/report.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../text/format.ts';
@@ -7,7 +8,6 @@ import { translateText } from '../../text/translate.ts';
 import { joinBlocks, markdownCode, markdownPlace, markdownText } from '../output/markdownText.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, showPath, type TextStyle, wrap } from '../terminal/style.ts';
-import { quoteForShell } from '../../host/system/quoteForShell.ts';
 
 /** A sentence, which may end with a place or with something to type. */
 interface Line {

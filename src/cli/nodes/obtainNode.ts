@@ -3,11 +3,11 @@
 import { readSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import { HostError } from '../../host/errors.ts';
-import { exitLike } from '../../host/system/endings.ts';
 import { downloadFolderOf, downloadNode, isDownloadForbidden, noDownloadVariable } from '../../host/nodes/downloadNode.ts';
 import { findInstalledNode } from '../../host/nodes/installedNodes.ts';
 import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';
 import { chooseNode, type NodeInUse } from '../../host/nodes/nodeVersion.ts';
+import { exitLike } from '../../host/system/endings.ts';
 import { printNotice } from '../terminal/warnings.ts';
 
 const tooOld = `Node.js ${process.versions.node} is not supported`;

@@ -3,10 +3,10 @@
 import { type StdioOptions, spawn } from 'node:child_process';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { lifelineVariable } from '../../host/launch/lifeline.ts';
-import { type Ending, exitLike } from '../../host/system/endings.ts';
 import { programSignals, SignalForwarding } from '../../host/launch/signals.ts';
 import { linkNode } from '../../host/nodes/nodeOnPath.ts';
 import { chooseNode, type NodeInUse } from '../../host/nodes/nodeVersion.ts';
+import { type Ending, exitLike } from '../../host/system/endings.ts';
 import { recorderSignal } from '../../model/contract/triggers.ts';
 import type { OptionKinds, ParsedOptions } from '../arguments/options.ts';
 import type { Installation } from '../installation.ts';

@@ -1,22 +1,22 @@
 // `trace-concurrency replay`: runs a command in the order of a saved failure.
 
-import { namesCommand } from '../arguments/readProgram.ts';
 import { resolve } from 'node:path';
 import { type Divergence, findDivergence } from '../../explore/divergence.ts';
 import { classifyRun, type Run } from '../../explore/run.ts';
 import { findExploredCommand, readFailure } from '../../host/explore/savedFailure.ts';
 import { type CommandRequest, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { externalTimeoutMs } from '../../model/schedule/contract.ts';
 import type { ScheduleFile } from '../../model/schedule/scheduleFile.ts';
 import { formatCount } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
+import { namesCommand } from '../arguments/readProgram.ts';
 import { UsageError } from '../arguments/usageError.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { replayHelp } from '../explore/help.ts';
 import { readCount, readMs } from '../explore/optionValues.ts';
-import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable } from '../terminal/printable.ts';
@@ -64,7 +64,8 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
 
 function chooseCommand({ positionals, hasSeparator }: ParsedOptions, file: ScheduleFile): Pick<CommandRequest, 'kind' | 'command' | 'cwd'> {
   const [, given, ...rest] = positionals;
-  if (given !== undefined && !hasSeparator && !namesCommand(given)) throw new UsageError(`expected "--" before the command, found ${JSON.stringify(given)}`);
+  if (given !== undefined && !hasSeparator && !namesCommand(given))
+    throw new UsageError(`expected "--" before the command, found ${JSON.stringify(given)}`);
   if (given !== undefined) return { kind: 'command', command: [given, ...rest], cwd: process.cwd() };
   const [own, ...args] = findExploredCommand(file) ?? [];
   if (own !== undefined) return { kind: file.isProgram ? 'program' : 'command', command: [own, ...args], cwd: file.cwd };

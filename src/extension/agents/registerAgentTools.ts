@@ -1,12 +1,12 @@
 // Registers the tools for coding agents as language model tools and as an MCP server.
 
-import { pathOf } from '../pathOf.ts';
 import { join, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import type { ToolLaunch } from '../../host/callTool.ts';
 import { callTool } from '../../host/callTool.ts';
 import { agentTools, type ToolInputs, type ToolName, toolNames } from '../../protocol/agentTools.ts';
 import { signalOf } from '../cancelableProgress.ts';
+import { pathOf } from '../pathOf.ts';
 import { findNode } from '../programs/findNode.ts';
 import { recordingOf } from '../runs/recordingSettings.ts';
 import { readSettings, tracesFolderOf } from '../settings.ts';

@@ -1,6 +1,5 @@
 // The command Compare Traces…, and those of the rows of its result.
 
-import { pathOf } from '../pathOf.ts';
 import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
 import { translateText } from '../../text/translate.ts';
@@ -9,6 +8,7 @@ import type { CommandHandler } from '../commandHandler.ts';
 import { revealSource } from '../editor/revealSource.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { pathOf } from '../pathOf.ts';
 import type { RunNode, RunsView } from '../runs/runsView.ts';
 import { readSettings } from '../settings.ts';
 import { ComparisonRow, ComparisonView, comparisonRows } from './comparisonTree.ts';

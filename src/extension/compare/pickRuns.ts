@@ -1,8 +1,8 @@
 // Lets the user choose the two runs to compare, and offers the most useful partner of a run first.
 
-import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { activeTrace } from '../editor/timelineEditor.ts';
+import { pathOf } from '../pathOf.ts';
 import { type ListedRun, readRunAt } from '../runs/readRun.ts';
 import { nameOfRun, type RunsView } from '../runs/runsView.ts';
 import type { ComparedFiles } from './shownComparison.ts';

@@ -1,14 +1,14 @@
 // Adds recording to the debug configurations that ask for it, and provides the debugger type "Node.js with Timeline".
 
-import { readVariable } from '../../host/system/environment.ts';
-import { pathOf } from '../pathOf.ts';
 import { readFileSync } from 'node:fs';
 import { basename, dirname, sep } from 'node:path';
 import { parseEnv } from 'node:util';
 import * as vscode from 'vscode';
 import { autoVariable } from '../../host/auto/autoRecording.ts';
+import { readVariable } from '../../host/system/environment.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { isNodeCommand } from '../../model/contract/nodeCommand.ts';
+import { pathOf } from '../pathOf.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import { findNode } from '../programs/findNode.ts';
 import { currentFile } from '../programs/program.ts';
@@ -67,7 +67,12 @@ function withoutRecording(folder: vscode.WorkspaceFolder | undefined, config: vs
 
 /** With an unsupported Node.js, the program runs without being recorded. */
 async function warnAboutOldNode({ runtimeExecutable, runtimeVersion, env }: vscode.DebugConfiguration): Promise<void> {
-  if (!isNodeCommand(runtimeExecutable ?? '') || (runtimeVersion ?? 'default') !== 'default' || readVariable(env ?? {}, 'PATH') !== undefined) return;
+  if (
+    !isNodeCommand(runtimeExecutable ?? '') ||
+    (runtimeVersion ?? 'default') !== 'default' ||
+    readVariable(env ?? {}, 'PATH') !== undefined
+  )
+    return;
   const node = await findNode(runtimeExecutable);
   if (!('tried' in node)) return;
   void vscode.window.showWarningMessage(

@@ -1,12 +1,12 @@
 // The runs of debug sessions: opens their timelines, shows the stops there, and runs the debugger commands of a timeline.
 
-import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import type { DebugFocus, DebugState } from '../../protocol/debugMessages.ts';
 import type { DebugRequest } from '../../protocol/editorMessages.ts';
 import { columnForTimeline } from '../editor/showTarget.ts';
 import { openTimeline, type TimelineDebugger } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { pathOf } from '../pathOf.ts';
 import type { AdoptedRun } from '../runs/adoptedRun.ts';
 import { readSettings } from '../settings.ts';
 import type { DebuggedThread } from './debuggedThread.ts';

@@ -1,11 +1,11 @@
 // Adds a breakpoint for an item of the timeline as an ordinary conditional breakpoint. The user picks its kind and its line.
 
-import { pathOf } from '../pathOf.ts';
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import type { BreakpointKind, BreakpointOffer } from '../../protocol/debugMessages.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { findWorkspaceFile } from '../findings/workspaceFile.ts';
+import { pathOf } from '../pathOf.ts';
 
 const kinds: Readonly<Record<BreakpointKind, { readonly title: string; readonly endsWithRun: boolean }>> = {
   task: { title: translatable('Break only in this task'), endsWithRun: true },

@@ -1,9 +1,9 @@
 // An open trace in the extension: owns the worker that reads it, and connects the worker to the views of the trace.
 
-import { pathOf } from '../pathOf.ts';
 import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
 import { displayLanguage } from '../displayLanguage.ts';
+import { pathOf } from '../pathOf.ts';
 import { invariantsFileOf } from '../settings.ts';
 import type { FromWorker, ToWorker } from './workerMessages.ts';
 

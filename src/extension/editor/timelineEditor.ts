@@ -1,11 +1,11 @@
 // The custom editor for `.ctrace` files: connects a webview to the trace that it shows.
 
-import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { DebugState } from '../../protocol/debugMessages.ts';
 import { type DebugRequest, type EditorMessage, isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
 import { applyNoteChange, storedNotes } from '../../protocol/notes.ts';
+import { pathOf } from '../pathOf.ts';
 import { saveSvg, shareView } from '../runs/exportTrace.ts';
 import { lookCloserAt } from '../runs/lookCloserAt.ts';
 import { completeStep } from '../walkthrough.ts';

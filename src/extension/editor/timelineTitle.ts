@@ -1,9 +1,9 @@
 // The title of a timeline's tab.
 
-import { pathOf } from '../pathOf.ts';
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
+import { pathOf } from '../pathOf.ts';
 import { readRunAt } from '../runs/readRun.ts';
 import { nameOfRun } from '../runs/runsView.ts';
 

@@ -1,11 +1,11 @@
 // The commands Make This Test Fail and Make This File Fail, and those of their result.
 
-import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { orderMarks } from '../../model/schedule/report.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { revealSource } from '../editor/revealSource.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { pathOf } from '../pathOf.ts';
 import { currentFile, type Program, programOfFile } from '../programs/program.ts';
 import { openWideTimeline } from '../runs/openRunTimeline.ts';
 import { findTestLines } from '../tests/findTestLines.ts';

@@ -12,7 +12,8 @@ export async function replayFailure(failed: FailedExploration, dist: string): Pr
   const run: TerminalRun = {
     parentPid: process.pid,
     report: null,
-    findings: null, stop: null,
+    findings: null,
+    stop: null,
     args: replayArguments(failed, ...(isInPlace ? ['--in-place'] : [])),
     closingText: vscode.l10n.t('Program ended ({0}). Press any key to close the terminal.'),
   };

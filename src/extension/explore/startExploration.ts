@@ -1,9 +1,9 @@
 // Explores a test or program with the user's settings, with a notification that shows the progress and can cancel it.
 
-import { startCommandLine } from '../../host/system/commandLineProcess.ts';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import * as vscode from 'vscode';
+import { startCommandLine } from '../../host/system/commandLineProcess.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';

@@ -1,6 +1,5 @@
 // The command Write a Regression Test: saves the generated files, opens the test, and offers to install the package that it needs.
 
-import { pathOf } from '../pathOf.ts';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
@@ -10,6 +9,7 @@ import { readFailure } from '../../host/explore/savedFailure.ts';
 import { runNpm } from '../../host/nodes/runNpm.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
+import { pathOf } from '../pathOf.ts';
 import { describeProject } from '../tests/testCommand.ts';
 import { findAddCommand, findPackageFolder, packCommandLine } from './commandLinePackage.ts';
 import type { ExploredProgram, FailedExploration } from './exploration.ts';

@@ -1,6 +1,5 @@
 // Commands that connect source code, findings and the timeline.
 
-import { pathOf } from '../pathOf.ts';
 import { once } from 'node:events';
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
@@ -10,6 +9,7 @@ import type { CommandHandler } from '../commandHandler.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { pathOf } from '../pathOf.ts';
 import { readRunAt } from '../runs/readRun.ts';
 import { newestTrace } from '../runs/runCommands.ts';
 import { nameOfRun, type RunNode, type RunsView } from '../runs/runsView.ts';

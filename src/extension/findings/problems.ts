@@ -1,10 +1,10 @@
 // Shows the findings of each program's last run in the Problems panel, with links to their evidence on the timeline.
 
-import { pathOf } from '../pathOf.ts';
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import { createIgnoreCheck, findIgnoreComments } from '../../model/source/ignoreComments.ts';
+import { pathOf } from '../pathOf.ts';
 import { readSettings, settingsSection } from '../settings.ts';
 import { type Problem, problemOf } from './problem.ts';
 

@@ -1,11 +1,11 @@
 // Maps file names in a trace to workspace files, and back.
 
-import { pathOf } from '../pathOf.ts';
 import { isAbsolute, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as vscode from 'vscode';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { isInPackage } from '../../model/userCode.ts';
+import { pathOf } from '../pathOf.ts';
 import { findInWorkspace, realPath } from '../workspacePath.ts';
 
 const createdFolders = new Set<string>();

@@ -1,6 +1,5 @@
 // The times of functions and awaits in each source file, from the last run that executed the file.
 
-import { pathOf } from '../pathOf.ts';
 import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import type { SiteTiming } from '../../protocol/siteTiming.ts';
@@ -8,6 +7,7 @@ import type { TimelineSource } from '../../protocol/timelineSource.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { readRepeatedly } from '../findings/followFindings.ts';
 import { namesOf, workspacePathOf } from '../findings/workspaceFile.ts';
+import { pathOf } from '../pathOf.ts';
 import type { ActiveRuns } from '../runs/activeRuns.ts';
 import { settingsSection } from '../settings.ts';
 

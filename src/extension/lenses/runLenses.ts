@@ -1,8 +1,8 @@
 // The code lenses that run a program, above its entry point, or make it fail, also above asynchronous tests.
 
-import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { isInPackage } from '../../model/userCode.ts';
+import { pathOf } from '../pathOf.ts';
 import { settingsSection } from '../settings.ts';
 import { findTestLines } from '../tests/findTestLines.ts';
 import { findEntry } from './findEntry.ts';

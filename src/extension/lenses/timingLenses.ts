@@ -1,12 +1,12 @@
 // Shows the times of the last run in the source code: a code lens above each async function, and an inlay hint after each await.
 
-import { pathOf } from '../pathOf.ts';
 import { statSync } from 'node:fs';
 import * as vscode from 'vscode';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { SiteTiming } from '../../protocol/siteTiming.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { pathOf } from '../pathOf.ts';
 import { settingsSection } from '../settings.ts';
 import type { FileTimings } from './lastTimings.ts';
 import { type LastTimings, timingsSetting } from './lastTimings.ts';

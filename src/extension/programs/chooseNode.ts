@@ -1,11 +1,11 @@
 // Lets the user choose or download the Node.js executable that runs traced programs.
 
-import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { downloadNode, isDownloadForbidden } from '../../host/nodes/downloadNode.ts';
 import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';
 import type { NodeInUse } from '../../host/nodes/nodeVersion.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
+import { pathOf } from '../pathOf.ts';
 import { settingsSection } from '../settings.ts';
 import { findNode, type NoNode } from './findNode.ts';
 

@@ -1,12 +1,11 @@
 // The command New from Template: creates a project, installs its dependencies, opens its README and offers to run it.
 
-import { withNodeOnPath } from '../../host/nodes/nodeOnPath.ts';
-import { findInstalledNode } from '../../host/nodes/installedNodes.ts';
-import { findOnPath } from '../../host/system/commands.ts';
-import { pathOf } from '../pathOf.ts';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
+import { findInstalledNode } from '../../host/nodes/installedNodes.ts';
+import { withNodeOnPath } from '../../host/nodes/nodeOnPath.ts';
+import { findOnPath } from '../../host/system/commands.ts';
 import { readCatalog, type Template } from '../../scaffold/catalog.ts';
 import { createProject } from '../../scaffold/createProject.ts';
 import { installDependencies } from '../../scaffold/installDependencies.ts';
@@ -14,6 +13,7 @@ import { type NameProblem, nameProblem } from '../../scaffold/projectName.ts';
 import { translatable } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { includeFolder } from '../findings/workspaceFile.ts';
+import { pathOf } from '../pathOf.ts';
 import { completeStep } from '../walkthrough.ts';
 import type { Program } from './program.ts';
 import { pickTemplate } from './templateGallery.ts';

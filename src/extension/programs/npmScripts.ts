@@ -1,7 +1,7 @@
 // Lets the user pick an npm script of the workspace.
 
-import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
+import { pathOf } from '../pathOf.ts';
 import type { Program } from './program.ts';
 
 interface ScriptItem extends vscode.QuickPickItem {

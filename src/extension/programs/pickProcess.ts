@@ -1,11 +1,11 @@
 // Lets the user select a running Node.js process to attach to.
 
-import { pathOf } from '../pathOf.ts';
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { listNodeProcesses, type NodeProcess } from '../../host/attach/nodeProcess.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
+import { pathOf } from '../pathOf.ts';
 import type { Program } from './program.ts';
 
 /** Returns undefined if there is none, or the user cancels. */
@@ -44,6 +44,12 @@ function itemOf({ identity: { pid }, command, cwd }: NodeProcess): vscode.QuickP
     description: String(pid),
     detail: cleanText(cwd),
     isInWorkspace: own !== undefined,
-    program: { name: vscode.l10n.t('Process {0}', pid), kind: 'process', args: [String(pid)], cwd: folder ? pathOf(folder.uri) : cwd, folder },
+    program: {
+      name: vscode.l10n.t('Process {0}', pid),
+      kind: 'process',
+      args: [String(pid)],
+      cwd: folder ? pathOf(folder.uri) : cwd,
+      folder,
+    },
   };
 }

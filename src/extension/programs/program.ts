@@ -1,9 +1,9 @@
 // A program to trace (a source file, an npm script or a running process), and the file that a command refers to.
 
-import { pathOf } from '../pathOf.ts';
 import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { pathOf } from '../pathOf.ts';
 import { readSettings } from '../settings.ts';
 
 export interface Program {

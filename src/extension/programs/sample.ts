@@ -1,9 +1,9 @@
 // The command Run the Sample: copies the sample program to the extension's storage, so that it needs no workspace and can be edited.
 
-import { pathOf } from '../pathOf.ts';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
+import { pathOf } from '../pathOf.ts';
 import type { Program } from './program.ts';
 
 const entry = 'crawler.ts';

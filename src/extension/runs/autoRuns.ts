@@ -1,6 +1,5 @@
 // Runs that start by themselves: provides the environment that makes programs record themselves, and adopts their runs.
 
-import { pathOf } from '../pathOf.ts';
 import { existsSync, type FSWatcher, realpathSync, rmSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
@@ -10,6 +9,7 @@ import { describeSystemError } from '../../host/errors.ts';
 import { createFolders } from '../../host/files/createFolders.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
+import { pathOf } from '../pathOf.ts';
 import { readSettings, tracesFolderOf } from '../settings.ts';
 import { AdoptedRun } from './adoptedRun.ts';
 import { recordingOf } from './recordingSettings.ts';

@@ -1,6 +1,5 @@
 // Exports a trace with the bundled command line, showing progress.
 
-import { pathOf } from '../pathOf.ts';
 import { execFile } from 'node:child_process';
 import { appendFileSync, existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -10,6 +9,7 @@ import { exportFormats } from '../../interchange/exportFormats.ts';
 import { viewElement } from '../../protocol/pageElements.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
+import { pathOf } from '../pathOf.ts';
 
 /** Asks for a format and a file, then exports the trace. */
 export async function exportTrace(trace: vscode.Uri, dist: string): Promise<void> {

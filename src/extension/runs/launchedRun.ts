@@ -1,6 +1,6 @@
 // A run in the integrated terminal: starts it, shows the terminal when there is a reason, pauses and resumes recording, and stops it.
 
-import { existsSync, mkdtempSync, readFileSync,  rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
@@ -54,7 +54,7 @@ export class LaunchedRun implements ActiveRun {
     this.program = program;
     this.file = file;
     this.isPaused = options.recording.options.startPaused;
-    
+
     this.#report = join(mkdtempSync(join(tmpdir(), 'trace-concurrency-')), 'report.json');
     this.#terminal = vscode.window.createTerminal(terminalOptions(options, this.#report));
     // Not earlier, because the panel closes with its last terminal.

@@ -1,10 +1,10 @@
 // Opens the timeline of a new run, in place of the timelines of the program's earlier runs.
 
-import { pathOf } from '../pathOf.ts';
 import * as vscode from 'vscode';
 import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
 import { keyOf } from '../findings/watchFindings.ts';
+import { pathOf } from '../pathOf.ts';
 import type { ActiveRun } from './activeRun.ts';
 import { readRunAt } from './readRun.ts';
 

@@ -1,12 +1,12 @@
 // Commands that act on one run: stop, pause, look closer, open, repeat, rename and delete.
 
-import { pathOf } from '../pathOf.ts';
 import { basename, dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { openTimeline } from '../editor/timelineEditor.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
+import { pathOf } from '../pathOf.ts';
 import { completeStep } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';

@@ -1,6 +1,5 @@
 // The tree view of the workspace's runs: newest first, grouped by workspace folder if several have runs.
 
-import { pathOf } from '../pathOf.ts';
 import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { liveWriters } from '../../host/runFolder/writers.ts';
@@ -11,6 +10,7 @@ import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { translatable } from '../../text/translate.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
+import { pathOf } from '../pathOf.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { type ListedRun, listRuns, newestFirst } from './readRun.ts';

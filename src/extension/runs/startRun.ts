@@ -1,6 +1,5 @@
 // Runs a program with tracing: starts it in a terminal, and shows its timeline and findings.
 
-import { pathOf } from '../pathOf.ts';
 import { accessSync, constants, existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
@@ -13,6 +12,7 @@ import type { OpenedTraces } from '../editor/openedTrace.ts';
 import type { Problems } from '../findings/problems.ts';
 import { watchFindings } from '../findings/watchFindings.ts';
 import type { Settings } from '../parseSettings.ts';
+import { pathOf } from '../pathOf.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import type { Program } from '../programs/program.ts';
 import { sampleFolder } from '../programs/sample.ts';

@@ -1,12 +1,12 @@
 // The process in the integrated terminal: runs the command line, ends it with the terminal, and keeps the terminal open afterwards.
 
-import { replaceText } from '../../host/system/fileEntries.ts';
 import { spawn } from 'node:child_process';
 import { existsSync, fstatSync, futimesSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { lifelineVariable } from '../../host/launch/lifeline.ts';
 import { isRunning } from '../../host/runFolder/writers.ts';
+import { replaceText } from '../../host/system/fileEntries.ts';
 
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { RunReport, TerminalRun } from './terminalRun.ts';

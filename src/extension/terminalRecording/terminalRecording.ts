@@ -1,6 +1,5 @@
 // Turns the recording of the workspace's terminals on and off, and shows in the status bar that it is on.
 
-import { pathOf } from '../pathOf.ts';
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +9,7 @@ import { disableTerminals, enableTerminals } from '../../host/auto/terminalFiles
 import { describeSystemError } from '../../host/errors.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { parseSize } from '../../model/texts/quantities.ts';
+import { pathOf } from '../pathOf.ts';
 import type { AutoRuns } from '../runs/autoRuns.ts';
 import { readSettings, settingsSection } from '../settings.ts';
 import { findOverwrittenOptions } from './shellFiles.ts';

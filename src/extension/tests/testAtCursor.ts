@@ -1,11 +1,11 @@
 // The program that runs the test at a line, or at the cursor.
 
-import { pathOf } from '../pathOf.ts';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { FindTest } from '../../model/source/testLocation.ts';
+import { pathOf } from '../pathOf.ts';
 import { currentFile, type Program } from '../programs/program.ts';
 import { testCommand } from './testCommand.ts';
 

@@ -1,8 +1,8 @@
 // Reads and writes the announcements of runs that have started by themselves.
 
-import { replaceText } from '../system/fileEntries.ts';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { replaceText } from '../system/fileEntries.ts';
 import type { Announcement } from './autoRecording.ts';
 
 /** Returns their paths. @throws the Node.js system error, like the other functions here */

@@ -1,13 +1,11 @@
 // Runs a command with a time limit, and ends all its processes afterwards.
 
-
-import { endTree } from '../system/processTree.ts';
-import { startCommand } from '../system/commands.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
-
 import { captureOutput } from '../launch/captureOutput.ts';
 import type { CommandLine } from '../launch/runTraced.ts';
-import {  identifyProcess, listPids, readEnvironment, signalProcess } from '../system/processes.ts';
+import { startCommand } from '../system/commands.ts';
+import { identifyProcess, listPids, readEnvironment, signalProcess } from '../system/processes.ts';
+import { endTree } from '../system/processTree.ts';
 
 export interface LimitedCommand {
   readonly line: CommandLine;
@@ -60,4 +58,3 @@ export function killLeftovers(variable: string): void {
     if (readEnvironment(pid)?.includes(variable)) signalProcess(identifyProcess(pid), 'SIGKILL');
   }
 }
-

@@ -1,6 +1,5 @@
 // Runs one command under the scheduler as often as needed, several times at once, each time in a copy of its folder.
 
-import { readVariable, withVariables } from '../system/environment.ts';
 import { mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
@@ -10,6 +9,7 @@ import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
 import { commandLine, type RunRequest, runTraced } from '../launch/runTraced.ts';
+import { readVariable, withVariables } from '../system/environment.ts';
 import { killLeftovers, runLimited } from './runLimited.ts';
 import { prepareLogs, readLogs } from './runLogs.ts';
 import { ScratchCopy } from './scratchCopy.ts';

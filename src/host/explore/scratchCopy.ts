@@ -1,6 +1,5 @@
 // A copy of the project for one run at a time, so that runs neither disturb each other nor change the user's files.
 
-import { linkEntry } from '../system/fileEntries.ts';
 import {
   constants,
   copyFileSync,
@@ -11,13 +10,13 @@ import {
   realpathSync,
   rmSync,
   type Stats,
-  
   utimesSync,
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
+import { linkEntry } from '../system/fileEntries.ts';
 
 /** A run must not commit to the user's repository. */
 const omitted: ReadonlySet<string> = new Set(['.git', tracesFolderName]);
@@ -52,10 +51,10 @@ export class ScratchCopy {
     for (let [from, to] = [source, this.root]; from !== top; [from, to] = [dirname(from), dirname(to)]) {
       const others = readdirSync(dirname(from)).filter((name) => name !== basename(from) && !omitted.has(name));
       try {
- for (const name of others) linkEntry(join(dirname(from), name), join(dirname(to), name));
-} catch (error) {
- throw this.#failure(error);
-}
+        for (const name of others) linkEntry(join(dirname(from), name), join(dirname(to), name));
+      } catch (error) {
+        throw this.#failure(error);
+      }
     }
   }
 

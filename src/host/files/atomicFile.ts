@@ -1,9 +1,9 @@
 // Atomic file writes: the content goes to a temporary file in the same folder, which is then renamed.
 
-import { replaceFile } from '../system/fileEntries.ts';
 import { closeSync, openSync, readSync, statSync, unlinkSync, writeSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { HostError } from '../errors.ts';
+import { replaceFile } from '../system/fileEntries.ts';
 
 export interface AtomicFile {
   /** @throws Error if the bytes can't be written, or are not in the file afterwards */

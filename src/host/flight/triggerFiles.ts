@@ -1,10 +1,10 @@
 // The files of a run's folder that report triggers. An empty one has saved its trace, and keeps threads from reporting its kind again.
 
-import { replaceFile } from '../system/fileEntries.ts';
 import { lstatSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Trigger, type TriggerKind, triggerFileName } from '../../model/contract/triggers.ts';
 import { parseTrigger } from '../../model/stored/manifest.ts';
+import { replaceFile } from '../system/fileEntries.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 const maxFileBytes = 4096;

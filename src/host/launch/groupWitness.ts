@@ -1,8 +1,8 @@
 // Finds out which signals were sent to the whole process group of this process, with a small shell that is in the same group.
 // A signal handler can't see how its signal was addressed, but the shell gets only those that were sent to the group.
 
-import { hasProcessGroups } from '../system/processes.ts';
 import { type ChildProcess, spawn } from 'node:child_process';
+import { hasProcessGroups } from '../system/processes.ts';
 
 const shell = '/bin/sh';
 /** The answer to a line of input. The shell runs its pending traps before it answers. */

@@ -1,6 +1,5 @@
 // Writes the manifest of a new run, and creates its launch contract.
 
-import { withVariables } from '../system/environment.ts';
 import {
   defaultLimits,
   type LaunchContract,
@@ -15,6 +14,7 @@ import { maskCommand } from '../../model/texts/secrets.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
 import { pauseRecording } from '../runFolder/pauseAndResume.ts';
 import { writeManifest } from '../runFolder/runFolder.ts';
+import { withVariables } from '../system/environment.ts';
 import { describeMachine } from '../system/machine.ts';
 import { rememberRun } from '../traces/runHistory.ts';
 

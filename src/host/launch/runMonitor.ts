@@ -144,15 +144,16 @@ export function deleteExpired(
     pid !== samplerPid && (isKilled(pid) || valueOrNull(() => readSegment({ pid, ...last }).endNs) != null);
   let expired = before;
   for (const file of expiredFiles(files, limits, lastMs, hasEnded)) {
-    if (isLast(file)) {
+    const records = isLast(file) ? (valueOrNull(() => totalRecords(file)) ?? 0) : null;
+    // The thread may have deleted the file itself. On Windows, a file that is in use stays until a later check.
+    if (valueOrNull(() => rmSync(file.path, { force: true })) === null) continue;
+    if (records !== null) {
       expired = {
         threads: (expired?.threads ?? 0) + 1,
-        records: (expired?.records ?? 0) + (valueOrNull(() => totalRecords(file)) ?? 0),
+        records: (expired?.records ?? 0) + records,
         lastStartNs: Math.max(expired?.lastStartNs ?? 0, file.startNs),
       };
     }
-    // The thread may have deleted the file itself.
-    rmSync(file.path, { force: true });
   }
   return expired;
 }

@@ -1,9 +1,5 @@
 // Runs a program with the tracer and writes its trace file.
 
-
-import { readVariable } from '../system/environment.ts';
-import { type Ending, recordedEnding } from '../system/endings.ts';
-import { isBatch, startCommand } from '../system/commands.ts';
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
@@ -16,6 +12,9 @@ import type { SaveListener } from '../flight/flightRecorder.ts';
 import { withNodeOnPath } from '../nodes/nodeOnPath.ts';
 import { chooseNode } from '../nodes/nodeVersion.ts';
 import { makeRunFolder, makeRunFolderIn, type RunPaths, removeRunFolder } from '../runFolder/runFolder.ts';
+import { isBatch, startCommand } from '../system/commands.ts';
+import { type Ending, recordedEnding } from '../system/endings.ts';
+import { readVariable } from '../system/environment.ts';
 import { endRun, type RunProcesses } from '../system/runProcesses.ts';
 import { captureOutput, type OutputListener } from './captureOutput.ts';
 import type { Lifeline } from './lifeline.ts';
@@ -121,7 +120,11 @@ async function start(
 ): Promise<{ manifest: RunManifest; program: RunningProgram }> {
   try {
     const options = { replacesTool: request.kind === 'program', ...request };
-    const { manifest, contract } = prepareRun(paths.folder, options, readVariable(request.environment, 'NODE_OPTIONS') ?? findEnvFileOptions(request));
+    const { manifest, contract } = prepareRun(
+      paths.folder,
+      options,
+      readVariable(request.environment, 'NODE_OPTIONS') ?? findEnvFileOptions(request),
+    );
     const env = refusesPreload(request.command, contract.nodeOptions) ? environment : programEnvironment(environment, contract);
     return { manifest, program: await spawnProgram(file, args, request, env) };
   } catch (error) {

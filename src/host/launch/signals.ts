@@ -1,6 +1,5 @@
 // Forwards the signals that only this process has got to the program.
 
-
 import { isatty } from 'node:tty';
 import { consoleSignals, readStat } from '../system/processes.ts';
 import { GroupWitness } from './groupWitness.ts';
@@ -8,7 +7,9 @@ import { GroupWitness } from './groupWitness.ts';
 /** Signals that a terminal sends to its whole foreground group, which includes the program. */
 const terminalSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGQUIT', 'SIGHUP'];
 /** Includes SIGUSR1, which would otherwise start the debugger in this process instead of the program. */
-export const programSignals: readonly NodeJS.Signals[] = [...new Set([...terminalSignals, 'SIGTERM', 'SIGUSR1', 'SIGUSR2', ...consoleSignals] as const)];
+export const programSignals: readonly NodeJS.Signals[] = [
+  ...new Set([...terminalSignals, 'SIGTERM', 'SIGUSR1', 'SIGUSR2', ...consoleSignals] as const),
+];
 
 /** `timeout` and service managers signal this process and the rest of its group in turn. Within this time, that is one signal. */
 const sameSignalMs = 50;
@@ -32,7 +33,6 @@ export class SignalForwarding {
   #isMuted = false;
   /** Whether this process has got SIGINT. */
   wasInterrupted = false;
-
 
   /** `program`: a child process that has just been started in the group of this process. */
   constructor(program: SignalTarget, signals: readonly NodeJS.Signals[] = programSignals) {
@@ -94,7 +94,7 @@ function listen(signal: NodeJS.Signals, listener: () => void): void {
 }
 
 /**
-  * Whether this process is in the foreground group of a terminal. Ctrl+C is then sent to every process of the group, which includes the
+ * Whether this process is in the foreground group of a terminal. Ctrl+C is then sent to every process of the group, which includes the
  * program. On other platforms than Linux, assumes so if a standard stream is a terminal.
  */
 function isInForeground(): boolean {
@@ -108,5 +108,6 @@ function isInForeground(): boolean {
 function hasLeftGroup(pid: number | undefined): boolean {
   if (pid === undefined || process.platform !== 'linux') return false;
   const [group, ownGroup] = [readStat(pid)?.[2], readStat('self')?.[2]];
-  return group !== undefined && group !== ownGroup;
+  // qemu reports 0 for the group of the process that it emulates.
+  return group !== undefined && ownGroup !== '0' && group !== ownGroup;
 }

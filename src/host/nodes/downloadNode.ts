@@ -1,14 +1,14 @@
 // Downloads a build of Node.js into the cache folder with the user's npm. The executable appears there complete and checked, or not at all.
 
-import { replaceFile } from '../system/fileEntries.ts';
 import { execFile } from 'node:child_process';
 import { linkSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describeSystemError, HostError } from '../errors.ts';
 import { cacheFolder, openCacheFolder, openPrivateFolder } from '../files/cacheFolder.ts';
+import { nodeFileName } from '../system/commands.ts';
+import { replaceFile } from '../system/fileEntries.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import type { NodeBuild } from './nodeBuilds.ts';
-import { nodeFileName } from '../system/commands.ts';
 import { askNodeVersion, type NodeInUse } from './nodeVersion.ts';
 import { type NpmRequest, runNpm } from './runNpm.ts';
 

@@ -1,15 +1,15 @@
 // Finds a supported Node.js on this machine: in the project, on the PATH, in the folders of version managers, or among the downloads.
 
-import { readdirSync,  statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 
-import { dirname,  join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { openCacheFolder } from '../files/cacheFolder.ts';
-import { valueOrNull } from '../valueOrNull.ts';
-import { downloadsName } from './downloadNode.ts';
 import { findOnPath, isExecutable, nodeFileName } from '../system/commands.ts';
 import { installFolders, versionFolders } from '../system/nodeFolders.ts';
-import { readWantedVersion } from './wantedVersion.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { downloadsName } from './downloadNode.ts';
 import { askNodeVersion, canBeTraced, type NodeInUse } from './nodeVersion.ts';
+import { readWantedVersion } from './wantedVersion.ts';
 
 /** A Node.js in a folder that is named after its version. */
 interface ManagedNode {

@@ -1,11 +1,11 @@
 // Makes a chosen Node.js the `node` of one command, through the PATH of that command.
 
-import { withFolderOnPath } from '../system/environment.ts';
-import { findOnPath, nodeFileName } from '../system/commands.ts';
 import { realpathSync, symlinkSync } from 'node:fs';
-import { basename,  dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { HostError } from '../errors.ts';
 import { openCacheFolder, openPrivateFolder } from '../files/cacheFolder.ts';
+import { findOnPath, nodeFileName } from '../system/commands.ts';
+import { withFolderOnPath } from '../system/environment.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 const maxNameLength = 120;

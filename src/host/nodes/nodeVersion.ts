@@ -42,7 +42,12 @@ export function askNodeVersion(path: string, cwd?: string): Promise<string | nul
   }).catch(() => null);
 }
 
-function versionOptions(): { readonly encoding: 'utf8'; readonly env: NodeJS.ProcessEnv; readonly timeout: number; readonly windowsHide: true } {
+function versionOptions(): {
+  readonly encoding: 'utf8';
+  readonly env: NodeJS.ProcessEnv;
+  readonly timeout: number;
+  readonly windowsHide: true;
+} {
   // NODE_OPTIONS could preload modules, which may print or fail.
   const { NODE_OPTIONS: _, ...env } = process.env;
   return { encoding: 'utf8', env, timeout: 10_000, windowsHide: true };

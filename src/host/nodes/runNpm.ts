@@ -1,9 +1,8 @@
 // Runs the user's npm without a terminal, and explains why it has failed.
 
-
-import { endTree } from '../system/processTree.ts';
-import { startCommand } from '../system/commands.ts';
 import { describeSystemError } from '../errors.ts';
+import { startCommand } from '../system/commands.ts';
+import { endTree } from '../system/processTree.ts';
 
 /** Part of an error report that npm prints. */
 const maxReasonLength = 300;

@@ -1,9 +1,9 @@
 // Requests a closer look of a running recording: its threads check a file in the run's folder when they continue after an event.
 
-import { replaceFile } from '../system/fileEntries.ts';
 import { lutimesSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lookFileName } from '../../model/contract/levels.ts';
+import { replaceFile } from '../system/fileEntries.ts';
 
 /**
  * Takes effect within a tenth of a second, in an idle thread with its next event. Replaces an earlier request, so a duration of 0 ends it.

@@ -1,6 +1,5 @@
 // The folder of a run: its path, its manifest, and the segments to which the threads of the program append.
 
-import { replaceFile } from '../system/fileEntries.ts';
 import {
   constants,
   existsSync,
@@ -27,6 +26,7 @@ import { describeSystemError, HostError } from '../errors.ts';
 import { checkReplaceable } from '../files/atomicFile.ts';
 import { createFolders } from '../files/createFolders.ts';
 import { withDescriptor } from '../files/fileBytes.ts';
+import { replaceFile } from '../system/fileEntries.ts';
 import { makeTracesFolder, traceNameOf } from '../traces/tracesFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 

@@ -20,7 +20,11 @@ export function isCommandFile(name: string, platform: NodeJS.Platform = process.
 }
 
 /** The names that the file of a command can have, in the order in which the platform tries them. */
-export function fileNamesOf(command: string, environment: NodeJS.ProcessEnv, platform: NodeJS.Platform = process.platform): readonly string[] {
+export function fileNamesOf(
+  command: string,
+  environment: NodeJS.ProcessEnv,
+  platform: NodeJS.Platform = process.platform,
+): readonly string[] {
   if (platform !== 'win32' || isCommandFile(command, platform)) return [command];
   const extensions = (readVariable(environment, 'PATHEXT', platform) || '.COM;.EXE;.BAT;.CMD').split(win32.delimiter);
   return extensions.filter((extension) => commandExtension.test(extension)).map((extension) => command + extension.toLowerCase());

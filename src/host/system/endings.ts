@@ -16,7 +16,11 @@ export interface Circumstances {
 }
 
 /** A process on Windows only has an exit code. A trace has the signal that would have ended it elsewhere, as Node.js reports for `kill`. */
-export function recordedEnding(ended: Ending, { wasStopped, wasBatchInterrupted }: Circumstances, platform: NodeJS.Platform = process.platform): Ending {
+export function recordedEnding(
+  ended: Ending,
+  { wasStopped, wasBatchInterrupted }: Circumstances,
+  platform: NodeJS.Platform = process.platform,
+): Ending {
   if (platform !== 'win32' || ended.code === 0) return ended;
   if (ended.code === interruptedExitCode || wasBatchInterrupted) return { code: null, signal: 'SIGINT' };
   return wasStopped ? { code: null, signal: 'SIGTERM' } : ended;

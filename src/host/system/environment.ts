@@ -4,10 +4,18 @@ import { posix, win32 } from 'node:path';
 
 function namesOf(environment: NodeJS.ProcessEnv, name: string, platform: NodeJS.Platform): readonly string[] {
   // Of several spellings, Node.js passes on the first one in this order.
-  return platform === 'win32' ? Object.keys(environment).filter((each) => each.toUpperCase() === name.toUpperCase()).sort() : [name];
+  return platform === 'win32'
+    ? Object.keys(environment)
+        .filter((each) => each.toUpperCase() === name.toUpperCase())
+        .sort()
+    : [name];
 }
 
-export function readVariable(environment: NodeJS.ProcessEnv, name: string, platform: NodeJS.Platform = process.platform): string | undefined {
+export function readVariable(
+  environment: NodeJS.ProcessEnv,
+  name: string,
+  platform: NodeJS.Platform = process.platform,
+): string | undefined {
   return environment[namesOf(environment, name, platform)[0] ?? name];
 }
 
@@ -34,7 +42,11 @@ export function readPath(environment: NodeJS.ProcessEnv, platform: NodeJS.Platfo
 }
 
 /** Returns a copy in which the folder is the first one of the PATH. */
-export function withFolderOnPath(folder: string, environment: NodeJS.ProcessEnv, platform: NodeJS.Platform = process.platform): NodeJS.ProcessEnv {
+export function withFolderOnPath(
+  folder: string,
+  environment: NodeJS.ProcessEnv,
+  platform: NodeJS.Platform = process.platform,
+): NodeJS.ProcessEnv {
   const folders = [folder, readVariable(environment, 'PATH', platform)].filter(Boolean);
   return withVariables(environment, { PATH: folders.join((platform === 'win32' ? win32 : posix).delimiter) }, platform);
 }

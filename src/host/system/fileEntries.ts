@@ -7,7 +7,12 @@ const inUseCodes: readonly unknown[] = ['EPERM', 'EACCES', 'EBUSY'];
 const pausesMs = [1, 2, 5, 10, 20, 50, 100, 200, 400, 600, 600];
 
 /** Renames a file over another one. On Windows, waits up to two seconds until both are closed. @throws the Node.js system error */
-export function replaceFile(from: string, to: string, platform: NodeJS.Platform = process.platform, rename: typeof renameSync = renameSync): void {
+export function replaceFile(
+  from: string,
+  to: string,
+  platform: NodeJS.Platform = process.platform,
+  rename: typeof renameSync = renameSync,
+): void {
   for (const pauseMs of platform === 'win32' ? pausesMs : []) {
     try {
       rename(from, to);

@@ -22,4 +22,3 @@ export async function terminateTree(pid: number): Promise<void> {
   const taskkill = win32.join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe');
   await new Promise((done) => execFile(taskkill, ['/T', '/F', '/PID', String(pid)], { windowsHide: true }, done));
 }
-

@@ -1,13 +1,12 @@
 // Finds and ends all processes of a run, including detached ones.
 
-
-import { terminateTree } from './processTree.ts';
 import { statSync } from 'node:fs';
 import type { ProcessIdentity } from '../../model/contract/launch.ts';
 import { type ListedSegment, listSegments } from '../runFolder/runFolder.ts';
 import { isAlive, isPartOfRun, isRunning } from '../runFolder/writers.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { descendantsOf, endProcesses, listProcesses, type RunningProcess } from './processes.ts';
+import { terminateTree } from './processTree.ts';
 
 /** Identifies the processes of one run. */
 export interface RunProcesses {

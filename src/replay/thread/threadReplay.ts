@@ -1,8 +1,7 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
-import { interruptedExitCode } from '../../model/contract/launch.ts';
 import { eventCode, markCode, outcomeCode, spanCode, taskCode, transportCode } from '../../model/codes.ts';
-import { type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
+import { interruptedExitCode, type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
 import { observationTypes } from '../../model/facts/observations.ts';
 import type { Site } from '../../model/facts/sites.ts';

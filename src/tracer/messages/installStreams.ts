@@ -175,7 +175,10 @@ function createPrototypePatcher(dependencies: PatchDependencies): (handle: objec
 }
 
 /** Records a write before it happens. `data` and `areBuffers` are the arguments of the write method with this name. */
-function createWriteRecorder(name: string, { streams, recordedStream, recorder, names }: PatchDependencies): (handle: object, data: unknown, areBuffers?: unknown) => void {
+function createWriteRecorder(
+  name: string,
+  { streams, recordedStream, recorder, names }: PatchDependencies,
+): (handle: object, data: unknown, areBuffers?: unknown) => void {
   const measure = writtenBytes[name]!;
   return (handle, data, areBuffers) =>
     guarded(() => {
@@ -253,7 +256,8 @@ function patchOpen(owner: object, dependencies: PatchDependencies): void {
       if (typeof fd !== 'number' || streams.of(handle) === undefined) return result;
       guarded(() => {
         pipes.opened(handle, fd);
-        if (pipes.identify(handle) !== null) watchBlockingWrites(handle, fd, registerPatch, (bytes) => isRecording(handle) && record(handle, bytes));
+        if (pipes.identify(handle) !== null)
+          watchBlockingWrites(handle, fd, registerPatch, (bytes) => isRecording(handle) && record(handle, bytes));
       });
       return result;
     },

@@ -12,7 +12,6 @@ const maxTitleLength = 40;
 const maxAddresses = 100;
 
 interface ServerHandle {
-  
   getsockname?(into: Address): number;
 }
 

@@ -1,12 +1,12 @@
 // Records the start and exit of child processes, and passes the preload and the launch contract to those that run Node.js.
 
-import { externalPipesOfChild } from '../messages/pipeIdentity.ts';
 import { resolve } from 'node:path';
 import { optionsFromEnvFiles } from '../../model/contract/envFiles.ts';
 import { type LaunchContract, launchVariable } from '../../model/contract/launch.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { refusesPreload } from '../../model/contract/permission.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
+import { externalPipesOfChild } from '../messages/pipeIdentity.ts';
 import { bindingWithoutWarning, processHandles } from '../patching/bindingWithoutWarning.ts';
 import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';

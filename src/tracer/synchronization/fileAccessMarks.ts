@@ -2,12 +2,12 @@
 //
 // A mark is recorded when a file is closed or gets its final name, because all data has been read or written by then.
 
-import { absolutePath } from './absolutePath.ts';
 import { sep } from 'node:path';
 import { maskUrls } from '../../model/texts/secrets.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
 import type { Recorder } from '../recorder.ts';
+import { absolutePath } from './absolutePath.ts';
 import { descriptorPathsOn, opensForReading } from './descriptorPaths.ts';
 
 // Captured at startup, because the program may replace it.

@@ -1,6 +1,5 @@
 // Records reads and writes of files, in Node's internal `fs` binding that all APIs for files use, and the changes that watchers report.
 
-import { absolutePath, withoutNamespace } from './absolutePath.ts';
 import { accessSync, constants, existsSync } from 'node:fs';
 import { sep } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
@@ -10,6 +9,7 @@ import { type Observer, observeCalls } from '../patching/observedCalls.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
+import { absolutePath, withoutNamespace } from './absolutePath.ts';
 import { FileAccessMarks } from './fileAccessMarks.ts';
 
 // Captured at startup, because the program may replace them.

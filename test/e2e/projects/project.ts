@@ -1,7 +1,7 @@
 // Writes small projects that use the pinned compilers and loaders, and reads the findings of their traces.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync,  readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';

@@ -107,9 +107,9 @@ else {
     fs.symlinkSync(folder, at('link'));
     await promises.readFile(at('link/text.json'));
     did('fs.read', 'link/text.json');
+    const handle = await promises.open(at('link/text.json'));
+    await handle.close();
+    did('fs.read', 'link/text.json');
   }
-  const handle = await promises.open(at('link/text.json'));
-  await handle.close();
-  did('fs.read', 'link/text.json');
   fs.rmSync(folder, { recursive: true });
 }

@@ -35,7 +35,8 @@ export async function checkCtrlC(command: readonly string[]): Promise<void> {
   const { trace } = loadTrace(join(cwd, 'run.ctrace'));
   assert.equal(trace.header.ended?.signal, 'SIGINT', output);
   const findings = collectFindings(trace).map(({ rule, location }) => `${rule}:${location?.line}`);
-  for (const expected of ['never-settled:5', 'keeps-process-open:8']) assert.ok(findings.includes(expected), `${expected} is not among ${findings}`);
+  for (const expected of ['never-settled:5', 'keeps-process-open:8'])
+    assert.ok(findings.includes(expected), `${expected} is not among ${findings}`);
 }
 
 /** Wine has no junctions, so the project is inside the folder that has the runners. */
@@ -50,7 +51,11 @@ export async function checkRunnerWithNpm(setup: Setup): Promise<void> {
   assert.equal(traced.code, alone.code, traced.output);
   for (const { output } of [alone, traced]) assert.match(output, /no such item/);
   const failures = collectFindings(loadTrace(join(cwd, 'run.ctrace')).trace).filter(({ rule }) => rule === 'test-failed');
-  assert.deepEqual(failures.map(({ name }) => name), ['shop › fails', 'shop › hangs'], traced.output);
+  assert.deepEqual(
+    failures.map(({ name }) => name),
+    ['shop › fails', 'shop › hangs'],
+    traced.output,
+  );
   assert.deepEqual([failures[0].location?.file, failures[0].location?.line], [toWindows(join(cwd, 'shop.ts')), 10]);
 }
 

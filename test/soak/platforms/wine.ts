@@ -4,7 +4,20 @@
 
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, cpSync, existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { npmEnvironment } from '../../../scripts/npmEnvironment.mjs';
 import { findOrInstall } from '../../../scripts/systemPrograms.mjs';
@@ -34,7 +47,8 @@ export function toWindows(path: string): string {
 
 /** The command that runs a Linux program inside the root folder. */
 function inRoot(cwd: string, command: readonly string[]): readonly [string, ...string[]] {
-  const script = 'for name in proc dev sys; do mount --rbind /$name "$0/$name"; done; cwd=$1; shift; exec unshare --root="$0" --wd="$cwd" "$@"';
+  const script =
+    'for name in proc dev sys; do mount --rbind /$name "$0/$name"; done; cwd=$1; shift; exec unshare --root="$0" --wd="$cwd" "$@"';
   return ['unshare', '--mount', 'sh', '-c', script, root, `/${relative(root, cwd)}`, ...command];
 }
 
@@ -44,7 +58,13 @@ function unpackWine(downloads: string): void {
   const [mirror] = execFileSync('apt-get', targets, { encoding: 'utf8' }).split('\n');
   writeFileSync(join(downloads, 'sources.list'), `deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] ${mirror} trixie main\n`);
   writeFileSync(join(downloads, 'status'), '');
-  const folders = { 'Etc::SourceList': 'sources.list', 'Etc::SourceParts': 'none', 'State::Lists': 'lists', 'State::status': 'status', Cache: '' };
+  const folders = {
+    'Etc::SourceList': 'sources.list',
+    'Etc::SourceParts': 'none',
+    'State::Lists': 'lists',
+    'State::status': 'status',
+    Cache: '',
+  };
   const settings = Object.entries(folders).map(([name, path]) => `Dir::${name}=${join(downloads, path)}`);
   const options = ['-qq', ...[...settings, 'Acquire::Languages=none', 'APT::Sandbox::User=root'].flatMap((setting) => ['-o', setting])];
   execFileSync('apt-get', [...options, 'update']);
@@ -81,7 +101,8 @@ export function startWine(): () => void {
   const downloads = `${root}.downloads`;
   if (!isInstalled) unpackWine(downloads);
   // Wine's services would keep an inherited pipe open.
-  const quietly = (...[file, ...args]: readonly string[]): number | null => spawnSync(file, args, { env: environment, stdio: 'ignore' }).status;
+  const quietly = (...[file, ...args]: readonly string[]): number | null =>
+    spawnSync(file, args, { env: environment, stdio: 'ignore' }).status;
   // The server creates the sockets of all programs.
   const hasStarted = quietly('unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh', ...inRoot(root, [server, '-p'])) === 0;
   if (hasStarted) quietly(...inRoot(root, [wine, 'wineboot', '-i']));
@@ -104,13 +125,23 @@ interface RunOptions {
 }
 
 /** Runs a Windows program in a folder below {@link drive}. Its output goes through a file, because Wine can't give it a Linux pipe. */
-export function runOnWindows(cwd: string, command: readonly string[], { env, hasTerminal = false, timeoutMs = 600_000 }: RunOptions = {}): WindowsRun {
+export function runOnWindows(
+  cwd: string,
+  command: readonly string[],
+  { env, hasTerminal = false, timeoutMs = 600_000 }: RunOptions = {},
+): WindowsRun {
   const line = inRoot(cwd, [wine, ...command]);
   const quoted = line.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
-  const [file, ...args] = hasTerminal ? ['script', '--quiet', '--return', '--command', `stty cols 200 rows 50; exec ${quoted}`, '/dev/null'] : line;
+  const [file, ...args] = hasTerminal
+    ? ['script', '--quiet', '--return', '--command', `stty cols 200 rows 50; exec ${quoted}`, '/dev/null']
+    : line;
   const log = join(mkdtempSync(join(root, 'tmp/output-')), 'output.txt');
   const output = openSync(log, 'a');
-  const child = spawn(file, args, { env: { ...environment, ...env }, stdio: [hasTerminal ? 'pipe' : 'ignore', output, output], timeout: timeoutMs });
+  const child = spawn(file, args, {
+    env: { ...environment, ...env },
+    stdio: [hasTerminal ? 'pipe' : 'ignore', output, output],
+    timeout: timeoutMs,
+  });
   closeSync(output);
   const ended = once(child, 'exit').then(([code]) => {
     const text = readFileSync(log, 'utf8');

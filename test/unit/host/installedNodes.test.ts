@@ -17,9 +17,13 @@ function makeHome(paths: readonly string[]): { home: string; list(variables?: Re
   }
   const list = (variables = {}): readonly string[] =>
     listNodes(join(home, 'project/app'), { HOME: home, USERPROFILE: home, XDG_CACHE_HOME: home, LOCALAPPDATA: home, ...variables })
-.map((path) => relative(home, path).replaceAll(sep, '/').replace(/\.exe$/, ''))
-// The Node.js of Homebrew.
-.filter((path) => !path.startsWith('..'));
+      .map((path) =>
+        relative(home, path)
+          .replaceAll(sep, '/')
+          .replace(/\.exe$/, ''),
+      )
+      // The Node.js of Homebrew.
+      .filter((path) => !path.startsWith('..'));
   return { home, list };
 }
 

@@ -21,7 +21,10 @@ const failing = (code: string) => () => {
 describe('on Windows', () => {
   it('a variable has one value, in any spelling', () => {
     expect(withFolderOnPath('C:\\node', { Path: 'C:\\bin' }, 'win32')).toEqual({ Path: 'C:\\node;C:\\bin' });
-    expect(withVariables({ Node_Options: 'a', node_options: 'b' }, { NODE_OPTIONS: 'c', X: 'd' }, 'win32')).toEqual({ Node_Options: 'c', X: 'd' });
+    expect(withVariables({ Node_Options: 'a', node_options: 'b' }, { NODE_OPTIONS: 'c', X: 'd' }, 'win32')).toEqual({
+      Node_Options: 'c',
+      X: 'd',
+    });
     expect(readVariable({ Path: 'ignored by Node.js', PATH: 'used' }, 'path', 'win32')).toBe('used');
     expect(readPath({ Path: '"C:\\Program Files\\nodejs";.;;D:\\bin' }, 'win32')).toEqual(['C:\\Program Files\\nodejs', 'D:\\bin']);
   });

@@ -99,16 +99,17 @@ function fill(list: HTMLElement, answer: SearchResult, query: string, choose: (i
   for (const outdated of [...options.splice(answer.matches.length), ...list.querySelectorAll('.note')]) outdated.remove();
   for (const [index, { title, facts }] of answer.matches.entries()) {
     const option = options[index] ?? list.appendChild(createOption(index, choose));
-    for (const [at, text] of [title, facts].entries()) if (option.children[at]!.textContent !== text) option.children[at]!.textContent = text;
+    for (const [at, text] of [title, facts].entries())
+      if (option.children[at]!.textContent !== text) option.children[at]!.textContent = text;
   }
-const note =
+  const note =
     answer.problem ??
     (answer.total === 0
       ? t('No results found for “{0}”.', query)
       : answer.total > answer.matches.length
         ? t('Showing the first {0} of {1} results.', String(answer.matches.length), formatCount(answer.total))
         : null);
-    const noteItem = (text: string): HTMLElement => element('li', { class: 'note', role: 'presentation' }, text);
+  const noteItem = (text: string): HTMLElement => element('li', { class: 'note', role: 'presentation' }, text);
   if (answer.note) list.prepend(noteItem(answer.note));
   if (note) list.append(noteItem(note));
 }

@@ -25,7 +25,12 @@ async function runInstrumented(node: string, { files, args }: Request): Promise<
   try {
     const { report, stdout, stderr, status } = await run({ node, folder, args, bundles });
     const relative = (text: string): string => text.replaceAll(realpathSync(folder), '<folder>').replaceAll('\\', '/');
-    return { status, stdout: relative(stdout), stderr: relative(stderr), report: JSON.parse(JSON.stringify(report), (_, value) => (typeof value === 'string' ? relative(value) : value)) };
+    return {
+      status,
+      stdout: relative(stdout),
+      stderr: relative(stderr),
+      report: JSON.parse(JSON.stringify(report), (_, value) => (typeof value === 'string' ? relative(value) : value)),
+    };
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -190,6 +195,9 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
     const { stdout, report } = await run({ node, folder, args: ['app/a.mjs'], bundles });
     rmSync(folder, { recursive: true });
     expect(stdout).toBe('1 2\n');
-    expect(report.sources.map(({ path }) => path.slice(folder.length).replaceAll('\\', '/')).sort()).toEqual(['/app/a.mjs', '/linked/index.mjs']);
+    expect(report.sources.map(({ path }) => path.slice(folder.length).replaceAll('\\', '/')).sort()).toEqual([
+      '/app/a.mjs',
+      '/linked/index.mjs',
+    ]);
   });
 });
