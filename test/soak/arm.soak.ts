@@ -23,7 +23,7 @@ const parts: Readonly<Record<string, Part>> = {
   addon: { files: [own], names: /^the addon/ },
   transparency: { files: ['e2e/transparency.test.ts'], names: /under Node '?24/ },
   rules: { files: [own], names: /^the rule corpus/ },
-  signals: { files: ['e2e/cli/run.test.ts', own], names: /^run, with signals (?!delivers Ctrl)|^Ctrl\+C/ },
+  signals: { files: ['e2e/cli/run.test.ts', own], names: /^run, with signals(?!.*delivers Ctrl)|^Ctrl\+C/ },
   scripts: { files: [own], names: /^an npm script/ },
   runners: { files: [own], names: /^the test runner/, prepare: ensureArmRunners },
   explore: { files: ['e2e/explore.test.ts'], names: /^makes a flaky test fail/ },

@@ -71,7 +71,7 @@ describe('the rule corpus', () => {
   const firstOfEachRule = Array.from(Map.groupBy(corpus.filter(hasFinding), dirname).values(), ([first]) => first);
   it.each(process.env.ARM_CORPUS === 'all' ? corpus : firstOfEachRule)('%s', async (program) => {
     const { missed, unexpected } = await checkProgram(program, node, isCausedBySlowMachine);
-    expect([...missed, ...unexpected].join('; ')).toBe('');
+    expect([...missed, ...unexpected], JSON.stringify({ missed, unexpected })).toEqual([]);
   });
 });
 
