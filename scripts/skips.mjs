@@ -34,5 +34,5 @@ export function isTestLeftOut(fullName) {
 }
 
 export function maySkip(fullName) {
-  return isTestLeftOut(fullName) || entries.some(({ name, isLeftOut }) => isLeftOut === undefined && name === fullName);
+  return isTestLeftOut(fullName) || entries.some(({ name, isLeftOut }) => isLeftOut === undefined && fullName.includes(name));
 }

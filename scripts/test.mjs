@@ -5,7 +5,8 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { ensureChromium } from './ensureChromium.mjs';
 import { ensureNodes } from './ensureNodes.mjs';
@@ -71,6 +72,8 @@ async function runAll() {
   const namesBySuite = Map.groupBy(selected, suiteOf);
   const nodes = ensureNodes();
   const env = { ...process.env, NODE_22: nodes[22], NODE_26: nodes[26] };
+  // As programs see it: on macOS it is a link, and on Windows it can have a short name.
+  env[process.platform === 'win32' ? 'TEMP' : 'TMPDIR'] = realpathSync.native(tmpdir());
   if (namesBySuite.has('ui') || namesBySuite.has('vscode')) env.CHROMIUM_PATH = ensureChromium();
   // Here, because several test files would install them at the same time.
   if (namesBySuite.has('e2e')) execFileSync(process.execPath, ['scripts/ensureTools.mjs', 'loaders']);

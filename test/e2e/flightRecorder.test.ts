@@ -99,7 +99,8 @@ describe('a program under register', () => {
     expect(describeSpan(index, found).facts).toContainEqual({ name: 'trace id', value: [{ text: traceId }] });
     expect(slow.strings.join()).not.toMatch(/secret|00f067aa0ba902b7/);
     expect(error.header.trigger).toMatchObject({ detail: expect.stringContaining('RangeError: no stock') });
-    const findings = collectFindings(stall).filter((finding) => !isCausedBySlowMachine(finding));
+    // On a busy machine, the stall itself has mostly waited for a CPU when it is saved, and is then an information too.
+    const findings = collectFindings(stall).filter((finding) => finding.location?.line === 4 || !isCausedBySlowMachine(finding));
     expect(findings.map(({ rule, location }) => `${rule} ${location?.line}`).join()).toBe('event-loop-blocked 4');
     expect((await runCli(cwd, 'find', traceId)).stdout).toMatch(/on-slow-request\.ctrace: GET \/slow, HTTP 200, /);
     server.child.kill('SIGURG');

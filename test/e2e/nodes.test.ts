@@ -93,10 +93,10 @@ it('check --invariants reports each result, and refuses a predicate that throws'
   const { findings, invariants } = JSON.parse(checked.stdout);
   expect([checked.code, findings[0], invariants]).toMatchObject([
     1,
-    { rule: 'invariant-violated', severity: 'error', place: { line: 16 } },
+    { rule: 'invariant-violated', severity: 'error', place: { line: 13 } },
     [
       { name: 'near', result: 'violated' },
-      { name: 'alone', result: 'holds', cuts: 4 },
+      { name: 'alone', result: 'holds', cuts: 3 },
     ],
   ]);
   expect(JSON.parse(malformed.stdout).invariants).toMatchObject([{ result: 'unknown' }, { result: 'unknown' }]);
@@ -110,6 +110,16 @@ it('check --invariants reports each result, and refuses a predicate that throws'
     { name: 'late' },
   ]);
   expect(refused).toMatchObject({ code: 2, stdout: '', stderr: expect.stringContaining('careless could not be checked: TypeError') });
+});
+
+it('a node that throws after the last message is down, and the last one that is stopped is not', async () => {
+  const file = join(makeFolder(), 'invariants.cjs');
+  writeFileSync(file, 'let hasStarted; module.exports = { led: ({ a }) => (a ? (hasStarted = true) : !hasStarted) };');
+  const resultOf = async (end: string) => {
+    const ended = await record(['lateEnds.mjs', end], { node: process.execPath, cwd });
+    return JSON.parse((await cli('check', ended.trace, '--json', '--invariants', file)).stdout).invariants[0].result;
+  };
+  expect([await resultOf('crash'), await resultOf('stop')]).toEqual(['violated', 'holds']);
 });
 
 it('export writes the crash and the restart as a sequence diagram', async () => {

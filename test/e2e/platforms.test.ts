@@ -4,14 +4,16 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import { findNode } from '../../src/extension/programs/findNode.ts';
 import { isRunning } from '../../src/host/runFolder/writers.ts';
+import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { nodeFileName } from '../../src/host/system/commands.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { allNodes } from '../support/nodes.ts';
-import { exportLinesOf, makeFolder, programs, root, runTraced } from './support/runs.ts';
+import { commandLine, exportLinesOf, makeFolder, programs, root, runTraced } from './support/runs.ts';
 
 const node = process.execPath;
 const words = ['a b', 'say "hi"', 'x&y|z>w', '%PATH%', '100%', '^!', 'C:\\dir\\', '', 'é'];
@@ -35,9 +37,10 @@ it('a command on the PATH needs no "--", gets its arguments as they are, and run
   expect(JSON.parse(readFileSync(join(project, 'printed'), 'utf8'))).toEqual([expect.stringMatching(/^v22/), ...words]);
 });
 
-it('"run npm test" records the script, but a file with the name of a command is still a program', async () => {
+it('"run npm test" records the script, also beside a folder npm, but a script with the name of a command is still a program', async () => {
   const manifest = JSON.stringify({ scripts: { test: 'node main.cjs' } });
   const cwd = makeProject({ 'package.json': manifest, 'main.cjs': 'process.exitCode = 3;', 'npx.js': 'process.exitCode = 4;' });
+  mkdirSync(join(cwd, 'npm'));
   const [script, file] = await Promise.all([runTraced(['npm', 'test'], { node, cwd }), runTraced(['npx'], { node, cwd })]);
   expect([script.code, file.code]).toEqual([3, 4]);
   expect(JSON.stringify(exportLinesOf(script.trace, 'lane'))).toContain('main.cjs');
@@ -57,6 +60,22 @@ it('Stop Program ends a program and its child, and the trace says what they wait
   expect(loaded.header.ended).toMatchObject({ code: null, signal: 'SIGTERM' });
   expect(collectFindings(loaded)).toContainEqual(expect.objectContaining({ rule: 'never-settled', name: 'waitForReply' }));
   expect([isRunning(Number(readFileSync(ready, 'utf8'))), existsSync(join(cwd, 'run'))]).toEqual([false, false]);
+});
+
+it('where processes are not sampled, one that a shell has started is known to have waited until it was stopped', async () => {
+  const manifest = JSON.stringify({ type: 'module', scripts: { start: 'node hang.ts' } });
+  const cwd = makeProject({ 'package.json': manifest, 'unsampled.cjs': "require('os').platform = () => 'darwin';" });
+  copyFileSync(join(programs, 'platforms/hang.ts'), join(cwd, 'hang.ts'));
+  const args = ['--require', './unsampled.cjs', commandLine, 'run', '--quiet', '--out', 'run.ctrace', '--node', node, 'npm', 'start'];
+  const { child, cut } = startCommandLine(node, args, cwd, {});
+  onTestFinished(cut);
+  await expect.poll(() => existsSync(join(cwd, 'ready'))).toBe(true);
+  await setTimeout(1500);
+  cut();
+  await once(child, 'exit');
+  const { trace } = loadTrace(join(cwd, 'run.ctrace'));
+  expect([trace.header.machine.unsampled, trace.header.sampler]).toEqual([expect.any(String), null]);
+  expect(collectFindings(trace).map(({ rule }) => rule)).toEqual(expect.arrayContaining(['never-settled', 'keeps-process-open']));
 });
 
 it("the editor prefers the Node.js of a project's .nvmrc to that of its PATH", async () => {

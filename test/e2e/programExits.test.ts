@@ -12,7 +12,9 @@ import { record } from './support/record.ts';
 import { commandLine, exportLinesOf, type Line, makeFolder, root, runTraced } from './support/runs.ts';
 import { without } from './support/variants.ts';
 
-const hasCompiler = ['cc', 'gcc', 'clang'].some((compiler) => spawnSync(compiler, ['--version']).status === 0);
+// On Windows, the addon also needs zig and headers that Node.js does not install there.
+const hasCompiler =
+  process.platform !== 'win32' && ['cc', 'gcc', 'clang'].some((compiler) => spawnSync(compiler, ['--version']).status === 0);
 /** Whether the native addon has been built. */
 const isMappedBuilt = existsSync(join(root, 'dist/native'));
 const writeModes = isMappedBuilt ? ['mapped', 'buffered'] : ['buffered'];

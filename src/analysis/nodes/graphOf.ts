@@ -15,8 +15,10 @@ import { fateCode, type NodeGraph, pointCode } from './nodeGraph.ts';
 
 /** Further peers that were not traced share one line. */
 const maxPeers = 8;
-/** A thread that is stopped so shortly before the end of the run ends with it. */
+/** A thread that is stopped so shortly before the last one with a state, or else the run, ends with it. */
 const shutdownNs = 100e6;
+/** Listeners of `exit` can still print. */
+const maxEventsAfterError = 100;
 const internal: ReadonlySet<number> = new Set([transportCode.ipcInternal, transportCode.atomics, transportCode.workerStdio]);
 
 /** O(events + points log points), once per trace. */
@@ -147,6 +149,9 @@ function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares:
 function addEnds(trace: Trace, draft: GraphDraft, { annotationNs, lastNs }: Record<'annotationNs' | 'lastNs', number>): Int32Array {
   const restarted = new Set(trace.threads.map(({ node }) => node?.predecessor));
   const ends = new Int32Array(trace.threads.length).fill(-1);
+  const { durationNs } = trace.header;
+  const annotated = trace.threads.filter(({ node }) => node?.annotations.some(({ step }) => step === 'state'));
+  const shutdownEndNs = annotated.reduce((latest, { endNs }) => Math.max(latest, endNs || durationNs), 0) || durationNs;
   for (const [node, { name, threads }] of draft.nodes.entries()) {
     for (const [at, index] of threads.entries()) {
       const thread = trace.threads[index];
@@ -160,13 +165,25 @@ function addEnds(trace: Trace, draft: GraphDraft, { annotationNs, lastNs }: Reco
       };
       // In a rolling restart, the node lives on in another thread.
       if (thread.node?.name === name && threads.slice(at + 1, at + 3).some(isAlive)) continue;
-      const hasFailed = exitCode !== 0 && (endNs < lastNs || endNs < trace.header.durationNs - shutdownNs);
+      const isCrash = exitCode !== 0 && exitCode !== null && hasEndedItself(trace, index);
+      const hasFailed = isCrash || (exitCode !== 0 && (endNs < lastNs || endNs < shutdownEndNs - shutdownNs));
       // A worker that is terminated after its work has the exit code of one that failed.
-      const isDown = restarted.has(index) || (hasFailed && (endNs < lastNs || thread.threadId === 0));
+      const isDown = restarted.has(index) || isCrash || (hasFailed && (endNs < lastNs || thread.threadId === 0));
       const kind = isDown ? pointCode.down : hasFailed || endNs < annotationNs ? pointCode.end : pointCode.link;
       const text = exitCode === null ? translatableText('killed') : translatableText('exit code {0}', String(exitCode));
       ends[index] = draft.addPoint(node, kind, eventAt(thread, eventCount), endNs, draft.texts.push(text) - 1, ends[index]);
     }
   }
   return ends;
+}
+
+/** After an uncaught error, a worker calls `process.exit`. A process that calls it may only obey a signal. */
+function hasEndedItself({ threads, events }: Trace, thread: ThreadIndex): boolean {
+  const { eventCount, threadId } = threads[thread];
+  const marks: readonly number[] = threadId === 0 ? [markCode.uncaughtException, markCode.unhandledRejection] : [markCode['process.exit']];
+  for (let seq = eventCount; seq > Math.max(0, eventCount - maxEventsAfterError); seq--) {
+    const event = eventAt(threads[thread], seq);
+    if (events.kind[event] === eventCode.mark && marks.includes(events.detail[event])) return true;
+  }
+  return false;
 }

@@ -1,8 +1,10 @@
 // Reads what a subcommand is to run: a program for Node.js, or a command.
 
-import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { extname, resolve } from 'node:path';
 import type { RunRequest } from '../../host/launch/runTraced.ts';
 import { isCommand, isCommandFile } from '../../host/system/commands.ts';
+import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { ParsedOptions } from './options.ts';
 import { UsageError } from './usageError.ts';
 
@@ -14,11 +16,11 @@ export function readProgram(parsed: ParsedOptions): Pick<RunRequest, 'kind' | 'c
   return { kind, command: [first, ...rest], cwd: process.cwd(), environment: process.env, node: parsed.values.get('node') };
 }
 
-/** Node.js tries these for its main script. */
-const implicitExtensions = ['', '.js', '.json', '.node'];
-
-/** A command needs no `--`, which npm's scripts for PowerShell drop. A script or a folder with its name goes first. */
+/** A command needs no `--`, which npm's scripts for PowerShell drop. A script that Node.js finds under this name goes first. */
 export function namesCommand(word: string): boolean {
-  const isScript = !isCommandFile(word) && implicitExtensions.some((extension) => existsSync(word + extension));
-  return !isScript && isCommand(word, process.env);
+  if (!isCommand(word, process.env)) return false;
+  const path = resolve(word);
+  const script = valueOrNull(() => createRequire(path).resolve(path));
+  // On Windows, npm puts a shell script without an extension beside each batch file.
+  return script === null || isCommandFile(word) || (extname(script) === '' && isCommand(path, process.env));
 }

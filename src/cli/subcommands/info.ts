@@ -44,7 +44,7 @@ function unmeasuredTexts({ header, threads }: RunTotals): readonly string[] {
   const hasAddon = threads.length === 0 || threads.some(({ writeMode }) => writeMode === 'mapped');
   return [
     ...(header.machine.unsampled === undefined ? [] : [header.machine.unsampled]),
-    ...(hasAddon ? [] : ['Without the native addon, no stacks are sampled, so stalls name a task but not the line that ran.']),
+    ...(hasAddon ? [] : ['The native addon was not used, so no stacks are sampled: stalls name a task but not the line that ran.']),
   ];
 }
 

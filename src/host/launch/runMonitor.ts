@@ -66,6 +66,11 @@ export class RunMonitor {
     writeManifest(this.#folder, this.#describe());
   }
 
+  /** See {@link KilledThreads.seenNs}. */
+  get seenNs(): ReadonlyMap<number, number> {
+    return this.#killed.seenNs;
+  }
+
   /** See {@link KilledThreads.endOf}. */
   endOf(thread: SegmentName): number | undefined {
     return this.#killed.endOf(thread);
@@ -96,13 +101,17 @@ function writersOf(files: readonly SegmentOnDisk[]): ReadonlySet<number> {
 class KilledThreads {
   /** By thread, because the system reuses pids. */
   readonly #ends = new Map<string, number>();
+  /** By pid: the time of the last look at which the process was running. */
+  readonly seenNs: Map<number, number> = new Map();
 
   /** To be called repeatedly. `isKilled`: whether the process with this pid has ended. O(segments). */
   look(segments: readonly SegmentName[], nowNs: number, isKilled: (pid: number) => boolean): void {
     const ended = new Set([...new Set(segments.map(({ pid }) => pid))].filter((pid) => pid !== samplerPid && isKilled(pid)));
     for (const segment of segments) {
       const key = keyOf(segment);
-      if (ended.has(segment.pid) && !this.#ends.has(key)) this.#ends.set(key, nowNs);
+      if (this.#ends.has(key) || segment.pid === samplerPid) continue;
+      if (ended.has(segment.pid)) this.#ends.set(key, nowNs);
+      else this.seenNs.set(segment.pid, nowNs);
     }
   }
 

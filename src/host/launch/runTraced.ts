@@ -15,11 +15,12 @@ import { makeRunFolder, makeRunFolderIn, type RunPaths, removeRunFolder } from '
 import { isBatch, startCommand } from '../system/commands.ts';
 import { type Ending, recordedEnding } from '../system/endings.ts';
 import { readVariable } from '../system/environment.ts';
+import { endTree, hasEnded } from '../system/processTree.ts';
 import { endRun, type RunProcesses } from '../system/runProcesses.ts';
 import { captureOutput, type OutputListener } from './captureOutput.ts';
 import type { Lifeline } from './lifeline.ts';
 import { prepareRun, programEnvironment, type RecordingOptions } from './prepareRun.ts';
-import { SignalForwarding } from './signals.ts';
+import { programSignals, SignalForwarding } from './signals.ts';
 import { type PackedRun, superviseRun } from './superviseRun.ts';
 
 export interface RunRequest extends RecordingOptions {
@@ -62,12 +63,12 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
   const finish = superviseRun(paths, manifest, request.limits ?? defaultLimits, program.pid, request.saving);
   try {
     request.onStart?.(paths);
-    const processes: RunProcesses = { id: manifest.runId, folder: paths.folder, launcher: process.pid, program: program.pid };
+    const processes: RunProcesses = { id: manifest.runId, folder: paths.folder, launcher: process.pid, program: program.pidIfRunning };
     const awaitCleanup = endWithLifeline(request.lifeline ?? null, processes, program.forwarding);
     const ended = await program.ended;
     const wasStopped = await awaitCleanup(ended);
     const wasBatchInterrupted = program.isBatch && program.forwarding?.wasInterrupted === true;
-    return { ended, ...(await finish(recordedEnding(ended, { wasStopped, wasBatchInterrupted }))) };
+    return { ended, ...(await finish({ ...recordedEnding(ended, { wasStopped, wasBatchInterrupted }), wasBatchInterrupted })) };
   } finally {
     // Until here, signals do not end this process, so that the trace is written completely.
     program.forwarding?.stop();
@@ -108,6 +109,7 @@ function endWithLifeline(
 interface RunningProgram {
   readonly pid: number;
   readonly isBatch: boolean;
+  pidIfRunning(): number | null;
   readonly ended: Promise<Ending>;
   readonly forwarding: SignalForwarding | null;
 }
@@ -142,7 +144,9 @@ async function spawnProgram(
 ): Promise<RunningProgram> {
   const { child, started } = startCommand(file, args, { cwd, env, isCaptured: onOutput !== undefined, hasOwnGroup: isShielded });
   const output = onOutput === undefined ? Promise.resolve() : captureOutput(child, onOutput);
-  const forwarding = isShielded ? null : new SignalForwarding(child);
+  const forwarding = isShielded
+    ? null
+    : new SignalForwarding(child, programSignals, onOutput === undefined ? undefined : () => endTree(child, 'SIGTERM'));
   const ended = new Promise<Ending>((done) => {
     child.once('exit', (code, signal) => done(output.then(() => ({ code, signal }))));
   });
@@ -150,7 +154,7 @@ async function spawnProgram(
     forwarding?.stop();
     throw error;
   });
-  return { pid: child.pid!, isBatch: isBatch(child), ended, forwarding };
+  return { pid: child.pid!, pidIfRunning: () => (hasEnded(child) ? null : child.pid!), isBatch: isBatch(child), ended, forwarding };
 }
 
 export type CommandLine = readonly [file: string, args: readonly string[], environment: NodeJS.ProcessEnv];

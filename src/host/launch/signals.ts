@@ -26,6 +26,7 @@ export class SignalForwarding {
   readonly #program: SignalTarget;
   readonly #listeners: ReadonlyMap<NodeJS.Signals, () => void>;
   readonly #witness: GroupWitness;
+  readonly #onConsoleSignal: (() => unknown) | undefined;
   /** The signals that the group has just got. */
   readonly #recent: NodeJS.Signals[] = [];
   /** The signals that this process has got, and that the group has not got so far. */
@@ -34,8 +35,12 @@ export class SignalForwarding {
   /** Whether this process has got SIGINT. */
   wasInterrupted = false;
 
-  /** `program`: a child process that has just been started in the group of this process. */
-  constructor(program: SignalTarget, signals: readonly NodeJS.Signals[] = programSignals) {
+  /**
+   * @param program - a child process that has just been started in the group of this process
+   * @param onConsoleSignal - ends a program on Windows that does not share the console of this process
+   */
+  constructor(program: SignalTarget, signals: readonly NodeJS.Signals[] = programSignals, onConsoleSignal?: () => unknown) {
+    this.#onConsoleSignal = onConsoleSignal;
     this.#program = program;
     this.#listeners = new Map(signals.map((signal) => [signal, () => this.#onOwnSignal(signal)]));
     for (const [signal, listener] of this.#listeners) listen(signal, listener);
@@ -57,8 +62,9 @@ export class SignalForwarding {
 
   #onOwnSignal(signal: NodeJS.Signals): void {
     this.wasInterrupted ||= signal === 'SIGINT';
-    if (this.#isMuted || consoleSignals.includes(signal)) return;
-    if (hasLeftGroup(this.#program.pid)) this.#program.kill(signal);
+    if (this.#isMuted) return;
+    if (consoleSignals.includes(signal)) this.#onConsoleSignal?.();
+    else if (hasLeftGroup(this.#program.pid)) this.#program.kill(signal);
     else if (this.#witness.isWatching) void this.#forwardUnlessInGroup(signal);
     else if (!mayBeFromTerminal(signal)) this.#program.kill(signal);
   }

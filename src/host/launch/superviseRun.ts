@@ -13,6 +13,7 @@ import { readEndlessStalls } from '../runFolder/present.ts';
 import { type RunPaths, removeRunFolder, runTimeNs, writeManifest } from '../runFolder/runFolder.ts';
 import { awaitWriters } from '../runFolder/writers.ts';
 import { type Sampling, startSampling } from '../sampling/sampler.ts';
+import { writeLifetimes } from '../sampling/writeLifetimes.ts';
 import { packRun } from '../traces/packRun.ts';
 import { readRunFolder } from '../traces/readRecordedRun.ts';
 import { chooseTracePath, fileVersion } from '../traces/tracePath.ts';
@@ -25,6 +26,8 @@ interface RunExit {
   readonly signal: string | null;
   /** Default: now. */
   readonly atNs?: number;
+  /** The run ends when its last traced process was seen, because `cmd.exe` has then waited for an answer of the user. */
+  readonly wasBatchInterrupted?: boolean;
 }
 
 export interface PackedRun {
@@ -60,12 +63,15 @@ export function superviseRun(
   const monitor = new RunMonitor(paths.folder, limits, manifest, program, pace);
   const recorder = new FlightRecorder(paths.folder, limits, saving, pace);
   valueOrNull(() => pruneCache(cacheFolder(process.env, process.platform)));
-  return async (exit) => {
+  return async ({ wasBatchInterrupted = false, ...exit }) => {
     sampler?.stop();
-    const ended = { atNs: runTimeNs(manifest), ...exit };
+    const seenNs = [...monitor.seenNs.values()].reduce((latest, timeNs) => Math.max(latest, timeNs), 0);
+    const ended = { atNs: (wasBatchInterrupted && seenNs) || runTimeNs(manifest), ...exit };
     const trigger = recorder.stop(ended);
     const stillRunning = await awaitWriters(paths.folder);
     const last = { ...monitor.stop(), ended, ...(trigger === null ? {} : { trigger }) };
+    if (manifest.machine.unsampled !== undefined && seenNs > 0 && ended.code !== 0)
+      valueOrNull(() => writeLifetimes(paths.folder, manifest.runId, monitor.seenNs));
     if (saving.needsTrigger !== true) return pack(paths, previousTrace, last, monitor, stillRunning, saving);
     if (trigger === null) {
       removeRunFolder(paths.folder);

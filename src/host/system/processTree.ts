@@ -9,11 +9,16 @@ import { descendantsOf, signalProcess } from './processes.ts';
 export async function endTree(child: ChildProcess, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
   const { pid } = child;
   if (pid === undefined) return;
-  const isRunning = child.exitCode === null && child.signalCode === null;
+  const isRunning = !hasEnded(child);
   if (process.platform === 'win32') return isRunning ? terminateTree(pid) : undefined;
   if (isRunning && signal === 'SIGKILL') for (const descendant of descendantsOf(pid)) signalProcess(descendant, signal);
   // It throws if the group is empty.
   valueOrNull(() => process.kill(-pid, signal));
+}
+
+/** From then on, its pid can be that of another process. */
+export function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
+  return exitCode !== null || signalCode !== null;
 }
 
 /** Windows only. */

@@ -16,7 +16,8 @@ export interface RunProcesses {
   readonly folder: string;
   /** The process that started the program. It is not part of the run. */
   readonly launcher: number;
-  readonly program: number;
+  /** Its pid; null if it has ended. */
+  program(): number | null;
 }
 
 /**
@@ -52,13 +53,14 @@ function listSegmentsIfAny(folder: string): readonly ListedSegment[] {
  */
 export async function endRun(run: RunProcesses): Promise<void> {
   if (process.platform !== 'win32') return endProcesses(() => findRunProcesses(run));
-  await terminateTree(run.program);
+  const program = run.program();
+  if (program !== null) await terminateTree(program);
 }
 
 /** Like {@link endRun}, for a program that the launcher has not started. */
 export async function endAdoptedRun(id: string, folder: string, program: ProcessIdentity): Promise<void> {
   if (!isAlive(program)) return;
-  const descendants = endRun({ id, folder, launcher: program.pid, program: program.pid });
+  const descendants = endRun({ id, folder, launcher: program.pid, program: () => program.pid });
   if (process.platform !== 'win32') await endProcesses(() => [program].filter(isAlive));
   await descendants;
 }

@@ -45,7 +45,10 @@ const clients: readonly Client[] = [
 /** @param command - a program and its arguments. An argument can be a command line itself, as in `sh -c` */
 export function maskCommand(command: readonly string[]): readonly string[] {
   const maskNext = createWordMask();
+  const isCmd = /(?:^|[\\/])cmd(?:\.exe)?$/i.test(command[0] ?? '');
   return command.map((argument, index) => {
+    const ofCmd = isCmd && /^\/[ck]$/i.test(command[index - 1] ?? '') ? maskCmdLine(argument) : undefined;
+    if (ofCmd !== undefined) return ofCmd;
     const masked = maskNext(argument);
     // In a command line, a space ends the value of `TOKEN=a b`. In other arguments, it is a part of the value.
     const isCommandLine = !argument.startsWith('-') && (index === 0 || /^[-/][a-z]{0,4}c$/i.test(command[index - 1]!));
@@ -75,6 +78,13 @@ const maxDepth = 8;
 /** @param text - a command line, or the name of a process or thread, which can contain one */
 export function maskText(text: string): string {
   return maskNested(text, 0);
+}
+
+/** For `cmd.exe /s /c`, a line is in quotes as a whole, and its quotes and operators can be escaped with `^`. Undefined if it has no secret. */
+function maskCmdLine(line: string): string | undefined {
+  const plain = line.replace(/^"(.*)"$/s, '$1').replaceAll('^', '');
+  const masked = maskText(plain);
+  return masked === plain ? undefined : `"${masked}"`;
 }
 
 function maskNested(text: string, depth: number): string {
@@ -121,7 +131,7 @@ function createWordMask(depth = 0): (word: string) => string {
 }
 
 function findClient(path: string): Client | undefined {
-  const program = path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1).replace(/\.exe$/i, '');
+  const program = path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1).replace(/\.(?:exe|cmd|bat)$/i, '');
   return clients.find(({ name }) => name.test(program));
 }
 

@@ -63,7 +63,9 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   const headed = inputs
     .filter((input) => input.replay.header !== null)
     .map(({ replay, cutBytes, damage }): KnownThread => ({ replay, cutBytes, damage, header: replay.header! }));
-  const samplers = inputs.map(({ replay }) => replay).filter(({ sampling }) => sampling !== null);
+  const ofLauncher = inputs.map(({ replay }) => replay).filter(({ sampling }) => sampling !== null);
+  // Where nothing is sampled, the launcher only writes until when it saw each process.
+  const [samplers, lifetimes] = manifest.machine.unsampled === undefined ? [ofLauncher, []] : [[], ofLauncher];
   const headless = inputs.filter(
     ({ replay, damage }) => replay.header === null && replay.sampling === null && (damage !== null || replay.records > 0),
   );
@@ -76,7 +78,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   const durationNs = Math.max(lastNs, (live ? (manifest.excerpt?.toNs ?? manifest.savedNs) : manifest.ended?.atNs) ?? 0);
   const seenToEnd = new Set(joins.joins.map(({ exited }) => exited));
   const sampled = new SampledThreads(samplers);
-  const ends = threadEnds({ processes, joins, sampled, ended: manifest.ended, live });
+  const ends = threadEnds({ processes, joins, sampled, lifetimes, ended: manifest.ended, live });
   for (const thread of seenToEnd)
     if (state !== 'growing' && known[thread].replay.ended === null) known[thread].replay.addExit(ends[thread]);
   const mayGoOn = ({ header, replay }: KnownThread, thread: number): boolean =>

@@ -2,6 +2,7 @@
 
 import type { RunManifest } from '../../model/contract/launch.ts';
 import type { SampledThreads } from '../counters/sampledThreads.ts';
+import type { ThreadReplay } from '../thread/threadReplay.ts';
 import type { ThreadJoins } from './joinThreads.ts';
 import type { KnownProcess } from './processes.ts';
 
@@ -12,6 +13,8 @@ export interface EndSources {
   readonly processes: readonly KnownProcess[];
   readonly joins: Pick<ThreadJoins, 'joins'>;
   readonly sampled: SampledThreads;
+  /** Have a series for each pid, which ends when the launcher has last seen its process. */
+  readonly lifetimes: readonly ThreadReplay[];
   readonly ended: RunManifest['ended'];
   readonly live: boolean;
 }
@@ -20,12 +23,15 @@ export interface EndSources {
  * Returns the end of each thread: from its own records, else from the thread that was notified, else the time until which the launcher saw
  * it. If none of these exist, it is the time of the last record. NaN for a thread that may still run. O(threads).
  */
-export function threadEnds({ processes, joins, sampled, ended, live }: EndSources): readonly number[] {
+export function threadEnds({ processes, joins, sampled, lifetimes, ended, live }: EndSources): readonly number[] {
   const notifiedNs = new Map(joins.joins.map(({ exited, timeNs }) => [exited, timeNs]));
+  const seenNs = new Map(lifetimes.flatMap(({ counters }) => counters.series.map(({ pid, endNs }) => [pid, endNs] as const)));
+  const lastWithPid = new Map(processes.map(({ threads }, process) => [threads[0].header.pid, process]));
   const ends: number[] = [];
   for (const [process, { threads }] of processes.entries()) {
     const main = threads[0];
-    const mainSampledNs = sampled.of(main)?.endNs;
+    const { pid } = main.header;
+    const mainSampledNs = sampled.of(main)?.endNs ?? (lastWithPid.get(pid) === process ? seenNs.get(pid) : undefined);
     const endedWithRun = process === 0 && ended !== undefined && ended.atNs - (mainSampledNs ?? ended.atNs) < maxSampleNs;
     const processNs = notifiedNs.get(ends.length) ?? (endedWithRun ? ended.atNs : mainSampledNs);
     for (const thread of threads) {

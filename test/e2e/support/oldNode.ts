@@ -31,7 +31,7 @@ export function makeMachine(): Machine {
   write('old.cjs', "Object.defineProperty(process.versions, 'node', { value: '20.11.0' });");
   write('bin/node', '#!/bin/sh\necho v20.11.0\n');
   for (const name of ['tar', 'gzip', 'cp', 'sleep', 'script', 'setsid'])
-    symlinkSync(findOnPath(name, process.env)[0]!, prepare(`bin/${name}`));
+    for (const file of findOnPath(name, process.env).slice(0, 1)) symlinkSync(file, prepare(`bin/${name}`));
   return {
     cwd,
     env: { HOME: cwd, XDG_CACHE_HOME: join(cwd, 'cache'), PATH: join(cwd, 'bin') },

@@ -13,13 +13,13 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   });
 
   it.each(['', 'error.stack; error.message = "x";'])('prints no line of a file that a fatal error names: %s', async (change) => {
-    const program = `require('fs').writeFileSync('other.txt', 'private');
+    const program = `require('fs').writeFileSync('other.txt', 'confidential');
       const error = new Error('x\\n    at f (' + __dirname + '/other.txt:1:1)'); ${change}
       (async () => { await null; throw error; })();
       //# source${'MappingURL'}=missing.map`;
     const { stderr } = await runTraced(program, { env: { NODE_OPTIONS: '--enable-source-maps' } });
     expect(stderr).toContain('Error: x');
-    expect(stderr).not.toContain('private');
+    expect(stderr).not.toContain('confidential');
   });
 
   it.each([

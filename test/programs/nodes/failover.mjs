@@ -6,10 +6,7 @@ import { once } from 'node:events';
 const [node] = process.argv.slice(2);
 if (node === undefined) {
   await lead('a');
-    await lead('b');
-  // Otherwise, the end of b would count as a part of the shutdown on a fast machine.
-  await new Promise((resume) => setTimeout(resume, 150));
-
+  await lead('b');
 } else {
   await once(process.stdin, 'data');
   const state = { role: 'leader', distance: node === 'a' ? 1 : Number.POSITIVE_INFINITY, store: 'redis://ada:hunter@store' };

@@ -13,9 +13,14 @@ const packageFolders = ['.', 'tools/nodes', 'tools/loaders', 'tools/runners/curr
 
 /** Wine can't reach the registry, so Linux installs the packages, and Windows then writes the batch files of their commands. */
 export async function installForWindows(folder: string): Promise<void> {
-  const [lock, stamp] = [readFileSync(join(folder, 'package-lock.json'), 'utf8'), join(folder, 'node_modules/.installed')];
+  const hasLock = existsSync(join(folder, 'package-lock.json'));
+  const lock = readFileSync(join(folder, hasLock ? 'package-lock.json' : 'package.json'), 'utf8');
+  const stamp = join(folder, 'node_modules/.installed');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === lock) return;
-  runNpm(['ci', '--os=win32', '--cpu=x64', '--ignore-scripts', '--no-bin-links'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
+  runNpm([hasLock ? 'ci' : 'install', '--os=win32', '--cpu=x64', '--ignore-scripts', '--no-bin-links'], {
+    cwd: folder,
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
   const { code, output } = await runOnWindows(folder, ['cmd', '/c', 'npm', 'rebuild', '--ignore-scripts']).ended;
   if (code !== 0) throw new Error(output);
   writeFileSync(stamp, lock);

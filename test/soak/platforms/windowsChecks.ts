@@ -29,6 +29,8 @@ export async function checkCtrlC(command: readonly string[]): Promise<void> {
   writeFileSync(join(cwd, 'package.json'), JSON.stringify({ type: 'module', scripts: { start: 'node hang.ts' } }));
   const { child, ended } = runOnWindows(cwd, [...record, ...command], { hasTerminal: true, timeoutMs: 120_000 });
   while (!existsSync(join(cwd, 'ready')) && child.exitCode === null && !child.killed) await sleep(100);
+  // Long after the last record, which must not be taken for the end of the program.
+  await sleep(2000);
   child.stdin!.on('error', () => {}).write('\x03');
   const { output } = await ended;
   assert.ok(existsSync(join(cwd, 'run.ctrace')), output);

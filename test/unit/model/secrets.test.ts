@@ -9,6 +9,16 @@ const split = (line: string): readonly string[] => line.split(' ').map((argument
 
 describe('maskCommand', () => {
   it.each([
+    ['"npm.cmd ^"run^" ^"--password^" ^"x^" ^"--token=y^""', '"npm.cmd "run" "--password" *** "--token=***""'],
+    ['".bin\\a.cmd ^^^"--password^^^" ^^^"x^^^""', '".bin\\a.cmd "--password" ***"'],
+    ['""C:\\my bin\\mysql.cmd" "-px" "shop""', '""C:\\my bin\\mysql.cmd" "-p***" "shop""'],
+    ['node a.js --password ^"x^ y^" ^"--token=x^&y^"', '"node a.js --password *** "--token=***""'],
+    ['"a.cmd ^"plain^""', '"a.cmd ^"plain^""'],
+  ])('masks the line %s of cmd.exe', (line, expected) => {
+    expect(maskCommand(['C:\\Windows\\system32\\cmd.exe', '/d', '/s', '/c', line]).at(-1)).toBe(expected);
+  });
+
+  it.each([
     ['app.ts --password=x --port=80', 'app.ts --password=*** --port=80'],
     ['app.ts --password x --port 80', 'app.ts --password *** --port 80'],
     ['app.ts --token --verbose in.txt', 'app.ts --token --verbose in.txt'],
