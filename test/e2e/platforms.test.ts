@@ -39,11 +39,22 @@ it('a command on the PATH needs no "--", gets its arguments as they are, and run
 
 it('"run npm test" records the script, also beside a folder npm, but a script with the name of a command is still a program', async () => {
   const manifest = JSON.stringify({ scripts: { test: 'node main.cjs' } });
-  const cwd = makeProject({ 'package.json': manifest, 'main.cjs': 'process.exitCode = 3;', 'npx.js': 'process.exitCode = 4;' });
+  const cwd = makeProject({ 'package.json': manifest, 'main.cjs': 'process.exitCode = 3;', 'npx.ts': 'process.exitCode = 4;' });
   mkdirSync(join(cwd, 'npm'));
   const [script, file] = await Promise.all([runTraced(['npm', 'test'], { node, cwd }), runTraced(['npx'], { node, cwd })]);
   expect([script.code, file.code]).toEqual([3, 4]);
   expect(JSON.stringify(exportLinesOf(script.trace, 'lane'))).toContain('main.cjs');
+});
+
+it('with --keep, a process that has waited until it was killed does not expire at once', async () => {
+  const cwd = makeProject({
+    'parent.cjs': `const child = require('child_process').fork('child.cjs');
+child.once('message', () => setTimeout(() => child.kill('SIGKILL'), 3000));
+child.once('exit', () => setTimeout(() => {}, 400));`,
+    'child.cjs': "process.on('message', () => {}).send('waiting');",
+  });
+  const { trace } = await runTraced(['--keep', '2500ms', 'parent.cjs'], { node, cwd });
+  expect(loadTrace(trace).trace.threads).toHaveLength(2);
 });
 
 it('Stop Program ends a program and its child, and the trace says what they waited for', async () => {

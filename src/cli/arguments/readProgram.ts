@@ -1,5 +1,6 @@
 // Reads what a subcommand is to run: a program for Node.js, or a command.
 
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { extname, resolve } from 'node:path';
 import type { RunRequest } from '../../host/launch/runTraced.ts';
@@ -20,7 +21,8 @@ export function readProgram(parsed: ParsedOptions): Pick<RunRequest, 'kind' | 'c
 export function namesCommand(word: string): boolean {
   if (!isCommand(word, process.env)) return false;
   const path = resolve(word);
-  const script = valueOrNull(() => createRequire(path).resolve(path));
+  const typeScript = ['', '/index'].flatMap((name) => ['.ts', '.tsx', '.mts', '.cts'].map((extension) => path + name + extension));
+  const script = typeScript.find(existsSync) ?? valueOrNull(() => createRequire(path).resolve(path));
   // On Windows, npm puts a shell script without an extension beside each batch file.
   return script === null || isCommandFile(word) || (extname(script) === '' && isCommand(path, process.env));
 }

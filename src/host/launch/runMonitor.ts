@@ -58,8 +58,9 @@ export class RunMonitor {
     const writers = writersOf(files);
     valueOrNull(() => this.#untraced?.look(writers));
     const isKilled = (pid: number): boolean => this.#untraced?.hasOtherPids !== true && !isRunning(pid);
-    this.#killed.look(files, runTimeNs(this.#manifest), isKilled);
-    const expired = deleteExpired(files, this.#limits, this.#expired, isKilled);
+    const nowNs = runTimeNs(this.#manifest);
+    this.#killed.look(files, nowNs, isKilled);
+    const expired = deleteExpired(this.#killed.withEnds(files, nowNs), this.#limits, this.#expired, isKilled);
     if (expired === this.#expired) return;
     this.#expired = expired;
     // Written immediately, so that the trace is correct even if this process is killed.
@@ -113,6 +114,15 @@ class KilledThreads {
       if (ended.has(segment.pid)) this.#ends.set(key, nowNs);
       else this.seenNs.set(segment.pid, nowNs);
     }
+  }
+
+  /** Dates the last file of each ended thread to when it was last seen, so that one that has waited until then does not expire at once. */
+  withEnds(files: readonly SegmentOnDisk[], nowNs: number): readonly SegmentOnDisk[] {
+    const isLast = lastFiles(files);
+    return files.map((file) => {
+      const seenNs = Math.min(this.seenNs.get(file.pid) ?? -Infinity, this.endOf(file) ?? -Infinity);
+      return isLast(file) ? { ...file, modifiedMs: Math.max(file.modifiedMs, Date.now() - (nowNs - seenNs) / 1e6) } : file;
+    });
   }
 
   /** Returns the time of the first {@link look} after the end of the process; undefined if it was still running. */

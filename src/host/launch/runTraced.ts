@@ -67,8 +67,10 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
     const awaitCleanup = endWithLifeline(request.lifeline ?? null, processes, program.forwarding);
     const ended = await program.ended;
     const wasStopped = await awaitCleanup(ended);
-    const wasBatchInterrupted = program.isBatch && program.forwarding?.wasInterrupted === true;
-    return { ended, ...(await finish({ ...recordedEnding(ended, { wasStopped, wasBatchInterrupted }), wasBatchInterrupted })) };
+    const interruptedAt = program.isBatch || request.onOutput !== undefined ? (program.forwarding?.interruptedAt ?? null) : null;
+    const exit = recordedEnding(ended, { wasStopped, wasInterrupted: interruptedAt !== null });
+    const interruptedNs = interruptedAt === null ? null : Number(interruptedAt - BigInt(manifest.origin));
+    return { ended, ...(await finish({ ...exit, interruptedNs })) };
   } finally {
     // Until here, signals do not end this process, so that the trace is written completely.
     program.forwarding?.stop();

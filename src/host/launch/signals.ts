@@ -32,8 +32,8 @@ export class SignalForwarding {
   /** The signals that this process has got, and that the group has not got so far. */
   readonly #undecided = new Set<{ readonly signal: NodeJS.Signals }>();
   #isMuted = false;
-  /** Whether this process has got SIGINT. */
-  wasInterrupted = false;
+  /** `process.hrtime` of the last Ctrl+C in a console of Windows. */
+  interruptedAt: bigint | null = null;
 
   /**
    * @param program - a child process that has just been started in the group of this process
@@ -61,7 +61,7 @@ export class SignalForwarding {
   }
 
   #onOwnSignal(signal: NodeJS.Signals): void {
-    this.wasInterrupted ||= signal === 'SIGINT';
+    if (signal === 'SIGINT' && consoleSignals.includes(signal)) this.interruptedAt = process.hrtime.bigint();
     if (this.#isMuted) return;
     if (consoleSignals.includes(signal)) this.#onConsoleSignal?.();
     else if (hasLeftGroup(this.#program.pid)) this.#program.kill(signal);

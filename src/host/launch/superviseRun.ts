@@ -26,8 +26,8 @@ interface RunExit {
   readonly signal: string | null;
   /** Default: now. */
   readonly atNs?: number;
-  /** The run ends when its last traced process was seen, because `cmd.exe` has then waited for an answer of the user. */
-  readonly wasBatchInterrupted?: boolean;
+  /** After this Ctrl+C, `cmd.exe` has waited for an answer of the user. The run ends then, or when its last traced process was seen. */
+  readonly interruptedNs?: number | null;
 }
 
 export interface PackedRun {
@@ -63,14 +63,14 @@ export function superviseRun(
   const monitor = new RunMonitor(paths.folder, limits, manifest, program, pace);
   const recorder = new FlightRecorder(paths.folder, limits, saving, pace);
   valueOrNull(() => pruneCache(cacheFolder(process.env, process.platform)));
-  return async ({ wasBatchInterrupted = false, ...exit }) => {
+  return async ({ interruptedNs = null, ...exit }) => {
     sampler?.stop();
     const seenNs = [...monitor.seenNs.values()].reduce((latest, timeNs) => Math.max(latest, timeNs), 0);
-    const ended = { atNs: (wasBatchInterrupted && seenNs) || runTimeNs(manifest), ...exit };
+    const ended = { atNs: interruptedNs === null ? runTimeNs(manifest) : Math.max(interruptedNs, seenNs), ...exit };
     const trigger = recorder.stop(ended);
     const stillRunning = await awaitWriters(paths.folder);
     const last = { ...monitor.stop(), ended, ...(trigger === null ? {} : { trigger }) };
-    if (manifest.machine.unsampled !== undefined && seenNs > 0 && ended.code !== 0)
+    if (manifest.machine.unsampled !== undefined && seenNs > 0)
       valueOrNull(() => writeLifetimes(paths.folder, manifest.runId, monitor.seenNs));
     if (saving.needsTrigger !== true) return pack(paths, previousTrace, last, monitor, stillRunning, saving);
     if (trigger === null) {

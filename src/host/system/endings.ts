@@ -11,18 +11,18 @@ export interface Ending {
 export interface Circumstances {
   /** This process has ended the program. */
   readonly wasStopped: boolean;
-  /** The program is a batch file that has got Ctrl+C. `cmd.exe` then exits with a code of its own. */
-  readonly wasBatchInterrupted: boolean;
+  /** There was Ctrl+C, which the exit code does not show: `cmd.exe` has a code of its own, or this process has ended the program for it. */
+  readonly wasInterrupted: boolean;
 }
 
 /** A process on Windows only has an exit code. A trace has the signal that would have ended it elsewhere, as Node.js reports for `kill`. */
 export function recordedEnding(
   ended: Ending,
-  { wasStopped, wasBatchInterrupted }: Circumstances,
+  { wasStopped, wasInterrupted }: Circumstances,
   platform: NodeJS.Platform = process.platform,
 ): Ending {
   if (platform !== 'win32' || ended.code === 0) return ended;
-  if (ended.code === interruptedExitCode || wasBatchInterrupted) return { code: null, signal: 'SIGINT' };
+  if (ended.code === interruptedExitCode || wasInterrupted) return { code: null, signal: 'SIGINT' };
   return wasStopped ? { code: null, signal: 'SIGTERM' } : ended;
 }
 

@@ -82,7 +82,7 @@ export function maskText(text: string): string {
 
 /** For `cmd.exe /s /c`, a line is in quotes as a whole, and its quotes and operators can be escaped with `^`. Undefined if it has no secret. */
 function maskCmdLine(line: string): string | undefined {
-  const plain = line.replace(/^"(.*)"$/s, '$1').replaceAll('^', '');
+  const plain = line.replace(/^"(.*)"$/s, '$1').replaceAll(/\^{1,8}(?=[^\w^])/g, '');
   const masked = maskText(plain);
   return masked === plain ? undefined : `"${masked}"`;
 }
@@ -112,11 +112,14 @@ function maskFields(text: string): string {
 function createWordMask(depth = 0): (word: string) => string {
   let client: Client | undefined;
   let isOption = false;
+  let setsVariable = false;
   let isSecretNext = false;
   return (argument) => {
     const quote = /^(["'])[^"']*\1$/.exec(argument)?.[1] ?? '';
     const text = quote === '' ? argument : argument.slice(1, -1);
     const wasOption = isOption;
+    const isVariable = setsVariable;
+    setsVariable = /(?:^|[&;])(?:set|export|env)$/i.test(text);
     const isValue = isSecretNext && !/^(?:--[a-z][a-z-]*(?:=|$)|-[a-z]$)/i.test(text);
     isOption = /^-/.test(text);
     const option = optionName.exec(text)?.[1] ?? '';
@@ -125,7 +128,7 @@ function createWordMask(depth = 0): (word: string) => string {
     if (isValue) return mask;
     if (start !== undefined && text !== start) return quote + start + mask + quote;
     if (!wasOption) client = findClient(text) ?? client;
-    const assigned = quote !== '' && isOption ? maskAssignment(maskUrls(text)) : undefined;
+    const assigned = quote !== '' && (isOption || isVariable) ? maskAssignment(maskUrls(text)) : undefined;
     return assigned === undefined ? maskWord(argument, depth) : quote + assigned + quote;
   };
 }

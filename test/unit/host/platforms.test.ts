@@ -12,7 +12,7 @@ import { spellPath } from '../../../src/host/system/paths.ts';
 import { quoteForShell } from '../../../src/host/system/quoteForShell.ts';
 import { makeTemporaryFolder } from './recordedFolder.ts';
 
-const calm = { wasStopped: false, wasBatchInterrupted: false };
+const calm = { wasStopped: false, wasInterrupted: false };
 const exited = (code: number) => ({ code, signal: null });
 const failing = (code: string) => () => {
   throw Object.assign(new Error(code), { code });
@@ -38,7 +38,7 @@ describe('on Windows', () => {
 
   it('Ctrl+C and Stop are recorded as signals, and other ends by their code', () => {
     expect(recordedEnding(exited(3221225786), calm, 'win32')).toEqual({ code: null, signal: 'SIGINT' });
-    expect(recordedEnding(exited(255), { ...calm, wasBatchInterrupted: true }, 'win32')).toEqual({ code: null, signal: 'SIGINT' });
+    expect(recordedEnding(exited(255), { ...calm, wasInterrupted: true }, 'win32')).toEqual({ code: null, signal: 'SIGINT' });
     expect(recordedEnding(exited(1), { ...calm, wasStopped: true }, 'win32')).toEqual({ code: null, signal: 'SIGTERM' });
     expect(recordedEnding(exited(0), { ...calm, wasStopped: true }, 'win32')).toEqual(exited(0));
     expect(recordedEnding(exited(1), calm, 'win32')).toEqual(exited(1));
