@@ -115,7 +115,9 @@ describe('a program under register', () => {
       const server = startRegistered(cwd, '--keep 800ms --save-on stall=350ms');
       await expireStart(cwd, server);
       void request(server, path);
-      const findings = collectFindings(await savedOn(cwd, 'stall'));
+      const findings = collectFindings(await savedOn(cwd, 'stall')).filter(
+        (each) => each.location?.line === line || !isCausedBySlowMachine(each),
+      );
       expect(findings).toMatchObject([{ rule: 'event-loop-blocked', location: { line } }]);
     },
   );

@@ -55,7 +55,7 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
     await updateCheckout();
     await succeed('node', 'scripts/build.mjs');
     addAddon();
-    for (const part of process.env.WINDOWS_PARTS?.split(',') ?? [...Object.keys(checks), 'unit', 'e2e'])
+    for (const part of process.env.WINDOWS_PARTS?.split(',') ?? [...Object.keys(checks), 'architecture', 'unit', 'e2e'])
       yield* checks[part]?.() ?? [runTests(part)];
   } finally {
     stop();
