@@ -72,6 +72,8 @@ const fieldName = /(?<![\w-])([\w-]{1,40})[\\"']*\s*:\s*/g;
 const fieldValue = /(?:\\?"[^"]*"|'[^']*')[^\s"',}]*|\*{3}(?!\S)|[^"'\r\n}\s](?:[^"'\r\n}]*[^"'\r\n}\s])?/y;
 /** Most words have none of these, and need no pattern but those of URLs. Compiling the others would delay the start of the program. */
 const separator = /[\s"'=:]/;
+/** The commands whose arguments assign variables. */
+const setter = /(?:^|[&;(@])(?:set|export|env)$/i;
 /** Quotes can be nested so deep. Only hostile texts have more. */
 const maxDepth = 8;
 
@@ -82,9 +84,9 @@ export function maskText(text: string): string {
 
 /** For `cmd.exe /s /c`, a line is in quotes as a whole, and its quotes and operators can be escaped with `^`. Undefined if it has no secret. */
 function maskCmdLine(line: string): string | undefined {
-  const plain = line.replace(/^"(.*)"$/s, '$1').replaceAll(/\^{1,8}(?=[^\w^])/g, '');
-  const masked = maskText(plain);
-  return masked === plain ? undefined : `"${masked}"`;
+  const inner = line.replace(/^"(.*)"$/s, '$1');
+  const mayMask = (plain: string): string | undefined => (maskText(plain) === plain ? undefined : `"${maskText(plain)}"`);
+  return mayMask(inner.replaceAll(/\^{1,8}(?=[^\w^])/g, '')) ?? mayMask(inner.replaceAll('^', ''));
 }
 
 function maskNested(text: string, depth: number): string {
@@ -119,18 +121,27 @@ function createWordMask(depth = 0): (word: string) => string {
     const text = quote === '' ? argument : argument.slice(1, -1);
     const wasOption = isOption;
     const isVariable = setsVariable;
-    setsVariable = /(?:^|[&;])(?:set|export|env)$/i.test(text);
+    setsVariable = setter.test(text) || (isVariable && /^-|=/.test(text) && !/[;&|]$/.test(text));
     const isValue = isSecretNext && !/^(?:--[a-z][a-z-]*(?:=|$)|-[a-z]$)/i.test(text);
     isOption = /^-/.test(text);
     const option = optionName.exec(text)?.[1] ?? '';
     const start = client?.options.exec(text)?.[0];
     isSecretNext = !isValue && ((isSecret(option) && !flagName.test(option)) || (client?.separate === true && start === text));
     if (isValue) return mask;
+    const variable = isVariable ? maskQuotedVariable(argument) : undefined;
+    if (variable !== undefined) return variable;
     if (start !== undefined && text !== start) return quote + start + mask + quote;
     if (!wasOption) client = findClient(text) ?? client;
-    const assigned = quote !== '' && (isOption || isVariable) ? maskAssignment(maskUrls(text)) : undefined;
+    const assigned = quote !== '' && isOption ? maskAssignment(maskUrls(text)) : undefined;
     return assigned === undefined ? maskWord(argument, depth) : quote + assigned + quote;
   };
+}
+
+/** In `export "TOKEN=a b";`, the value ends with the quotes. Undefined if the word assigns no secret. */
+function maskQuotedVariable(argument: string): string | undefined {
+  const match = /^(["'])([^"']*)\1([;&|)]*)$/.exec(argument);
+  const masked = match === null ? undefined : maskAssignment(match[2]!);
+  return masked === undefined ? undefined : match![1] + masked + match![1] + match![3];
 }
 
 function findClient(path: string): Client | undefined {

@@ -14,6 +14,8 @@ describe('maskCommand', () => {
     ['""C:\\my bin\\mysql.cmd" "-px" "shop""', '""C:\\my bin\\mysql.cmd" "-p***" "shop""'],
     ['node a.js --password ^"x^ y^" ^"--token=x^&y^"', '"node a.js --password *** "--token=***""'],
     ['"set "TOKEN=x y" && npm i a@^^1.2"', '"set "TOKEN=***" && npm i a@^^1.2"'],
+    ['"@set "TOKEN=x y"& export -n A=1 "KEY_TOKEN=x y"; a"', '"@set "TOKEN=***"& export -n A=1 "KEY_TOKEN=***"; a"'],
+    ['"a --pass^word x"', '"a --password ***"'],
     ['"a.cmd ^"plain^""', '"a.cmd ^"plain^""'],
   ])('masks the line %s of cmd.exe', (line, expected) => {
     expect(maskCommand(['C:\\Windows\\system32\\cmd.exe', '/d', '/s', '/c', line]).at(-1)).toBe(expected);
