@@ -5,7 +5,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TraceFormatError } from '../../../src/model/errors.ts';
 import { sourceOfBytes } from '../../../src/model/stored/byteSource.ts';
-import { type Chunk, chunkHeaderBytes, chunkKinds, containerHeaderBytes, containerMagic } from '../../../src/model/stored/container.ts';
+import {
+  type Chunk,
+  chunkHeaderBytes,
+  chunkKinds,
+  containerHeaderBytes,
+  containerMagic,
+  formatVersion,
+} from '../../../src/model/stored/container.ts';
 import { crc32 } from '../../../src/model/stored/crc32.ts';
 import { type DecodedContainer, decodeContainer } from '../../../src/model/stored/decodeContainer.ts';
 import { encodeContainer, endChunk } from '../../../src/model/stored/encodeContainer.ts';
@@ -63,7 +70,7 @@ describe('encodeContainer and decodeContainer', () => {
   it('property: preserve all chunks', () => {
     fc.assert(
       fc.property(frames, (chunks) => {
-        expect(decode(encodeContainer([...chunks, end]))).toEqual({ version: 2, chunks: [...chunks, end], damage: null });
+        expect(decode(encodeContainer([...chunks, end]))).toEqual({ version: 3, chunks: [...chunks, end], damage: null });
       }),
     );
   });
@@ -95,7 +102,10 @@ describe('encodeContainer and decodeContainer', () => {
     for (let bit = 0; bit < file.length * 8; bit++) {
       const damaged = file.slice();
       damaged[bit >> 3] ^= 1 << (bit & 7);
-      if (bit >> 3 < containerHeaderBytes) {
+      if (bit >> 3 === containerMagic.length && damaged[bit >> 3]! < formatVersion) {
+        // An older version has the same container.
+        expect(readablePayloads(decode(damaged))).toEqual(readablePayloads(decode(file)));
+      } else if (bit >> 3 < containerHeaderBytes) {
         expect(codeOf(damaged)).toMatch(/TRACE_NOT_A_TRACE|TRACE_VERSION_NEWER/);
       } else {
         const chunksBefore = Math.min(3, Math.floor(((bit >> 3) - containerHeaderBytes) / (chunkHeaderBytes + 3)));
@@ -111,7 +121,7 @@ describe('encodeContainer and decodeContainer', () => {
     expect(codeOf(new TextEncoder().encode('CTRAC'))).toBe('TRACE_EMPTY');
     expect(codeOf(new TextEncoder().encode('{"traceEvents":[]}'))).toBe('TRACE_NOT_A_TRACE');
     expect(codeOf(newer)).toBe('TRACE_VERSION_NEWER');
-    expect(() => decode(newer)).toThrow('format 4; this build reads up to 2');
+    expect(() => decode(newer)).toThrow('format 4; this build reads up to 3');
   });
 
   it('report extra bytes after the end chunk', () => {
