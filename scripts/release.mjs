@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { addonName } from './addonSources.mjs';
 import { crossBuild, releasePlatforms, requireZig } from './crossBuild.mjs';
-import { npmEnvironment } from './npmEnvironment.mjs';
+import { runNpm } from './npmEnvironment.mjs';
 
 const out = resolve('build/release');
 /** No part of the npm package. Without `src`, the script `prepare` does not build dist/ again, which would delete the addons. */
@@ -34,8 +34,7 @@ function packCommandLine() {
   const copy = mkdtempSync(join(tmpdir(), 'trace-concurrency-release-'));
   try {
     for (const name of readdirSync('.')) if (!notCopied.includes(name)) cpSync(name, join(copy, name), { recursive: true });
-    const options = { cwd: copy, env: npmEnvironment(), encoding: 'utf8', shell: process.platform === 'win32' };
-    const name = execFileSync('npm', ['pack', '--silent'], options).trim();
+    const name = runNpm(['pack'], { cwd: copy, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim();
     cpSync(join(copy, name), join(out, name));
     return join(out, name);
   } finally {

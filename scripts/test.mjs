@@ -3,16 +3,13 @@
 // A test that did not run counts as failed, and so does a skipped test without a reason in test/skips.md.
 // `npm test -- unit/tracer vscode/runs` runs only the test files whose paths start with test/unit/tracer or test/vscode/runs.
 
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
-import { ensureChromium } from './ensureChromium.mjs';
-import { ensureNodes } from './ensureNodes.mjs';
-import { ensureVscode } from './ensureVscode.mjs';
+import { text } from 'node:stream/consumers';
 import { isPathLeftOut, leftOutPaths } from './skips.mjs';
-import { findOrInstall } from './systemPrograms.mjs';
 import { readResults, reportOf } from './testReports.mjs';
 
 /** The suites of a row run in sequence, beside the other rows, because tests of real programs wait much of the time. */
@@ -25,6 +22,38 @@ const optionsOf = {
   // The files share one window. A failed test runs once more, because VS Code can lose a key or a click when it moves the focus by itself.
   vscode: ['--no-file-parallelism', '--retry=1'],
 };
+
+/** What provide.mjs installs before a suite starts. Suites that need nothing run meanwhile. */
+const needsOf = {
+  e2e: ['nodes', 'loaders', 'libraries', 'redis'],
+  templates: ['nodes', 'redis'],
+  ui: ['chromium'],
+  vscode: ['nodes', 'vscode', 'chromium'],
+};
+/** Debian installs one package at a time. */
+const fromDebian = ['redis', 'chromium'];
+
+/** Resolves with environment variables. */
+async function provide(need) {
+  const child = spawn(process.execPath, ['scripts/provide.mjs', need], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const [output, [code]] = await Promise.all([text(child.stdout), once(child, 'close')]);
+  if (code !== 0) throw new Error(`The tests need ${need}, which could not be installed. The reason is above.`);
+  return JSON.parse(output);
+}
+
+/** Starts to provide what the suites need, each thing once. Returns a promise for each need. */
+function provideAll(selected) {
+  const provided = new Map();
+  let debian = Promise.resolve();
+  for (const need of new Set(selected.flatMap((suite) => needsOf[suite] ?? []))) {
+    const result = fromDebian.includes(need) ? debian.then(() => provide(need)) : provide(need);
+    // A suite gets the error when it is its turn.
+    const settled = result.catch(() => {});
+    if (fromDebian.includes(need)) debian = settled;
+    provided.set(need, result);
+  }
+  return provided;
+}
 
 /** Returns `vscode` for `vscode/runs`. */
 function suiteOf(name) {
@@ -57,10 +86,17 @@ async function runSuite(suite, names, env) {
   return results;
 }
 
-async function runRow(row, namesBySuite, env) {
+async function runRow(row, namesBySuite, env, provided) {
   const results = [];
-  for (const suite of row) if (namesBySuite.has(suite)) results.push(await runSuite(suite, namesBySuite.get(suite), env));
+  for (const suite of row.filter((each) => namesBySuite.has(each))) {
+    const ready = Promise.all((needsOf[suite] ?? []).map((need) => provided.get(need)));
+    results.push(await ready.then((added) => runSuite(suite, namesBySuite.get(suite), Object.assign({}, env, ...added))).catch(failed));
+  }
   return results;
+}
+
+function failed(error) {
+  return { passed: 0, failed: 1, failures: [String(error)], repeated: [] };
 }
 
 async function runAll() {
@@ -70,26 +106,21 @@ async function runAll() {
   const unknown = selected.find((name) => !suites.includes(suiteOf(name)));
   if (unknown !== undefined) throw new Error(`Unknown suite ${unknown}: expected ${suites.join(', ')}, or a path under one of them.`);
   const namesBySuite = Map.groupBy(selected, suiteOf);
-  const nodes = ensureNodes();
-  const env = { ...process.env, NODE_22: nodes[22], NODE_26: nodes[26] };
+  const env = { ...process.env };
   // As programs see it: on macOS it is a link, and on Windows it can have a short name.
   env[process.platform === 'win32' ? 'TEMP' : 'TMPDIR'] = realpathSync.native(tmpdir());
-  if (namesBySuite.has('ui') || namesBySuite.has('vscode')) env.CHROMIUM_PATH = ensureChromium();
-  // Here, because several test files would install them at the same time.
-  if (namesBySuite.has('e2e')) execFileSync(process.execPath, ['scripts/ensureTools.mjs', 'loaders']);
-  if (namesBySuite.has('vscode')) ensureVscode();
-  if (namesBySuite.has('templates')) findOrInstall(['redis-server'], 'redis-server');
   rmSync(dirname(reportOf('all')), { recursive: true, force: true });
   mkdirSync(dirname(reportOf('all')), { recursive: true });
-  return (await Promise.all(rows.map((row) => runRow(row, namesBySuite, env)))).flat();
+  const provided = provideAll(suites.filter((suite) => namesBySuite.has(suite)));
+  return (await Promise.all(rows.map((row) => runRow(row, namesBySuite, env, provided)))).flat();
 }
 
-const results = await runAll().catch((error) => [{ passed: 0, failed: suites.length, failures: [String(error)], repeated: [] }]);
+const results = await runAll().catch((error) => [failed(error)]);
 const count = (key) => results.reduce((sum, result) => sum + result[key], 0);
 const repeated = results.flatMap((result) => result.repeated);
 process.exitCode = count('failed') === 0 ? 0 : 1;
 // At the end, because the log is long.
 console.log(`retries: ${repeated.length} passed on a second attempt, which only the tests in VS Code and the example of Raft get`);
-for (const text of repeated) console.log(`passed only when it was repeated: ${text}`);
-for (const text of results.flatMap(({ failures }) => failures)) console.log(`failed: ${text}`);
+for (const test of repeated) console.log(`passed only when it was repeated: ${test}`);
+for (const failure of results.flatMap(({ failures }) => failures)) console.log(`failed: ${failure}`);
 console.log(`${count('passed')} passed, ${count('failed')} failed`);

@@ -1,0 +1,25 @@
+// Provides one thing that test suites need, and installs it if necessary. Prints the environment variables that lead to it, as JSON.
+
+import { execFileSync } from 'node:child_process';
+import { ensureChromium } from './ensureChromium.mjs';
+import { ensureNodes } from './ensureNodes.mjs';
+import { ensureVscode } from './ensureVscode.mjs';
+import { findOrInstall } from './systemPrograms.mjs';
+
+const tools = (name) => void execFileSync(process.execPath, ['scripts/ensureTools.mjs', name]);
+
+const providers = {
+  nodes: () => Object.fromEntries(Object.entries(ensureNodes()).map(([major, path]) => [`NODE_${major}`, path])),
+  loaders: () => tools('loaders'),
+  libraries: () => tools('libraries'),
+  vscode: () => void ensureVscode(),
+  chromium: () => ({ CHROMIUM_PATH: ensureChromium() }),
+  redis: () => void findOrInstall(['redis-server'], 'redis-server'),
+};
+
+try {
+  process.stdout.write(JSON.stringify(providers[process.argv[2]]() ?? {}));
+} catch (error) {
+  console.error(String(error));
+  process.exitCode = 1;
+}
