@@ -86,8 +86,7 @@ it('where processes are not sampled, one that a shell has started is known to ha
   await once(child, 'exit');
   const { trace } = loadTrace(join(cwd, 'run.ctrace'));
   expect([trace.header.machine.unsampled, trace.header.sampler]).toEqual([expect.any(String), null]);
-  // `keeps-process-open` also needs npm to end within half a second of its child. The soak test `windows` expects it.
-  expect(collectFindings(trace)).toContainEqual(expect.objectContaining({ rule: 'never-settled', name: 'waitForReply' }));
+  expect(collectFindings(trace).map(({ rule }) => rule)).toEqual(expect.arrayContaining(['never-settled', 'keeps-process-open']));
 });
 
 it("the editor prefers the Node.js of a project's .nvmrc to that of its PATH", async () => {

@@ -27,7 +27,7 @@ export function findStops(trace: Trace): readonly Stop[] {
   if (header.ended === null || threads.length === 0) return [];
   const signalNs = handledSignals(trace, threads[0]).at(-1);
   if (!isStop(header.ended) && signalNs === undefined) return [];
-  const stoppedNs = signalNs ?? header.durationNs;
+  const stoppedNs = signalNs ?? header.stoppedNs ?? header.durationNs;
   const blocked = new Set(header.endlessStalls?.map(({ pid }) => pid));
   return threads.flatMap(({ threadId, pid, endNs }, thread) =>
     threadId === 0 && endNs >= stoppedNs - settleNs && !blocked.has(pid) ? (stopOf(trace, thread) ?? []) : [],

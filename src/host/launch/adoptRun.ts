@@ -23,7 +23,7 @@ export async function adoptRun(
   const manifest = readManifest(paths.folder);
   const wasAlive = isAlive(program);
   const pace = new Pace();
-  const finish = superviseRun(paths, manifest, limits, wasAlive ? program.pid : null, saving, pace);
+  const { finish } = superviseRun(paths, manifest, limits, wasAlive ? program.pid : null, saving, pace);
   detached?.addEventListener('abort', () => pace.report(true));
   while (wasAlive && isRunning(program.pid) && !detached?.aborted)
     await new Promise<void>((resume) => pace.after(pollMs, resume, { keepsAlive: true }));

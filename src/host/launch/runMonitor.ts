@@ -43,14 +43,19 @@ export class RunMonitor {
 
   #pass(): void {
     const before = process.cpuUsage();
+    this.look();
+    const { user, system } = process.cpuUsage(before);
+    const delayMs = Math.min(maxIntervalMs, Math.max(minIntervalMs, (user + system) / 1000 / maxCpuShare));
+    this.#cancel = this.#pace.after(delayMs, () => this.#pass());
+  }
+
+  /** Checks the run now, between the regular passes. */
+  look(): void {
     try {
       this.#check();
     } catch {
       // The folder was deleted, or a thread has just deleted a file. The next pass may succeed.
     }
-    const { user, system } = process.cpuUsage(before);
-    const delayMs = Math.min(maxIntervalMs, Math.max(minIntervalMs, (user + system) / 1000 / maxCpuShare));
-    this.#cancel = this.#pace.after(delayMs, () => this.#pass());
   }
 
   #check(): void {

@@ -60,11 +60,11 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
   }
   const paths = makeFolder(request);
   const { manifest, program } = await start(request, paths, line);
-  const finish = superviseRun(paths, manifest, request.limits ?? defaultLimits, program.pid, request.saving);
+  const { finish, noteStop } = superviseRun(paths, manifest, request.limits ?? defaultLimits, program.pid, request.saving);
   try {
     request.onStart?.(paths);
     const processes: RunProcesses = { id: manifest.runId, folder: paths.folder, launcher: process.pid, program: program.pidIfRunning };
-    const awaitCleanup = endWithLifeline(request.lifeline ?? null, processes, program.forwarding);
+    const awaitCleanup = endWithLifeline(request.lifeline ?? null, processes, program.forwarding, noteStop);
     const ended = await program.ended;
     const wasStopped = await awaitCleanup(ended);
     const interruptedAt = program.isBatch || request.onOutput !== undefined ? (program.forwarding?.interruptedAt ?? null) : null;
@@ -95,10 +95,12 @@ function endWithLifeline(
   lifeline: Lifeline | null,
   run: RunProcesses,
   forwarding: SignalForwarding | null,
+  onStop: () => void,
 ): (ended: Ending) => Promise<boolean> {
   const ending = lifeline?.cut.then(() => {
     // The starter may also have sent SIGTERM, which each process now gets from `endRun`.
     forwarding?.mute();
+    onStop();
     return endRun(run);
   });
   return async ({ signal }) => {

@@ -44,10 +44,14 @@ export interface SaveOptions extends SaveListener {
   readonly needsTrigger?: boolean;
 }
 
-/**
- * @param program - pid of the program; null if it has already ended
- * @returns the function to call when the program has ended. It writes the trace, and reports errors in its result
- */
+export interface Supervision {
+  /** To be called before this process stops the program. Notes the time, and which processes still run. */
+  noteStop(): void;
+  /** To be called when the program has ended. Writes the trace, and reports errors in its result. */
+  finish(ended: RunExit): Promise<PackedRun>;
+}
+
+/** @param program - pid of the program; null if it has already ended */
 export function superviseRun(
   paths: RunPaths,
   manifest: RunManifest,
@@ -55,7 +59,7 @@ export function superviseRun(
   program: number | null,
   saving: SaveOptions = {},
   pace: Pace = new Pace(),
-): (ended: RunExit) => Promise<PackedRun> {
+): Supervision {
   const previousTrace = fileVersion(paths.file);
   const isSampled = program !== null && manifest.machine.unsampled === undefined;
   // A flight recorder runs for days. Other runs are checked steadily, which also finds the short processes that a shell starts.
@@ -63,10 +67,16 @@ export function superviseRun(
   const monitor = new RunMonitor(paths.folder, limits, manifest, program, pace);
   const recorder = new FlightRecorder(paths.folder, limits, saving, pace);
   valueOrNull(() => pruneCache(cacheFolder(process.env, process.platform)));
-  return async ({ interruptedNs = null, ...exit }) => {
+  let stoppedNs: number | undefined;
+  const noteStop = (): void => {
+    stoppedNs = runTimeNs(manifest);
+    monitor.look();
+  };
+  const finish = async ({ interruptedNs = null, ...exit }: RunExit): Promise<PackedRun> => {
     sampler?.stop();
     const seenNs = [...monitor.seenNs.values()].reduce((latest, timeNs) => Math.max(latest, timeNs), 0);
-    const ended = { atNs: interruptedNs === null ? runTimeNs(manifest) : Math.max(interruptedNs, seenNs), ...exit };
+    const atNs = interruptedNs === null ? runTimeNs(manifest) : Math.max(interruptedNs, seenNs);
+    const ended = { atNs, ...exit, ...(stoppedNs !== undefined && { stoppedNs }) };
     const trigger = recorder.stop(ended);
     const stillRunning = await awaitWriters(paths.folder);
     const last = { ...monitor.stop(), ended, ...(trigger === null ? {} : { trigger }) };
@@ -85,6 +95,7 @@ export function superviseRun(
     valueOrNull(() => limitSavedTraces(file, limits));
     return packed;
   };
+  return { noteStop, finish };
 }
 
 function samplingOf({ folder }: RunPaths, { runId, origin, machine }: RunManifest, limits: RecordingLimits): Sampling {

@@ -141,7 +141,13 @@ export interface RunManifest {
   /** The process of the program, if the launcher has not started it. */
   readonly adopted?: ProcessIdentity;
   /** How the program ended; added at the end of the run. Without code and signal, the tracer was detached from it. */
-  readonly ended?: { readonly atNs: number; readonly code: number | null; readonly signal: string | null };
+  readonly ended?: {
+    readonly atNs: number;
+    readonly code: number | null;
+    readonly signal: string | null;
+    /** When the launcher began to stop the program, if it did. */
+    readonly stoppedNs?: number;
+  };
   /** Threads whose records were all deleted, because the run exceeded its limits; absent if there are none. */
   readonly expired?: ExpiredThreads;
   /** Node.js processes without records that the launcher saw; added at the end of the run. */

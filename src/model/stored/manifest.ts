@@ -77,6 +77,7 @@ function asProcess(fields: Fields): ProcessIdentity {
 function asEnd(fields: Fields): NonNullable<RunManifest['ended']> {
   return {
     atNs: asTime(fields, 'atNs'),
+    ...(fields.stoppedNs === undefined ? {} : { stoppedNs: asTime(fields, 'stoppedNs') }),
     code: fields.code === null ? null : asNumber(fields, 'code'),
     signal: fields.signal === null ? null : asText(fields, 'signal'),
   };

@@ -94,6 +94,8 @@ export interface TraceHeader {
   readonly sampler: SamplerDescription | null;
   /** How the program ended; null while it runs, or if the launcher was killed. */
   readonly ended: { readonly code: number | null; readonly signal: string | null } | null;
+  /** When the launcher began to stop the program, if it did. */
+  readonly stoppedNs?: Nanoseconds;
   /** Set if the program was seen to run at the end of the trace, and nothing later was recorded yet. */
   readonly isRunning?: true;
   /** Absent if there are none. */

@@ -218,6 +218,7 @@ function describeRun(
     level: combineLevels(threads.map(({ replay }) => replay.levels)),
     machine: manifest.machine,
     ended: manifest.ended === undefined ? null : { code: manifest.ended.code, signal: manifest.ended.signal },
+    ...(manifest.ended?.stoppedNs !== undefined && { stoppedNs: manifest.ended.stoppedNs }),
     ...(isRunning(manifest) && { isRunning: true }),
     ...(manifest.endlessStalls === undefined ? {} : { endlessStalls: manifest.endlessStalls }),
     ...(manifest.trigger === undefined ? {} : { trigger: manifest.trigger }),

@@ -124,10 +124,11 @@ function convertTable<Table extends object>(table: Table, convert: Convert): Tab
 }
 
 function convertHeader(header: TraceHeader, convert: Convert): TraceHeader {
-  const { trigger, endlessStalls } = header;
+  const { trigger, endlessStalls, stoppedNs } = header;
   return {
     ...header,
     durationNs: convert(header.durationNs),
+    ...(stoppedNs !== undefined && { stoppedNs: convert(stoppedNs) }),
     ...(endlessStalls && { endlessStalls: endlessStalls.map((stall) => ({ ...stall, startNs: convert(stall.startNs) })) }),
     ...(trigger && {
       trigger: { ...trigger, atNs: convert(trigger.atNs), durationNs: convert(trigger.atNs) - convert(trigger.atNs - trigger.durationNs) },
