@@ -3,6 +3,7 @@
 import { threadHas } from '../analysis/coverage.ts';
 import { deprecatedNameOf, deprecatedNames, levelInJson, withDeprecatedFields } from '../model/deprecatedNames.ts';
 import { observationTypes } from '../model/facts/observations.ts';
+import { messageBases } from '../model/kinds/linkKinds.ts';
 import { deprecatedRowsOf } from '../model/olderLayouts/deprecatedRows.ts';
 import type { EventIndex } from '../model/trace/indexes.ts';
 import type { Trace, TraceHeader } from '../model/trace/trace.ts';
@@ -148,7 +149,7 @@ function* messageLines(trace: Trace, text: NdjsonText): Generator<string, void> 
     yield `{"type":"message","id":"m${message}","transport":"${transports[messages.transport[message]]}"` +
       `,"send":${text.event(messages.send[message])},"receive":${text.event(messages.receive[message])}` +
       `,"bytes":${bytes < 0 ? 'null' : bytes},"name":${text.string(messages.name[message])}${statusField(messages.status[message])}` +
-      `,"reason":"${unmatchedReasons[messages.reason[message]]}","peer":${text.string(messages.peer[message])},"basis":"connection"}\n`;
+      `,"reason":"${unmatchedReasons[messages.reason[message]]}","peer":${text.string(messages.peer[message])},"basis":"${messageBases[messages.basis[message]]}"}\n`;
   }
 }
 

@@ -1,6 +1,7 @@
 // Starts tracing a thread: writes its header, then installs all hooks and patches in the order of their dependencies.
 
 import { readlinkSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
 import { syncBuiltinESMExports } from 'node:module';
 import { basename, dirname } from 'node:path';
 import { threadId } from 'node:worker_threads';
@@ -18,6 +19,7 @@ import { type FailureHandlers, installFailureMarks } from './marks/failureMarks.
 import { installOutputMarks } from './marks/outputMarks.ts';
 import { installPerformanceMarks } from './marks/performanceMarks.ts';
 import { installMessages } from './messages/installMessages.ts';
+import { Links } from './messages/links.ts';
 import { Listeners } from './messages/listeners.ts';
 import type { SharedMemoryTracker } from './messages/messageRecorder.ts';
 import { MessageNames } from './messages/names/messageNames.ts';
@@ -158,9 +160,9 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   attempt('workers', () =>
     installWorkerThreads(recorder, contract, (source) => loading?.instrumentForThread(source), memory?.flag, registerPatch),
   );
-  const onRequest = (handle: object): void => {
+  const onRequest = (handle: object, request: IncomingMessage): void => {
     levels?.startRequest();
-    streams?.onRequest(handle);
+    streams?.onRequest(handle, request);
     stacks?.onRequest();
   };
   const requests: Requests | undefined = attempt('requests', () => new Requests(recorder, obstacles, onRequest));
@@ -171,6 +173,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
       registerPatch,
       memory: memory ?? untracedMemory,
       listeners,
+      links: new Links(recorder, contract.linkSecret),
       names: contract.recordsNames ? new MessageNames(recorder) : undefined,
       externalPipes,
       onStreamClose: (handle) => requests?.closing(handle),

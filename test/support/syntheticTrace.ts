@@ -255,6 +255,7 @@ function messagesOf(recording: Recording, name: number): Trace['messages'] {
     reason: Uint8Array.from({ length: count }, (_, m) => reason(m)),
     peer: new Uint32Array(count),
     serverPort: new Uint32Array(count),
+    basis: new Uint8Array(count),
   };
 }
 

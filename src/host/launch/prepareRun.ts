@@ -4,6 +4,7 @@ import {
   defaultLimits,
   type LaunchContract,
   launchVariable,
+  linkSecretVariable,
   type RecordingLimits,
   type RunManifest,
   type WriteMode,
@@ -16,6 +17,7 @@ import { pauseRecording } from '../runFolder/pauseAndResume.ts';
 import { writeManifest } from '../runFolder/runFolder.ts';
 import { withVariables } from '../system/environment.ts';
 import { describeMachine } from '../system/machine.ts';
+import { makeSecret } from '../system/secret.ts';
 import { rememberRun } from '../traces/runHistory.ts';
 
 export interface RecordingOptions
@@ -64,6 +66,7 @@ export function prepareRun(
     nodeOptions: nodeOptions ?? null,
     recordsOutput: options.recordsOutput ?? true,
     recordsNames: options.recordsOutput !== false && options.recordsNames !== false,
+    linkSecret: options.environment[linkSecretVariable] || makeSecret(),
     writeMode: options.writeMode ?? 'mapped',
     limits: options.limits ?? defaultLimits,
     ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),

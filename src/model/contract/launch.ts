@@ -8,6 +8,9 @@ import type { SaveTriggers, Trigger } from './triggers.ts';
 /** Environment variable with a {@link LaunchContract} as JSON. The preload removes it before the program's first line runs. */
 export const launchVariable = 'TRACE_CONCURRENCY_LAUNCH';
 
+/** Environment variable with which the user sets {@link LaunchContract.linkSecret}, so that several runs share it. */
+export const linkSecretVariable = 'TRACE_CONCURRENCY_LINK_SECRET';
+
 /** Name of the non-enumerable global object through which instrumented code calls the tracer. */
 export const runtimeGlobal = '__tc$';
 
@@ -43,6 +46,8 @@ export interface LaunchContract {
   readonly recordsOutput: boolean;
   /** Whether to record the names of messages, and annotations. Absent means no. */
   readonly recordsNames?: boolean;
+  /** The key of the hashes by which messages are linked through brokers and proxies. Never to be stored. Without it, none are linked. */
+  readonly linkSecret?: string;
   /** `mapped` falls back to `buffered` on platforms where mapping is not available. */
   readonly writeMode: WriteMode;
   readonly limits: RecordingLimits;

@@ -3,6 +3,7 @@
 
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
 import { handleKinds } from '../kinds/handleKinds.ts';
+import { linkKinds, linkRoles } from '../kinds/linkKinds.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
 import { annotationSteps } from '../trace/nodes.ts';
 import type { Nanoseconds } from '../units.ts';
@@ -100,6 +101,15 @@ const rows = {
   /** A server listens on a TCP address or a path. `isAssigned`: the system has chosen the port. */
   listening: { address: 'text', isAssigned: 'flag' },
   processTitle: { title: 'text' },
+  /** See `Links.record`. Replay turns it into a message. */
+  link: {
+    link: linkKinds as typeof linkKinds,
+    role: linkRoles as typeof linkRoles,
+    endpoint: 'number',
+    offset: 'number',
+    key: 'number',
+    name: 'text',
+  },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -310,6 +310,8 @@ export interface MessageTable {
   readonly peer: Column<MessageIndex, StringIndex>;
   /** If the missing endpoint is known to be a client: the TCP port that it has connected to. Otherwise 0. */
   readonly serverPort: Column<MessageIndex>;
+  /** Code in messageBases. With `key`, the peer is the broker or proxy. */
+  readonly basis: Column<MessageIndex>;
 }
 
 export interface SpanTable {

@@ -1,5 +1,6 @@
 // Creates the message table, and adds names and causes to the events of matched messages and connections.
 
+import { messageBases } from '../../model/kinds/linkKinds.ts';
 import type { MessageTable } from '../../model/trace/trace.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { MatchedAccept, MatchedMessage } from '../matching/messageOperations.ts';
@@ -22,6 +23,7 @@ class MessageRows extends GrowableColumns {
   reason: Uint8Array = empty.uint8;
   peer: Uint32Array = empty.uint32;
   serverPort: Uint32Array = empty.uint32;
+  basis: Uint8Array = empty.uint8;
 
   add(message: Description, send: number, receive: number, texts: TraceTexts): void {
     const row = this.nextRow();
@@ -34,10 +36,11 @@ class MessageRows extends GrowableColumns {
     this.reason[row] = codeOf(unmatchedReasons, message.reason);
     this.peer[row] = texts.intern(message.peer);
     this.serverPort[row] = message.serverPort;
+    this.basis[row] = message.basis === undefined ? 0 : codeOf(messageBases, message.basis);
   }
 }
 
-type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'status' | 'reason' | 'peer' | 'serverPort'>;
+type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'status' | 'reason' | 'peer' | 'serverPort' | 'basis'>;
 
 /** In order of time, except that the messages of the `previous` snapshot keep their indexes. O(messages log messages). */
 export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRows, previous: MessageTable | undefined): MessageTable {
@@ -64,6 +67,7 @@ export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRo
     reason: inOrder(rows.reason, order),
     peer: inOrder(rows.peer, order),
     serverPort: inOrder(rows.serverPort, order),
+    basis: inOrder(rows.basis, order),
   };
 }
 
@@ -86,11 +90,21 @@ function inOrder<Column extends TypedArray>(column: Column, order: readonly numb
 }
 
 /** A broadcast has several receives, a write and a read can have several messages, and either side may be recorded later. */
-function keepMessageIndexes(rows: readonly number[], { send, receive, bytes }: MessageRows, previous: MessageTable): readonly number[] {
+function keepMessageIndexes(
+  rows: readonly number[],
+  { send, receive, bytes, basis }: MessageRows,
+  previous: MessageTable,
+): readonly number[] {
   const byEvent = new Map<number, number>();
+  const linkOfReceive = new Map<number, number>();
   /** By index: the next one with the same send; −1 if there is none. */
   const nextOfSend = new Int32Array(previous.count);
   for (let index = previous.count - 1; index >= 0; index--) {
+    // The events of a link through a broker also have their messages to and from the broker.
+    if (previous.basis[index] !== 0 && previous.bytes[index] < 0) {
+      linkOfReceive.set(previous.receive[index], index);
+      continue;
+    }
     nextOfSend[index] = byEvent.get(previous.send[index]) ?? -1;
     if (previous.send[index] >= 0) byEvent.set(previous.send[index], index);
     if (previous.receive[index] >= 0) byEvent.set(previous.receive[index], index);
@@ -107,7 +121,7 @@ function keepMessageIndexes(rows: readonly number[], { send, receive, bytes }: M
     index !== undefined && previous.send[index] === send[row] && previous.receive[index] === receive[row] ? index : undefined;
   return keepIndexes(
     rows,
-    (row) => (bytes[row] >= 0 ? inItsWrite(row) : undefined),
+    (row) => (bytes[row] >= 0 ? inItsWrite(row) : basis[row] !== 0 ? linkOfReceive.get(receive[row]) : undefined),
     (row) => ifSame(byEvent.get(send[row]), row) ?? ifSame(byEvent.get(receive[row]), row),
     (row) => byEvent.get(send[row]),
     (row) => byEvent.get(receive[row]),

@@ -27,6 +27,7 @@ export function pairMessages(
       hasWatched: replay.levels.hasSpans,
       clockErrorNs: header.clockErrorNs,
       endedNs: replay.state.nowNs,
+      gaps: replay.gaps.list,
     }),
   );
   const isLoaded = isInExcerpt(metadata, threads);

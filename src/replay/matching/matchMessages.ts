@@ -4,6 +4,7 @@ import { type Matching, transportTraits } from '../../model/kinds/transports.ts'
 import { connectPipes } from './connectPipes.ts';
 import { connectIpcChannels, connectTcpSockets } from './connectSides.ts';
 import { connectUnixSockets } from './connectUnixSockets.ts';
+import { LinkedMessages } from './linkedMessages.ts';
 import { matchBroadcasts } from './matchBroadcasts.ts';
 import { matchDatagrams } from './matchDatagrams.ts';
 import { matchPorts } from './matchPorts.ts';
@@ -41,10 +42,10 @@ export function visitMessages(
   visit: (message: MatchedMessage) => void,
   visitAccept?: (accept: MatchedAccept) => void,
 ): void {
-  const messages = new MessageCreator(visit, visitAccept);
-  const groups = Map.groupBy(
-    listThreadEndpoints(threads),
-    ({ of, index }): string => transportTraits[of.endpoints[index].transport].matching,
-  );
+  const endpoints = listThreadEndpoints(threads);
+  const linked = threads.some(({ links }) => links?.length) ? new LinkedMessages(threads, endpoints, visit) : undefined;
+  const messages = new MessageCreator(linked === undefined ? visit : (message) => linked.add(message), visitAccept);
+  const groups = Map.groupBy(endpoints, ({ of, index }): string => transportTraits[of.endpoints[index].transport].matching);
   for (const [matching, match] of Object.entries(matchers)) match(groups.get(matching) ?? [], messages);
+  linked?.finish();
 }

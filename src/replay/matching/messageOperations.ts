@@ -1,5 +1,7 @@
 // The sends and receives of one thread and its endpoints: the input of message matching, and its result.
 
+import type { LinkKind, LinkRole, MessageBasis } from '../../model/kinds/linkKinds.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { HttpMark, Transport, UnmatchedReason } from '../../model/vocabulary.ts';
 import type { ResponseFacts } from '../../model/wire/responses.ts';
 
@@ -73,6 +75,20 @@ export interface NamedPart {
   readonly end: number;
 }
 
+/** See `Links.record` in the tracer. */
+export interface RecordedLink {
+  readonly link: LinkKind;
+  readonly role: LinkRole;
+  /** Index in `endpoints`. */
+  readonly index: number;
+  readonly offset: number;
+  readonly key: number;
+  readonly name: string;
+  readonly timeNs: number;
+  /** The row of a take that has a receive of its own, because an event has only one cause; otherwise −1. */
+  readonly ownRow: number;
+}
+
 export interface ThreadMessages {
   readonly pid: number;
   /** Index of the process. Unlike the pid, it is unique in a run. */
@@ -88,6 +104,9 @@ export interface ThreadMessages {
   readonly endedNs: number;
   readonly endpoints: readonly MessageEndpoint[];
   readonly operations: MessageOperations;
+  readonly links?: readonly RecordedLink[];
+  /** See `Thread.gaps`. */
+  readonly gaps?: readonly TimeRange[];
 }
 
 /** A message with its rows in {@link MessageOperations} and the indexes of the threads. All are -1 for a side that is unknown. */
@@ -109,4 +128,6 @@ export interface MatchedMessage {
   readonly peer: string;
   /** See `MessageTable.serverPort`. */
   readonly serverPort: number;
+  /** Default: `connection`. */
+  readonly basis?: MessageBasis;
 }

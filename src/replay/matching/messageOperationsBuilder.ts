@@ -2,6 +2,8 @@
 
 import { firstRows } from '../../model/columns/firstRows.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import type { FieldsOf } from '../../model/facts/observations.ts';
+import { linkTraits } from '../../model/kinds/linkKinds.ts';
 import { maxNameLength, maxNamesPerWrite } from '../../model/trace/nodes.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
 import { empty, firstCapacity, grown } from '../rows/growableColumns.ts';
@@ -12,6 +14,7 @@ import {
   type NamedPart,
   type Opening,
   operationCode,
+  type RecordedLink,
   type ThreadMessages,
 } from './messageOperations.ts';
 
@@ -55,6 +58,10 @@ export class MessageOperationsBuilder {
   readonly #parts = new Map<number, NamedPart[]>();
   readonly #distinctNames = new Set<string>();
   #partCount = 0;
+  readonly #links: RecordedLink[] = [];
+  /** The row of the last read, and whether something was taken from it. */
+  #lastRead = -1;
+  #isTaken = false;
   /** The row that the next name belongs to; −1 if there is none. */
   #lastSend = -1;
 
@@ -65,7 +72,7 @@ export class MessageOperationsBuilder {
 
   /** Number of rows, and of further messages in them. */
   get size(): number {
-    return this.#length + this.#partCount;
+    return this.#length + this.#partCount + this.#links.length;
   }
 
   get endpointCount(): number {
@@ -150,6 +157,18 @@ export class MessageOperationsBuilder {
     }
   }
 
+  /** `addReceive`: adds the event of a further take in the last read. */
+  link(timeNs: number, { link, role, endpoint, offset, key, name }: FieldsOf<'link'>, addReceive: () => number): void {
+    const [index, read] = [this.#find(endpoint), this.#lastRead];
+    if (index < 0) return;
+    const end = this.#start[read] + this.#bytes[read];
+    const isInLastRead = role === 'take' && this.#endpoint[read] === index + 1 && offset >= this.#start[read] && offset < end;
+    const needsRow = isInLastRead && this.#isTaken && !linkTraits[link].isForwarded;
+    const ownRow = needsRow ? this.add('receive', timeNs, addReceive(), endpoint, end, 0) : -1;
+    this.#isTaken ||= isInLastRead;
+    this.#links.push({ link, role, index, offset, key, name: name.slice(0, maxNameLength), timeNs, ownRow });
+  }
+
   forgetLastSend(): void {
     this.#lastSend = -1;
   }
@@ -175,6 +194,10 @@ export class MessageOperationsBuilder {
     if (of === undefined || transports[of.code] === undefined) return -1;
     const row = this.#length++;
     if (kind === 'send' || kind === 'write') this.#lastSend = row;
+    if (kind === 'read') {
+      this.#lastRead = row;
+      this.#isTaken = false;
+    }
     if (row === this.#kind.length) this.#grow();
     this.#kind[row] = operationCode[kind];
     this.#timeNs[row] = timeNs;
@@ -191,9 +214,7 @@ export class MessageOperationsBuilder {
     return row;
   }
 
-  finish(
-    thread: Pick<ThreadMessages, 'pid' | 'process' | 'threadId' | 'complete' | 'hasWatched' | 'clockErrorNs' | 'endedNs'>,
-  ): ThreadMessages {
+  finish(thread: Omit<ThreadMessages, 'endpoints' | 'operations' | 'links'>): ThreadMessages {
     const length = this.#length;
     return {
       endpoints: this.#endpoints satisfies readonly MessageEndpoint[],
@@ -210,6 +231,7 @@ export class MessageOperationsBuilder {
         names: this.#names,
         parts: this.#parts,
       },
+      links: this.#links,
       ...thread,
     };
   }

@@ -598,6 +598,10 @@ export class ThreadReplay implements Records {
     if (kind === nameCode) return void this.messages.name(this.#ids.recorded(Number(values[0])), Number(values[1]) || 0);
     if (kind === annotationCode) return this.node.annotate(values, this.#observedIds.site(site));
     const observation = decodeObservation(this.state, this.#observedIds, kind, site, values);
+    if (observation?.kind === 'link')
+      return this.messages.link(time, observation, () =>
+        this.#event(time, eventCode.receive, '', this.messages.transportOf(observation.endpoint)),
+      );
     if (observation === null || this.node.take(observation) || this.#observations === undefined) return;
     this.#observations.push(observation);
     if (observation.kind !== 'ignoredPromise') return;

@@ -17,12 +17,13 @@ interface IncomingRequest {
 
 /** The fields used of Node's ClientRequest and ServerResponse while a socket sends them. */
 interface OutgoingMessage {
+  readonly _header?: string | null;
   readonly _headerSent?: boolean;
   readonly method?: string;
   readonly path?: string;
   readonly statusCode?: number;
   readonly req?: IncomingRequest;
-  readonly res?: { readonly statusCode?: number; readonly rawHeaders?: readonly string[] } | null;
+  readonly res?: { readonly statusCode?: number; readonly complete?: boolean; readonly rawHeaders?: readonly string[] } | null;
 }
 
 /** The fields used of undici's sockets. */
@@ -33,14 +34,27 @@ interface Socket {
   readonly localPort?: number;
 }
 
+/** `request`: the object that stands for it in node:http or undici. `offset`: of the first byte. */
+export interface HttpListener {
+  /** `header`: the request line and the fields. */
+  requestSent(request: object, header: unknown, stream: Stream, offset: number): void;
+  responseSent(request: object, status: number, stream: Stream, offset: number): void;
+  /** Its header has been parsed. Only for undici. */
+  responseReceived(request: object, status: number, stream: Stream): void;
+  /** Its last byte is the last one of `stream.read`. May be called again. */
+  responseEnded(request: object, stream: Stream): void;
+}
+
 /**
  * A node:http socket sends one message at a time, so a message starts at the first write after its header was created.
  * Bytes received since the previous message are the response to that message or, at a server, the request being answered.
  */
 export class HttpNames implements StreamListener {
   readonly #recorder: MessageRecorder;
+  readonly #proxies: HttpListener;
 
-  constructor(recorder: MessageRecorder) {
+  constructor(recorder: MessageRecorder, proxies: HttpListener) {
+    this.#proxies = proxies;
     this.#recorder = recorder;
   }
 
@@ -55,8 +69,10 @@ export class HttpNames implements StreamListener {
       // Pipelined requests arrive together, and only the offset of the first one is known.
       if (stream.read > stream.responseStart) this.#name(stream, timeNs, 'requestReceived', stream.responseStart, request);
       this.#name(stream, timeNs, 'responseSent', start, responseTo(request, message.statusCode));
+      this.#proxies.responseSent(message.req!, message.statusCode, stream, start);
     } else {
       this.#name(stream, timeNs, 'requestSent', start, `${message.method} ${withoutSecrets(message.path)}`);
+      this.#proxies.requestSent(message, message._header, stream, start);
     }
     stream.responseStart = stream.read;
   }
@@ -65,6 +81,7 @@ export class HttpNames implements StreamListener {
   read(stream: Stream, timeNs: number): void {
     const message = stream.httpMessage as OutgoingMessage | undefined;
     const status = message?.res?.statusCode;
+    if (message?.res?.complete === true) this.#proxies.responseEnded(message, stream);
     if (status === undefined || stream.isResponseNamed) return;
     stream.isResponseNamed = true;
     const request = `${message?.method} ${withoutSecrets(message?.path)}`;
@@ -81,7 +98,7 @@ export class HttpNames implements StreamListener {
     const sockets = new WeakMap<object, Stream>();
     /** WebSocket upgrade requests by local address. */
     const webSocketRequests = new Map<string, { readonly stream: Stream; readonly request: string }>();
-    subscribe('undici:client:sendHeaders', ({ request, socket }) => {
+    subscribe('undici:client:sendHeaders', ({ request, socket, headers }) => {
       const { _handle: handle, bytesWritten } = socket as Socket;
       const stream = handle && streams.of(handle);
       if (stream === undefined || !streams.ensureIdentified(stream)) return;
@@ -90,6 +107,7 @@ export class HttpNames implements StreamListener {
       stream.responseStart = stream.read;
       const name = `${method} ${withoutSecrets(path)}`;
       this.#name(stream, this.#recorder.now(), 'requestSent', bytesWritten, name);
+      this.#proxies.requestSent(request as object, headers, stream, bytesWritten);
       if (upgrade === 'websocket')
         webSocketRequests.set(addressOf((socket as Socket).localAddress, (socket as Socket).localPort), { stream, request: name });
     });
@@ -109,6 +127,11 @@ export class HttpNames implements StreamListener {
       const protocol = statusCode === 101 ? upgradeOf(headers) : '';
       const message = responseTo(`${method} ${withoutSecrets(path)}`, statusCode, protocol);
       this.#name(stream, this.#recorder.now(), 'responseReceived', stream.responseStart, message);
+      this.#proxies.responseReceived(request as object, statusCode, stream);
+    });
+    subscribe('undici:request:trailers', ({ request }) => {
+      const stream = sockets.get(request as object);
+      if (stream !== undefined) this.#proxies.responseEnded(request as object, stream);
     });
   }
 }

@@ -1,15 +1,18 @@
 // Patches Node's stream handles to record the writes, connections and closing of sockets and pipes.
 
+import type { IncomingMessage } from 'node:http';
 import { guarded, type RegisterPatch, replaceFunction, wrapMethod } from '../patching/patchMethod.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { watchBlockingWrites } from './blockingPipes.ts';
 import { HttpNames } from './httpNames.ts';
 import { isNodeInternal } from './ipcMessages.ts';
+import type { Links } from './links.ts';
 import type { Listeners } from './listeners.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import type { MessageNames } from './names/messageNames.ts';
 import { nameWrite } from './names/nameWrite.ts';
 import { PipeIdentities } from './pipeIdentity.ts';
+import { ProxyLinks } from './proxyLinks.ts';
 import { tcpIdentity } from './socketIdentity.ts';
 import { type Identity, type Stream, type StreamHandle, Streams } from './streams.ts';
 import { WatchedHttp } from './watchedHttp.ts';
@@ -48,7 +51,7 @@ export interface FollowedStreams {
   /** Patches the prototypes of a handle that was created before the tracer started. */
   readonly patch: (handle: object) => void;
   /** To be called when an HTTP server has received the header of a request. */
-  onRequest(handle: object): void;
+  onRequest(handle: object, request: IncomingMessage): void;
 }
 
 export interface StreamDependencies {
@@ -56,6 +59,7 @@ export interface StreamDependencies {
   readonly resources: AsyncResources;
   readonly registerPatch: RegisterPatch;
   readonly listeners: Listeners;
+  readonly links: Links;
   /** Undefined if names are not recorded. */
   readonly names: MessageNames | undefined;
   /** Ids of the stdio pipes that connect the process with others outside the run. */
@@ -70,7 +74,8 @@ export interface StreamDependencies {
 export function installStreams(dependencies: StreamDependencies): FollowedStreams {
   const { recorder, resources, registerPatch, listeners, externalPipes, onStreamClose: onClose, onConnectionEnd } = dependencies;
   const kinds = new WeakMap<object, string>();
-  const http = new HttpNames(recorder);
+  const proxies: ProxyLinks = new ProxyLinks(dependencies.links, (handle) => streams.of(handle));
+  const http = new HttpNames(recorder, proxies);
   const pipes = new PipeIdentities(externalPipes);
   const streams = new Streams(recorder, resources, (handle) => identifyHandle(handle, kinds.get(handle), pipes), http, listeners);
   const servers: Servers = new WeakMap();
@@ -130,7 +135,11 @@ export function installStreams(dependencies: StreamDependencies): FollowedStream
   });
   const watched = new WatchedHttp({ recorder, resources, streams, adopt, patch });
   http.listenToUndici(streams);
-  return { streams, patch, onRequest: (handle) => watched.onRequest(handle) };
+  const onRequest = (handle: object, request: IncomingMessage): void => {
+    watched.onRequest(handle);
+    if (isRecording(handle)) proxies.requestReceived(request);
+  };
+  return { streams, patch, onRequest };
 }
 
 function identifyHandle(handle: StreamHandle, kind: string | undefined, pipes: PipeIdentities): Identity | null {

@@ -33,11 +33,11 @@ export class Requests {
   readonly #routeName = createNameLimit();
 
   readonly #omitted: OmittedRequests;
-  readonly #onStart: (handle: object) => void;
+  readonly #onStart: (handle: object, request: Exchange['request']) => void;
   #nextCheckNs = 0;
 
   /** @param onStart - called for each request with the handle of its socket, after a reading of the clock. Cheaper than more subscribers */
-  constructor(recorder: Recorder, obstacles: Obstacles, onStart: (handle: object) => void) {
+  constructor(recorder: Recorder, obstacles: Obstacles, onStart: (handle: object, request: Exchange['request']) => void) {
     this.#onStart = onStart;
     this.#recorder = recorder;
     this.#obstacles = obstacles;
@@ -119,7 +119,7 @@ export class Requests {
     const handle = socket._handle;
     if (!handle) return;
     const startNs = this.#recorder.now();
-    this.#onStart(handle);
+    this.#onStart(handle, request);
     const activity = this.#budget.take(startNs, this.#recorder.journal?.isThrottled) ? this.#startNow(request) : undefined;
     Connection.append(handle, { exchange, url: request.url!, startNs, activity, isExplained: false, next: undefined });
   }

@@ -5,8 +5,10 @@ import { isTraceId } from '../../model/contract/traceId.ts';
 import { dataProperty } from '../messages/transferList.ts';
 
 /** W3C Trace Context, section 3.2. Only later versions than 00 may have further fields. */
-const traceparent = /^(?!ff)[0-9a-f]{2}-([0-9a-f]{32})-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(?:$|(?<!^00.{53})-)/;
+const traceparent = /^(?!ff)[0-9a-f]{2}-([0-9a-f]{32}-(?!0{16})[0-9a-f]{16})-[0-9a-f]{2}(?:$|(?<!^00.{53})-)/;
 const headerName = 'traceparent';
+const headerLine = /\r\ntraceparent: *([^\r]*)/i;
+const traceIdLength = 32;
 
 const apiKey = Symbol.for('opentelemetry.js.api.1');
 /** OpenTelemetry's HTTP instrumentation keeps the span of the request under this key, also while other spans are active. */
@@ -24,15 +26,21 @@ interface Span {
 /** To be called when the response has been sent. Returns '' if there is no id. Never throws. */
 export function traceIdOf(request: IncomingMessage): string {
   try {
-    const id = fromOpenTelemetry(request) ?? fromHeader(request);
+    const id = fromOpenTelemetry(request) ?? parentInRawHeaders(request.rawHeaders)?.slice(0, traceIdLength);
     return isTraceId(id) ? id : '';
   } catch {
     return '';
   }
 }
 
-/** Does not read `request.headers`, which is created at its first use. */
-function fromHeader({ rawHeaders }: IncomingMessage): string | undefined {
+/** As {@link parentInRawHeaders}, for the text of a request's header. */
+export function parentInHeader(header: string): string | undefined {
+  const value = headerLine.exec(header)?.[1];
+  return value === undefined ? undefined : traceparent.exec(value)?.[1];
+}
+
+/** The trace id and the parent id, with a dash between them. `request.headers` is not used, because it is created at its first use. */
+export function parentInRawHeaders(rawHeaders: readonly string[]): string | undefined {
   for (let at = 0; at < rawHeaders.length; at += 2) {
     const name = rawHeaders[at]!;
     if (name.length === headerName.length && name.toLowerCase() === headerName) return traceparent.exec(rawHeaders[at + 1]!)?.[1];

@@ -9,6 +9,7 @@ import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
+import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
 import { eventKinds, taskCodesOf, taskKinds, waitReasons } from '../../model/vocabulary.ts';
@@ -111,6 +112,10 @@ function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: ChainSt
     return { ...own, text: t('connection from {0} to {1}', threadName(trace, from.thread), receiverText(index, from.atNs, to)) };
   if (own.select.kind !== 'message') return own;
   const receiver = cause < 0 ? threadName(trace, to.thread) : receiverText(index, from.atNs, to);
+  if (messageBases[trace.messages.basis[own.select.index]] === 'key') {
+    const peer = trace.strings[trace.messages.peer[own.select.index]];
+    return { ...own, text: t('{0} reached {1} through {2}, linked by its key', messageTitle(trace, own.select.index), receiver, peer) };
+  }
   if (cause < 0 || trace.messages.name[own.select.index] !== 0)
     return { ...own, text: t('{0} reached {1}', messageTitle(trace, own.select.index), receiver) };
   return { ...own, text: t('message from {0} to {1}', threadName(trace, from.thread), receiver) };

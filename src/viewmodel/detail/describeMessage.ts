@@ -1,6 +1,7 @@
 // Describes a message: sender, receiver, latency, and why an endpoint is unknown.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { messageBases } from '../../model/kinds/linkKinds.ts';
 import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -54,6 +55,7 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
     ...(Number.isNaN(latency) ? [] : [fact(t('latency'), formatDuration(latency))]),
     ...(messages.bytes[message] >= 0 ? [fact(t('size'), formatBytes(messages.bytes[message]))] : []),
     ...(peer === '' ? [] : [fact(t('peer'), peer)]),
+    ...(messageBases[messages.basis[message]] === 'key' ? [fact(t('basis'), t('the same key on both sides of the untraced peer'))] : []),
     ...(reason === '' ? [] : [fact(t('unmatched'), reason)]),
   ];
 }

@@ -14,7 +14,8 @@ const atomics = codeOf(transports, 'atomics');
 /** The message that stands for a receive; −1 if it has none. Of several in one read, the last one with a name, which is nearest to its cause. */
 export function receivedMessage({ trace, messages }: TraceIndex, event: EventIndex): MessageIndex {
   const received = messages.receivedBy(event);
-  return received.findLast((message) => trace.messages.name[message] !== 0) ?? received[0] ?? -1;
+  const linked = received.find((message) => trace.messages.basis[message] !== 0);
+  return linked ?? received.findLast((message) => trace.messages.name[message] !== 0) ?? received[0] ?? -1;
 }
 
 /** `end` is the point of view. */

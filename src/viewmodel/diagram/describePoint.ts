@@ -6,6 +6,7 @@ import { fateCode, type NodeGraph, pointCode, pointKinds } from '../../analysis/
 import { type Arrangement, describePartition, textOfPoint } from '../../layout/diagram/arrange.ts';
 import { shownCode } from '../../layout/diagram/choosePoints.ts';
 import { orderOf } from '../../layout/diagram/orderOf.ts';
+import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { DiagramFocus, DiagramNotes } from '../../protocol/diagramFocus.ts';
@@ -41,7 +42,7 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
       shown[point] === shownCode.folded ||
       (shown[point] === shownCode.hidden && arrangement.folds.some(({ fromX, toX }) => x[point] > fromX && x[point] < toX)),
     title: titleOf(arrangement, point),
-    sentences: [...describeFates(graph, point), ...describeChanges(before, after)],
+    sentences: [...describeFates(graph, point), ...describeBasis(trace, graph, point), ...describeChanges(before, after)],
     source: sourceLocation(trace, trace.events.source[event]) ?? near,
     isWiderCut: points.length > 1,
     states: tableOf(arrangement.nodes.map((each) => statuses[each])),
@@ -140,6 +141,12 @@ function describeFates(graph: NodeGraph, point: number): readonly string[] {
     ...(lost.length > 0 ? [t('It was not delivered to {0}.', listNodes(graph, lost))] : []),
     ...(unknown.length > 0 ? [t('Its arrival at {0} was not recorded.', listNodes(graph, unknown))] : []),
   ];
+}
+
+function describeBasis({ messages, strings }: Trace, graph: NodeGraph, point: number): readonly string[] {
+  const row = graph.points.kind[point] <= pointCode.receive ? graph.messages.row[graph.points.detail[point]] : -1;
+  if (messageBases[messages.basis[row]] !== 'key') return [];
+  return [t('It passed {0}, which was not traced, and was recognized by its key.', strings[messages.peer[row]])];
 }
 
 function describeChanges(before: Status, after: Status): readonly string[] {
