@@ -1,6 +1,7 @@
 // Provides one thing that test suites need, and installs it if necessary. Prints the environment variables that lead to it, as JSON.
 
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { ensureChromium } from './ensureChromium.mjs';
 import { ensureNodes } from './ensureNodes.mjs';
 import { ensureVscode } from './ensureVscode.mjs';
@@ -15,6 +16,7 @@ const providers = {
   vscode: () => void ensureVscode(),
   chromium: () => ({ CHROMIUM_PATH: ensureChromium() }),
   redis: () => void findOrInstall(['redis-server'], 'redis-server'),
+  postgres: () => void (existsSync('/usr/lib/postgresql') || findOrInstall(['postgres'], 'postgresql')),
 };
 
 try {

@@ -25,13 +25,13 @@ const optionsOf = {
 
 /** What provide.mjs installs before a suite starts. Suites that need nothing run meanwhile. */
 const needsOf = {
-  e2e: ['nodes', 'loaders', 'libraries', 'redis'],
+  e2e: ['nodes', 'loaders', 'libraries', 'redis', 'postgres'],
   templates: ['nodes', 'redis'],
   ui: ['chromium'],
   vscode: ['nodes', 'vscode', 'chromium'],
 };
 /** Debian installs one package at a time. */
-const fromDebian = ['redis', 'chromium'];
+const fromDebian = ['redis', 'postgres', 'chromium'];
 
 /** Resolves with environment variables. */
 async function provide(need) {

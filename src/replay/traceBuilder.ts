@@ -25,7 +25,7 @@ import { ProgramClock } from './standstills/programClock.ts';
 import { SegmentReplay } from './thread/segmentReplay.ts';
 
 /** The tables that depend on several threads, and are therefore built from all records each time. */
-interface DerivedTables extends Pick<Trace, 'aggregates' | 'promises' | 'messages' | 'spans'>, AssembledCounters {}
+interface DerivedTables extends Pick<Trace, 'aggregates' | 'promises' | 'messages' | 'spans' | 'commands'>, AssembledCounters {}
 
 /** Replay writes each row once, at its final index. A snapshot is a view of these rows, and is valid until more records are replayed. */
 export class TraceBuilder {
@@ -117,11 +117,13 @@ export class TraceBuilder {
     linkThreads(metadata, events);
     const spans = assembleSpans(metadata.parts);
     blameStalls(spans, tables.tasks, tables.slices);
+    const commands = metadata.parts.flatMap(({ replay }) => replay.commands.assemble());
     return {
       aggregates: assembleAggregates(metadata.parts),
       promises: assemblePromises(metadata.parts),
       messages: assembleMessages(metadata, this.#rows, this.#derived?.messages),
       spans,
+      ...(commands.length > 0 && { commands }),
       ...assembleCounters(metadata, activityOf(tables, metadata.header.durationNs)),
     };
   }

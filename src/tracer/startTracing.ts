@@ -44,6 +44,7 @@ import { startFlushTimer } from './recording/flushTimer.ts';
 import { loadAddon } from './recording/loadAddon.ts';
 import { WorkerSegment } from './recording/workerSegment.ts';
 import { Requests } from './requests/requests.ts';
+import { Services } from './services/installServices.ts';
 import { installStacks } from './stacks/installStacks.ts';
 import { installSynchronization } from './synchronization/installSynchronization.ts';
 import { RecordedResources } from './tasks/asyncResources.ts';
@@ -93,9 +94,10 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
       recordIdentity?.();
       repeatAnnotations?.();
       const awaitsResponse = requests?.checkOpen() === true;
+      const awaitsAnswer = services?.recordSlow() === true;
       levels?.update();
       counters?.sample();
-      return awaitsResponse;
+      return awaitsResponse || awaitsAnswer;
     },
     hasProgramHooks: () => loading?.hasProgramHooks() !== false,
   });
@@ -166,6 +168,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     stacks?.onRequest();
   };
   const requests: Requests | undefined = attempt('requests', () => new Requests(recorder, obstacles, onRequest));
+  const links = new Links(recorder, contract.linkSecret);
   const streams = attempt('messages', () =>
     installMessages({
       recorder,
@@ -173,7 +176,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
       registerPatch,
       memory: memory ?? untracedMemory,
       listeners,
-      links: new Links(recorder, contract.linkSecret),
+      links,
       names: contract.recordsNames ? new MessageNames(recorder) : undefined,
       externalPipes,
       onStreamClose: (handle) => requests?.closing(handle),
@@ -181,11 +184,17 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
       givenStdio: launch.givenStdio ?? [],
     }),
   );
+  const endpointOf = (handle: object): number => (resources.isEnabled ? (streams?.streams.of(handle)?.endpoint ?? 0) : 0);
+  const services: Services | undefined = attempt(
+    'services',
+    () => new Services({ recorder, registerPatch, recordsNames: contract.recordsNames === true, links, endpointOf, currentSite }),
+  );
   const stacks = attempt('stacks', () =>
     installStacks({ contract, recorder, resources, stallDetector, loading, obstacles, watchdog: addon }),
   );
   recorder.beforeEnd = () => {
     requests?.end();
+    guarded(() => services?.recordSlow());
     guarded(() => recordIdentity?.());
     // At level `watch`, only this sample shows the work of the last callbacks. Outside of Linux, nothing else shows their CPU time.
     if (recorder.journal !== undefined || process.platform !== 'linux') guarded(() => counters?.sample());

@@ -5,6 +5,7 @@ import type { SourceIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { relatedAt } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
+import { describeServiceWait, serviceWaitOf } from '../services/serviceWaits.ts';
 import { describeWaiters, evidenceOf, foundAt, placeOf, sourceOfWait, tasksAmong } from './describeWaits.ts';
 import type { Unsettled } from './findUnsettled.ts';
 import { waitGraphOf } from './waitGraph.ts';
@@ -26,6 +27,8 @@ export function describeUnsettled(trace: Trace, unsettled: Unsettled): Omit<Foun
 export function describeAwaited(trace: Trace, unsettled: Unsettled): TranslatableText | null {
   const { event, timer, waiting } = unsettled;
   if (event !== '') return translatableText('the event "{0}"', event);
+  const service = serviceWaitOf(trace, waitGraphOf(trace).waitOf(waiting[0]));
+  if (service !== null) return describeServiceWait(trace, service);
   if (timer >= 0)
     return trace.threads[waitGraphOf(trace).threadOf(waiting[0])].isFinished
       ? translatableText('an unreferenced timer')

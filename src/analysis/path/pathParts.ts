@@ -7,6 +7,8 @@ import type { StepList } from './stepList.ts';
 
 /** One or more steps in which the same code did the same. */
 export interface PathPart extends Pick<PathStep, 'what' | 'name' | 'location'> {
+  /** The command of a service that it has waited for. */
+  readonly command?: string | undefined;
   readonly ns: Nanoseconds;
 }
 
@@ -42,13 +44,15 @@ export function totalTime(parts: readonly Timed[]): Nanoseconds {
 const minPart = 1 / 1000;
 
 /** In order of time. Combines the short steps between two long ones by their code, and drops what is still short. */
-export function condensePath(path: StepList): readonly PathPart[] {
+export function condensePath(path: StepList, commandOf?: (step: PathStep) => string | undefined): readonly PathPart[] {
   const minNs = path.durationNs * minPart;
   const isLong = ({ ns }: PathPart): boolean => ns >= minNs;
   const parts: PathPart[] = [];
   let short = new PartSums<PathPart>();
-  for (const { what, name, location, startNs, endNs } of path) {
-    const part = { what, name, location, ns: endNs - startNs };
+  for (const step of path) {
+    const { what, name, location, startNs, endNs } = step;
+    const command = commandOf?.(step);
+    const part = { what, name, location, ns: endNs - startNs, ...(command !== undefined && { command }) };
     if (part.ns < minNs) short.add(keyOf(part), part);
     else {
       parts.push(...short.list().filter(isLong), part);
@@ -65,6 +69,6 @@ export function longestParts(parts: readonly PathPart[]): readonly PathPart[] {
   return sums.longestFirst();
 }
 
-function keyOf({ what, name, location }: PathPart): string {
-  return `${what} ${name} ${location?.file}:${location?.line}:${location?.column}`;
+function keyOf({ what, name, location, command }: PathPart): string {
+  return `${what} ${name} ${command} ${location?.file}:${location?.line}:${location?.column}`;
 }

@@ -2,6 +2,7 @@
 
 import type { Rule } from '../findings/rule.ts';
 import { answeredTwice } from './answered-twice/rule.ts';
+import { behindBlockingCommand } from './behind-blocking-command/rule.ts';
 import { chattyMessages } from './chatty-messages/rule.ts';
 import { closeWaits } from './close-waits/rule.ts';
 import { closedByPeer } from './closed-by-peer/rule.ts';
@@ -21,8 +22,10 @@ import { possibleDeadlock } from './possible-deadlock/rule.ts';
 import { readAwaitWrite } from './read-await-write/rule.ts';
 import { resourceExhausted } from './resource-exhausted/rule.ts';
 import { sequentialAwaits } from './sequential-awaits/rule.ts';
+import { sharedTransaction } from './shared-transaction/rule.ts';
 import { slowAwait } from './slow-await/rule.ts';
 import { testFailed } from './test-failed/rule.ts';
+import { transactionLeftOpen } from './transaction-left-open/rule.ts';
 import { unboundedConcurrency } from './unbounded-concurrency/rule.ts';
 import { uncaughtException } from './uncaught-exception/rule.ts';
 import { unhandledRejection } from './unhandled-rejection/rule.ts';
@@ -32,6 +35,9 @@ export const rules: readonly Rule[] = [
   // The run failed.
   outOfMemory,
   deadlock,
+  behindBlockingCommand,
+  sharedTransaction,
+  transactionLeftOpen,
   resourceExhausted,
   testFailed,
   uncaughtException,

@@ -11,6 +11,7 @@ import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
 import { type FailedRequests, findFailedRequests } from '../../analysis/requests/failedRequests.ts';
+import { commandOfStep } from '../../analysis/services/serviceWaits.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -77,6 +78,13 @@ export interface ReportedStep {
   readonly name: string;
   readonly place: SourceLocation | null;
   readonly ns: Nanoseconds;
+  /** The command of a service that it has waited for. */
+  readonly command?: string;
+}
+
+/** `ship, for Postgres UPDATE stock` */
+export function stepName({ name, command }: ReportedStep): string {
+  return command === undefined ? name : `${name}, for ${command}`;
 }
 
 const maxEvidence = 100;
@@ -101,7 +109,7 @@ export function failedRequestsText({ route, status, count }: FailedRequests): st
 
 /** `damage`: why a part of the trace could not be read; null if all of it was. `checkedFromNs`: if earlier excerpts were checked too. */
 export function createCheckReport(trace: Trace, damage: string | null, checkedFromNs?: number): CheckReport {
-  const path = endsArbitrarily(trace) ? [] : condensePath(criticalPath(trace));
+  const path = endsArbitrarily(trace) ? [] : condensePath(criticalPath(trace), (step) => commandOfStep(trace, step));
   const outcome = describeOutcome(trace.header, path);
   const findings = [...reportFindings(trace).values()];
   const invariants = checkInvariants(trace).map(({ name, result, cuts, message }) => ({
@@ -117,7 +125,13 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
     findings,
     failedRequests: findFailedRequests(trace),
     ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),
-    criticalPath: path.map(({ what, name, location, ns }) => ({ what, name, place: location, ns: Math.round(ns) })),
+    criticalPath: path.map(({ what, name, location, ns, command }) => ({
+      what,
+      name,
+      place: location,
+      ns: Math.round(ns),
+      ...(command && { command }),
+    })),
     whatIf: predictLongestWaits(trace, path),
     ...(invariants.length > 0 && { invariants }),
     missing: missingFromAnalysis(trace, damage, trace.header.excerpt === null ? [] : uncheckedTexts(trace.header.excerpt, checkedFromNs)),

@@ -7,7 +7,7 @@ import { missingSection } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
-import { type CheckReport, failedRequestsText, invariantTexts, type ReportedStep, withoutFindings } from './checkReport.ts';
+import { type CheckReport, failedRequestsText, invariantTexts, type ReportedStep, stepName, withoutFindings } from './checkReport.ts';
 import { findingLines } from './findingLines.ts';
 
 const maxSteps = 20;
@@ -56,7 +56,7 @@ function waitingSection({ waiting = [] }: CheckReport, isIdle: boolean, { colors
 function pathSection(path: readonly ReportedStep[], style: TextStyle): readonly string[] {
   if (path.length === 0) return [];
   const shown = longestSteps(path, maxSteps);
-  const rows = shown.map(({ ns, what, name, place }) => [formatDuration(ns), what, printable(name), formatLocation(place, style)]);
+  const rows = shown.map((step) => [formatDuration(step.ns), step.what, printable(stepName(step)), formatLocation(step.place, style)]);
   const [, ...lines] = tableLines(stepColumns, rows, style.width - indent.length);
   const rest = path.length - shown.length;
   return [

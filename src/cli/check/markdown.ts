@@ -10,6 +10,7 @@ import {
   invariantTexts,
   type ReportedFinding,
   type ReportedStep,
+  stepName,
   withoutFindings,
 } from './checkReport.ts';
 import { predictionText } from './checkText.ts';
@@ -113,12 +114,12 @@ function findingItem({ severity, rule, message, place, related, suggestion, evid
 function stepList(path: readonly ReportedStep[], maxTokens: number): string {
   const sums = new Map<string, ReportedStep>();
   for (const step of path) {
-    const key = JSON.stringify([step.what, step.name, step.place]);
+    const key = JSON.stringify([step.what, stepName(step), step.place]);
     sums.set(key, { ...step, ns: step.ns + (sums.get(key)?.ns ?? 0) });
   }
   return fitList(
     [...sums.values()].sort((a, b) => b.ns - a.ns).slice(0, maxSteps),
     maxTokens,
-    ({ ns, what, name, place }) => `- ${formatDuration(ns)} ${what}: ${markdownText(name, limits.name)}${markdownPlace(place)}`,
+    (step) => `- ${formatDuration(step.ns)} ${step.what}: ${markdownText(stepName(step), limits.name)}${markdownPlace(step.place)}`,
   );
 }

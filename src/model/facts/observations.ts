@@ -4,6 +4,7 @@
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
 import { handleKinds } from '../kinds/handleKinds.ts';
 import { linkKinds, linkRoles } from '../kinds/linkKinds.ts';
+import { commandRoles, commandSteps, services } from '../kinds/serviceKinds.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
 import { annotationSteps } from '../trace/nodes.ts';
 import type { Nanoseconds } from '../units.ts';
@@ -110,6 +111,29 @@ const rows = {
     key: 'number',
     name: 'text',
   },
+  /**
+   * A command of a service: see `Command`, into which replay turns it. Each record is complete, because an earlier one may be missing.
+   * `peer`, `name` and `ahead` are ids of strings. `ageNs`: since its write. `answers`: how many the same read has, and `position` among them.
+   */
+  command: {
+    step: commandSteps as typeof commandSteps,
+    command: 'number',
+    connection: 'number',
+    service: services as typeof services,
+    peer: 'number',
+    name: 'number',
+    role: commandRoles as typeof commandRoles,
+    ageNs: 'number',
+    answers: 'number',
+    position: 'number',
+    rows: 'number',
+    isInTransaction: 'flag',
+    ahead: 'number',
+    behindNs: 'number',
+    error: 'text',
+  },
+  /** A connection to a service was closed during a transaction, or else its decoding has ended. */
+  serviceEnded: { connection: 'number', isClosed: 'flag' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

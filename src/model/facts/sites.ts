@@ -89,6 +89,8 @@ const types = {
   lockMethod: ['acquire', 'close'] as readonly ['acquire', 'close'],
   /** Of a `lock`: it is a method of `this`. */
   isOwnMethod: 'flag',
+  /** At an `await` of a call: the last name of the callee. */
+  awaitedName: 'text',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;
@@ -108,8 +110,6 @@ export interface Site extends SiteFacts {
   readonly line: number;
   /** Starts at 1, in UTF-16 code units. */
   readonly column: number;
-  /** At an `await` of a call: the last name of the callee. For the tracer; it is not recorded. */
-  readonly awaitedName?: string;
 }
 
 /** `filter` for the name `items.filter` of a function. */

@@ -28,6 +28,8 @@ const rows = {
   watch: { label: 'level watch', shape: 'dots' },
   /** A closer look. The name of the span is one of `lookReasons`. */
   look: { label: 'closer look', shape: 'bracket' },
+  /** Of a service, such as a query. Its lanes are grouped by their service. */
+  command: { label: 'command', shape: 'box', group: 'services' },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

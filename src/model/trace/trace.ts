@@ -14,6 +14,7 @@ import type { SiteFacts } from '../facts/sites.ts';
 import type { MachineDescription, ProcessDescription, SamplerDescription } from '../stored/machine.ts';
 import type { Nanoseconds } from '../units.ts';
 import type { GapReason, LaneKind } from '../vocabulary.ts';
+import type { Command } from './commands.ts';
 import type { CounterTable } from './counters.ts';
 import type { TimeRange } from './excerpt.ts';
 import type {
@@ -54,6 +55,8 @@ export interface Trace {
   readonly events: EventTable;
   readonly messages: MessageTable;
   readonly spans: SpanTable;
+  /** Absent if there are none. */
+  readonly commands?: readonly Command[];
   /** Those of one thread are in order of time. */
   readonly observations: readonly Observation[];
   /** Empty unless the trace reaches the end of the run, or the present. */

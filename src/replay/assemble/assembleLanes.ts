@@ -81,8 +81,9 @@ function addActivityLanes({ replay }: KnownThread, threadLane: number, { texts, 
   const keyOf = (parent: number, name: string): string => `activity ${parent} ${name}`;
   const add = (parent: number, name: string): number =>
     laneList.set(keyOf(parent, name), { ...laneList.lanes[threadLane], kind: 'activity', parent, name });
-  for (const [kind, ofKind] of Map.groupBy(replay.activities.list, (span) => span.kind)) {
-    const group = add(threadLane, spanTraits[spanKinds[kind]].group!);
+  const groups = Map.groupBy(replay.activities.list, ({ kind, activity }) => activity.group ?? spanTraits[spanKinds[kind]].group!);
+  for (const [heading, ofKind] of groups) {
+    const group = add(threadLane, heading);
     const byName = new Map<string, number>();
     for (const span of ofKind) {
       const own = texts.strings[span.name];

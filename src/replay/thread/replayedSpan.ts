@@ -28,4 +28,6 @@ export interface ReplayedActivity {
   status: number;
   source: number;
   traceId: number;
+  /** Replaces the group of its kind. */
+  group?: string;
 }

@@ -25,6 +25,7 @@ import { SharedMemory } from '../synchronization/sharedMemory.ts';
 import type { ThreadSharing } from '../synchronization/threadSharing.ts';
 import { Aborts } from './aborts.ts';
 import { Activities } from './activities.ts';
+import { Commands } from './commands.ts';
 import { Coroutines } from './coroutines.ts';
 import { IdToRow } from './idToRow.ts';
 import { Levels, throttledNote } from './levels.ts';
@@ -101,6 +102,7 @@ export class ThreadReplay implements Records {
   readonly notes: Set<string> = new Set();
   readonly messages: MessageOperationsBuilder;
   readonly node: NodeFacts;
+  readonly commands: Commands;
   readonly counters: SegmentCounters = new SegmentCounters();
   readonly #reader = new RecordReader();
   readonly #settling: Settling;
@@ -135,6 +137,7 @@ export class ThreadReplay implements Records {
     this.budget = rows.budget;
     this.messages = messages;
     this.node = new NodeFacts(state, rows.observations !== undefined);
+    this.commands = new Commands(state, this.activities);
     this.state = state;
     this.#settling = new Settling(state);
     this.#coroutines = new Coroutines(state, this.#settling);
@@ -318,6 +321,7 @@ export class ThreadReplay implements Records {
     this.#settling.settle(row);
     if (wokenBy >= 0) this.#memory.afterSettle(row, wokenBy);
     this.#aborts.attributeSettle(row);
+    this.commands.onSettle(row);
   }
 
   reactionStart(time: number, promise: number): void {
@@ -603,6 +607,7 @@ export class ThreadReplay implements Records {
         this.#event(time, eventCode.receive, '', this.messages.transportOf(observation.endpoint)),
       );
     if (observation === null || this.node.take(observation) || this.#observations === undefined) return;
+    if (observation.kind === 'command') return this.commands.take(observation, (id) => this.#ids.recorded(id));
     this.#observations.push(observation);
     if (observation.kind !== 'ignoredPromise') return;
     const { source, task: caller, newer, alternatives } = observation;

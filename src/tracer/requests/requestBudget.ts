@@ -3,29 +3,32 @@
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Recorder } from '../recorder.ts';
 
-/** 100 requests per second, and 10 while the thread is throttled. */
-const intervalNs = 10e6;
+/** What was not used is saved, for up to `burst` requests. */
+const defaultRate = { perSecond: 100, burst: 10_000 };
+/** 10 per second while the thread is throttled. */
 const throttledIntervalNs = 100e6;
-/** What was not used is saved, for up to 10,000 requests. */
-const maxSavedNs = 9999 * intervalNs;
 /** The note is repeated, because a flight recorder keeps only the last seconds. */
 const noteIntervalNs = 5e9;
 
 /** A token bucket in the form of one time, so that a request over the budget only costs comparisons. */
 export class RequestBudget {
   readonly #note: () => void;
+  readonly #intervalNs: number;
+  readonly #maxSavedNs: number;
   #nextNs = Number.NEGATIVE_INFINITY;
   #nextNoteNs = Number.NEGATIVE_INFINITY;
 
   /** @param note - says in the trace that requests are missing */
-  constructor(note: () => void) {
+  constructor(note: () => void, { perSecond, burst }: typeof defaultRate = defaultRate) {
     this.#note = note;
+    this.#intervalNs = 1e9 / perSecond;
+    this.#maxSavedNs = (burst - 1) * this.#intervalNs;
   }
 
   /** Whether to record a request. */
   take(nowNs: Nanoseconds, isThrottled = false): boolean {
     if (nowNs >= this.#nextNs) {
-      this.#nextNs = Math.max(this.#nextNs, nowNs - maxSavedNs) + (isThrottled ? throttledIntervalNs : intervalNs);
+      this.#nextNs = Math.max(this.#nextNs, nowNs - this.#maxSavedNs) + (isThrottled ? throttledIntervalNs : this.#intervalNs);
       return true;
     }
     if (nowNs >= this.#nextNoteNs) {

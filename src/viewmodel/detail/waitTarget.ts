@@ -1,6 +1,8 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
 import { findWaitCauses, wakerOf } from '../../analysis/causes/waits.ts';
+import { isForCalls } from '../../analysis/services/libraryWaits.ts';
+import { describeServiceWait, serviceWaitOf } from '../../analysis/services/serviceWaits.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
@@ -10,7 +12,7 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { type AggregateMode, aggregateModes, codeOf, eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
-import { t, translatable } from '../../text/translate.ts';
+import { t, translatable, translateText } from '../../text/translate.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { messagePhrase, receivedMessage } from './messageLabel.ts';
@@ -42,7 +44,13 @@ export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] 
   if (waitReasons[reason[wait]] === 'Atomics.wait') return atomicsWaitPhrases(index, wait);
   if (waitReasons[reason[wait]] === 'debugger') return [{ text: t('in the debugger') }];
   const aggregate = aggregateOfWait(trace, wait);
-  if (aggregate >= 0) return aggregatePhrases(index, aggregate);
+  const service = serviceWaitOf(trace, wait);
+  if (aggregate >= 0 && (service === null || isForCalls(trace, wait))) return aggregatePhrases(index, aggregate);
+  if (service !== null)
+    return translatePhrases('for {0}', {
+      text: translateText(describeServiceWait(trace, service)),
+      select: { kind: 'span', index: service.command.span },
+    });
   const message = messageThatWoke(index, wait);
   if (message >= 0) return translatePhrases('for {0}', messagePhrase(index, message, 'receiver'));
   if (waitReasons[reason[wait]] === 'start' || waitReasons[reason[wait]] === 'next')

@@ -24,6 +24,7 @@ export type ActionKind =
   | 'io'
   | 'unknown'
   | 'child'
+  | 'command'
   | 'blocked'
   | 'ready'
   | 'exit'
@@ -66,6 +67,7 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     short: translatable('child process of {0}'),
     cost: translatable('waiting for child processes in {0}'),
   },
+  command: { state: 'waiting', label: translatable('wait for {0}'), cost: translatable('waiting for {0}') },
   blocked: {
     state: 'waiting',
     label: translatable('delay caused by {0}'),

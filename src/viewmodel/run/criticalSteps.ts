@@ -4,6 +4,7 @@ import { busyTime } from '../../analysis/path/blocks.ts';
 import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
+import { commandOfStep } from '../../analysis/services/serviceWaits.ts';
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { hueOfThread } from '../../layout/hue.ts';
@@ -32,10 +33,11 @@ export function* criticalSteps(trace: Trace): Pausable<readonly ActionStep[]> {
   let timerEndNs = -1;
   for (const step of yield* searchCriticalPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks)) {
     const wait = step.row?.kind === 'wait' ? step.row.index : -1;
+    const command = commandOfStep(trace, step);
     steps.push({
       fromNs: step.startNs,
       toNs: step.endNs,
-      action: actionOfStep(trace, step, actionOf),
+      action: command === undefined ? actionOfStep(trace, step, actionOf) : actionOf('command', command, step.location),
       hue: hueOfThread(trace, step.thread),
       select: step.row ?? { kind: 'lane', index: trace.threads[step.thread].lane },
       waiter: waiterOf(trace, step),

@@ -24,6 +24,7 @@ import type { LockUse } from '../../hangs/lock.ts';
 import { findCycles, NodeSet, waitingBehind } from '../../hangs/reachable.ts';
 import { waitGraphOf } from '../../hangs/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../../hangs/waitNode.ts';
+import { findNestedAcquisitions } from '../../services/nestedAcquisitions.ts';
 import { threadName } from '../../threadNames.ts';
 
 /** A participant, and where it waits for the next one. */
@@ -41,6 +42,7 @@ export const deadlock: Rule = {
     'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, `Atomics.wait` and messages. The related locations list it in order.',
     "Acquire locks in the same order everywhere. Don't request a lock or a slot while holding one of the same kind: pass on what you hold, or release it first.",
     'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or a job that is passed to a lock, queue or limiter. The job is an arrow function, or an async function of the same file. A limiter is recognized by its name, or by the call in the same file that creates it, such as `pLimit(2)` or `new PQueue()`. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
+    'With [Postgres and MySQL](../services.md#findings), the rule also reports transactions that wait for a second connection while they hold all of the pool, even if a timeout has ended that. The same goes for a transaction that waits for a command on a second connection, to a table that it has written to. This works with any client.',
   ].join('\n\n'),
   severity: 'error',
   causes: 'hang',
@@ -50,7 +52,7 @@ export const deadlock: Rule = {
     const graph = waitGraphOf(trace);
     const cycles = findCycles(graph).filter((cycle) => cycle.some((node) => graph.isTask(node)));
     const listed = new NodeSet(graph, cycles.flat());
-    return mergeAlike(cycles.map((cycle) => describeCycle(graph, cycle, listed)));
+    return mergeAlike(cycles.map((cycle) => describeCycle(graph, cycle, listed)).concat(findNestedAcquisitions(trace)));
   },
 };
 

@@ -10,6 +10,7 @@ import type { Nanoseconds } from '../../../model/units.ts';
 import { idleTime } from '../../awaits/idleTime.ts';
 import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { findRepeatedQueries } from './repeatedQueries.ts';
 
 /** A test checks what happens in a certain order. */
 const testCallback = new RegExp(`^(?:\\w+\\.)?(?:${testCalls.test})(?:\\.\\w+)?\\(`);
@@ -41,16 +42,20 @@ export const sequentialAwaits: Rule = {
     'A function awaits calls one after another, although none of them uses the result of another: in consecutive statements, or once for each item of a loop (the N+1 problem). The estimate assumes that the calls don’t slow each other down.',
     'Start the calls together and await `Promise.all`, or request all items in one call. For a long list, limit how many run at once.',
     'The rule reports only calls whose results are used, and only if at least 25 ms can be saved. A function of the same file counts if it only reads, as with `fetch`, `readFile` or `query`, or only waits for one timer and returns a value from its arguments. It does not count if it also prints, changes something or pauses. A function of another file counts in a loop, if it waited for nothing but reads. A name such as `getUser` is taken at its word, and one that suggests a change, such as `createUser`, silences the rule. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.',
+    'With a [database](../services.md#findings), it also reports a loop that sends the same read or write at least ten times, whatever its code looks like and however fast the server is. The loop must be part of a request, or have one round for each row of an earlier result. Loops that pause, and those that read pages of equal size, don’t count.',
   ].join('\n\n'),
   severity: 'information',
   needs: 'level full',
   suggestion: translatableText('Start the calls together with Promise.all, or combine them into one request.'),
-  find: (trace) =>
-    [...Map.groupBy(findSeries(trace), ({ steps }) => trace.waits.source[steps[0]]).values()]
+  find(trace) {
+    const queries = findRepeatedQueries(trace);
+    const ids = new Set(queries.map(({ id }) => id));
+    const others = [...Map.groupBy(findSeries(trace), ({ steps }) => trace.waits.source[steps[0]]).values()]
       .map((all) => ({ all, typical: all.sort((a, b) => a.savingNs - b.savingNs)[all.length >> 1] }))
       .sort((a, b) => b.typical.savingNs - a.typical.savingNs)
-      .map(({ all, typical }) => findingOf(trace, typical, all))
-      .filter(({ name }) => !testCallback.test(name)),
+      .map(({ all, typical }) => findingOf(trace, typical, all));
+    return queries.concat(others.filter(({ id }) => !ids.has(id))).filter(({ name }) => !testCallback.test(name));
+  },
 };
 
 function findingOf(trace: Trace, { steps, durationNs, savingNs }: Series, all: readonly Series[]): Found {

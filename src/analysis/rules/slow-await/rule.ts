@@ -15,6 +15,7 @@ import { testsOf } from '../../tests.ts';
 import { findLockQueues } from './lockQueues.ts';
 import { type SlowLine, slowestLine } from './slowestLine.ts';
 import { slowestWatchedLine } from './watchedLine.ts';
+import { withService } from './withService.ts';
 
 export const slowAwait: Rule = {
   name: 'slow-await',
@@ -34,7 +35,7 @@ The rule checks the slowest answered requests of each route, and tests that pass
       ...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []),
       ...(runHas(trace, 'level full') ? findInRun(trace) : []),
     ];
-    return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => first).slice(0, maxFindings);
+    return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => withService(trace, first)).slice(0, maxFindings);
   },
 };
 

@@ -15,6 +15,7 @@ import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 import { statusOfEvent } from '../../requests/statusOfEvent.ts';
 import { findOverlappingCalls } from './overlappingCalls.ts';
 import { findPeaks, type Peak, type Resource } from './peaks.ts';
+import { findQueuedCommands } from './queuedCommands.ts';
 
 const errors: Record<Resource, RegExp | null> = {
   pool: /\bE[MN]FILE\b/,
@@ -61,7 +62,9 @@ export const unboundedConcurrency: Rule = {
         bySource.set(fanOut.source, findingOf(trace, peak, fanOut, harm));
     }
     const overlaps = findOverlappingCalls(trace).flatMap((calls) => calls.map((call) => overlapOf(trace, call)));
-    return [...bySource.values(), ...accessFindings(trace, 'unboundedConcurrency', overlaps)];
+    const queued = findQueuedCommands(trace, findFanOut);
+    for (const [source, { id }] of bySource) if (queued.some((each) => each.id === id)) bySource.delete(source);
+    return [...queued, ...bySource.values(), ...accessFindings(trace, 'unboundedConcurrency', overlaps)];
   },
 };
 

@@ -1,0 +1,50 @@
+// The names and times of the commands of services.
+
+import type { Command } from '../../model/trace/commands.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { activityOutcomes } from '../../model/vocabulary.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+
+/** In the order in which they were sent. */
+export const commandsOf: (trace: Trace) => readonly Command[] = oncePerTrace((trace) =>
+  (trace.commands ?? []).toSorted((a, b) => sentAt(trace, a) - sentAt(trace, b)),
+);
+
+/** For each connection, its commands in their order. */
+export const connectionsOf: (trace: Trace) => readonly (readonly Command[])[] = oncePerTrace((trace) => [
+  ...Map.groupBy(commandsOf(trace), (command) => `${threadOf(trace, command)} ${command.connection}`).values(),
+]);
+
+/** `Postgres UPDATE stock` */
+export function nameOf({ strings, spans }: Trace, { span }: Command): string {
+  return strings[spans.name[span]];
+}
+
+/** Empty if the command has none, or names were not recorded. */
+export function tableOf(trace: Trace, command: Command): string {
+  return nameOf(trace, command).split(' ').slice(2).join(' ');
+}
+
+export function threadOf({ spans }: Trace, { span }: Command): ThreadIndex {
+  return spans.thread[span];
+}
+
+/** Identifies the server, as one thread sees it. */
+export function serverOf(trace: Trace, command: Command): string {
+  return `${threadOf(trace, command)} ${command.service} ${command.peer}`;
+}
+
+export function sentAt({ spans }: Trace, { span }: Command): Nanoseconds {
+  return spans.startNs.at(span);
+}
+
+/** Infinite if it has not ended. */
+export function endedAt({ spans }: Trace, { span }: Command): Nanoseconds {
+  return activityOutcomes[spans.outcome[span]] === 'unfinished' ? Number.POSITIVE_INFINITY : spans.endNs.at(span);
+}
+
+export function hasFailed({ spans }: Trace, { span }: Command): boolean {
+  return activityOutcomes[spans.outcome[span]] === 'failed';
+}

@@ -1,0 +1,80 @@
+// The waits of the user's functions for libraries: those that can be for a command of a service, or for a connection.
+
+import { functionCodes, reasonCode, taskCode } from '../../model/codes.ts';
+import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { type PendingPromise, pendingPromiseAt } from '../../model/trace/pendingPromise.ts';
+import { factsAt } from '../../model/trace/sourceLocation.ts';
+import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { namesPause } from '../../model/words.ts';
+import { findWaitCauses } from '../causes/waits.ts';
+import { timerOfPromise } from '../hangs/neededTasks.ts';
+import { waitGraphOf } from '../hangs/waitGraph.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+
+/** Shorter waits explain no problem. */
+export const minLongNs: Nanoseconds = 40e6;
+
+/** Infinite while it is open. */
+export function endOfWait({ waits }: Trace, wait: WaitIndex): Nanoseconds {
+  return Number.isNaN(waits.endNs.at(wait)) ? Number.POSITIVE_INFINITY : waits.endNs.at(wait);
+}
+
+/** False for a wait for other functions of the user, for an event, and for a pause. */
+export function isLibraryWait(trace: Trace, wait: WaitIndex): boolean {
+  const { waits, tasks } = trace;
+  const isFunction = (task: TaskIndex): boolean => task >= 0 && functionCodes.has(tasks.kind[task]);
+  if (wait < 0 || !isFunction(waits.task[wait]) || isFunction(waits.awaited[wait])) return false;
+  if (waits.reason[wait] !== reasonCode.await && waits.reason[wait] !== reasonCode['for await']) return false;
+  const { event, role } = factsAt(trace, waits.source[wait]);
+  return event === undefined && role !== 'pause';
+}
+
+/** Of all threads, by their start. Includes the open ones. O(waits). */
+export const longLibraryWaits: (trace: Trace) => readonly WaitIndex[] = oncePerTrace((trace) => {
+  const { waits } = trace;
+  const found: WaitIndex[] = [];
+  for (let wait = 0; wait < waits.count; wait++)
+    if (endOfWait(trace, wait) - waits.startNs.at(wait) >= minLongNs && isLibraryWait(trace, wait) && !isSleep(trace, wait))
+      found.push(wait);
+  return found.sort((a, b) => waits.startNs.at(a) - waits.startNs.at(b));
+});
+
+/** Whether it is for several promises, of which one belongs to a function of the user. */
+export function isForCalls(trace: Trace, wait: WaitIndex): boolean {
+  const { firstMember, memberTask } = trace.aggregates;
+  const row = aggregateOfWait(trace, wait);
+  for (let member = firstMember[row]; member < firstMember[row + 1]; member++)
+    if (memberTask[member] >= 0 && functionCodes.has(trace.tasks.kind[memberTask[member]])) return true;
+  return false;
+}
+
+/** Whether a timer of the user has ended it, or will. A race with such a timer is no sleep. */
+export function isSleep(trace: Trace, wait: WaitIndex): boolean {
+  if (aggregateOfWait(trace, wait) >= 0) return false;
+  const promise = awaitedPromise(trace, wait);
+  const timer = promise === null ? endingTimer(trace, wait) : timerOfPromise(trace, promise);
+  // The timers of `node:timers/promises` have no source, like the timeouts of a library.
+  const callee = factsAt(trace, trace.waits.source[wait]).awaitedName ?? '';
+  return timer >= 0 && (trace.tasks.source[timer] !== 0 || callee === 'setTimeout' || namesPause(callee));
+}
+
+/** The timer that has ended a wait without any I/O or function of the user in between; otherwise −1. */
+export function endingTimer(trace: Trace, wait: WaitIndex): TaskIndex {
+  const { tasks, waits } = trace;
+  for (const { task, timeNs, kind } of findWaitCauses(trace, wait)) {
+    if (kind === 'event' && timeNs < waits.startNs.at(wait)) break;
+    if (tasks.kind[task] === taskCode.timer) return task;
+    if (tasks.kind[task] === taskCode.io || functionCodes.has(tasks.kind[task])) break;
+  }
+  return -1;
+}
+
+/** Null unless the wait is open. */
+export function awaitedPromise(trace: Trace, wait: WaitIndex): PendingPromise | null {
+  if (!Number.isNaN(trace.waits.endNs.at(wait))) return null;
+  const graph = waitGraphOf(trace);
+  const node = graph.ofTask(trace.waits.task[wait]);
+  return node < 0 ? null : pendingPromiseAt(trace.pendingPromises, graph.promiseOf(graph.needs.at(node, 0)));
+}

@@ -1,0 +1,87 @@
+// Says which command a wait was for, and splits its time: queued in the library, behind another command, and at the server.
+
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { Command } from '../../model/trace/commands.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { taskKinds } from '../../model/vocabulary.ts';
+import type { PathStep } from '../path/pathSteps.ts';
+import { seenUntil } from '../traceEnd.ts';
+import { answerThatEnded, callsOf } from './commandCalls.ts';
+import { endedAt, nameOf, sentAt, threadOf } from './commandFacts.ts';
+import { endOfWait } from './libraryWaits.ts';
+
+export interface ServiceWait {
+  /** The one that has ended the wait, or else the last of its call. */
+  readonly command: Command;
+  /** `Postgres UPDATE stock` */
+  readonly name: string;
+  readonly queuedNs: Nanoseconds;
+  readonly behindNs: Nanoseconds;
+  /** Includes the network, and the time in which the answer waited for a busy thread. */
+  readonly serverNs: Nanoseconds;
+}
+
+/** Null unless the wait is known to be for a command. O(hops of the wait + commands of its call). */
+export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null {
+  if (trace.commands === undefined || wait < 0) return null;
+  const own = callsOf(trace).byWait.get(wait) ?? [];
+  const command = answerThatEnded(trace, wait) ?? own.at(-1);
+  if (command === undefined) return null;
+  const fromNs = trace.waits.startNs.at(wait);
+  const lastNs = seenUntil(trace, threadOf(trace, command)) || trace.header.durationNs;
+  const toNs = Math.min(endOfWait(trace, wait), lastNs);
+  const within = (atNs: Nanoseconds): Nanoseconds => Math.max(fromNs, Math.min(toNs, atNs));
+  const endNs = within(endedAt(trace, command));
+  const [sentNs, firstNs] = [within(sentAt(trace, command)), Math.min(endNs, within(sentAt(trace, command) + command.behindNs))];
+  // A call that sends several commands, such as a whole transaction, was queued only before the first.
+  const isOwn = own.includes(command);
+  const start = own.find(({ role }) => role !== 'connect') ?? command;
+  // A wait for other functions ends with their last command, which may be a small part of it.
+  if (!isOwn && 2 * (endNs - sentNs) < toNs - fromNs) return null;
+  const queuedNs = isOwn && start === command ? sentNs - fromNs : 0;
+  return { command, name: nameOf(trace, command), queuedNs, behindNs: firstNs - sentNs, serverNs: endNs - firstNs };
+}
+
+/** Smaller parts are not worth a word. */
+const minShare = 0.1;
+
+/** `2.9 s queued in the library, 3 ms at the server`. Null if the server has taken nearly all of it. */
+function describeSplit(trace: Trace, { command, queuedNs, behindNs, serverNs }: ServiceWait): TranslatableText | null {
+  const minNs = Math.max(1e6, (queuedNs + behindNs + serverNs) * minShare);
+  const parts = [
+    ...(queuedNs >= minNs ? [translatableText('{0} queued in the library', { ns: queuedNs })] : []),
+    ...(behindNs >= minNs ? [translatableText('{0} behind {1}', { ns: behindNs }, trace.strings[command.ahead])] : []),
+  ];
+  const atServer = serverNs > 0 ? [translatableText('{0} at the server', { ns: serverNs })] : [];
+  return parts.length === 0 ? null : parts.concat(atServer).reduce((a, b) => translatableText('{0}, {1}', a, b));
+}
+
+/** `Postgres UPDATE stock (2.9 s queued in the library, 3 ms at the server)` */
+export function describeServiceWait(trace: Trace, service: ServiceWait): TranslatableText {
+  const split = describeSplit(trace, service);
+  return split === null ? translatableText('{0}', service.name) : translatableText('{0} ({1})', service.name, split);
+}
+
+/** What to try if it takes too long. */
+export function adviceFor({ queuedNs, behindNs, serverNs }: ServiceWait): TranslatableText {
+  if (queuedNs > behindNs && queuedNs > serverNs)
+    return translatableText(
+      'Most of the time passed before the command was sent: hold connections for a shorter time, or enlarge the pool.',
+    );
+  return behindNs > serverNs
+    ? translatableText('Send slow commands on a connection of their own.')
+    : translatableText('Check at the server what the command waits for, such as a lock or a missing index.');
+}
+
+/** The name of the command that a step of a critical path has waited for; undefined if there is none. */
+export function commandOfStep(trace: Trace, { what, row, chain, startNs, endNs }: PathStep): string | undefined {
+  if (trace.commands === undefined || what !== 'waited' || row?.kind !== 'wait' || chain === null) return undefined;
+  const kind = taskKinds[trace.tasks.kind[trace.waits.task[row.index]]];
+  if (kind !== 'io' && row.index !== chain.wait) return undefined;
+  const own = callsOf(trace).byWait.get(chain.wait) ?? [];
+  const running = own[countBefore(own.length, (at) => sentAt(trace, own[at]) <= (startNs + endNs) / 2) - 1];
+  return running === undefined || endedAt(trace, running) < startNs ? serviceWaitOf(trace, chain.wait)?.name : nameOf(trace, running);
+}

@@ -1,0 +1,23 @@
+// Services: peers that are not traced, but whose protocol is known. The position of a name is its code in files, so only append.
+
+/** As users see them. */
+export const services = ['Postgres', 'MySQL', 'Redis', 'MongoDB'] as const;
+export type Service = (typeof services)[number];
+
+/** What a command does, as far as an analysis depends on it. It is recorded even if names are not. */
+export const commandRoles = [
+  'other',
+  'connect', // the handshake and the login
+  'read',
+  'write',
+  'begin',
+  'commit',
+  'rollback',
+  'blocking', // the server answers when something else has happened, as for BLPOP
+  'close',
+] as const;
+export type CommandRole = (typeof commandRoles)[number];
+
+/** `failing`: an error has arrived, but the answer is not complete. `lost`: the connection was closed first. `unknown`: its decoding has ended. */
+export const commandSteps = ['sent', 'failing', 'succeeded', 'failed', 'lost', 'unknown'] as const;
+export type CommandStep = (typeof commandSteps)[number];

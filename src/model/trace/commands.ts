@@ -1,0 +1,41 @@
+// The commands that a program has sent to services, such as the queries of a database.
+
+import type { CommandRole, Service } from '../kinds/serviceKinds.ts';
+import type { Nanoseconds } from '../units.ts';
+import type { EventIndex, SourceIndex, SpanIndex, StringIndex, TaskIndex, WaitIndex } from './indexes.ts';
+
+/** The code of the user in whose call something was created, directly or by the promises and callbacks of a library. */
+export interface UserCall {
+  readonly task: TaskIndex;
+  /** The next wait of that task, which may be for something else; −1 if it has none. */
+  readonly wait: WaitIndex;
+}
+
+export interface Command {
+  /** From the write of the command to its answer. It has the name, the outcome and the code of an error. */
+  readonly span: SpanIndex;
+  readonly service: Service;
+  /** Address of the server; empty for a Unix socket. */
+  readonly peer: StringIndex;
+  /** Unique within its thread. */
+  readonly connection: number;
+  readonly role: CommandRole;
+  /** False while it is open, and if its connection was closed or not understood. */
+  readonly isAnswered: boolean;
+  /** Whether its connection is in a transaction after the answer. */
+  readonly isInTransaction: boolean;
+  /** How many rows a SQL server has returned. */
+  readonly rows: number;
+  /** For how long earlier commands on its connection were unanswered. Infinite if they still are. */
+  readonly behindNs: Nanoseconds;
+  /** The name of the oldest of them. */
+  readonly ahead: StringIndex;
+  /** The settle of the promise that its answer was for; −1 if unknown. */
+  readonly settle: EventIndex;
+  /** The call that has created that promise. */
+  readonly answered: UserCall | null;
+  /** The call during which it was written. A library with a queue also writes the commands of other calls. */
+  readonly writer: UserCall | null;
+  /** The user's line that was on the stack during the write; 0 if unknown, as for most commands. */
+  readonly source: SourceIndex;
+}

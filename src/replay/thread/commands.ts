@@ -1,0 +1,179 @@
+// Replays the commands that one thread sends to services, and finds the user's call that each answer was for.
+
+import { activityCode, spanCode, taskCode } from '../../model/codes.ts';
+import type { Observation } from '../../model/facts/observations.ts';
+import type { Command, UserCall } from '../../model/trace/commands.ts';
+import type { Activities } from './activities.ts';
+import type { ReplayedSpan } from './replayedSpan.ts';
+import type { ThreadTasks } from './threadTasks.ts';
+
+interface Call extends UserCall {
+  readonly atNs: number;
+  wait: number;
+}
+
+type Fields = { -readonly [Key in Exclude<keyof Command, 'span' | 'writer'>]: Command[Key] };
+type ReplayedCommand = Fields & { readonly row: ReplayedSpan['row']; readonly writer: Call | null };
+
+interface Settled {
+  readonly event: number;
+  readonly createdNs: number;
+  readonly call: UserCall | null;
+}
+
+/** A read with answers. While the library handles it, it settles the promises of their calls, in their order. */
+interface Delivery {
+  readonly task: number;
+  readonly slice: number;
+  readonly timeNs: number;
+  readonly answers: number;
+  /** By position; only those with records. */
+  readonly commands: Map<number, ReplayedCommand>;
+  readonly settled: Settled[];
+  /** Whether the last answer is an incomplete error, which only some libraries handle at once. */
+  isLastPartial: boolean;
+}
+
+const outcomes = {
+  succeeded: activityCode.succeeded,
+  failed: activityCode.failed,
+  lost: activityCode.failed,
+  unknown: activityCode.unknown,
+};
+/** Of the tasks between the user's call and a promise of its library. */
+const maxAncestors = 100;
+const maxLaterWaits = 100;
+const maxTicks = 3;
+const maxSettledPerAnswer = 8;
+
+export class Commands {
+  readonly #thread: ThreadTasks;
+  readonly #activities: Activities;
+  readonly #list: ReplayedCommand[] = [];
+  readonly #open = new Map<number, ReplayedCommand>();
+  #delivery: Delivery | undefined;
+
+  constructor(thread: ThreadTasks, activities: Activities) {
+    this.#thread = thread;
+    this.#activities = activities;
+  }
+
+  /** To be called after the spans have their indexes. */
+  assemble(): readonly Command[] {
+    if (this.#delivery !== undefined) pair(this.#delivery);
+    for (const { writer } of this.#open.values()) if (writer?.wait === -1) this.#findWait(writer);
+    return this.#list.map(({ row, ...command }) => ({ ...command, span: row.index! }));
+  }
+
+  /** `recorded`: the string with an id. */
+  take(record: Observation<'command'>, recorded: (id: number) => string): void {
+    const textOf = (id: number): number => this.#thread.texts.intern(recorded(id));
+    const { step, timeNs, ageNs, ahead } = record;
+    // The ids of other activities are positive.
+    const [id, name] = [-1 - record.command, textOf(record.name)];
+    this.#activities.start(Math.max(0, timeNs - ageNs), id, spanCode.command, name);
+    const command = this.#open.get(id) ?? this.#add(id, record, textOf);
+    command.behindNs = ahead !== 0 && record.behindNs === 0 ? Number.POSITIVE_INFINITY : record.behindNs;
+    if (record.answers > 0) this.#deliver(command, record);
+    if (step === 'sent' || step === 'failing') return;
+    this.#open.delete(id);
+    if (command.writer?.wait === -1) this.#findWait(command.writer);
+    command.isAnswered = step === 'succeeded' || step === 'failed';
+    command.rows = record.rows;
+    command.isInTransaction = record.isInTransaction;
+    const detail = this.#thread.texts.intern(step === 'lost' ? 'connection closed' : record.error);
+    this.#activities.end(timeNs, id, spanCode.command, name, { outcome: outcomes[step], detail, status: 0, source: 0 });
+  }
+
+  #add(id: number, record: Observation<'command'>, textOf: (id: number) => number): ReplayedCommand {
+    const { service, connection, role, source, step, ageNs, timeNs } = record;
+    const { row, activity } = this.#activities.list.at(-1)!;
+    activity.group = service;
+    const writer = step === 'sent' && ageNs === 0 ? this.#callOf(this.#thread.stack.task, timeNs) : null;
+    const [peer, ahead] = [textOf(record.peer), textOf(record.ahead)];
+    const answer = { isAnswered: false, isInTransaction: false, rows: 0, behindNs: 0, settle: -1, answered: null };
+    const command = { row, service, peer, connection, role, ahead, source, writer, ...answer };
+    this.#list.push(command);
+    this.#open.set(id, command);
+    return command;
+  }
+
+  #deliver(command: ReplayedCommand, { timeNs, answers, position, step }: Observation<'command'>): void {
+    const { task = -1, slice = -1 } = this.#thread.stack.top ?? {};
+    if (this.#delivery?.timeNs !== timeNs) {
+      if (this.#delivery !== undefined) pair(this.#delivery);
+      this.#delivery = { task, slice, timeNs, answers, commands: new Map(), settled: [], isLastPartial: false };
+    }
+    this.#delivery.isLastPartial = step === 'failing';
+    this.#delivery.commands.set(position, command);
+  }
+
+  /** To be called after a promise has settled. */
+  onSettle(promise: number): void {
+    const delivery = this.#delivery;
+    if (delivery === undefined || delivery.settled.length > maxSettledPerAnswer * delivery.commands.size + 2 * delivery.answers) return;
+    const { promises } = this.#thread;
+    if (!promises.has(promise) || promises.owner[promise] >= 0 || promises.createdNs[promise] >= delivery.timeNs || !this.#isIn(delivery))
+      return;
+    const createdNs = promises.createdNs[promise];
+    delivery.settled.push({ event: promises.settleEvent[promise], createdNs, call: this.#callOf(promises.creator[promise], createdNs) });
+  }
+
+  /** Whether the callback of the read is running, or a tick that it has queued. */
+  #isIn(delivery: Delivery): boolean {
+    const { stack, tasks } = this.#thread;
+    if (stack.top === undefined || stack.top.slice === delivery.slice) return stack.top !== undefined;
+    let { task } = stack;
+    for (let ticks = 0; ticks < maxTicks && tasks.kind[task] === taskCode.tick && tasks.createdNs[task] >= delivery.timeNs; ticks++) {
+      task = tasks.parent[task];
+      if (task === delivery.task) return tasks.lastSlice[task] === delivery.slice;
+    }
+    return false;
+  }
+
+  /** Stops at the callback of a socket, which serves any call. */
+  #callOf(creator: number, createdNs: number): Call | null {
+    const { tasks, root } = this.#thread;
+    let [task, atNs] = [creator, createdNs];
+    for (let step = 0; step < maxAncestors && task >= 0; step++) {
+      if (task === root || this.#thread.sourceOf(task) !== 0) return this.#callIn(task, atNs);
+      if (tasks.kind[task] === taskCode.io) break;
+      [task, atNs] = [tasks.parent[task], tasks.createdNs[task]];
+    }
+    return null;
+  }
+
+  /** A task that is still running has no later wait yet, so the search is repeated when the command has ended. */
+  #callIn(task: number, atNs: number): Call {
+    const call = { task, atNs, wait: -1 };
+    this.#findWait(call);
+    return call;
+  }
+
+  #findWait(call: Call): void {
+    const { tasks, waits } = this.#thread;
+    let [found, wait] = [-1, tasks.lastWait[call.task]];
+    for (let step = 0; wait >= 0 && waits.startNs[wait] >= call.atNs && !(waits.endNs[wait] <= call.atNs); step++) {
+      if (step === maxLaterWaits) return;
+      [found, wait] = [wait, waits.previous[wait]];
+    }
+    call.wait = found;
+  }
+}
+
+/** Gives each answer of a read its promise, unless their numbers leave a doubt. */
+function pair({ answers: all, commands, settled, isLastPartial }: Delivery): void {
+  if (settled.length === 0) return;
+  const answers = isLastPartial && settled.length < all ? all - 1 : all;
+  const isSameCall = (a: Settled, b: Settled): boolean => a.call?.task === b.call?.task && a.call?.wait === b.call?.wait;
+  const calls = settled.length === answers ? settled : settled.filter((each, at) => at === 0 || !isSameCall(each, settled[at - 1]));
+  // A pool can pass the connection on to a call that waits for it, and that call is younger.
+  const only = answers === 1 || calls.length === 1 ? calls.reduce((a, b) => (b.createdNs < a.createdNs ? b : a)) : undefined;
+  for (const [position, command] of commands) {
+    const own = only ?? (calls.length === answers ? calls[position] : undefined);
+    if (own === undefined || position >= answers || (command.settle >= 0 && command.settle !== own.event && command.answered !== null))
+      continue;
+    command.settle = own.event;
+    command.answered = own.call;
+  }
+}

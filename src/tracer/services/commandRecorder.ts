@@ -1,0 +1,114 @@
+// Decides which commands of services are recorded, and writes their records.
+
+import type { CommandStep, Service } from '../../model/kinds/serviceKinds.ts';
+import type { Recorder } from '../recorder.ts';
+import { RequestBudget } from '../requests/requestBudget.ts';
+import { type Statement, unnamed } from './decoder.ts';
+
+/** A command that takes longer, or fails, is recorded at every level and under load. */
+export const slowNs = 50e6;
+
+export interface SentCommand {
+  readonly statement: Statement | null;
+  readonly sentNs: number;
+  /** The command that was the oldest of its connection when this one was sent; undefined if there was none. */
+  readonly ahead: Statement | undefined;
+  /** 0 until it has a record. */
+  id: number;
+  /** When the commands before it were answered; infinite until then. */
+  firstNs: number;
+  /** The value of `Recorder.checkpoints` at its last record. */
+  checkpoints: number;
+  error: string;
+  rows: number;
+  isInTransaction: boolean;
+}
+
+export interface Address {
+  readonly id: number;
+  readonly service: Service;
+  readonly peer: string;
+}
+
+export class CommandRecorder {
+  readonly #recorder: Recorder;
+  readonly #recordsNames: boolean;
+  readonly #currentSite: (key: string) => number;
+  readonly #budget: RequestBudget;
+  readonly #lateBudget: RequestBudget;
+  /** By service, then by the name of a statement: the id of the string that has both. */
+  readonly #names: Record<Service, Map<string, number>> = { Postgres: new Map(), MySQL: new Map(), Redis: new Map(), MongoDB: new Map() };
+  #commands = 0;
+
+  constructor(recorder: Recorder, recordsNames: boolean, currentSite: (key: string) => number) {
+    this.#recorder = recorder;
+    this.#recordsNames = recordsNames;
+    this.#currentSite = currentSite;
+    const note = 'Under load, the lanes of services show only slow or failed commands, transactions, and samples of the others.';
+    this.#budget = new RequestBudget(() => recorder.note(note), { perSecond: 1000, burst: 100_000 });
+    this.#lateBudget = new RequestBudget(() => recorder.note('Some slow or failed commands are missing from the lanes of services.'));
+  }
+
+  /** To be called during the write, after a reading of the clock. */
+  sent(address: Address, command: SentCommand): void {
+    const { statement } = command;
+    if (this.#recorder.journal !== undefined || statement === null) return;
+    const needsLine = statement.role === 'begin' || statement.role === 'blocking';
+    if (!needsLine && !this.#budget.take(command.sentNs)) return;
+    this.#write(address, command, 'sent', needsLine ? this.#currentSite(statement.role) : 0);
+  }
+
+  /**
+   * To be called after a reading of the clock.
+   * @param position - among the `answers` of one read
+   * @param changesState - whether it has begun or ended a transaction
+   */
+  ended(address: Address, command: SentCommand, step: CommandStep, position: number, answers: number, changesState: boolean): void {
+    if (command.statement === null) return;
+    const { journal, clock } = this.#recorder;
+    const isNotable = step === 'failed' || step === 'lost' || clock.time - command.sentNs > slowNs;
+    if (command.id !== 0 || (changesState && journal === undefined) || (isNotable && this.#lateBudget.take(clock.time)))
+      this.#write(address, command, step, 0, position, answers);
+  }
+
+  /** Records a slow command, because it may never be answered. Repeats that after a gap. @returns false if it has to wait for the budget */
+  stillOpen(address: Address, command: SentCommand): boolean {
+    if (command.statement === null || (command.id !== 0 && command.checkpoints === this.#recorder.checkpoints)) return true;
+    if (command.id === 0 && !this.#lateBudget.take(this.#recorder.clock.time)) return false;
+    this.#write(address, command, 'sent', 0);
+    return true;
+  }
+
+  #write({ id, service, peer }: Address, command: SentCommand, step: CommandStep, site: number, position = 0, answers = 0): void {
+    const recorder = this.#recorder;
+    const { statement, sentNs, ahead, firstNs, isInTransaction, rows, error } = command;
+    command.id ||= ++this.#commands;
+    command.checkpoints = recorder.checkpoints;
+    const fields = {
+      step,
+      command: command.id,
+      connection: id,
+      service,
+      peer: recorder.intern(peer),
+      name: this.#nameOf(service, statement!),
+      role: statement!.role,
+      ageNs: recorder.clock.time - sentNs,
+      answers,
+      position,
+      rows,
+      isInTransaction,
+      ahead: ahead === undefined ? 0 : this.#nameOf(service, ahead),
+      behindNs: firstNs === Number.POSITIVE_INFINITY ? 0 : firstNs - sentNs,
+      error,
+    };
+    recorder.observe('command', site, fields, true);
+    recorder.requestFlush();
+  }
+
+  #nameOf(service: Service, statement: Statement): number {
+    const { name } = this.#recordsNames || statement.role === 'connect' ? statement : unnamed;
+    const names = this.#names[service];
+    if (!names.has(name)) names.set(name, this.#recorder.intern(`${service} ${name}`));
+    return names.get(name)!;
+  }
+}

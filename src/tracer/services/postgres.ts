@@ -1,0 +1,130 @@
+// Decodes the protocol of Postgres, version 3. A command is a simple query, or the messages up to a Sync; ReadyForQuery answers it.
+
+import { type Conversation, connect, type Decoder, endOfText, expect, type Statement, textOf, unnamed } from './decoder.ts';
+import { bigEndian32, Frames } from './frames.ts';
+import { readStatement } from './sqlStatements.ts';
+import { doubleQuote } from './sqlWords.ts';
+
+const maxPrepared = 10_000;
+const typesIn = (letters: string): Uint8Array => {
+  const table = new Uint8Array(256);
+  for (const letter of letters) table[letter.charCodeAt(0)] = 1;
+  return table;
+};
+const clientTypes = typesIn('BCDEFHPQSXcdfp');
+// Without `W`, which starts replication.
+const serverTypes = typesIn('123ACDEGHIKNRSTVZcdnstv');
+const type = { bind: 66, close: 67, dataRow: 68, error: 69, execute: 69, call: 70, copyIn: 71, parse: 80, query: 81, sync: 83, ready: 90 };
+const idle = 73;
+const codeField = 67;
+
+export function isPostgresStartup(bytes: Buffer, length: number): boolean {
+  return length > 8 && bigEndian32(bytes, 0) === length && bigEndian32(bytes, 4) >> 16 === 3;
+}
+
+/** Asks for TLS or GSSAPI. If the server declines, the startup follows on the same socket. */
+export function isPostgresNegotiation(bytes: Buffer, length: number): boolean {
+  return length === 8 && bigEndian32(bytes, 0) === 8 && bigEndian32(bytes, 4) >> 16 === 1234;
+}
+
+export class PostgresDecoder implements Decoder {
+  readonly #conversation: Conversation;
+  readonly #prepared = new Map<string, Statement>();
+  #unnamedStatement = unnamed;
+  #hasStarted = false;
+  /** Whether a command has begun, and awaits its Sync. */
+  #isOpen = false;
+  /** Whether the last command was not a simple query. */
+  #isExtended = false;
+  #error = '';
+  #rows = 0;
+  readonly #out = new Frames({
+    headerBytes: 5,
+    lengthAt: (bytes, at) => (clientTypes[bytes[at]!] === 1 ? 1 + bigEndian32(bytes, at + 1) : 0),
+    onMessage: (bytes, at, end) => this.#onClientMessage(bytes, at, end),
+  });
+  readonly #in = new Frames({
+    headerBytes: 5,
+    lengthAt: (bytes, at) => (serverTypes[bytes[at]!] === 1 ? 1 + bigEndian32(bytes, at + 1) : 0),
+    onMessage: (bytes, at, end) => this.#onServerMessage(bytes, at, end),
+  });
+
+  constructor(conversation: Conversation) {
+    this.#conversation = conversation;
+  }
+
+  written(bytes: Buffer, length: number): void {
+    if (this.#hasStarted) return this.#out.push(bytes, length);
+    this.#hasStarted = true;
+    this.#conversation.sent(connect);
+  }
+
+  read(bytes: Buffer, length: number): void {
+    this.#in.push(bytes, length);
+    // Some clients reject their promise at once.
+    if (this.#error !== '') this.#conversation.failing();
+  }
+
+  #onClientMessage(bytes: Buffer, at: number, end: number): void {
+    const body = at + 5;
+    switch (bytes[at]) {
+      case type.query:
+        this.#isExtended = false;
+        return this.#conversation.sent(readStatement(bytes, body, end, doubleQuote));
+      case type.parse:
+        return this.#open(this.#prepare(bytes, body, end));
+      case type.bind:
+        return this.#isOpen ? undefined : this.#open(this.#bound(bytes, body, end));
+      case type.execute:
+        return this.#open(unnamed);
+      case type.call:
+        return this.#conversation.sent(unnamed);
+      case type.close:
+        return void (bytes[body] === type.sync && this.#prepared.delete(textOf(bytes, body + 1, endOfText(bytes, body + 1, end))));
+      case type.sync:
+        if (!this.#isOpen) this.#conversation.sent(null);
+        this.#isOpen = false;
+    }
+  }
+
+  #open(statement: Statement): void {
+    if (!this.#isOpen) this.#conversation.sent(statement);
+    this.#isOpen = this.#isExtended = true;
+  }
+
+  #prepare(bytes: Buffer, body: number, end: number): Statement {
+    const nameEnd = endOfText(bytes, body, end);
+    const statement = readStatement(bytes, nameEnd + 1, end, doubleQuote);
+    if (nameEnd === body) this.#unnamedStatement = statement;
+    else if (this.#prepared.size < maxPrepared) this.#prepared.set(textOf(bytes, body, nameEnd), statement);
+    return statement;
+  }
+
+  #bound(bytes: Buffer, body: number, end: number): Statement {
+    const start = endOfText(bytes, body, end) + 1;
+    const nameEnd = endOfText(bytes, start, end);
+    return nameEnd === start ? this.#unnamedStatement : (this.#prepared.get(textOf(bytes, start, nameEnd)) ?? unnamed);
+  }
+
+  #onServerMessage(bytes: Buffer, at: number, end: number): void {
+    const kind = bytes[at];
+    if (kind === type.dataRow) this.#rows++;
+    else if (kind === type.error) this.#error = readSqlState(bytes, at + 5, end);
+    // During such a copy, the server ignores the Sync that was sent with it, and another one follows.
+    else if (kind === type.copyIn) this.#isOpen = this.#isExtended;
+    else if (kind === type.ready) {
+      expect(end - at === 6);
+      this.#conversation.answered(this.#error, bytes[at + 5] !== idle, this.#rows);
+      this.#error = '';
+      this.#rows = 0;
+    }
+  }
+}
+
+/** A function can raise an error with any five characters, but those of the server have a digit. */
+function readSqlState(bytes: Buffer, start: number, end: number): string {
+  let at = start;
+  while (at < end && bytes[at] !== codeField) at = endOfText(bytes, at, end) + 1;
+  const isCode = at + 6 < end && bytes[at + 6] === 0 && bytes[at + 3]! <= 90 && bytes[at + 4]! >= 48 && bytes[at + 4]! <= 57;
+  return isCode ? textOf(bytes, at + 1, at + 6) : 'error';
+}

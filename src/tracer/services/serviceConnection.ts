@@ -1,0 +1,145 @@
+// One connection to a service: feeds its decoder, and keeps the commands that have no answer yet.
+
+import type { LinkKind, LinkRole } from '../../model/kinds/linkKinds.ts';
+import type { CommandStep } from '../../model/kinds/serviceKinds.ts';
+import type { Recorder } from '../recorder.ts';
+import { type Address, type CommandRecorder, type SentCommand, slowNs } from './commandRecorder.ts';
+import { type Conversation, type Decoder, expect, Queue, type Statement, unnamed } from './decoder.ts';
+import type { Protocol } from './protocols.ts';
+
+export interface ConnectionDependencies {
+  readonly recorder: Recorder;
+  readonly commands: CommandRecorder;
+  link: Conversation['link'];
+}
+
+/** In place of the checkpoints of a command whose record says that it is behind another one. */
+const outdated = -1;
+
+export class ServiceConnection implements Conversation {
+  readonly #parts: ConnectionDependencies;
+  readonly #address: Address;
+  /** Undefined once the decoding has ended. */
+  #decoder: Decoder | undefined;
+  readonly #pending = new Queue<SentCommand>();
+  /** The commands that the current read answers. */
+  readonly #answered = new Queue<SentCommand>();
+  #answers = 0;
+  #isFailing = false;
+  #isInTransaction = false;
+
+  constructor(parts: ConnectionDependencies, protocol: Protocol, id: number, peer: string) {
+    this.#parts = parts;
+    this.#address = { id, service: protocol.service, peer };
+    this.#decoder = new protocol.Decoder(this);
+  }
+
+  get isDecoding(): boolean {
+    return this.#decoder !== undefined;
+  }
+
+  written(bytes: Buffer, length: number): void {
+    try {
+      this.#parts.recorder.now();
+      this.#decoder?.written(bytes, length);
+    } catch {
+      this.end('unknown');
+    }
+  }
+
+  /** To be called before the program gets the bytes. */
+  read(bytes: Buffer, length: number): void {
+    let isUnderstood = true;
+    this.#parts.recorder.now();
+    try {
+      this.#decoder?.read(bytes, length);
+    } catch {
+      isUnderstood = false;
+    }
+    this.#recordAnswers();
+    if (!isUnderstood) this.end('unknown');
+  }
+
+  sent(statement: Statement | null): void {
+    const { recorder, commands } = this.#parts;
+    const oldest = this.#pending.first;
+    const sentNs = recorder.clock.time;
+    const command: SentCommand = {
+      statement,
+      sentNs,
+      ahead: oldest && (oldest.statement ?? unnamed),
+      id: 0,
+      firstNs: oldest === undefined ? sentNs : Number.POSITIVE_INFINITY,
+      checkpoints: 0,
+      error: '',
+      rows: 0,
+      isInTransaction: false,
+    };
+    this.#pending.add(command);
+    commands.sent(this.#address, command);
+    if (oldest === undefined) recorder.requestFlush();
+  }
+
+  answered(error: string, isInTransaction: boolean, rows: number): void {
+    const command = this.#pending.take();
+    expect(command !== undefined);
+    command.error = error;
+    command.rows = rows;
+    command.isInTransaction = isInTransaction;
+    this.#answered.add(command);
+    this.#answers++;
+    const next = this.#pending.first;
+    if (next === undefined) return;
+    next.firstNs = this.#parts.recorder.clock.time;
+    next.checkpoints = outdated;
+    this.#parts.recorder.requestFlush();
+  }
+
+  failing(): void {
+    this.#isFailing = this.#pending.first !== undefined;
+  }
+
+  link(link: LinkKind, role: LinkRole, offset: number, parts: readonly string[]): void {
+    this.#parts.link(link, role, offset, parts);
+  }
+
+  #recordAnswers(): void {
+    const { commands } = this.#parts;
+    const answers = this.#answers + (this.#isFailing ? 1 : 0);
+    for (let position = 0; position < this.#answers; position++) {
+      const command = this.#answered.take()!;
+      const changesState = command.isInTransaction !== this.#isInTransaction;
+      this.#isInTransaction = command.isInTransaction;
+      commands.ended(this.#address, command, command.error === '' ? 'succeeded' : 'failed', position, answers, changesState);
+    }
+    if (this.#isFailing) commands.ended(this.#address, this.#pending.first!, 'failing', answers - 1, answers, false);
+    this.#answers = 0;
+    this.#isFailing = false;
+  }
+
+  /** To be called after a reading of the clock. @returns whether to call it again even if the program is idle */
+  recordSlow(): boolean {
+    const { recorder, commands } = this.#parts;
+    let isComplete = true;
+    this.#pending.visit((command) => {
+      const isSlow = recorder.clock.time - command.sentNs > slowNs;
+      isComplete = isSlow ? commands.stillOpen(this.#address, command) : command.id !== 0 && command.checkpoints !== outdated;
+      return isSlow && isComplete;
+    });
+    return !isComplete;
+  }
+
+  /** `lost`: the connection is being closed. `unknown`: its bytes are not understood. */
+  end(step: Extract<CommandStep, 'lost' | 'unknown'>): void {
+    const { recorder, commands } = this.#parts;
+    if (this.#decoder === undefined) return;
+    this.#decoder = undefined;
+    recorder.now();
+    for (let command = this.#pending.take(); command !== undefined; command = this.#pending.take())
+      commands.ended(this.#address, command, step, 0, 0, false);
+    const isClosed = step === 'lost';
+    if (this.#isInTransaction || !isClosed) recorder.observe('serviceEnded', 0, { connection: this.#address.id, isClosed }, true);
+    if (!isClosed)
+      recorder.note(`A connection to ${this.#address.service} had bytes that were not understood, so its later commands are missing.`);
+  }
+}

@@ -1,0 +1,64 @@
+// Overhead on a server that makes two queries to Postgres for each request: CPU time of its process. Needs Linux.
+//
+// Relative to the same server alone, or traced by the build in the folder BENCH_BASE. Both get their requests at the same time.
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { prepareRun, programEnvironment } from '../../src/host/launch/prepareRun.ts';
+import { serviceFolder } from '../support/serviceCases.ts';
+import { host, startPostgres } from '../support/serviceServers.ts';
+import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
+import { startServer, type WarmServer } from './warmServer.ts';
+
+const root = join(import.meta.dirname, '../..');
+const rounds = Number(process.env.BENCH_ROUNDS ?? 5);
+const base = process.env.BENCH_BASE;
+const warmUpRequests = 10_000;
+const measuredMs = 4000;
+const targets = { full: 1.1, watch: 1.03 };
+type Level = keyof typeof targets;
+
+function start(build: string | undefined, level: Level, folder: string, environment: NodeJS.ProcessEnv): Promise<WarmServer> {
+  const options = { command: [], cwd: root, environment, level, preload: join(build ?? root, 'dist/preload.cjs') };
+  const traced = programEnvironment(environment, prepareRun(mkdtempSync(join(folder, 'run-')), options).contract);
+  return startServer([join(serviceFolder, 'server.mjs')], build === undefined ? environment : traced, { connections: 8 });
+}
+
+async function measureRatio(level: Level, folder: string, environment: NodeJS.ProcessEnv): Promise<number> {
+  const pair = await Promise.all([base, root].map((build) => start(build, level, folder, environment)));
+  const measure = async (): Promise<number> => {
+    const before = pair.map((server) => server.usage());
+    await sleep(measuredMs);
+    const [old, own] = pair.map(
+      (server, at) => (server.usage().cpuNs - before[at].cpuNs) / (server.usage().responses - before[at].responses),
+    );
+    return own / old;
+  };
+  try {
+    await Promise.all(pair.map((server) => server.load(warmUpRequests, () => {})));
+    return await pair[0].load(200, () => pair[1].load(200, measure));
+  } finally {
+    await Promise.all(pair.map((server) => server.stop()));
+  }
+}
+
+export async function benchmark(): Promise<readonly BenchmarkResult[]> {
+  const postgres = await startPostgres();
+  const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-services-'));
+  const environment = { ...process.env, SERVICES: JSON.stringify({ postgres: { host, port: postgres.port, user: 'postgres' } }) };
+  const results: BenchmarkResult[] = [];
+  try {
+    for (const level of ['full', 'watch'] as const) {
+      const ratios: number[] = [];
+      for (let round = 0; round < rounds; round++) ratios.push(await measureRatio(level, folder, environment));
+      const name = `services: CPU with ${level} ÷ ${base === undefined ? 'alone' : 'the other build'}`;
+      results.push(createResult(name, '×', ratios, base === undefined ? {} : { target: targets[level] }));
+    }
+  } finally {
+    await postgres.stop();
+    rmSync(folder, { recursive: true, force: true });
+  }
+  return results;
+}

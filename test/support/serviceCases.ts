@@ -1,0 +1,108 @@
+// Runs the cases of tools/libraries/programs/services, and checks their findings and the calls that their commands belong to.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { happensBefore, indexClocks } from '../../src/analysis/clocks/clocks.ts';
+import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { callsOf } from '../../src/analysis/services/commandCalls.ts';
+import { commandsOf, nameOf } from '../../src/analysis/services/commandFacts.ts';
+import { runTraced } from '../../src/host/launch/runTraced.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import type { LevelOption } from '../../src/model/contract/levels.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
+
+const root = join(import.meta.dirname, '../..');
+export const serviceFolder: string = join(root, 'tools/libraries/programs/services');
+
+export interface CaseOptions {
+  /** By service: the options of its clients. */
+  readonly services: object;
+  /** For traces. */
+  readonly folder: string;
+  readonly client?: object;
+  readonly level?: LevelOption;
+  readonly recordsNames?: boolean;
+}
+
+let runs = 0;
+
+export async function recordCases(program: string, names: readonly string[], options: CaseOptions) {
+  const { services, folder, client = {}, level = 'full', recordsNames = true } = options;
+  const file = join(folder, `${++runs}.ctrace`);
+  let output = '';
+  const { ended, failure } = await runTraced({
+    kind: 'program',
+    command: [join(serviceFolder, `${program}.mjs`), ...names],
+    cwd: serviceFolder,
+    environment: { ...process.env, SERVICES: JSON.stringify(services), CLIENT_OPTIONS: JSON.stringify(client) },
+    level,
+    recordsNames,
+    out: file,
+    preload: join(root, 'dist/preload.cjs'),
+    onOutput: (text) => {
+      output += text;
+    },
+  });
+  assert.ok(failure === null && (ended.code === 0 || ended.signal === 'SIGTERM'), output);
+  return { file, trace: loadTrace(file).trace };
+}
+
+/** These inform about any program that waits long or is stopped, or about a slow machine. */
+const general = new Set(['slow-await', 'keeps-process-open', 'never-settled']);
+
+/** The cases must have the findings that their comments announce, and no others. */
+export async function checkFindings(program: string, names: readonly string[], options: CaseOptions): Promise<void> {
+  const { trace } = await recordCases(program, names, options);
+  const announced = readFileSync(join(serviceFolder, `${program}.mjs`), 'utf8')
+    .split('\n')
+    .flatMap((line, at) => {
+      const [, name = '', rule] = /\/\/ (\w+): ([a-z-]+)$/.exec(line) ?? [];
+      return names.includes(name) ? [`${at + 1}: ${rule}`] : [];
+    });
+  const found = collectFindings(trace)
+    .filter(({ rule, severity }) => rule !== 'event-loop-blocked' && !(general.has(rule) && severity === 'information'))
+    .map(({ location, rule }) => `${location?.line}: ${rule}`);
+  assert.deepEqual(found.sort(), announced.sort());
+}
+
+const sql = ['Postgres SELECT pg_class', 'Postgres SELECT pg_am', 'Postgres DELETE missing'];
+const redis = ['Redis SET', 'Redis GET', 'Redis INCR'];
+const commandsOfClient: Readonly<Record<string, readonly string[]>> = {
+  ...{ pgPool: sql, pgClient: sql, knex: sql, postgresJs: sql, ioredis: redis, nodeRedis: redis },
+  mysql: ['MySQL SELECT engines', 'MySQL SELECT collations', 'MySQL DELETE missing'],
+  mongodb: ['MongoDB insert orders', 'MongoDB find users', 'MongoDB update stock'],
+};
+
+/** Each command of clients.mjs must belong to its function, and the trace must have none of its secrets. */
+export async function checkClients(clients: readonly string[], options: CaseOptions): Promise<void> {
+  const { trace, file } = await recordCases('clients', clients, options);
+  const callers = ['sendsFirst', 'sendsSecond', 'sendsThird'];
+  const expected = clients.flatMap((client) =>
+    commandsOfClient[client]!.flatMap((name, at) => Array(12).fill(`${name} by ${callers[at]}`)),
+  );
+  const names = new Set(clients.flatMap((client) => commandsOfClient[client]));
+  const found = commandsOf(trace)
+    .filter((command) => names.has(nameOf(trace, command)))
+    .map((command) => `${nameOf(trace, command)} by ${waiterOf(trace, callsOf(trace).byCommand.get(command)?.wait ?? -1)}`);
+  assert.deepEqual(found.sort(), expected.sort());
+  assert.deepEqual(trace.header.gaps, []);
+  assert.doesNotMatch(`${trace.strings.join()}${readFileSync(file, 'latin1')}`, /hush/i);
+}
+
+function waiterOf({ strings, tasks, waits }: Trace, wait: number): string {
+  return wait < 0 ? 'nobody' : strings[tasks.name[waits.task[wait]!]!]!;
+}
+
+/** Each job must happen before its worker, and its publication before the subscriber, in three processes. */
+export async function checkBroker(options: CaseOptions): Promise<void> {
+  const { trace, file } = await recordCases('broker', [], options);
+  const clocks = indexClocks(trace);
+  const eventOf = (text: string): number => Array.from(trace.events.name).findIndex((name) => trace.strings[name]!.trim() === text);
+  const precedes = (a: string, b: string): boolean => happensBefore(clocks, eventOf(a), eventOf(b));
+  for (let order = 0; order < 5; order++) {
+    assert.ok(precedes(`ordered ${order}`, `shipped ${order}`), `job ${order}`);
+    assert.ok(precedes(`shipped ${order}`, `notified ${order}`), `publication ${order}`);
+  }
+  assert.doesNotMatch(readFileSync(file, 'latin1'), /hush/i);
+}
