@@ -5,7 +5,6 @@
 
 import { taskVariable as c } from '../model/contract/debugging.ts';
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
-import { planEmitProbe } from './awaitedEvents.ts';
 import { hasAwaitUsing } from './cleanups.ts';
 import { wrapDebuggedBody } from './debuggedFunctions.ts';
 import { canBeBlock } from './declarations.ts';
@@ -27,8 +26,6 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   const inner = plainScope();
   for (const parameter of node.params) walk.visit(parameter, node, inner);
   if (!node.body) return;
-  // A probe would move the debugger's stop in `() => bus.emit(…)` to another column.
-  if (!walk.isDebugged) planEmitProbe(node.body, walk);
   if (!walk.isDebugged || is(node.body, 'BlockStatement')) planObstacleProbe(node, parent, walk);
   if (walk.compiled.generators.has(node) && !walk.isLibrary(node))
     walk.edits.skip(
@@ -59,8 +56,14 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
 
 /** `b` instead of `e` for an instant probe: see instantProbes.ts. */
 const startTask = (isInstant: boolean): string => `const ${c}=${G}.${isInstant ? 'b' : 'e'}(\0);try{`;
-const endTask = `}catch(${G}e){${G}.c(${c});throw ${G}e}finally{${G}.x(${c})}`;
-const resumeAndEndTask = `}catch(${G}e){${G}.c(${c});throw ${G}e}finally{${G}.r(${c});${G}.x(${c})}`;
+
+/** `isResumed`: the function may have suspended without a probe. */
+function endTask(body: Node, node: Node, isResumed: boolean, walk: Walk): void {
+  const { text = '', sites = [] } = walk.onThrow.get(node) ?? {};
+  const end = `}catch(${G}e){${G}.c(${c});${text}throw ${G}e}finally{${isResumed ? `${G}.r(${c});` : ''}${G}.x(${c})}`;
+  if (is(body, 'BlockStatement')) walk.edits.insert(body.end - 1, end, ...sites);
+  else walk.edits.insert(body.end, `${end}}`, ...sites);
+}
 
 function wrapBlock(body: NodeOf<'BlockStatement'>, node: Node, site: number, task: Scope, walk: Walk): void {
   // Directives such as 'use strict' are valid only at the start of a function.
@@ -69,14 +72,15 @@ function wrapBlock(body: NodeOf<'BlockStatement'>, node: Node, site: number, tas
   if (directive === undefined) walk.edits.insert(body.start + 1, begin, site);
   else walk.edits.insert(directive.end, `;${begin}`, site);
   walk.visit(body, node, task);
-  walk.edits.insert(body.end - 1, hasAwaitUsing(body) ? resumeAndEndTask : endTask);
+  endTask(body, node, hasAwaitUsing(body), walk);
 }
 
 function wrapExpression(body: Node, arrow: Node, site: number, task: Scope, walk: Walk): void {
   const awaited = is(body, 'AwaitExpression');
   walk.edits.insert(body.start, `{${startTask(walk.instantProbes.has(arrow))}return ${awaited ? '' : `${G}.t(${c},`}`, site);
   walk.visit(body, arrow, task);
-  walk.edits.insert(body.end, `${awaited ? '' : ')'}${endTask}}`);
+  walk.edits.insert(body.end, awaited ? '' : ')');
+  endTask(body, arrow, false, walk);
 }
 
 // Probes of an async function that was compiled to ES5. Only the code that drives its state machine knows when it resumes and ends.

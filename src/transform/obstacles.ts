@@ -1,4 +1,4 @@
-// Probes the functions that must finish something: request handlers, and the `write` and `transform` methods of streams.
+// Probes request handlers, which must finish their response.
 
 import type { FactProbe } from '../model/source/factProbes.ts';
 import { boundNames } from './declarations.ts';
@@ -10,7 +10,6 @@ import type { FunctionNode } from './syntax.ts';
 import { is, type Node, someChild } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
-const streamMethod = /^_?(?:write|transform)$/;
 const stores = /^(?:push|unshift|add|set|on|once|subscribe|then|setTimeout|setInterval)$/;
 
 export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk): void {
@@ -29,7 +28,6 @@ export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk):
     .concat(response ?? []);
   // The probe ignores a value that is not a response.
   if (response !== undefined) plan(isKept(node, response, ownNames, false) ? 'responseKept' : 'unansweredRequest', response);
-  else if (node.params.length === 3 && streamMethod.test(name)) plan('unfinishedWrite', 'this');
   // A handler may pass its response to a helper.
   else if (is(second, 'Identifier') && walk.source.includes('createServer(') && isKept(node.body ?? node, second.name, ownNames, false))
     plan('responseKept', second.name);

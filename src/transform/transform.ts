@@ -9,6 +9,7 @@ import { findPauses } from './awaits/pauses.ts';
 import { bindingsOf } from './bindings.ts';
 import { restoreAsyncFunctions } from './compiledAsync.ts';
 import { findCompilerHelpers, hideCompilerWrappers } from './compilerHelpers.ts';
+import { addDutyProbes } from './duties/addDutyProbes.ts';
 import { EditList } from './editList.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { visitWithLockProbes } from './locks/lockProbes.ts';
@@ -50,6 +51,7 @@ export function transform(request: TransformRequest): Instrumentation | null {
   addAccessProbes(flows, walk);
   addContextProbes(flows, walk);
   planLockProbes(program, walk);
+  addDutyProbes(program, walk);
   planWatchProbes(program, walk);
   walk.visit(program, program, moduleScope());
   for (const alias of walk.aliases) desugarAlias(alias, walk);
@@ -93,6 +95,7 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings): Walk {
     pauses: findPauses(program, settings.source),
     instantProbes: new Set(),
     lockProbes: new Map(),
+    onThrow: new Map(),
     imports: [],
     visit(node, parent, scope) {
       if (!existsAtRuntime(node)) return;

@@ -1,10 +1,10 @@
 // Maps node types to their visitors. For any other type only the children are visited.
 
-import { visitExpressionStatement } from './awaitedEvents.ts';
 import { visitDeclarator, visitIgnoredCall } from './awaits/visitIgnoredCall.ts';
 import { visitCall } from './calls.ts';
 import { visitVariables } from './cleanups.ts';
 import { visitFunction } from './functions.ts';
+import { planHandlerProbe } from './listeners.ts';
 import { visitNew } from './sharedState/contextProbes.ts';
 import {
   visitClass,
@@ -80,4 +80,9 @@ function visitTypeAssertion(node: NodeOf<'TSTypeAssertion'>, parent: Node, scope
   walk.edits.replace(node.start, close + 1, '(');
   walk.visit(node.expression, parent, scope);
   walk.edits.insert(node.end, ')');
+}
+
+function visitExpressionStatement(node: NodeOf<'ExpressionStatement'>, _parent: Node, scope: Scope, walk: Walk): void {
+  planHandlerProbe(node.expression, walk);
+  walk.visit(node.expression, node, scope);
 }

@@ -9,7 +9,7 @@ import type { AwaitRole } from './awaits/independentAwaits.ts';
 import type { Bindings } from './bindings.ts';
 import type { CompiledFunctions } from './compiledAsync.ts';
 import type { EditList } from './editList.ts';
-import type { StatementProbes } from './sharedState/statementProbes.ts';
+import type { Code, StatementProbes } from './sharedState/statementProbes.ts';
 import type { Node, NodeOf } from './syntax.ts';
 
 /** What visitors need to know about the function, class or namespace around a node. */
@@ -78,6 +78,8 @@ export interface Walk {
   readonly instantProbes: Set<Node>;
   /** By the node that they surround, the innermost first: see locks/. */
   readonly lockProbes: Map<Node, readonly LockProbe[]>;
+  /** By async function: the statements to run when it throws. See duties/. */
+  readonly onThrow: Map<Node, Code>;
   readonly imports: NodeOf<'ImportDeclaration'>[];
   readonly compiled: CompiledFunctions;
   /** Whether a bundler has copied the node from a library, or a compiler has added it. */

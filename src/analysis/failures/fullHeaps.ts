@@ -12,7 +12,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 
 export interface FullHeap {
   readonly thread: ThreadIndex;
-  /** `grew`: it aborted in a callback in which its memory grew by enough to fill the heap. `ended`: the signal is unknown. */
+  /** `grew`: it aborted after its memory had grown by enough to fill the heap since the last sample. `ended`: the signal is unknown. */
   readonly evidence: 'aborted' | 'grew' | 'ended';
   /** The last sample of the heap, or the growth. */
   readonly bytes: number;
@@ -99,8 +99,13 @@ function checkHeap(trace: Trace, thread: ThreadIndex, end: End): FullHeap | null
     return isProven ? { thread, evidence: end === 'aborted' ? end : 'ended', bytes: used, limitBytes, lane: heap.lane, stall } : null;
   }
   const memory = seriesOf('memory', ({ lane }) => lanes[lane].pid === pid);
-  if (end !== 'aborted' || stall === undefined || memory === undefined) return null;
-  const bytes = growthSince(trace, memory, stall.startNs);
+  if (end !== 'aborted' || memory === undefined) return null;
+  // The last sample of the heap can be long before the end, because the timer that takes it waits for a quiet moment.
+  const bytes = growthSince(
+    trace,
+    memory,
+    heap === undefined ? 0 : Math.min(stall?.startNs ?? Infinity, counters.fromNs.at(heap.endSample - 1)),
+  );
   return used + bytes >= minBytes ? { thread, evidence: 'grew', bytes, limitBytes, lane: memory.lane, stall } : null;
 }
 

@@ -8,9 +8,11 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
 import { rules } from '../rules/allRules.ts';
+import { withAdviceOfCause } from './consequences.ts';
 import { EvidenceMap } from './evidenceMap.ts';
 import type { Evidence, Finding, Severity } from './finding.ts';
 import type { Found, Rule } from './rule.ts';
+import { atUserLine } from './userLine.ts';
 
 const severities: readonly Severity[] = ['error', 'warning', 'information'];
 
@@ -32,11 +34,11 @@ export function* applyRules(trace: Trace): Pausable<readonly Finding[]> {
     for (const each of findInCoveredThreads(trace, rule)) {
       // A problem that a rule has reduced to information needs no action.
       const isReduced = each.severity === 'information' && rule.severity !== 'information';
-      found.push({ suggestion: isReduced ? null : rule.suggestion, ...each, rule: rule.name });
+      found.push({ suggestion: isReduced ? null : rule.suggestion, ...atUserLine(trace, each), rule: rule.name });
     }
     yield;
   }
-  known.set(trace, withoutIgnored(trace, foldSymptoms(trace, found.sort(compareRank))));
+  known.set(trace, withAdviceOfCause(trace, withoutIgnored(trace, foldSymptoms(trace, found.sort(compareRank)))));
   return known.get(trace)!;
 }
 

@@ -42,14 +42,15 @@ export function findingId(kind: string, location: SourceLocation | null, name: s
   return location === null ? `${kind} ${name}` : `${kind} ${location.file}:${location.line}:${location.column} ${name}`;
 }
 
-/** For lists: keeps the suggestion of the first finding of each rule. */
+/** For lists: drops a suggestion that an earlier finding of the same rule has too. */
 export function withoutRepeatedSuggestions<Listed extends { readonly rule: string; readonly suggestion: unknown }>(
   findings: readonly Listed[],
 ): readonly Listed[] {
   const seen = new Set<string>();
   return findings.map((finding) => {
-    const isRepeated = seen.has(finding.rule);
-    if (finding.suggestion !== null) seen.add(finding.rule);
+    const key = JSON.stringify([finding.rule, finding.suggestion]);
+    const isRepeated = seen.has(key);
+    seen.add(key);
     return isRepeated ? { ...finding, suggestion: null } : finding;
   });
 }

@@ -1,22 +1,22 @@
-// Says why a wait could not end, if the trace shows it: its event came too early, or the worker that was to answer has ended.
+// Says why a wait could not end, if the trace shows it: its event came too early, a path skipped its callback, or the worker that was to answer has ended.
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
-import { factsAt } from '../../model/trace/sourceLocation.ts';
+import type { PendingPromise } from '../../model/trace/pendingPromise.ts';
+import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type Transport, transports } from '../../model/vocabulary.ts';
 import { relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
-import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { sameEndNs } from './addThreads.ts';
-import { isLooping } from './describeWaits.ts';
+import { isLooping, placeOf } from './describeWaits.ts';
 import type { Unsettled } from './findUnsettled.ts';
+import { describeEmission, eventOf, missedEventOf } from './missedEvents.ts';
 import { isOverdue, longWaitNs } from './overdue.ts';
+import { skipBehind, sourceOfExit } from './skippedCallbacks.ts';
 import { waitGraphOf } from './waitGraph.ts';
-
-const missedByTask = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'lateListener'), ({ task }) => task));
 
 /** A child that fails writes its error to its output. */
 const notAnswers: ReadonlySet<Transport> = new Set(['pipe', 'workerStdio', 'ipcInternal']);
@@ -72,13 +72,44 @@ const failedChildren = oncePerTrace((trace) => {
   return found;
 });
 
-/** Returns `found` unchanged if the cause is unknown. */
+export const lateListenerAdvice: TranslatableText = translatableText(
+  'Add the listener before the event can be emitted, or check first whether it has happened.',
+);
+
+/** Adds the cause if it is known, and advice that fits what the call waits for. */
 export function withCause(trace: Trace, unsettled: Unsettled, found: Found): Found {
-  const cause = causeOf(trace, unsettled, found);
+  const cause = causeOf(trace, unsettled, found) ?? describeSkipBehind(trace, unsettled.promise, found);
   if (cause !== null) return { ...found, ...cause };
-  return unsettled.event === 'drain'
-    ? { ...found, suggestion: translatableText('Read the stream while it is written: pipe it to a destination, or call resume().') }
-    : found;
+  return found.severity === 'information' && unsettled.event !== 'drain' ? found : { ...found, suggestion: adviceFor(unsettled) };
+}
+
+/** If only the kind of wait is known. */
+export function adviceFor({ promise, event, timer }: Pick<Unsettled, 'promise' | 'event' | 'timer'>): TranslatableText {
+  if (event === 'drain') return translatableText('Read the stream while it is written: pipe it to a destination, or call resume().');
+  if (event !== '')
+    return translatableText('Check that "{0}" is emitted on every path, and also listen for the events that can come instead.', event);
+  if (timer >= 0) return translatableText('Keep the timer referenced while the program waits for it.');
+  return promise?.source
+    ? translatableText('Call resolve or reject on every path, also after an error.')
+    : translatableText('Check what must happen before this promise can settle, such as the end of a stream, a queue or an observable.');
+}
+
+export function describeSkipBehind(
+  trace: Trace,
+  promise: PendingPromise | null,
+  { related }: Pick<Found, 'related'>,
+): Partial<Found> | null {
+  const skip = promise === null ? undefined : skipBehind(trace, promise);
+  if (skip === undefined) return null;
+  const [source, callback] = [sourceOfExit(trace, skip), nameOfSource(trace, skip.source)];
+  return {
+    suggestion: translatableText(
+      'The path at {0} does not call {1}. End the wait there too, also after an error.',
+      placeOf(trace, source),
+      callback,
+    ),
+    related: relatedAt(trace, source, translatableText('This path does not call {0}', callback)).concat(related),
+  };
 }
 
 /** Null if unknown. */
@@ -92,18 +123,17 @@ function describeMissedEvent(
   { name, related }: Pick<Found, 'name' | 'related'>,
 ): Partial<Found> | null {
   // A consumer that waits for its next job has not listened during the last one.
-  if (event === '' || promise === null || ((ending === 'stopped' || ending === 'running') && isLooping(waitGraphOf(trace), waiting[0])))
-    return null;
-  const listened = missedByTask(trace).get(promise.creator)?.at(-1);
-  if (listened === undefined || factsAt(trace, listened.source).event !== event || listened.timeNs < promise.createdNs) return null;
+  if (promise === null || ((ending === 'stopped' || ending === 'running') && isLooping(waitGraphOf(trace), waiting[0]))) return null;
+  const listened = missedEventOf(trace, promise, event);
+  if (listened === undefined) return null;
   return {
     message: translatableText(
       '{0} waits for the event "{1}", which was emitted before the listener was added.',
       capitalizedFunctionName(name),
-      event,
+      event || eventOf(trace, listened) || '?',
     ),
-    suggestion: translatableText('Add the listener before the event can be emitted, or check first whether it has happened.'),
-    related: relatedAt(trace, listened.emitSource, translatableText('The event was emitted here')).concat(related),
+    suggestion: lateListenerAdvice,
+    related: describeEmission(trace, listened).concat(related),
   };
 }
 

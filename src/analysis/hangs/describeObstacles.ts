@@ -15,11 +15,14 @@ import { lastingObstacles, type Obstacle } from './lastingObstacles.ts';
 import {
   type Victims,
   victimsOfAgent,
+  victimsOfEnd,
   victimsOfHandler,
   victimsOfInput,
   victimsOfOutput,
   victimsOfStream,
+  victimsOfTransform,
   victimsOfUndici,
+  victimsOfWrite,
 } from './obstacleVictims.ts';
 import { waitGraphOf } from './waitGraph.ts';
 import type { WaitNode } from './waitNode.ts';
@@ -54,9 +57,24 @@ const traits: Readonly<Record<ObstacleKind, Traits>> = {
   unreadTransform: {
     rule: 'never-settled',
     severity: 'warning',
-    victims: victimsOfStream,
+    victims: victimsOfTransform,
     message: () => translatableText('Nothing reads the output of this transform stream, so it stopped when its buffer was full.'),
     suggestion: translatableText('Read the stream while it is written: pipe it to a destination, or call resume().'),
+  },
+  unreadStream: {
+    rule: 'never-settled',
+    severity: 'information',
+    victims: victimsOfEnd,
+    message: () => translatableText('This line waits for the end of a stream that nothing reads, so the end never comes.'),
+    suggestion: translatableText('Read the stream: listen for "data", pipe it to a destination, or call resume().'),
+  },
+  stuckWrite: {
+    rule: 'never-settled',
+    severity: 'information',
+    victims: victimsOfWrite,
+    message: () =>
+      translatableText('The write or transform function of this stream did not call its callback for a chunk, so the stream stopped.'),
+    suggestion: translatableText('Call the callback on every path, also for skipped chunks and after errors.'),
   },
   unfinishedWrite: {
     rule: 'never-settled',
@@ -91,10 +109,13 @@ export function describeObstacles(trace: Trace, rule: Traits['rule'] | 'exited-e
     if (own.severity === 'information' && isStillRunning(trace, obstacle.thread)) return [];
     const victims = own.victims(trace, obstacle);
     if (victims === null) return [];
-    const ending = endings.get(victims[0]) ?? 'stopped';
+    const ending =
+      endings.get(victims[0]) ?? (own.victims !== victimsOfHandler && trace.threads[obstacle.thread].isFinished ? 'finished' : 'stopped');
     if (rule !== (ending === 'exitedEarly' ? 'exited-early' : own.rule)) return [];
     const severity = ending === 'exitedEarly' ? 'error' : ending === 'stopped' || ending === 'running' ? own.severity : 'warning';
-    return [{ ...describe(trace, obstacle, victims), severity }];
+    // The reader of a stream may still have come.
+    const isGuess = obstacle.kind === 'unreadTransform' && victims.length === 0 && ending === 'stopped';
+    return [{ ...describe(trace, obstacle, victims), severity: isGuess ? 'information' : severity }];
   });
 }
 

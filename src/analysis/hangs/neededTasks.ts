@@ -96,7 +96,7 @@ function mayBeEvent(trace: Trace, wait: WaitIndex): boolean {
  * By thread: when a function or callback last ran after a wait, unless a pending function started it. Until then, the program was not
  * stuck. O(tasks).
  */
-function lastProgress(trace: Trace): readonly Nanoseconds[] {
+export function lastProgress(trace: Trace): readonly Nanoseconds[] {
   const { tasks, slices, threads } = trace;
   const progress = threads.map(() => 0);
   /** By task: 1 if it is a pending function or was started by one, 2 if not, 0 if not determined yet. */

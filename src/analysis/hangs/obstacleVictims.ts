@@ -3,9 +3,11 @@
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds, transports } from '../../model/vocabulary.ts';
+import { isStillRunning } from '../traceEnd.ts';
+import { expectedSkips } from './describeSkips.ts';
 import { awaitedEventOf, placeOf, sourceOfWait } from './describeWaits.ts';
 import { findUnsettled } from './findUnsettled.ts';
-import type { Obstacle } from './lastingObstacles.ts';
+import { lastingObstacles, type Obstacle } from './lastingObstacles.ts';
 import { isOverdue, longWaitNs } from './overdue.ts';
 import { findStalledLeases } from './stalledLeases.ts';
 import { waitGraphOf } from './waitGraph.ts';
@@ -41,12 +43,38 @@ export function victimsOfUndici(trace: Trace, obstacle: Obstacle): Victims {
 }
 
 export function victimsOfStream(trace: Trace, obstacle: Obstacle): Victims {
-  if (hasLastingCall(trace, obstacle)) return null;
+  if (obstacle.kind === 'unfinishedWrite' && hasLastingCall(trace, obstacle)) return null;
   const graph = waitGraphOf(trace);
   const waiters = findUnsettled(trace)
     .filter(({ event, promise }) => (event === '' ? !promise?.source : /^(?:finish|end|close|drain)$/.test(event)))
     .flatMap(({ waiting }) => waiting.filter((node) => graph.threadOf(node) === obstacle.thread));
   return waiters.length > 0 ? waiters : null;
+}
+
+/** Its input is held up, whether or not a call waits for that. */
+export function victimsOfTransform(trace: Trace, obstacle: Obstacle): Victims {
+  return victimsOfStream(trace, obstacle) ?? (isStillRunning(trace, obstacle.thread) ? null : []);
+}
+
+export function victimsOfEnd(trace: Trace, obstacle: Obstacle): Victims {
+  const isExplained = lastingObstacles(trace).some(
+    ({ kind, thread }) => thread === obstacle.thread && /^unread(?:Transform|Response)$/.test(kind),
+  );
+  return isExplained ? null : (victimsOfStream(trace, obstacle) ?? []);
+}
+
+/** The path that skipped the callback is the better answer, and so is a wait inside of the write function. */
+export function victimsOfWrite(trace: Trace, obstacle: Obstacle): Victims {
+  const { thread } = obstacle;
+  const graph = waitGraphOf(trace);
+  const isOwn = (node: WaitNode): boolean => graph.threadOf(node) === thread;
+  const victims = victimsOfStream(trace, obstacle);
+  const isSkipped = expectedSkips(trace).some(({ task }) => trace.tasks.thread[task] === thread);
+  const waitsElsewhere = findUnsettled(trace).some(({ waiting: [first] }) => isOwn(first) && !victims?.includes(first));
+  // A stream that writes into a full one is only held up.
+  const isHeldUp = lastingObstacles(trace).some((other) => other.thread === thread && other.kind === 'unreadTransform');
+  if (isSkipped || waitsElsewhere || isHeldUp || [...graph.stuck].some(isOwn)) return null;
+  return victims ?? (trace.threads[thread].isFinished ? [] : null);
 }
 
 /** If the handler is waiting for something, that wait is the better answer. */

@@ -10,8 +10,11 @@ import { contextLost } from './context-lost/rule.ts';
 import { deadlock } from './deadlock/rule.ts';
 import { eventLoopBlocked } from './event-loop-blocked/rule.ts';
 import { exitedEarly } from './exited-early/rule.ts';
+import { flagLeftSet } from './flag-left-set/rule.ts';
+import { ignoredBackpressure } from './ignored-backpressure/rule.ts';
 import { invariantViolated } from './invariant-violated/rule.ts';
 import { keepsProcessOpen } from './keeps-process-open/rule.ts';
+import { lateListener } from './late-listener/rule.ts';
 import { messageRace } from './message-race/rule.ts';
 import { neverSettled } from './never-settled/rule.ts';
 import { notAwaited } from './not-awaited/rule.ts';
@@ -42,6 +45,8 @@ export const rules: readonly Rule[] = [
   testFailed,
   uncaughtException,
   unhandledRejection,
+  lateListener,
+  flagLeftSet,
   exitedEarly,
   neverSettled,
   // The result may be wrong.
@@ -53,6 +58,7 @@ export const rules: readonly Rule[] = [
   answeredTwice,
   closedByPeer,
   // Harm.
+  ignoredBackpressure,
   pendingPromisesGrow,
   unboundedConcurrency,
   eventLoopBlocked,

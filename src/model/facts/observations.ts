@@ -2,6 +2,7 @@
 // The position of a row is its code in files. Appending a row or a field is no change of the layout: see fields.ts.
 
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
+import { exitKinds } from '../kinds/exitKinds.ts';
 import { handleKinds } from '../kinds/handleKinds.ts';
 import { linkKinds, linkRoles } from '../kinds/linkKinds.ts';
 import { commandRoles, commandSteps, services } from '../kinds/serviceKinds.ts';
@@ -70,16 +71,27 @@ const rows = {
   unreadResponse: { obstacle: 'number' },
   /** undici has paused a connection until the response to the request from the site is read, and waits for no server. */
   pausedResponse: { obstacle: 'number' },
-  /** The `write` or `transform` function at the site has not called its callback. */
+  /** The `write` or `transform` function at the site has not called its callback. Only in older traces: see `stuckWrite`. */
   unfinishedWrite: { obstacle: 'number' },
-  /** The stream with the `transform` function at the site is full, and has no reader. */
+  /** The transform stream that the site creates or pipes into is full, and has no reader. */
   unreadTransform: { obstacle: 'number' },
   /** The handler at the site was the last to receive a request that has no response. The first one did at `receivedNs`. */
   unansweredRequest: { obstacle: 'number', receivedNs: 'time' },
   /** The obstacle no longer exists. `isAbandoned`: because its victim gave up. */
   obstacleCleared: { obstacle: 'number', isAbandoned: 'flag' },
-  /** The task has begun to wait for the event of the site, which had been emitted before without a listener. */
-  lateListener: { emitSource: 'site' },
+  /**
+   * The site has added the first listener of an event that was emitted `missed` times since `firstNs`, or that `isFinal` and has passed.
+   * `isDirect`: not through a library. Without `createdNs`, the event is a fact of the site.
+   */
+  lateListener: {
+    emitSource: 'site',
+    event: 'text',
+    missed: 'number',
+    firstNs: 'time',
+    createdNs: 'time',
+    isFinal: 'flag',
+    isDirect: 'flag',
+  },
   /** A call such as `chokidar.watch(…)` has returned. */
   watchRequested: {},
   /** Requests that were answered since the last of these observations, but have no activity. */
@@ -134,6 +146,24 @@ const rows = {
   },
   /** A connection to a service was closed during a transaction, or else its decoding has ended. */
   serviceEnded: { connection: 'number', isClosed: 'flag' },
+  /** The stream that the site creates or pipes into has not completed a write. */
+  stuckWrite: { obstacle: 'number' },
+  /** The site listens for the end of a stream that has something to read, but never had a reader. */
+  unreadStream: { obstacle: 'number' },
+  /** The site has written to a stream whose buffer is far above its high-water mark, and keeps growing. */
+  bufferOverfilled: { size: 'number', mark: 'number', isObjects: 'flag', isReadable: 'flag', streamSource: 'site' },
+  /** A call of the function at `ownerSource` has left at the site without calling its callback. `isExpected`: see transform/duties. */
+  callbackSkipped: { call: 'number', ownerSource: 'site', errorSource: 'site', exit: exitKinds as typeof exitKinds, isExpected: 'flag' },
+  /** It has called it after all. */
+  callbackCalled: { call: 'number' },
+  /** The function that has set a flag at `ownerSource` has left at the site without resetting it. */
+  flagLeft: { flag: 'number', ownerSource: 'site', errorSource: 'site', exit: exitKinds as typeof exitKinds },
+  /** The site has tested that flag, the `count`th time since its last change. */
+  flagTested: { flag: 'number', count: 'number' },
+  /** That flag has been assigned to. */
+  flagChanged: { flag: 'number' },
+  /** Node.js has terminated a worker of this thread, because its heap was full. */
+  workerOutOfMemory: { threadId: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

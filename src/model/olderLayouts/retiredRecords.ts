@@ -115,7 +115,15 @@ function convertObservation(
     case 'secondAnswer':
       return stored(kind, { firstSource: siteOfLast('firstAnswer') });
     case 'lateListener':
-      return stored(kind, { emitSource: siteOfLast('unheardEvent') });
+      return stored(kind, {
+        emitSource: siteOfLast('unheardEvent'),
+        event: '',
+        missed: 0,
+        firstNs: 0,
+        createdNs: 0,
+        isFinal: false,
+        isDirect: false,
+      });
     case 'unansweredRequest':
       return stored(kind, { obstacle: object, receivedNs: value === 0 ? 0 : Math.max(0, time - (value - 1) * 1000) });
   }

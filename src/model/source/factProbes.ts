@@ -16,8 +16,12 @@ export const lockProbes = [
   'watchRequested',
 ] as const;
 
-/** Each passes an object that the tracer watches: a stream, a response or an emitter. */
-const obstacleProbes = ['unfinishedWrite', 'unansweredRequest', 'responseKept', 'unheardEvent', 'lateListener'] as const;
+/** Each passes a response that the tracer watches. */
+const obstacleProbes = ['unansweredRequest', 'responseKept'] as const;
 
-export type FactProbe = (typeof lockProbes | typeof obstacleProbes)[number] | 'listenerPassed';
-export const factProbes: readonly FactProbe[] = [...lockProbes, ...obstacleProbes, 'listenerPassed'];
+/** See transform/duties. */
+const dutyProbes = ['callbackSkipped', 'callbackCalled', 'flagLeft', 'flagTested', 'flagChanged'] as const;
+export type DutyProbe = (typeof dutyProbes)[number];
+
+export type FactProbe = (typeof lockProbes | typeof obstacleProbes)[number] | DutyProbe | 'listenerPassed';
+export const factProbes: readonly FactProbe[] = [...lockProbes, ...obstacleProbes, ...dutyProbes, 'listenerPassed'];

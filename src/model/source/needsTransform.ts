@@ -10,7 +10,7 @@ const tasks = new RegExp(
     String.raw`\b(?:async|await|setTimeout|setInterval|setImmediate|queueMicrotask|nextTick|Atomics|getStore|getConnection)\b`,
     String.raw`\.${trivia}(?:then|catch|finally)\b`,
     String.raw`\(['"](?:message|data|connection)['"],|\bcreateServer\(|\.onmessage\b`,
-    String.raw`\.emit\(['"]|, ?_?(?:res|response|reply)[,:)]|\b(?:Transform|Writable)\b`,
+    String.raw`, ?_?(?:res|response|reply)[,:)]|\w\((?:null|undefined|err|error)[,)]|\b(?:cb|callback|done|next)\(`,
     String.raw`\.(?:writeHead|setHeader|statusCode|sendStatus)\b|\.(?:status|json|redirect|end)\(`,
     String.raw`\.connect\(|\bwatch\(`,
     '__awaiter|__async|[aA]sync(?:To)?Generator|async_(?:to_)?generator',

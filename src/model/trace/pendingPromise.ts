@@ -1,4 +1,4 @@
-// The promises that had not settled at the end of a run, and that a task waited for, directly or through other promises.
+// The promises that had not settled at the end of a run, and that a task or a callback waited for, directly or through other promises.
 
 import type { Nanoseconds } from '../units.ts';
 import type { Column, PendingPromiseIndex, SourceIndex, TaskIndex, ThreadIndex } from './indexes.ts';
@@ -24,6 +24,8 @@ export interface PendingPromiseTable {
   readonly hasLostRace: Column<PendingPromiseIndex>;
   /** Pairs of a task and the promise that it awaits. */
   readonly awaits: { readonly task: Uint32Array; readonly promise: Uint32Array };
+  /** The promises of the calls of `then`, `catch` and `finally` in user code whose callback has not run. Limited in number. */
+  readonly reactions: Uint32Array;
   /** By thread, then by the id that observations use; −1 for other promises. Absent for threads without rows. */
   readonly rowsById: ReadonlyMap<ThreadIndex, Int32Array>;
 }

@@ -19,12 +19,23 @@ export function assemblePendingPromises(parts: readonly ThreadPart[], tables: Ro
   rows.reserve(waiting.length);
   parts.forEach(({ replay }, thread) => {
     const own = waitingByThread.get(thread) ?? [];
-    if (own.length + ofLocks[thread].length > 0) addPending(rows, replay, thread, own, ofLocks[thread]);
+    const reactions = findReactions(replay);
+    if (own.length + ofLocks[thread].length + reactions.length > 0) addPending(rows, replay, thread, own, ofLocks[thread], reactions);
   });
   return rows.toTable();
 }
 
 type Replay = ThreadPart['replay'];
+
+const maxReactions = 10_000;
+
+function findReactions({ state: { promises }, levels }: Replay): readonly number[] {
+  const { site, parent, settleEvent, owner } = promises;
+  const found: number[] = [];
+  for (let id = levels.level === 'full' ? promises.length - 1 : 0; id > 0 && found.length < maxReactions; id--)
+    if (settleEvent[id] < 0 && site[id] !== 0 && owner[id] < 0 && promises.has(parent[id]) && settleEvent[parent[id]] < 0) found.push(id);
+  return found.reverse();
+}
 
 function addPending(
   rows: PendingPromiseRows,
@@ -32,6 +43,7 @@ function addPending(
   thread: number,
   waiting: readonly number[],
   ofLocks: readonly number[],
+  reactions: readonly number[],
 ): void {
   const { promises, tasks, aggregates } = replay.state;
   const isPending = createPendingTest(replay, waiting);
@@ -45,6 +57,7 @@ function addPending(
   for (const task of waiting) if (isPending(tasks.awaited[task])) rows.addAwait(task, reach(tasks.awaited[task]));
   for (const row of aggregates.losers(isPending).map(reach)) rows.hasLostRace[row] = 1;
   ofLocks.filter(isPending).forEach(reach);
+  for (const id of reactions) rows.reactions.push(reach(id));
   const followed = findFollowed(replay.state);
   for (let row = first; row < rows.length; row++) {
     const id = rows.id[row];

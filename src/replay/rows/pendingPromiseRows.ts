@@ -19,6 +19,7 @@ export class PendingPromiseRows extends GrowableColumns {
   needsAny: Uint8Array = empty.uint8;
   hasLostRace: Uint8Array = empty.uint8;
   readonly needs: IntegerColumn = new IntegerColumn();
+  readonly reactions: IntegerColumn = new IntegerColumn();
   readonly rowsById: Map<ThreadIndex, Int32Array> = new Map();
   readonly #waiting = new IntegerColumn();
   readonly #awaited = new IntegerColumn();
@@ -53,6 +54,7 @@ export class PendingPromiseRows extends GrowableColumns {
       ),
       needs: this.needs.take(),
       awaits: { task: this.#waiting.take(), promise: this.#awaited.take() },
+      reactions: this.reactions.take(),
       rowsById: this.rowsById,
     };
   }

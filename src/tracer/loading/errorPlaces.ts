@@ -68,6 +68,20 @@ export class ErrorPlaces {
     return frames;
   }
 
+  /** The topmost frame in user code, and the scripts of the frames above it, without those of the tracer. */
+  callerAndCallees(): { readonly frame: Frame | undefined; readonly through: readonly string[] } {
+    const { corrector } = this.#callSites;
+    const sites = this.#callSites.current();
+    const through: string[] = [];
+    for (let index = 0; index < sites.length; index++) {
+      const frame = corrector.locateInUserCode(sites[index]!);
+      if (frame !== undefined) return { frame, through };
+      const script = corrector.locate(sites[index]!)?.script;
+      if (script !== undefined) through[through.length] = script;
+    }
+    return { frame: undefined, through };
+  }
+
   /** `isInstrumented`: whether the position is that in the running script, unlike those of {@link callers}. */
   placeOfFrame(frame: Frame, isInstrumented: boolean): ErrorPlace | undefined {
     return this.#placeOf(isInstrumented ? { ...frame, ...this.#files.get(frame.script)?.originalPosition(frame) } : frame, false);

@@ -15,7 +15,12 @@ interface StreamState {
   /** Null if the stream never had a reader. */
   readonly flowing?: boolean | null;
   readonly endEmitted?: boolean;
+  readonly dataEmitted?: boolean;
   readonly writing?: boolean;
+  readonly bufferedRequestCount?: number;
+  readonly objectMode?: boolean;
+  /** streamx has it instead of `length`. */
+  readonly buffered?: unknown;
   readonly finished?: boolean;
 }
 
@@ -24,7 +29,7 @@ export function streamState(stream: unknown, side: '_readableState' | '_writable
   return typeof dataProperty(state, 'highWaterMark') === 'number' ? (state as StreamState) : undefined;
 }
 
-function isFullAndUnread(stream: unknown): boolean {
+export function isFullAndUnread(stream: unknown): boolean {
   const state = streamState(stream, '_readableState');
   return state?.flowing === null && !state.destroyed && state.length >= state.highWaterMark;
 }
@@ -37,16 +42,6 @@ export function stateOfChild(handle: object): ObstacleState {
   if (streamState(stdin, '_writableState')?.ended !== false) return 'none';
   const pipe = getSymbolProperty(stdin as object, 'kHandle') as { readonly bytesWritten: number } | null;
   return pipe?.bytesWritten ? 'openInput' : 'none';
-}
-
-export function stateOfWritable(stream: object): ObstacleState {
-  const state = streamState(stream, '_writableState');
-  if (state === undefined || state.finished || state.destroyed) return 'done';
-  if (!state.writing) return 'none';
-  if (streamState(stream, '_readableState') === undefined) return 'unfinishedWrite';
-  // A transform stream keeps the callback until its output is read. Other duplex streams may do so in their own way.
-  if (getSymbolProperty(stream, 'kCallback') === null) return 'unfinishedWrite';
-  return isFullAndUnread(stream) ? 'unreadTransform' : 'none';
 }
 
 export function stateOfServerResponse(response: object): ObstacleState {

@@ -4,10 +4,12 @@
 
 import type { ObstacleKind } from '../../model/facts/observations.ts';
 import type { Recorder } from '../recorder.ts';
+import type { Duties } from './duties.ts';
 
 /** `none`: there may be an obstacle later. `abandoned`: its victim gave up. */
 export type ObstacleState = ObstacleKind | 'none' | 'done' | 'abandoned';
-type ReadState = (subject: object) => ObstacleState;
+/** `progressed` restarts the time of an obstacle. */
+type ReadState = (subject: object, progressed: () => void) => ObstacleState;
 /** A function, if it is expensive to find. */
 type Site = number | (() => number);
 
@@ -20,6 +22,8 @@ interface Watch {
   site: Site;
   state: ObstacleState;
   hasProgressed: boolean;
+  /** The subject, while it is blocked. */
+  held: object | undefined;
 }
 
 /** Further subjects are ignored until others are done. */
@@ -32,15 +36,35 @@ const Weak = WeakRef;
 const { apply } = Reflect;
 const { get, set } = WeakMap.prototype;
 
+let lastId = 0;
+
 export class Obstacles {
+  /** Undefined if stacks can't be read. */
+  duties: Duties | undefined;
+  readonly #groups: Obstacles[] = [];
+  /** How many more blocked subjects may be kept alive. */
+  #spareHolds: number;
   readonly #recorder: Recorder;
   readonly #watches: Watch[] = [];
   readonly #bySubject = new WeakMap<object, Watch>();
-  #lastId = 0;
   #refilledAtNs = 0;
 
-  constructor(recorder: Recorder) {
+  constructor(recorder: Recorder, maxHeld = 0) {
     this.#recorder = recorder;
+    this.#spareHolds = maxHeld;
+  }
+
+  /** Has its own limits. A blocked stream is garbage, and its obstacle would vanish with it: so up to `maxHeld` are kept alive. */
+  createGroup(maxHeld: number): Obstacles {
+    const group = new Obstacles(this.#recorder, maxHeld);
+    this.#groups[this.#groups.length] = group;
+    return group;
+  }
+
+  /** Restarts the time of the subject's obstacle. */
+  progress(subject: object): void {
+    const known: Watch | undefined = apply(get, this.#bySubject, [subject]);
+    if (known !== undefined) known.hasProgressed = true;
   }
 
   /** Another call for the same subject counts as progress. Site 0 suspends the watch. `read` must not keep the subject alive. */
@@ -51,13 +75,14 @@ export class Obstacles {
       known.hasProgressed = true;
     } else if (this.#watches.length < maxWatches && this.#takeFromBudget()) {
       const watch: Watch = {
-        id: ++this.#lastId,
+        id: ++lastId,
         subject: new Weak(subject),
         read,
         seenNs: this.#recorder.clock.time,
         site,
         state: 'none',
         hasProgressed: false,
+        held: undefined,
       };
       this.#watches[this.#watches.length] = watch;
       apply(set, this.#bySubject, [subject, watch]);
@@ -80,6 +105,7 @@ export class Obstacles {
       if (!hasEnded(watch.state)) watches[kept++] = watch;
     }
     watches.length = kept;
+    for (let index = 0; index < this.#groups.length; index++) this.#groups[index]!.recordChanges();
   }
 
   #takeFromBudget(): boolean {
@@ -96,16 +122,23 @@ export class Obstacles {
       this.#recorder.observe('obstacleCleared', 0, { obstacle: watch.id, isAbandoned: state === 'abandoned' }, true);
     watch.state = state;
     watch.hasProgressed = false;
+    if (watch.held !== undefined) this.#spareHolds++;
+    watch.held = undefined;
     if (state === 'none' || hasEnded(state)) return;
+    if (this.#spareHolds > 0) {
+      this.#spareHolds--;
+      watch.held = watch.subject.deref();
+    }
     if (typeof watch.site !== 'number') watch.site = watch.site();
     this.#recorder.observe(state, watch.site, { obstacle: watch.id, receivedNs: watch.seenNs }, true);
   }
 }
 
-function readState({ subject, site, read }: Watch): ObstacleState {
+function readState(watch: Watch): ObstacleState {
+  const { subject, site, read } = watch;
   try {
     const alive = subject.deref();
-    return alive === undefined || site === 0 ? 'done' : read(alive);
+    return alive === undefined || site === 0 ? 'done' : read(alive, () => (watch.hasProgressed = true));
   } catch {
     // The subject only resembles an object of Node.js.
     return 'done';

@@ -1,10 +1,12 @@
 // Installs the records that take their source location from the stack: stalls, handles, closed connections and second answers.
 
 import type { LaunchContract } from '../../model/contract/launch.ts';
+import { installEmitters } from '../emitters/installEmitters.ts';
 import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import { ownerOf } from '../messages/socketIdentity.ts';
 import { dataProperty } from '../messages/transferList.ts';
+import { Duties } from '../obstacles/duties.ts';
 import { stateOfChild } from '../obstacles/obstacleStates.ts';
 import type { Obstacles } from '../obstacles/obstacles.ts';
 import { watchResponses } from '../obstacles/watchResponses.ts';
@@ -58,6 +60,8 @@ export function installStacks(dependencies: StackDependencies): StackRecords | u
     obstacles.watch(handle, () => stacks.siteOf(frame), stateOfChild);
   });
   watchResponses(obstacles, stacks);
+  obstacles.duties = new Duties(recorder, stacks);
+  installEmitters(contract, recorder, stacks, obstacles, loading);
   const onRequest = watchAnswers(recorder, stacks, loading.registerPatch);
   stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
   return { handles, onRequest, currentSite: followCallers(stacks), onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };

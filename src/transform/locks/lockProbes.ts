@@ -7,7 +7,7 @@ import { codeOf } from '../../model/vocabulary.ts';
 import type { Node } from '../syntax.ts';
 import { type LockProbe, openProbe, type Scope, type Walk } from '../walk.ts';
 
-const atStart: ReadonlySet<FactProbe> = new Set(['jobStarted', 'unfinishedWrite', 'unansweredRequest', 'responseKept']);
+const atStart: ReadonlySet<FactProbe> = new Set(['jobStarted', 'unansweredRequest', 'responseKept']);
 
 /** The probe is inserted when the walk reaches `node`, around those that were planned before. */
 export function planProbe(node: Node, kind: FactProbe, site: number, path: string, walk: Walk): void {

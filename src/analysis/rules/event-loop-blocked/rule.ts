@@ -18,6 +18,7 @@ import type { StallFrame } from '../../stalls/stallFrames.ts';
 import { findSeries, integralOf } from '../../time/counterTimes.ts';
 import { reachesEnd } from '../../traceEnd.ts';
 import { findStalls, type StallGroup } from './findStalls.ts';
+import { withStarvation } from './starvation.ts';
 
 const minDurationNs = 500e6;
 /** On a busy machine, shorter work may only seem endless. */
@@ -27,7 +28,7 @@ export const eventLoopBlocked: Rule = {
   name: 'event-loop-blocked',
   question: 'What blocked the event loop?',
   help: [
-    'Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. It also shows an endless loop, or an endless chain of microtasks or ticks, if you stop the program.',
+    'Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. It also shows an endless loop, if you stop the program. For a loop that only awaits settled promises, or a chain of ticks, it shows the line that repeats and the timers that could not run.',
     'Use the asynchronous version of a `…Sync` function, move computations to a worker thread, or split them with `await setImmediate()` from `node:timers/promises`.',
     'Stalls under 50 ms and time spent waiting for a CPU do not count. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.',
   ].join('\n\n'),
@@ -120,7 +121,15 @@ function findEndlessStalls(trace: Trace): readonly Found[] {
     const stall = thread.threadId === 0 && thread.exitCode === null && thread.eventCount > 0 ? byPid.get(thread.pid) : undefined;
     const isLong = stall !== undefined && stall.startNs >= thread.startNs && thread.endNs - stall.startNs >= minDurationNs;
     return isLong && !isProvokedByTest(trace, stall.startNs)
-      ? [describeStall(thread, stall, timeWithoutCpu(trace, index, stall, thread.endNs), header)]
+      ? [
+          withStarvation(
+            trace,
+            index,
+            stall.startNs,
+            thread.endNs,
+            describeStall(thread, stall, timeWithoutCpu(trace, index, stall, thread.endNs), header),
+          ),
+        ]
       : [];
   });
   return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));

@@ -5,6 +5,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { withCause } from '../../hangs/describeCause.ts';
 import { describeObstacles } from '../../hangs/describeObstacles.ts';
+import { describeSkips } from '../../hangs/describeSkips.ts';
 import { describeAwaited, describeUnsettled } from '../../hangs/describeUnsettled.ts';
 import { mergeAlike } from '../../hangs/describeWaits.ts';
 import { findUnsettled, type Unsettled } from '../../hangs/findUnsettled.ts';
@@ -19,12 +20,12 @@ export const exitedEarly: Rule = {
   ].join('\n\n'),
   severity: 'error',
   causes: 'hang',
-  suggestion: translatableText('Make sure that the wait always ends, also after an error, or add a timeout.'),
+  suggestion: translatableText('Make sure that the wait always ends, also after an error.'),
   find(trace) {
     const waits = findUnsettled(trace).flatMap((each) =>
       each.ending === 'exitedEarly' ? [withCause(trace, each, describe(trace, each))] : [],
     );
-    return mergeAlike(describeObstacles(trace, 'exited-early').concat(waits));
+    return mergeAlike(describeSkips(trace, 'exited-early').concat(describeObstacles(trace, 'exited-early'), waits));
   },
 };
 
@@ -35,7 +36,5 @@ function describe(trace: Trace, unsettled: Unsettled): Found {
     ...found,
     severity: 'error',
     message: translatableText('Node.js exited with code 13 while {0} was waiting for {1}.', functionName(found.name), awaited),
-    ...(unsettled.timer >= 0 &&
-      unsettled.event === '' && { suggestion: translatableText('Keep the timer referenced while the program waits for it.') }),
   };
 }

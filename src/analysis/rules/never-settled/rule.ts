@@ -1,4 +1,4 @@
-// The rule `never-settled`: calls of async functions that wait for something that did not happen.
+// The rule `never-settled`: calls, callbacks and streams that wait for something that did not happen.
 
 import { isDetached } from '../../../model/contract/launch.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
@@ -7,8 +7,10 @@ import type { Nanoseconds } from '../../../model/units.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { isStop } from '../../handles/stoppedProcesses.ts';
 import { withCause } from '../../hangs/describeCause.ts';
+import { describeChains } from '../../hangs/describeChains.ts';
 import { describeObstacles } from '../../hangs/describeObstacles.ts';
 import { describeOpenRequests } from '../../hangs/describeOpenRequests.ts';
+import { describeSkips } from '../../hangs/describeSkips.ts';
 import { describeAwaited, describeUnsettled } from '../../hangs/describeUnsettled.ts';
 import { mergeAlike } from '../../hangs/describeWaits.ts';
 import { findUnsettled, type Unsettled } from '../../hangs/findUnsettled.ts';
@@ -18,9 +20,11 @@ export const neverSettled: Rule = {
   name: 'never-settled',
   question: 'Which async calls never finished?',
   help: [
-    'An async function was still waiting when the program ended or its test timed out, so the code after this `await` never ran. The related locations show where the promise was created, and then who waits because of it, the nearest first.',
-    'A typical cause is a promise whose `resolve` or `reject` is not called on every path. The finding names these other causes: an event that was emitted before the listener was added, a worker that failed before it answered, a stream that does not call its callback or has no reader, a child process whose stdin stays open, and a handler that does not respond. A handler is a function with the parameters `req` and `res`, or one that is passed to a router or to `createServer`.',
-    'The rule ignores consumers that wait for their next job, calls that a newer call has replaced, and the losers of a `Promise.race`. If the program was stopped, it reports only waits of at least a second, as information.',
+    'An async function was still waiting when the program ended or its test timed out, so the code after this `await` never ran. The related locations show where the promise was created, and then who waits because of it, the nearest first. The same goes for a callback of `then` or `finally` that never ran.',
+    'The finding names these causes: a path that calls neither `resolve` nor `reject`, an event that was emitted before the listener was added, a worker that failed before it answered, a child process whose stdin stays open, and a handler that does not respond. A handler is a function with the parameters `req` and `res`, or one that is passed to a router or to `createServer`.',
+    'Two causes are reported even if no `await` shows the wait. One is a `return`, `throw`, `catch` or branch that skipped a completion callback: a last parameter that is called for its effect, somewhere without an error. A path that depends only on the state of the program, such as `if (this.closed) return`, does not count, and neither does middleware that answers by itself. Under a debugger, these paths are not followed.',
+    'The other is a stream that has stopped: nothing reads its output, or its write function did not call back. That works for the streams of Node.js, `readable-stream` and `through2`; an unread output also for `streamx`, `minipass` and web streams. The finding is at the line that pipes into the stream, creates it or listens for its end. A stream that was read in part is not reported. Of each class, the first 50 streams are watched, and then 20 per second.',
+    'The rule ignores consumers that wait for their next job, calls that a newer call has replaced, and the losers of a `Promise.race`. It also ignores a single `then` on an event or on the promise of a library, if the program went on without it. If the program was stopped, it reports only waits of at least a second, as information.',
     'In a trace that was saved while the program ran, the rule reports the requests that had been without a response for at least a second. A long poll may be meant to stay open.',
   ].join('\n\n'),
   severity: 'warning',
@@ -28,12 +32,13 @@ export const neverSettled: Rule = {
     wait: ({ name }, { header }) =>
       name === '' ? null : translatableText('Stopped after {0}, while {1} was still waiting', { ns: header.durationNs }, name),
   },
-  suggestion: translatableText('Make sure that the wait always ends, also after an error, or add a timeout.'),
+  suggestion: translatableText('Make sure that the wait always ends, also after an error.'),
   find(trace) {
     const waits = findUnsettled(trace).flatMap((each) =>
       each.ending === 'exitedEarly' || each.ending === 'running' ? [] : [withCause(trace, each, describe(trace, each))],
     );
-    return mergeAlike(describeObstacles(trace, 'never-settled').concat(waits)).concat(describeOpenRequests(trace));
+    const causes = describeSkips(trace, 'never-settled').concat(describeObstacles(trace, 'never-settled'));
+    return mergeAlike(causes.concat(waits, causes.length > 0 ? [] : describeChains(trace))).concat(describeOpenRequests(trace));
   },
 };
 

@@ -4,7 +4,7 @@ setTimeout(() => (isReady = true), 1);
 
 async function waitUntilReady(): Promise<void> {
   console.log('stop me');
-  while (!isReady) await Math.max(...new Array(20_000).fill(0)); // finds: event-loop-blocked: waitUntilReady had been blocking the event loop for …
+  while (!isReady) await Math.max(...new Array(20_000).fill(0)); // finds: event-loop-blocked: waitUntilReady kept timers and I/O from running for …
 }
 
 void waitUntilReady();

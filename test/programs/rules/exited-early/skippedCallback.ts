@@ -9,9 +9,8 @@ class Copy extends Transform {
 }
 
 class Filter extends Transform {
-  // biome-ignore format: the comment must stay on this line
-  override _transform(row: number, _encoding: string, done: TransformCallback): void { // finds: exited-early: _transform did not call its callback for a chunk, so the stream stopped.
-    if (row !== 3) done(null, row);
+  override _transform(row: number, _encoding: string, done: TransformCallback): void {
+    if (row !== 3) done(null, row); // finds: exited-early: A call of _transform took a path here that does not call done.
   }
 }
 

@@ -4,9 +4,9 @@ import { Readable, Transform } from 'node:stream';
 
 const copy = new Transform({
   objectMode: true,
-  transform(row, _encoding, done) { // finds: exited-early: Nothing reads the output of this transform stream, …
+  transform(row, _encoding, done) {
     done(null, row);
   },
 });
-Readable.from(Array(99).keys()).pipe(copy);
+Readable.from(Array(99).keys()).pipe(copy); // finds: exited-early: Nothing reads the output of this transform stream, …
 await once(copy, 'finish');

@@ -1,0 +1,31 @@
+// Replaces the advice of findings that follow from a hang: handles stay open, and timeouts expire. Their own advice would only hide it.
+
+import { translatableText } from '../../model/texts/translatableText.ts';
+import { shortLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { timeOfEvidence } from './evidenceTime.ts';
+import type { Finding } from './finding.ts';
+
+const hangs = /^(?:deadlock|resource-exhausted|never-settled|flag-left-set)$/;
+const failures = /^(?:unhandled-rejection|uncaught-exception)$/;
+
+/** `findings`: the most important first. */
+export function withAdviceOfCause(trace: Trace, findings: readonly Finding[]): readonly Finding[] {
+  const cause = findings.find(({ rule, location }) => hangs.test(rule) && location !== null);
+  return findings.map((finding) => {
+    const isTimeout = failures.test(finding.rule) && /time(?:d | ?)out/i.test(JSON.stringify(finding.message.values));
+    if (!isTimeout && !(finding.rule === 'keeps-process-open' && finding.evidence[0].kind === 'event')) return finding;
+    const isLater = cause !== undefined && timeOfEvidence(trace, cause.evidence[0])[0] <= timeOfEvidence(trace, finding.evidence[0])[0];
+    if (cause !== undefined && (isLater || !isTimeout))
+      return {
+        ...finding,
+        suggestion: translatableText('This may follow from the problem at {0}. Look at that first.', shortLocation(cause.location!)),
+      };
+    return isTimeout
+      ? {
+          ...finding,
+          suggestion: translatableText('Find out what the operation was waiting for. Handling the error does not make it finish.'),
+        }
+      : finding;
+  });
+}

@@ -1,0 +1,67 @@
+// Describes the chains of `then` that never went on.
+
+import { translatableText } from '../../model/texts/translatableText.ts';
+import { factsAt, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { findingId, relatedAt } from '../findings/finding.ts';
+import type { Found } from '../findings/rule.ts';
+import { adviceFor, describeSkipBehind, lateListenerAdvice } from './describeCause.ts';
+import { expectedSkips } from './describeSkips.ts';
+import { nameOfTask, placeOf } from './describeWaits.ts';
+import { type Chain, findChains } from './findChains.ts';
+import { describeEmission, eventOf, missedEventOf } from './missedEvents.ts';
+import { isBehind } from './skippedCallbacks.ts';
+
+const maxRelated = 5;
+
+export function describeChains(trace: Trace): readonly Found[] {
+  const skips = expectedSkips(trace).slice(0, 100);
+  const chains = Map.groupBy(findChains(trace), ({ sources }) => sources[0]).values();
+  // A skipped callback has a finding of its own.
+  return [...chains].flatMap((alike) => (skips.some((skip) => isBehind(trace, skip, alike[0].promise)) ? [] : [describe(trace, alike)]));
+}
+
+function describe(trace: Trace, { 0: { promise, sources, isFinal }, length: count }: readonly Chain[]): Found {
+  const location = sourceLocation(trace, sources[0]);
+  const own = trace.threads[promise.thread];
+  const event = factsAt(trace, promise.source).event ?? '';
+  const missed = missedEventOf(trace, promise, event);
+  const created = placeOf(trace, promise.source) === placeOf(trace, sources[0]) ? 0 : promise.source;
+  const awaited =
+    event !== ''
+      ? translatableText('the event "{0}"', event)
+      : created === 0
+        ? translatableText('a promise that never settled')
+        : translatableText('the promise created at {0}', placeOf(trace, created));
+  const later = [...new Set(sources)].slice(1, maxRelated + 1);
+  const found: Found = {
+    id: findingId('chain', location, ''),
+    severity: isFinal ? 'warning' : 'information',
+    name: nameOfTask(trace, promise.creator),
+    location,
+    count,
+    evidence: [{ kind: 'event', index: eventAt(own, own.eventCount) }],
+    message: isFinal
+      ? translatableText('This callback never ran: it was still waiting for {0}.', awaited)
+      : translatableText('This callback was still waiting for {0} when the program was stopped.', awaited),
+    ...(isFinal && { suggestion: adviceFor({ promise, event, timer: -1 }) }),
+    related: relatedAt(trace, created, translatableText('The promise was created here')).concat(
+      later.flatMap((source) => relatedAt(trace, source, translatableText('This callback comes after it'))),
+    ),
+  };
+  if (missed === undefined) return { ...found, ...describeSkipBehind(trace, promise, found) };
+  return {
+    ...found,
+    message: translatableText(
+      '{0} waits for the event "{1}", which was emitted before the listener was added.',
+      translatableText('This callback'),
+      eventOf(trace, missed) || event || '?',
+    ),
+    suggestion: lateListenerAdvice,
+    related: relatedAt(trace, missed.source, translatableText('The listener was added here')).concat(
+      describeEmission(trace, missed),
+      found.related,
+    ),
+  };
+}

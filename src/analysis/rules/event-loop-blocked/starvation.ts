@@ -1,0 +1,87 @@
+// Finds the loop that keeps a thread busy with microtasks or ticks, so that its timers and I/O never get a turn.
+
+import { outcomeCode, taskCode, timerCodes } from '../../../model/codes.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import type { SourceIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { isUserSource } from '../../../model/userCode.ts';
+import { findingId, relatedAt } from '../../findings/finding.ts';
+import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
+
+interface Rounds {
+  count: number;
+  lastNs: Nanoseconds;
+  /** Of its last round. */
+  task: TaskIndex;
+  /** In how many of them the task was the same as in the one before. */
+  repeats: number;
+}
+
+const minRounds = 50;
+const maxTimers = 3;
+
+/**
+ * Changes the finding of a stall that lasted from `fromNs` to `toNs`, if the rounds of a loop went on until its end. The stack is of no
+ * use then: it shows whatever the loop called last. O(waits + tasks).
+ */
+export function withStarvation(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds, found: Found): Found {
+  const [source, rounds] = findLoop(trace, thread, fromNs, toNs) ?? [];
+  if (source === undefined || rounds === undefined) return found;
+  const { tasks, strings } = trace;
+  const [name, location] = [strings[tasks.name[rounds.task]], sourceLocation(trace, source)];
+  const subject = tasks.source[rounds.task] === source ? translatableText('A chain of {0}', name) : capitalizedFunctionName(name);
+  return {
+    ...found,
+    id: findingId('starvation', location, name),
+    name,
+    location,
+    message: translatableText(
+      '{0} kept timers and I/O from running for {1}: at least {2} times, this line went on without a turn of the event loop.',
+      subject,
+      { ns: toNs - fromNs },
+      { count: rounds.count },
+    ),
+    suggestion: translatableText(
+      'Wait for a timer or setImmediate in each round. Settled promises and ticks do not let the event loop run.',
+    ),
+    related: starvedTimers(trace, thread, fromNs, toNs).flatMap((timer) =>
+      relatedAt(trace, timer, translatableText('This timer could not run')),
+    ),
+  };
+}
+
+/** The `await` that one call repeats, the outermost call first. Otherwise the one of a recursion, or the most frequent callback. */
+function findLoop(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): readonly [SourceIndex, Rounds] | undefined {
+  const { tasks, waits } = trace;
+  const bySource = new Map<SourceIndex, Rounds>();
+  const add = (source: SourceIndex, task: TaskIndex, atNs: Nanoseconds): void => {
+    if (source === 0 || tasks.thread[task] !== thread || atNs < fromNs || atNs > toNs) return;
+    const rounds = bySource.get(source);
+    if (rounds === undefined) bySource.set(source, { count: 1, lastNs: atNs, task, repeats: 0 });
+    else Object.assign(rounds, { count: rounds.count + 1, lastNs: atNs, task, repeats: rounds.repeats + Number(rounds.task === task) });
+  };
+  for (let wait = 0; wait < waits.count; wait++)
+    if (!isJob(trace, waits.task[wait])) add(waits.source[wait], waits.task[wait], waits.startNs.at(wait));
+  for (let task = 0; task < tasks.count; task++) if (isJob(trace, task)) add(tasks.source[task], task, tasks.createdNs.at(task));
+  const loops = [...bySource].filter(
+    ([source, { count, lastNs }]) => count >= minRounds && lastNs > (fromNs + toNs) / 2 && isUserSource(trace, source),
+  );
+  const ageOf = ({ repeats, count, task }: Rounds): number => (repeats > count / 2 ? task : tasks.count);
+  return loops.sort(([, a], [, b]) => ageOf(a) - ageOf(b) || b.count - a.count)[0];
+}
+
+function isJob({ tasks: { kind } }: Trace, task: TaskIndex): boolean {
+  return kind[task] === taskCode.promise || kind[task] === taskCode.tick || kind[task] === taskCode.microtask;
+}
+
+function starvedTimers({ tasks }: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): readonly SourceIndex[] {
+  const sources = new Set<SourceIndex>();
+  for (let task = 0; task < tasks.count && sources.size < maxTimers; task++) {
+    const isPending = tasks.outcome[task] === outcomeCode.pending && tasks.createdNs.at(task) < (fromNs + toNs) / 2;
+    if (timerCodes.has(tasks.kind[task]) && tasks.thread[task] === thread && isPending && tasks.source[task] !== 0)
+      sources.add(tasks.source[task]);
+  }
+  return [...sources];
+}

@@ -1,0 +1,107 @@
+// The rule `late-listener`: a loop or a listener that began after its events had been emitted.
+
+import { reasonCode } from '../../../model/codes.ts';
+import { unsettledExitCode } from '../../../model/contract/launch.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { WaitIndex } from '../../../model/trace/indexes.ts';
+import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { findingId, relatedAt } from '../../findings/finding.ts';
+import { isProvokedByTest } from '../../findings/provoked.ts';
+import type { Found, Rule } from '../../findings/rule.ts';
+import { lateListenerAdvice } from '../../hangs/describeCause.ts';
+import { mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
+import { findChains } from '../../hangs/findChains.ts';
+import { findUnsettled } from '../../hangs/findUnsettled.ts';
+import { type LateListener, missedEventOf, waitDuring } from '../../hangs/missedEvents.ts';
+import { observationsOf } from '../../observations.ts';
+import { reachesEnd } from '../../traceEnd.ts';
+
+/** Streams emit these whether or not anybody cares, and a listener wants only the next one. */
+const signal = /^(?:drain|readable|pause|resume|prefinish|pipe|unpipe|timeout|error)$/;
+/** Each of these has a content that comes only once. */
+const content = /^(?:line|data|message)$/;
+/** Between the creation of an emitter by a library and the call of the handler that gets it. */
+const maxHandOverNs = 20e6;
+
+export const lateListener: Rule = {
+  name: 'late-listener',
+  question: 'Which events came before their listener?',
+  help: [
+    'An event emitter does not keep its events. If a function creates or receives one, awaits something else, and only then adds a listener or starts a `for await` loop, the events in between are lost. The finding is at that `await`, and says how many they were. If the source has closed meanwhile, the loop never ends. The rule also reports a listener of an event that comes only once, such as `exit` or `end`, if that had passed.',
+    'Add the listener or start the loop right after the emitter is created, or create the emitter after the `await`.',
+    'The rule sees every `EventEmitter`, but no `EventTarget`. It counts only listeners that your code adds itself, and it needs level `full` and no debugger. Of each class, the first 200 emitters are watched, and then 20 per second. Lost events other than `line`, `data` and `message` may be unwanted, and are information. An `await` that hangs because of a missed event is reported by [never-settled](never-settled.md).',
+  ].join('\n\n'),
+  severity: 'error',
+  needs: 'level full',
+  suggestion: lateListenerAdvice,
+  find(trace) {
+    const late = observationsOf(trace, 'lateListener').filter(
+      ({ isDirect, event, source, timeNs }) => isDirect && source !== 0 && !signal.test(event) && !isProvokedByTest(trace, timeNs),
+    );
+    if (late.length === 0) return [];
+    const waits = [
+      ...findUnsettled(trace).filter(({ event }) => event !== ''),
+      ...findChains(trace).map((chain) => ({ ...chain, event: '' })),
+    ];
+    const awaited = new Set(waits.map(({ promise, event }) => promise && missedEventOf(trace, promise, event)));
+    // A loop adds several listeners.
+    const groups = Map.groupBy(late, ({ task, source }) => `${task} ${placeOf(trace, source)}`).values();
+    return mergeAlike([...groups].flatMap((group) => (group.some((each) => awaited.has(each)) ? [] : describe(trace, group))));
+  },
+};
+
+function describe(trace: Trace, group: readonly LateListener[]): readonly Found[] {
+  const { tasks, waits, threads } = trace;
+  const lost = group.filter(({ missed }) => missed > 0);
+  const listener = lost.find(({ isFinal }) => !isFinal) ?? lost.at(0) ?? group[0];
+  const { task, source, timeNs, createdNs, event, isFinal } = listener;
+  const next: WaitIndex = waitsOf(trace, task).find((wait) => waits.startNs.at(wait) >= timeNs || !(waits.endNs.at(wait) <= timeNs)) ?? -1;
+  const isHere = next >= 0 && placeOf(trace, waits.source[next]) === placeOf(trace, source);
+  const isLoop = isHere && waits.reason[next] === reasonCode['for await'];
+  const during = waitDuring(trace, listener);
+  const isOwn = during >= 0 && createdNs >= tasks.createdNs.at(task) - maxHandOverNs;
+  // Code that awaits the next event does not want the earlier ones.
+  const wantsNext = next >= 0 && !isLoop && (isHere || factsAt(trace, waits.source[next]).event === event);
+  const hangs =
+    isLoop &&
+    reachesEnd(trace.header) &&
+    Number.isNaN(waits.endNs.at(next)) &&
+    group.some((each) => each.isFinal || each.event === 'close');
+  const isLost = lost.length > 0 && (isFinal || (isOwn && !wantsNext) || (isLoop && content.test(event)));
+  if (!isLost && !hangs) return [];
+  const isHarmful = hangs || isFinal || content.test(event);
+  const location = sourceLocation(trace, waits.source[during] ?? source);
+  const name = nameOfTask(trace, task);
+  const what = isLoop
+    ? translatableText('the loop at {0}', placeOf(trace, source))
+    : translatableText('the listener at {0}', placeOf(trace, source));
+  return [
+    {
+      id: findingId('lateListener', location, name),
+      severity: hangs && threads[tasks.thread[task]].exitCode === unsettledExitCode ? 'error' : isHarmful ? 'warning' : 'information',
+      name,
+      location,
+      count: 1,
+      evidence: [during < 0 ? { kind: 'task', index: task } : { kind: 'wait', index: during }],
+      explains: hangs ? [{ kind: 'wait', index: next }] : [],
+      message: messageOf(listener, what, during >= 0, hangs),
+      suggestion:
+        during < 0
+          ? lateListenerAdvice
+          : translatableText('Start to listen before this await, or create the source of the events after it.'),
+      related: relatedAt(trace, during < 0 ? 0 : source, translatableText('The listener was added here')),
+    },
+  ];
+}
+
+function messageOf({ missed, event }: LateListener, what: TranslatableText, isDuringAwait: boolean, hangs: boolean): TranslatableText {
+  const events =
+    missed <= 1 ? translatableText('the event "{0}"', event || '?') : translatableText('{0} "{1}" events', { count: missed }, event || '?');
+  if (hangs && isDuringAwait)
+    return translatableText('Because of this await, {0} began too late: it missed {1}, and never ends.', what, events);
+  return isDuringAwait
+    ? translatableText('Because of this await, {0} began too late, and missed {1}.', what, events)
+    : translatableText('Nothing listened before {0}, so it missed {1}.', what, events);
+}

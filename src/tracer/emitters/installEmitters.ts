@@ -1,0 +1,70 @@
+// Watches the event emitters and streams of any library. They all call `EventEmitter.init`, and a stream is known by its methods.
+
+import type { LaunchContract } from '../../model/contract/launch.ts';
+import type { Loading } from '../loading/installLoading.ts';
+import type { Obstacles } from '../obstacles/obstacles.ts';
+import { guarded, patchMethod } from '../patching/patchMethod.ts';
+import type { Recorder } from '../recorder.ts';
+import type { UserStacks } from '../stacks/userStacks.ts';
+import { GrowingBuffers } from './growingBuffers.ts';
+import { MissedEvents } from './missedEvents.ts';
+import { createPatcher, type EmitterTools, ownerOf } from './tools.ts';
+import { WatchedStreams } from './watchedStreams.ts';
+import { watchWebStreams } from './webStreams.ts';
+
+type OnInstance = (emitter: object) => void;
+
+const maxHeldStreams = 16;
+// Captured at startup, because the program may replace them.
+const { apply, getPrototypeOf } = Reflect;
+const { get, set } = WeakMap.prototype;
+const workerClasses = new WeakMap<object, true>();
+
+export function installEmitters(contract: LaunchContract, recorder: Recorder, stacks: UserStacks, all: Obstacles, loading: Loading): void {
+  const EventEmitter = process.getBuiltinModule('node:events');
+  const patch = createPatcher(loading.registerPatch);
+  const tools: EmitterTools = { recorder, stacks, patch, obstacles: all.createGroup(maxHeldStreams) };
+  const buffers = new GrowingBuffers(recorder, stacks);
+  const streams = new WatchedStreams(tools, buffers);
+  // Under a debugger, a step into `emit` must lead to the listener.
+  const events = contract.level === 'watch' || contract.isDebugged ? undefined : new MissedEvents(tools, contract.recordsNames === true);
+  events?.install(EventEmitter.prototype);
+  const byClass = new WeakMap<object, OnInstance>();
+  const addClass = (prototype: object): OnInstance => {
+    watchWorkerHeaps(prototype, recorder, loading);
+    const onStream = streams.addClass(prototype);
+    const onEmitter = events?.addClass();
+    const onInstance: OnInstance = (emitter) => {
+      if (recorder.journal !== undefined || recorder.isSuppressed) return;
+      onEmitter?.(emitter);
+      onStream?.(emitter);
+    };
+    apply(set, byClass, [prototype, onInstance]);
+    return onInstance;
+  };
+  patch(EventEmitter, 'init', (init) => ({
+    method(this: object, ...args) {
+      try {
+        const prototype = getPrototypeOf(this)!;
+        (apply(get, byClass, [prototype]) ?? addClass(prototype))(this);
+      } catch {
+        // Node.js reports a receiver that is no object.
+      }
+      return apply(init, this, args);
+    },
+  }));
+  guarded(() => watchWebStreams(tools, buffers, loading));
+}
+
+/** The error that Node.js emits for this may be handled, and then leaves no other record. */
+function watchWorkerHeaps(prototype: object, recorder: Recorder, { registerPatch }: Loading): void {
+  const owner = ownerOf(prototype, 'getHeapSnapshot');
+  const onExit = owner && Object.getOwnPropertySymbols(owner).find(({ description }) => description === 'kOnExit');
+  if (owner === undefined || onExit === undefined || apply(get, workerClasses, [owner])) return;
+  apply(set, workerClasses, [owner, true]);
+  patchMethod(owner, onExit, registerPatch, (worker, args, proceed) => {
+    if (args[1] === 'ERR_WORKER_OUT_OF_MEMORY')
+      guarded(() => recorder.observe('workerOutOfMemory', 0, { threadId: (worker as { threadId: number }).threadId }));
+    return proceed();
+  });
+}

@@ -1,0 +1,13 @@
+// Streams that stop although no `await` shows it. The last ones are read later, or only in part.
+import { PassThrough, Readable } from 'node:stream';
+
+const numbers = () => Readable.from(new Array(100).keys());
+const pass = () => new PassThrough({ objectMode: true });
+
+const last = pass();
+numbers().pipe(pass()).pipe(last); // finds: never-settled: Nothing reads the output of this transform stream, …
+ReadableStream.from([1, 2]).pipeThrough(new TransformStream()); // finds: never-settled: Nothing reads the output of this transform stream, …
+
+const late = numbers().pipe(pass());
+setTimeout(() => late.resume(), 50);
+for await (const _ of numbers().pipe(pass())) break;

@@ -1,0 +1,6 @@
+// A write function has no call of its callback, and a source has no reader.
+import { Readable, Writable } from 'node:stream';
+
+const log = new Writable({ objectMode: true, write: () => {} });
+Readable.from([1, 2]).pipe(log); // finds: never-settled: The write or transform function of this stream did not call its callback for a chunk, …
+Readable.from([1]).on('end', () => {}); // finds: never-settled: This line waits for the end of a stream that nothing reads, …
