@@ -1,5 +1,6 @@
 // Exports a trace as newline-delimited JSON. docs/format.md describes the fields.
 
+import { retriesOf } from '../analysis/calls/retries.ts';
 import { threadHas } from '../analysis/coverage.ts';
 import { deprecatedNameOf, deprecatedNames, levelInJson, withDeprecatedFields } from '../model/deprecatedNames.ts';
 import { observationTypes } from '../model/facts/observations.ts';
@@ -167,11 +168,14 @@ function* spanLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   }
 }
 
-function activityFields({ spans }: Trace, span: number, text: NdjsonText): string {
+function activityFields(trace: Trace, span: number, text: NdjsonText): string {
+  const { spans } = trace;
   if (spans.lane[span] < 0) return '';
+  const retry = retriesOf(trace).byCall.get(span);
   return (
     `,"lane":"l${spans.lane[span]}","outcome":"${activityOutcomes[spans.outcome[span]]}"` +
     `,"detail":${text.string(spans.detail[span])},"source":${text.source(spans.source[span])}${statusField(spans.status[span])}` +
+    (retry === undefined ? '' : `,"retryOf":"s${retry.failed}","attempt":${retry.attempt}`) +
     (spans.traceId[span] === 0 ? '' : `,"traceId":${text.string(spans.traceId[span])}`)
   );
 }

@@ -1,5 +1,6 @@
 // Arranges the activities of each lane in rows, so that those that overlap in time don't hide each other.
 
+import { retriesOf } from '../analysis/calls/retries.ts';
 import { omittedRequests } from '../analysis/requests/omittedRequests.ts';
 import type { LaneIndex, SpanIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -71,5 +72,9 @@ export function activityFacts(
   const areSamples = spanKinds[trace.spans.kind[spans[0]]] === 'request' && omittedRequests(trace).count > 0;
   if (areSamples) return failed === 0 ? t('{0} recorded', formatCount(spans.length)) : t('{0} failed', formatCount(failed));
   if (spans.length === 1) return t(activityOutcomes[trace.spans.outcome[spans[0]]]);
-  return failed === 0 ? `×${formatCount(spans.length)}` : t('{0} of {1} failed', formatCount(failed), formatCount(spans.length));
+  if (failed === 0) return `×${formatCount(spans.length)}`;
+  const { byCall } = retriesOf(trace);
+  const retries = byCall.size === 0 ? 0 : spans.filter((span) => byCall.has(span)).length;
+  const text = t('{0} of {1} failed', formatCount(failed), formatCount(spans.length));
+  return retries === 0 ? text : t('{0}, {1} retried', text, formatCount(retries));
 }

@@ -5,7 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define MAX_FRAMES 48
+/** Parsers and linters have deep stacks. */
+#define MAX_FRAMES 200
 #define MAX_USER_FRAMES 3
 #define MAX_SCRIPT_LENGTH 1024
 #define MAX_NAME_LENGTH 128
@@ -30,10 +31,22 @@ static bool is_module_loader(const char *script) {
   return starts_with(script, "node:internal/modules/") || strstr(script, "/node_modules/jest-runtime/") != NULL;
 }
 
+/** Sets `package` if the script belongs to one. */
+static void copy_package(const char *script, char *package) {
+  const char *start = NULL;
+  for (const char *at = script; (at = strstr(at, "/node_modules/")) != NULL; at++) start = at + strlen("/node_modules/");
+  if (start == NULL) return;
+  size_t length = strcspn(start, "/");
+  if (start[0] == '@' && start[length] == '/') length += 1 + strcspn(start + length + 1, "/");
+  snprintf(package, MAX_NAME_LENGTH, "%.*s", (int)length, start);
+}
+
 size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, char *text, size_t size) {
   void *stack = v8.in_context(isolate) ? v8.current_stack(isolate, MAX_FRAMES, STACK_OPTIONS) : NULL;
   int count = stack == NULL ? 0 : v8.frame_count(stack);
   char script[MAX_SCRIPT_LENGTH], path[MAX_SCRIPT_LENGTH], name[MAX_NAME_LENGTH] = "", callee[MAX_NAME_LENGTH];
+  // The outermost one above the innermost frame of user code, so that its dependencies count for it.
+  char package[MAX_NAME_LENGTH] = "";
   size_t length = 0;
   for (int index = 0, found = 0; index < count && found < MAX_USER_FRAMES; index++) {
     void *frame = v8.frame(stack, isolate, (unsigned)index);
@@ -43,6 +56,7 @@ size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, ch
     if (starts_with(path, tracer_folder)) continue;
     strcpy(callee, name);
     copy_text(env, v8.function_name(frame), name, sizeof name);
+    if (found == 0) copy_package(path, package);
     if (!is_user_script(path)) continue;
     Location at = v8.location(frame);
     int is_compiled = v8.source_map(frame) != NULL;
@@ -51,5 +65,6 @@ size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, ch
     length += (size_t)added;
     found++;
   }
-  return length;
+  int added = snprintf(text + length, size - length, "\t%s", package);
+  return added < 0 || (size_t)added >= size - length ? length : length + (size_t)added;
 }

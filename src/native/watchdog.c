@@ -29,6 +29,8 @@ static struct {
   uv_loop_t *loop;
   char file[MAX_PATH_LENGTH], tracer_folder[MAX_PATH_LENGTH];
   uint64_t origin_ns, progress_ns, sampled_ns;
+  /** The value of `progress_ns` when the pending interrupt was requested. */
+  uint64_t requested_ns;
   bool is_woken, is_requested, has_file;
 } state;
 
@@ -98,8 +100,8 @@ static void add_sample(void) {
 static void on_interrupt(void *isolate, void *data) {
   (void)data;
   uv_mutex_lock(&lock);
-  // The request is outdated if the event loop has continued since.
-  if (state.isolate == isolate && uv_hrtime() - state.progress_ns >= TICK_NS) add_sample();
+  // The request is outdated if the event loop has continued since. Its sample would replace those of the stall before they are taken.
+  if (state.isolate == isolate && state.requested_ns == state.progress_ns && uv_hrtime() - state.progress_ns >= TICK_NS) add_sample();
   state.is_requested = false;
   uv_mutex_unlock(&lock);
 }
@@ -108,6 +110,7 @@ static void request_sample(bool is_main_script) {
   uint64_t now_ns = uv_hrtime(), blocked_ns = now_ns - state.progress_ns;
   if (state.is_requested || now_ns - state.sampled_ns < blocked_ns / BACKOFF || (is_main_script && blocked_ns < LONG_NS)) return;
   state.is_requested = true;
+  state.requested_ns = state.progress_ns;
   v8.request_interrupt(state.isolate, on_interrupt, NULL);
 }
 

@@ -8,6 +8,7 @@ import { threadId } from 'node:worker_threads';
 import type { LaunchContract, ThreadHeader } from '../model/contract/launch.ts';
 import { maskText } from '../model/texts/secrets.ts';
 import { installAttached } from './attach/installAttached.ts';
+import { installCalls } from './calls/installCalls.ts';
 import { Clock, nativeElapsedMs } from './clock.ts';
 import { createDebugging, isInspectorOpenAtStart } from './debugging/createDebugging.ts';
 import { installGcSpans } from './eventLoop/gcSpans.ts';
@@ -91,6 +92,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     afterActivity: () => {
       stacks?.handles.recordChanges();
       obstacles.recordChanges();
+      guarded(() => checkCalls?.());
       recordIdentity?.();
       repeatAnnotations?.();
       const awaitsResponse = requests?.checkOpen() === true;
@@ -133,7 +135,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const { handover } = launch;
   if (handover !== undefined) attempt('functions', () => loading?.acceptHandover(handover));
   const registerPatch = loading?.registerPatch ?? (() => {});
-  attempt('the exit', () => installExit(recorder, registerPatch));
+  attempt('the exit', () => installExit(recorder, registerPatch, () => currentSite('process.exit')));
   if (contract.limits.saveOn !== undefined) attempt('user changes', () => installUserChange(contract.folder, note, registerPatch));
   attempt('cancelled timers', () => installTimerCancels(recorder, timeout, registerPatch));
   if (contract.recordsOutput) attempt('output', () => installOutputMarks(recorder, registerPatch));
@@ -167,7 +169,11 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     streams?.onRequest(handle, request);
     stacks?.onRequest();
   };
-  const requests: Requests | undefined = attempt('requests', () => new Requests(recorder, obstacles, onRequest));
+  const requests: Requests | undefined = attempt(
+    'requests',
+    () => new Requests(recorder, obstacles, onRequest, (response) => stacks?.siteOfWrite(response) ?? 0),
+  );
+  const checkCalls = attempt('outgoing calls', () => installCalls(recorder));
   const links = new Links(recorder, contract.linkSecret);
   const streams = attempt('messages', () =>
     installMessages({
@@ -195,6 +201,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   recorder.beforeEnd = () => {
     requests?.end();
     guarded(() => services?.recordSlow());
+    guarded(() => checkCalls?.());
     guarded(() => recordIdentity?.());
     // At level `watch`, only this sample shows the work of the last callbacks. Outside of Linux, nothing else shows their CPU time.
     if (recorder.journal !== undefined || process.platform !== 'linux') guarded(() => counters?.sample());

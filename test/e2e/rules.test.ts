@@ -20,6 +20,7 @@ const soakOnly = byEffort(
     'chatty-messages/realWork.ts',
     'closed-by-peer/endOfBody.ts',
     'context-lost/onPurpose.ts',
+    'continues-after-timeout/request.ts',
     'context-lost/otherFile.mjs',
     'deadlock/contended.ts',
     'deadlock/namedJob.ts',

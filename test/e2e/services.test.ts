@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { callsOf } from '../../src/analysis/services/commandCalls.ts';
 import { commandsOf, hasFailed, nameOf } from '../../src/analysis/services/commandFacts.ts';
 import { describeServiceWait, serviceWaitOf } from '../../src/analysis/services/serviceWaits.ts';
+import { createCheckReport } from '../../src/cli/check/checkReport.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { type CaseOptions, checkBroker, checkClients, checkFindings, recordCases } from '../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../support/serviceServers.ts';
@@ -27,6 +28,13 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
   it('finds a query for each row, and a queue in a pool', () => checkFindings('loads', ['queryPerRow', 'queuedInPool'], options));
 
   it('links jobs and publications across processes', () => checkBroker(options));
+
+  it('names the command and the line that a run has waited for', async () => {
+    const { trace } = await recordCases('loads', ['slowStatement'], options);
+    expect(createCheckReport(trace, null).criticalPath).toContainEqual(
+      expect.objectContaining({ name: 'archive', detail: 'for Postgres SELECT pg_am' }),
+    );
+  });
 
   it('splits a slow wait at level watch, and records failures there without names', async () => {
     const { trace } = await recordCases('loads', ['slowQuery'], { ...options, level: 'watch', recordsNames: false });

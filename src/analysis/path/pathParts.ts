@@ -7,9 +7,8 @@ import type { StepList } from './stepList.ts';
 
 /** One or more steps in which the same code did the same. */
 export interface PathPart extends Pick<PathStep, 'what' | 'name' | 'location'> {
-  /** The command of a service that it has waited for. */
-  readonly command?: string | undefined;
   readonly ns: Nanoseconds;
+  readonly detail?: string;
 }
 
 interface Timed {
@@ -44,22 +43,25 @@ export function totalTime(parts: readonly Timed[]): Nanoseconds {
 const minPart = 1 / 1000;
 
 /** In order of time. Combines the short steps between two long ones by their code, and drops what is still short. */
-export function condensePath(path: StepList, commandOf?: (step: PathStep) => string | undefined): readonly PathPart[] {
+export function condensePath(path: StepList, detailOf: (step: PathStep) => string = () => ''): readonly PathPart[] {
   const minNs = path.durationNs * minPart;
   const isLong = ({ ns }: PathPart): boolean => ns >= minNs;
   const parts: PathPart[] = [];
   let short = new PartSums<PathPart>();
   for (const step of path) {
     const { what, name, location, startNs, endNs } = step;
-    const command = commandOf?.(step);
-    const part = { what, name, location, ns: endNs - startNs, ...(command !== undefined && { command }) };
+    const part = { what, name, location, ns: endNs - startNs };
     if (part.ns < minNs) short.add(keyOf(part), part);
     else {
-      parts.push(...short.list().filter(isLong), part);
+      parts.push(...short.list().filter(isLong), withDetail(part, detailOf(step)));
       short = new PartSums();
     }
   }
   return parts.concat(short.list().filter(isLong));
+}
+
+function withDetail(part: PathPart, detail: string): PathPart {
+  return detail === '' ? part : { ...part, detail };
 }
 
 /** Summed up over the whole path, the longest first. */

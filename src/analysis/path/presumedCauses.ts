@@ -11,6 +11,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { threadHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { laterCall } from './answeredCalls.ts';
 import { arrivalsIn } from './arrivals.ts';
 import { blockOf, endOfBlock, type Point, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
 import { lastPossibleCause } from './lastWork.ts';
@@ -48,7 +49,7 @@ function causesOfHandle(trace: Trace, block: SliceIndex): readonly (PresumedCaus
   const startNs = slices.startNs.at(block);
   const answered = waitEndedBy(trace, block);
   const asked = answered < 0 ? null : pointOfTask(trace, waits.task[answered], waits.startNs.at(answered));
-  if (arrivalsIn(trace, block).some((arrival) => eventKinds[events.kind[arrival]] === 'receive')) return [asked];
+  if (arrivalsIn(trace, block).some((arrival) => eventKinds[events.kind[arrival]] === 'receive')) return [laterCall(trace, block, asked)];
   const handle = resourceOf(trace, slices.task[block]);
   const child = closesWithChild.includes(handle) ? endOfLastChild(trace, thread, startNs) : null;
   if (asked !== null) return [asked, child];

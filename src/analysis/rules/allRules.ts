@@ -7,6 +7,7 @@ import { chattyMessages } from './chatty-messages/rule.ts';
 import { closeWaits } from './close-waits/rule.ts';
 import { closedByPeer } from './closed-by-peer/rule.ts';
 import { contextLost } from './context-lost/rule.ts';
+import { continuesAfterTimeout } from './continues-after-timeout/rule.ts';
 import { deadlock } from './deadlock/rule.ts';
 import { eventLoopBlocked } from './event-loop-blocked/rule.ts';
 import { exitedEarly } from './exited-early/rule.ts';
@@ -54,6 +55,7 @@ export const rules: readonly Rule[] = [
   notAwaited,
   readAwaitWrite,
   contextLost,
+  continuesAfterTimeout,
   messageRace,
   answeredTwice,
   closedByPeer,

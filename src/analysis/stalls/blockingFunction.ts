@@ -2,11 +2,12 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { createFrameFinder, type StallFrame } from './stallFrames.ts';
+import { createFrameFinder, packageOfStall } from './stallFrames.ts';
 
 const minShare = 0.8;
 const frameFinderOf = oncePerTrace(createFrameFinder);
@@ -18,13 +19,22 @@ const stallsByThread = oncePerTrace(({ spans }) => {
   return Map.groupBy(stalls, (span) => spans.thread[span]);
 });
 
-/** The innermost named function of a stall that is about the same as this time range. O(spans + observations), then O(log stalls). */
-export function blockingFunction(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): StallFrame | undefined {
+interface Blocker {
+  readonly name: string;
+  readonly location: SourceLocation | null;
+  readonly isPackage?: boolean;
+}
+
+/** The package, or else the innermost named function, of a stall that is about the same as this time range. O(spans + observations), then O(log stalls). */
+export function blockingFunction(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Blocker | undefined {
   const { startNs, endNs } = trace.spans;
   const stalls = stallsByThread(trace).get(thread) ?? [];
   const stall = stalls[countBefore(stalls.length, (at) => endNs.at(stalls[at]) < (fromNs + toNs) / 2)];
   if (stall === undefined) return undefined;
   const [start, end] = [startNs.at(stall), endNs.at(stall)];
   if (Math.min(toNs, end) - Math.max(fromNs, start) < Math.max(toNs - fromNs, end - start) * minShare) return undefined;
-  return frameFinderOf(trace)(stall).find(({ name }) => name !== '');
+  const [frames, library] = [frameFinderOf(trace)(stall), packageOfStall(trace, stall)];
+  return library === undefined
+    ? frames.find(({ name }) => name !== '')
+    : { name: library.name, location: frames[0]?.location ?? null, isPackage: true };
 }

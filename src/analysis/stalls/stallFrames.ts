@@ -1,9 +1,11 @@
 // Finds the stack that the tracer sampled during a stall.
 
+import type { Observation } from '../../model/facts/observations.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 
 export interface StallFrame {
   readonly location: SourceLocation;
@@ -14,17 +16,32 @@ export interface StallFrame {
 
 /** The result returns the frames in user code, innermost first. O(observations), then O(1). */
 export function createFrameFinder(trace: Trace): (stall: SpanIndex) => readonly StallFrame[] {
-  const { sources, spans, strings, tasks } = trace;
-  const byStall = Map.groupBy(
-    observationsOf(trace, 'stallFrame'),
-    ({ task, stallNs }) => `${tasks.thread[task]} ${Math.floor(stallNs / 1e6)}`,
-  );
+  const { sources, strings } = trace;
+  const rowsOf = groupByStall(trace, observationsOf(trace, 'stallFrame'));
+  return (stall) =>
+    rowsOf(stall)
+      .slice(0, 3)
+      .flatMap(({ source, callee }) => {
+        const location = sourceLocation(trace, source);
+        return location === null ? [] : [{ location, name: strings[sources.name[source]], callee }];
+      });
+}
+
+const packagesOf = oncePerTrace((trace) => groupByStall(trace, observationsOf(trace, 'stallPackage')));
+
+/** The package that ran for most of a stall, with its dependencies. O(observations), then O(1). */
+export function packageOfStall(trace: Trace, stall: SpanIndex): Pick<Observation<'stallPackage'>, 'name' | 'ns'> | undefined {
+  return packagesOf(trace)(stall).at(0);
+}
+
+function groupByStall<Row extends Observation<'stallFrame' | 'stallPackage'>>(
+  { spans, tasks }: Trace,
+  rows: readonly Row[],
+): (stall: SpanIndex) => readonly Row[] {
+  const byStall = Map.groupBy(rows, ({ task, stallNs }) => `${tasks.thread[task]} ${Math.floor(stallNs / 1e6)}`);
   return (stall) => {
-    const framesAt = (offsetMs: number) => byStall.get(`${spans.thread[stall]} ${Math.floor(spans.startNs.at(stall) / 1e6 + offsetMs)}`);
+    const rowsAt = (offsetMs: number) => byStall.get(`${spans.thread[stall]} ${Math.floor(spans.startNs.at(stall) / 1e6 + offsetMs)}`);
     // Recorded times are rounded.
-    return (framesAt(-0.5) ?? framesAt(0.5) ?? []).slice(0, 3).flatMap(({ source, callee }) => {
-      const location = sourceLocation(trace, source);
-      return location === null ? [] : [{ location, name: strings[sources.name[source]], callee }];
-    });
+    return rowsAt(-0.5) ?? rowsAt(0.5) ?? [];
   };
 }

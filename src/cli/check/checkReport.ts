@@ -11,7 +11,6 @@ import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
 import { type FailedRequests, findFailedRequests } from '../../analysis/requests/failedRequests.ts';
-import { commandOfStep } from '../../analysis/services/serviceWaits.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -22,6 +21,7 @@ import { missingFromAnalysis } from '../../report/missing.ts';
 import { describeOutcome } from '../../report/outcome.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
+import { detailOfStep } from './detailOfStep.ts';
 
 /** Fields may be added, but not removed or changed, without a new version. */
 export interface CheckReport {
@@ -78,13 +78,13 @@ export interface ReportedStep {
   readonly name: string;
   readonly place: SourceLocation | null;
   readonly ns: Nanoseconds;
-  /** The command of a service that it has waited for. */
-  readonly command?: string;
+  /** What its name does not say: the command of a service, the reason of a back-off, or the package that ran. */
+  readonly detail?: string;
 }
 
-/** `ship, for Postgres UPDATE stock` */
-export function stepName({ name, command }: ReportedStep): string {
-  return command === undefined ? name : `${name}, for ${command}`;
+/** `ship (for Postgres UPDATE stock)` */
+export function stepName({ name, detail }: ReportedStep): string {
+  return detail === undefined ? name : `${name} (${detail})`;
 }
 
 const maxEvidence = 100;
@@ -109,7 +109,7 @@ export function failedRequestsText({ route, status, count }: FailedRequests): st
 
 /** `damage`: why a part of the trace could not be read; null if all of it was. `checkedFromNs`: if earlier excerpts were checked too. */
 export function createCheckReport(trace: Trace, damage: string | null, checkedFromNs?: number): CheckReport {
-  const path = endsArbitrarily(trace) ? [] : condensePath(criticalPath(trace), (step) => commandOfStep(trace, step));
+  const path = endsArbitrarily(trace) ? [] : condensePath(criticalPath(trace), (step) => detailOfStep(trace, step));
   const outcome = describeOutcome(trace.header, path);
   const findings = [...reportFindings(trace).values()];
   const invariants = checkInvariants(trace).map(({ name, result, cuts, message }) => ({
@@ -125,12 +125,12 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
     findings,
     failedRequests: findFailedRequests(trace),
     ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),
-    criticalPath: path.map(({ what, name, location, ns, command }) => ({
+    criticalPath: path.map(({ what, name, location, ns, detail }) => ({
       what,
       name,
       place: location,
       ns: Math.round(ns),
-      ...(command && { command }),
+      ...(detail && { detail }),
     })),
     whatIf: predictLongestWaits(trace, path),
     ...(invariants.length > 0 && { invariants }),

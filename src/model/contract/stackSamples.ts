@@ -1,6 +1,6 @@
 // The stacks that the addon samples while the event loop is blocked, and the line that they blame.
 //
-// A sample is a line of fields with tabs between them: the time range that it stands for, then the fields of each frame in user code.
+// A sample is a line of fields with tabs between them: the time range that it stands for, the fields of each frame in user code, and a package.
 
 export interface SampledFrame {
   /** Path or URL. */
@@ -20,6 +20,8 @@ export interface StackSample {
   readonly toNs: number;
   /** Innermost first. Empty outside of user code, and while a module is loaded. */
   readonly frames: readonly SampledFrame[];
+  /** The one that user code or the event loop has called; empty if none is running. */
+  readonly packageName: string;
 }
 
 /** A stall of a main thread that lasted until the process was killed. */
@@ -52,7 +54,7 @@ function parseSample(line: string): StackSample {
     const position = { script: fields[at]!, line: integer(at + 1), column: integer(at + 2) };
     frames.push({ ...position, name: fields[at + 3]!, callee: fields[at + 4]!, isCompiled: fields[at + 5] === '1' });
   }
-  return { fromNs: integer(0), toNs: integer(1), frames };
+  return { fromNs: integer(0), toNs: integer(1), frames, packageName: fields[2 + frames.length * fieldsPerFrame] ?? '' };
 }
 
 /** The stack of the line with the most time in the range. Empty unless user code was on the stack for a third of the range. */
@@ -72,4 +74,17 @@ export function busiestStack(samples: readonly StackSample[], startNs: number, e
     if (ns > busiest.ns) busiest = { frames, ns };
   });
   return userNs >= (endNs - startNs) / 3 ? busiest.frames : [];
+}
+
+/** Null unless one package ran for half of the range. */
+export function busiestPackage(samples: readonly StackSample[], startNs: number, endNs: number): { name: string; ns: number } | null {
+  const byName = new Map<string, number>();
+  let busiest = { name: '', ns: 0 };
+  samples.forEach(({ fromNs, toNs, packageName: name }) => {
+    if (name === '' || toNs <= startNs || toNs > endNs) return;
+    const ns = (byName.get(name) ?? 0) + toNs - Math.max(fromNs, startNs);
+    byName.set(name, ns);
+    if (ns > busiest.ns) busiest = { name, ns };
+  });
+  return busiest.ns > 0 && busiest.ns >= (endNs - startNs) / 2 ? busiest : null;
 }

@@ -3,7 +3,7 @@
 
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
 import { exitKinds } from '../kinds/exitKinds.ts';
-import { handleKinds } from '../kinds/handleKinds.ts';
+import { cutStreams, handleKinds } from '../kinds/handleKinds.ts';
 import { linkKinds, linkRoles } from '../kinds/linkKinds.ts';
 import { commandRoles, commandSteps, services } from '../kinds/serviceKinds.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
@@ -97,7 +97,7 @@ const rows = {
   /** Requests that were answered since the last of these observations, but have no activity. */
   omittedRequests: { count: 'number', failed: 'number' },
   /** An HTTP server is being closed, and has to wait for the request that it received at `requestNs`. The site is that of its last handler. */
-  serverClosing: { requestNs: 'time' },
+  serverClosing: { requestNs: 'time', writeSource: 'site' },
   // Replay turns the next four into names of messages and facts of nodes, so they are not among the observations of a trace.
   /** Of a message in the send or write before it. `name`: the id of a string. `end`: its end within the write; 0 if that is the write's. */
   messageName: { name: 'number', end: 'number' },
@@ -164,6 +164,16 @@ const rows = {
   flagChanged: { flag: 'number' },
   /** Node.js has terminated a worker of this thread, because its heap was full. */
   workerOutOfMemory: { threadId: 'number' },
+  /** The outgoing call from `callNs` has failed; repeated at its end. Calls have the same `target` if their method, URL and length are equal. */
+  callFailed: { callNs: 'time', target: 'number' },
+  /** An outgoing call starts whose target has had a failed call, or has an open one since `openNs`. */
+  callRepeated: { target: 'number', openNs: 'time' },
+  /** So many calls wait for a connection of an agent or pool; 0 when none is left. The outgoing call from `callNs` was among the first. */
+  callsQueued: { callNs: 'time', count: 'number' },
+  /** The package that ran for `ns` of the stall from `stallNs`, if that is at least half of it. */
+  stallPackage: { stallNs: 'time', name: 'text', ns: 'number' },
+  /** `process.exit` is called at the site, although a stream has not sent all that was written to it. */
+  writeCutOff: { stream: cutStreams as typeof cutStreams, bytes: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -16,3 +16,7 @@ export const handleKinds = [
 
 /** `connection`: a socket that a server has accepted. */
 export type HandleKind = (typeof handleKinds)[number];
+
+/** The streams whose output an exit can cut off. Only append. */
+export const cutStreams = ['ipc', 'stdout', 'stderr', 'socket'] as const;
+export type CutStream = (typeof cutStreams)[number];

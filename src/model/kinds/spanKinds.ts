@@ -30,6 +30,8 @@ const rows = {
   look: { label: 'closer look', shape: 'bracket' },
   /** Of a service, such as a query. Its lanes are grouped by their service. */
   command: { label: 'command', shape: 'box', group: 'services' },
+  /** An HTTP request of a client, until the end of its response. Its task is the one that has started it. */
+  outgoing: { label: 'outgoing call', shape: 'box', group: 'outgoing calls' },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

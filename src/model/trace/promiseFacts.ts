@@ -2,12 +2,23 @@
 
 import type { SiteUse } from '../facts/sites.ts';
 import type { Nanoseconds } from '../units.ts';
-import type { SourceIndex, TaskIndex } from './indexes.ts';
+import type { EventIndex, SourceIndex, TaskIndex } from './indexes.ts';
 
 /** Only of threads without gaps, at level `full`. */
 export interface PromiseFacts {
   readonly ignored: readonly IgnoredPromise[];
   readonly backlogs: readonly Backlog[];
+  readonly overtaken: readonly OvertakenWork[];
+}
+
+/** A promise was made to follow some work, as by `Promise.race` or by `then` in its executor, but something else has settled it first. */
+export interface OvertakenWork {
+  /** The call of an async function; −1 for other work. */
+  readonly work: TaskIndex;
+  /** The task that has created the promise. */
+  readonly creator: TaskIndex;
+  readonly subscribedNs: Nanoseconds;
+  readonly settleEvent: EventIndex;
 }
 
 /** The result of a call that nothing has awaited, returned or given a handler, or that was returned from a `try` block. */

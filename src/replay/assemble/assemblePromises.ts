@@ -7,6 +7,7 @@ import type { AggregateTable } from '../../model/trace/trace.ts';
 import { maxObservers, ofAggregate, type PromiseRows } from '../rows/promiseRows.ts';
 import type { ThreadTasks } from '../thread/threadTasks.ts';
 import type { ThreadPart } from './assembleMetadata.ts';
+import { findOvertaken } from './overtakenWork.ts';
 
 const maxAlternatives = 16;
 const minPending = 200;
@@ -19,7 +20,7 @@ const maxChain = 8;
 export function assemblePromises(parts: readonly ThreadPart[]): PromiseFacts {
   // In a gap and at level `watch`, any promise may have been awaited or settled.
   const whole = parts.filter(({ replay }) => !replay.gaps.hasAny && replay.levels.level === 'full');
-  return { ignored: whole.flatMap(ignoredPromises), backlogs: whole.flatMap(findBacklogs) };
+  return { ignored: whole.flatMap(ignoredPromises), backlogs: whole.flatMap(findBacklogs), overtaken: whole.flatMap(findOvertaken) };
 }
 
 /** A promise that another task has created is shared, as in a cache. */

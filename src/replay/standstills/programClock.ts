@@ -147,6 +147,7 @@ function convertPromises(promises: PromiseFacts, convert: Convert, endNs: Nanose
   return {
     ...promises,
     ignored: promises.ignored.map((each) => ({ ...each, returnedNs: convert(each.returnedNs), settledNs: convert(each.settledNs) })),
+    overtaken: promises.overtaken.map((each) => ({ ...each, subscribedNs: convert(each.subscribedNs) })),
     backlogs: promises.backlogs.map((each) => {
       const startNs = convert(each.startNs);
       const removedNs = endNs - each.startNs - (convert(endNs) - startNs);

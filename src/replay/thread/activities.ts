@@ -23,12 +23,12 @@ export class Activities {
   #traced = { id: -1, traceId: 0 };
 
   /** A checkpoint repeats the starts of the activities that are still open. */
-  start(timeNs: number, id: number, kind: number, name: number): void {
+  start(timeNs: number, id: number, kind: number, name: number, task = -1): void {
     const known = this.#open.get(id);
     if (known !== undefined) return this.#reopen(known);
     if (spanTraits[spanKinds[kind]]?.group === undefined) return;
     const activity = { lane: -1, outcome: activityCode.unfinished, detail: 0, status: 0, source: 0, traceId: 0 };
-    const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, -1), { activity });
+    const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, task), { activity });
     this.list.push(span);
     if (spanKinds[kind] === 'test') this.testCount++;
     this.#open.set(id, span);

@@ -566,7 +566,7 @@ export class ThreadReplay implements Records {
 
   activityStart(time: number, id: number, kind: number, name: string): void {
     this.state.nowNs = time;
-    this.activities.start(time, id, kind, this.state.texts.intern(name));
+    this.activities.start(time, id, kind, this.state.texts.intern(name), kind === spanCode.outgoing ? this.state.stack.task : -1);
   }
 
   lateActivityStart(time: number, id: number, kind: number, name: string, startedAgo: number): void {

@@ -23,7 +23,7 @@ interface OutgoingMessage {
   readonly path?: string;
   readonly statusCode?: number;
   readonly req?: IncomingRequest;
-  readonly res?: { readonly statusCode?: number; readonly complete?: boolean; readonly rawHeaders?: readonly string[] } | null;
+  readonly res?: { readonly statusCode?: number; readonly rawHeaders?: readonly string[] } | null;
 }
 
 /** The fields used of undici's sockets. */
@@ -41,7 +41,7 @@ export interface HttpListener {
   responseSent(request: object, status: number, stream: Stream, offset: number): void;
   /** Its header has been parsed. Only for undici. */
   responseReceived(request: object, status: number, stream: Stream): void;
-  /** Its last byte is the last one of `stream.read`. May be called again. */
+  /** Its last byte has been parsed. Only for undici. */
   responseEnded(request: object, stream: Stream): void;
 }
 
@@ -81,7 +81,6 @@ export class HttpNames implements StreamListener {
   read(stream: Stream, timeNs: number): void {
     const message = stream.httpMessage as OutgoingMessage | undefined;
     const status = message?.res?.statusCode;
-    if (message?.res?.complete === true) this.#proxies.responseEnded(message, stream);
     if (status === undefined || stream.isResponseNamed) return;
     stream.isResponseNamed = true;
     const request = `${message?.method} ${withoutSecrets(message?.path)}`;

@@ -5,6 +5,7 @@ import type { LinkRole } from '../../model/kinds/linkKinds.ts';
 import { parentInHeader, parentInRawHeaders } from '../requests/traceContext.ts';
 import { type HttpListener, subscribe } from './httpNames.ts';
 import type { Links } from './links.ts';
+import { onResponseEnd } from './responseEnd.ts';
 import type { Stream, Streams } from './streams.ts';
 
 interface Exchange {
@@ -58,7 +59,7 @@ export class ProxyLinks implements HttpListener {
     const exchange = this.#exchanges?.get(request);
     if (exchange === undefined) return;
     this.#exchanges!.delete(request);
-    this.#record(exchange, 'take', stream, stream.read - 1, endOfResponse);
+    this.#record(exchange, 'take', stream, stream.handle.bytesRead - 1, endOfResponse);
   }
 
   #add(request: object, parent: string | undefined): Exchange | undefined {
@@ -79,8 +80,10 @@ export class ProxyLinks implements HttpListener {
       if (stream !== undefined) this.#record(exchange!, 'put', stream, stream.handle.bytesWritten - 1, endOfResponse);
     });
     subscribe('http.client.response.finish', ({ request, response }) => {
-      const stream = this.#streamOfMessage(response as IncomingMessage);
-      if (stream !== undefined) this.responseReceived(request as object, (response as IncomingMessage).statusCode!, stream);
+      const stream = this.#exchanges?.has(request as object) ? this.#streamOfMessage(response as IncomingMessage) : undefined;
+      if (stream === undefined) return;
+      this.responseReceived(request as object, (response as IncomingMessage).statusCode!, stream);
+      onResponseEnd(request as object, response as IncomingMessage, () => this.responseEnded(request as object, stream));
     });
   }
 

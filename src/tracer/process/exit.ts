@@ -3,14 +3,16 @@
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
+import { recordCutWrites } from './cutWrites.ts';
 import { hasFinished, isExiting } from './processEmit.ts';
 
 /** Exit code of Node.js if an `exit` listener throws. */
 const exitListenerThrewCode = 7;
 
-export function installExit(recorder: Recorder, registerPatch: RegisterPatch): void {
+/** `currentSite`: the line of the user's code that is running. */
+export function installExit(recorder: Recorder, registerPatch: RegisterPatch, currentSite: () => number): void {
   patchMethod(process, 'reallyExit', registerPatch, (_self, args, proceed) => {
-    recordExitCall(recorder, args[0]);
+    recordExitCall(recorder, args[0], currentSite);
     return proceed();
   });
   patchMethod(process, 'abort', registerPatch, (_self, _args, proceed) => {
@@ -26,8 +28,15 @@ export function installExit(recorder: Recorder, registerPatch: RegisterPatch): v
 }
 
 /** Called at the end of `process.exit`. The mark shows that the program ended the thread, which may have had more to do. */
-function recordExitCall(recorder: Recorder, exitCode: unknown): void {
-  if (!hasFinished()) guarded(() => recorder.begin().mark(recorder.now(), codeOf(markKinds, 'process.exit'), ''));
+function recordExitCall(recorder: Recorder, exitCode: unknown, currentSite: () => number): void {
+  if (!hasFinished()) {
+    let site = 0;
+    guarded(() => {
+      site = currentSite();
+      recordCutWrites(recorder, site);
+    });
+    guarded(() => recorder.mark(codeOf(markKinds, 'process.exit'), '', site));
+  }
   endRecording(recorder, exitCode);
 }
 

@@ -34,10 +34,17 @@ export class Requests {
 
   readonly #omitted: OmittedRequests;
   readonly #onStart: (handle: object, request: Exchange['request']) => void;
+  readonly #siteOfWrite: (response: object) => number;
   #nextCheckNs = 0;
 
   /** @param onStart - called for each request with the handle of its socket, after a reading of the clock. Cheaper than more subscribers */
-  constructor(recorder: Recorder, obstacles: Obstacles, onStart: (handle: object, request: Exchange['request']) => void) {
+  constructor(
+    recorder: Recorder,
+    obstacles: Obstacles,
+    onStart: (handle: object, request: Exchange['request']) => void,
+    siteOfWrite: (response: object) => number,
+  ) {
+    this.#siteOfWrite = siteOfWrite;
     this.#onStart = onStart;
     this.#recorder = recorder;
     this.#obstacles = obstacles;
@@ -59,7 +66,10 @@ export class Requests {
     if (dataProperty(handle, 'onconnection') === undefined) return;
     Connection.forEachOldest(({ exchange, activity, startNs }) => {
       if (activity === undefined || exchange.server !== ownerOf(handle)) return;
-      this.#recorder.observe('serverClosing', this.#obstacles.siteOf(exchange.response), { requestNs: startNs });
+      this.#recorder.observe('serverClosing', this.#obstacles.siteOf(exchange.response), {
+        requestNs: startNs,
+        writeSource: this.#siteOfWrite(exchange.response),
+      });
     });
   }
 

@@ -17,7 +17,7 @@ import type { AsyncResources } from '../tasks/asyncResources.ts';
 import type { HandleOrigins } from './handleOrigins.ts';
 import { followHandles } from './handleOrigins.ts';
 import { OpenHandles } from './openHandles.ts';
-import { watchAnswers } from './secondAnswers.ts';
+import { type WatchedAnswers, watchAnswers } from './secondAnswers.ts';
 import { sampleStalls } from './stallStacks.ts';
 import { UserStacks } from './userStacks.ts';
 
@@ -31,11 +31,9 @@ interface StackDependencies {
   readonly watchdog: Watchdog | undefined;
 }
 
-export interface StackRecords {
+export interface StackRecords extends WatchedAnswers {
   readonly handles: OpenHandles;
   readonly onConnectionEnd: OnConnectionEnd;
-  /** To be called when an HTTP server has received a request. */
-  onRequest(): void;
   /** The line of the user's code that is running, or that is `depth` calls further out; 0 if it is unknown, or if too many were requested with this key. */
   currentSite(key: string, depth: number): number;
 }
@@ -62,9 +60,9 @@ export function installStacks(dependencies: StackDependencies): StackRecords | u
   watchResponses(obstacles, stacks);
   obstacles.duties = new Duties(recorder, stacks);
   installEmitters(contract, recorder, stacks, obstacles, loading);
-  const onRequest = watchAnswers(recorder, stacks, loading.registerPatch);
+  const answers = watchAnswers(recorder, stacks, loading.registerPatch);
   stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
-  return { handles, onRequest, currentSite: followCallers(stacks), onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };
+  return { handles, ...answers, currentSite: followCallers(stacks), onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };
 }
 
 /** Further keys share one budget. */

@@ -1,4 +1,4 @@
-// Records the code that writes to an HTTP response that has ended, and the code that ended it.
+// Records the code that writes to an HTTP response that has ended, and the code that ended it. Also keeps the code that began a response.
 
 import type { Frame } from '../loading/stackCorrector.ts';
 import { dataProperty } from '../messages/transferList.ts';
@@ -12,25 +12,32 @@ const tracerFrames = 3;
 /** How often the budget for stacks is renewed because a first answer had none. */
 const maxRenewals = 20;
 
-/**
- * Returns the function to call when a request arrives. It patches `node:http`, which other programs then need not load. At level `watch`,
- * it removes the patches again.
- */
-export function watchAnswers(recorder: Recorder, stacks: UserStacks, registerPatch: RegisterPatch): () => void {
+export interface WatchedAnswers {
+  /** Patches `node:http`, which other programs then need not load. At level `watch`, it removes the patches again. */
+  onRequest(): void;
+  /** The first line that has written a part of the body; 0 if unknown. */
+  siteOfWrite(response: object): number;
+}
+
+export function watchAnswers(recorder: Recorder, stacks: UserStacks, registerPatch: RegisterPatch): WatchedAnswers {
+  const answers = new Answers(recorder, stacks);
   let removers: readonly (() => void)[] = [];
   const toggle = (): void => {
     removers.forEach((remove) => void remove());
     removers = [];
     if (recorder.journal !== undefined) return;
     const { OutgoingMessage, ServerResponse } = process.getBuiltinModule('node:http');
-    const answers = new Answers(recorder, stacks);
     removers = [
       patchAnswer(OutgoingMessage.prototype, 'end', answers, registerPatch),
+      patchAnswer(OutgoingMessage.prototype, 'write', answers, registerPatch),
       patchAnswer(OutgoingMessage.prototype, 'setHeader', answers, registerPatch),
       patchAnswer(ServerResponse.prototype, 'writeHead', answers, registerPatch),
     ];
   };
-  return () => void ((recorder.journal === undefined) !== removers.length > 0 && toggle());
+  return {
+    onRequest: () => void ((recorder.journal === undefined) !== removers.length > 0 && toggle()),
+    siteOfWrite: (response) => answers.siteOfWrite(response),
+  };
 }
 
 /** @returns a function that removes the patch, unless the program has replaced it */
@@ -39,7 +46,8 @@ function patchAnswer(owner: object, name: string, answers: Answers, registerPatc
   const isEnd = name === 'end';
   const patch = wrapMethod(owner, name, registerPatch, (method) => {
     return function (this: { readonly finished: boolean } | undefined, ...args: never[]) {
-      if (isEnd || this?.finished === true) guarded(() => answers.onAnswer(this!, args[0]));
+      if (name === 'write') guarded(() => answers.onWrite(this!));
+      else if (isEnd || this?.finished === true) guarded(() => answers.onAnswer(this!, args[0]));
       return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(method, this, args));
     };
   });
@@ -59,6 +67,9 @@ class Answers {
   readonly #reported = new WeakSet<object>();
   #captureFirst: CaptureStack;
   readonly #captureSecond: CaptureStack;
+  readonly #captureWrite: CaptureStack;
+  /** Null if the first write has no known line. */
+  readonly #writes = new WeakMap<object, Frame | null>();
   #renewals = 0;
 
   constructor(recorder: Recorder, stacks: UserStacks) {
@@ -66,6 +77,16 @@ class Answers {
     this.#stacks = stacks;
     this.#captureFirst = stacks.createCapture();
     this.#captureSecond = stacks.createCapture();
+    this.#captureWrite = stacks.createCapture();
+  }
+
+  onWrite(message: object): void {
+    if (!this.#writes.has(message) && dataProperty(message, 'req') !== undefined)
+      this.#writes.set(message, this.#captureWrite(1)?.[0] ?? null);
+  }
+
+  siteOfWrite(response: object): number {
+    return this.#stacks.siteOf(this.#writes.get(response) ?? undefined);
   }
 
   /** To be called before `end`, and before other methods if the message has ended. */

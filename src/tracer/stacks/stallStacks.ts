@@ -3,7 +3,7 @@
 import { dirname, join, sep, toNamespacedPath } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import type { LaunchContract } from '../../model/contract/launch.ts';
-import { busiestStack, parseSamples, samplesFileSuffix } from '../../model/contract/stackSamples.ts';
+import { busiestPackage, busiestStack, parseSamples, type StackSample, samplesFileSuffix } from '../../model/contract/stackSamples.ts';
 import type { StallListener } from '../eventLoop/stallDetector.ts';
 import type { ErrorPlace } from '../loading/errorPlaces.ts';
 import { readFileSync } from '../patching/originalFs.ts';
@@ -40,7 +40,10 @@ export function sampleStalls(
     onStall(startNs, endNs) {
       const record = (site: number, callee: string): void => recorder.observe('stallFrame', site, { stallNs: startNs, callee });
       guarded(() => {
-        const places = recorder.withoutRecording(() => findBusiest(watchdog.takeSamples(), startNs, endNs, stacks));
+        const samples = parseSamples(watchdog.takeSamples());
+        const library = busiestPackage(samples, startNs, endNs);
+        if (library !== null) recorder.observe('stallPackage', 0, { stallNs: startNs, name: library.name, ns: Math.round(library.ns) });
+        const places = recorder.withoutRecording(() => findBusiest(samples, startNs, endNs, stacks));
         places.forEach((place) => void record(stacks.sites.siteOf(place), place.callee));
       });
       // Even without a result, so that the time spent here does not look as if the event loop had waited.
@@ -49,8 +52,7 @@ export function sampleStalls(
   };
 }
 
-function findBusiest(text: string, startNs: number, endNs: number, stacks: UserStacks): readonly SampledPlace[] {
-  const samples = parseSamples(text);
+function findBusiest(samples: readonly StackSample[], startNs: number, endNs: number, stacks: UserStacks): readonly SampledPlace[] {
   const busiest = busiestStack(samples, startNs, endNs);
   const places = busiest.flatMap((frame) => {
     const place = stacks.places.placeOfFrame(frame, true);

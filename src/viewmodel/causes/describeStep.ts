@@ -1,5 +1,6 @@
 // Words a step of a chain of causes, and chooses the item that it selects.
 
+import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import type { ChainStep, Moment } from '../../analysis/causes/step.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
 import { isAccept } from '../../analysis/path/arrivals.ts';
@@ -16,7 +17,7 @@ import { eventKinds, taskCodesOf, taskKinds, waitReasons } from '../../model/voc
 import type { CauseStep } from '../../protocol/causes.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
-import { t } from '../../text/translate.ts';
+import { t, translateText } from '../../text/translate.ts';
 import { sourceOfEvent, sourceOrTask } from '../detail/description.ts';
 import { eventPhrases } from '../detail/history.ts';
 import { receivedMessage } from '../detail/messageLabel.ts';
@@ -139,6 +140,8 @@ function waitText(index: TraceIndex, { kind, wait, outer }: ChainStep & { kind: 
   const name = taskTitle(index, waits.task[outer]);
   const task = waits.task[wait];
   if (kind === 'ready') return t('{0} waited for its busy thread', name);
+  const reason = reasonOfBackOff(index.trace, task);
+  if (reason !== null) return t('{0} backed off after {1}', name, translateText(reason));
   const isCallback = outer !== wait && ['start', 'next'].includes(waitReasons[waits.reason[wait]]);
   if (isCallback && taskKinds[tasks.kind[task]] === 'timer') return t('{0} waited for a timer', name);
   const target = isCallback ? t('for {0}', displayName(strings[tasks.name[task]])) : plainText(waitTargetPhrases(index, wait));

@@ -1,6 +1,9 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
+import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
+import { retriesOf } from '../../analysis/calls/retries.ts';
 import { detailOfLevel } from '../../analysis/coverage.ts';
+import { packageOfStall } from '../../analysis/stalls/stallFrames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
@@ -13,6 +16,7 @@ import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
+import { translatePhrases } from '../translatePhrases.ts';
 import { describePause } from './describePause.ts';
 import { type Description, fact, noHistory, sourceOrTask } from './description.ts';
 import { historyOfTask } from './history.ts';
@@ -27,10 +31,14 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
   return {
     title: spanName(index.trace, span) || word,
     kind: word,
-    source: sourceOrTask(index.trace, spans.source[span], task),
+    source:
+      spanKinds[spans.kind[span]] === 'outgoing'
+        ? callerOf(index.trace, span).location
+        : sourceOrTask(index.trace, spans.source[span], task),
     facts: [
       ...activityFacts(index, span),
       ...levelFacts(index, span),
+      ...packageFacts(index, span),
       fact(t('duration'), t('{0}, starting at {1}', formatDuration(unheldTime(index.trace, thread, fromNs, toNs)), formatInstant(fromNs))),
       ...cpuFacts(index, thread, fromNs, toNs),
       { name: t('thread'), value: [threadPhrase(index.trace, thread)] },
@@ -44,7 +52,23 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
 /** The first lines about a request or test. */
 export function activityLead(index: TraceIndex, span: SpanIndex): Phrase[][] {
   const traceId = index.trace.strings[index.trace.spans.traceId[span]];
-  return [outcomePhrases(index, span), ...(traceId === '' ? [] : [[{ text: `${t('trace id')} ${traceId}` }]])];
+  return [outcomePhrases(index, span), ...retryLead(index, span), ...(traceId === '' ? [] : [[{ text: `${t('trace id')} ${traceId}` }]])];
+}
+
+function retryLead({ trace }: TraceIndex, span: SpanIndex): Phrase[][] {
+  const retry = retriesOf(trace).byCall.get(span);
+  if (retry === undefined) return [];
+  const failure: Phrase = { text: trace.strings[trace.spans.detail[retry.failed]], select: { kind: 'span', index: retry.failed } };
+  return [
+    retry.backOffNs > 0
+      ? translatePhrases('Attempt {0}, after {1} and a back-off of {2}.', String(retry.attempt), failure, formatDuration(retry.backOffNs))
+      : translatePhrases('Attempt {0}, after {1}.', String(retry.attempt), failure),
+  ];
+}
+
+function packageFacts({ trace }: TraceIndex, span: SpanIndex): Description['facts'] {
+  const library = spanKinds[trace.spans.kind[span]] === 'stall' ? packageOfStall(trace, span) : undefined;
+  return library === undefined ? [] : [fact(t('package'), `${library.name} · ${formatDuration(library.ns)}`)];
 }
 
 /** Of a request or test: `failed · 503`. */

@@ -1,5 +1,6 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
+import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import { findWaitCauses, wakerOf } from '../../analysis/causes/waits.ts';
 import { isForCalls } from '../../analysis/services/libraryWaits.ts';
 import { describeServiceWait, serviceWaitOf } from '../../analysis/services/serviceWaits.ts';
@@ -53,6 +54,8 @@ export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] 
     });
   const message = messageThatWoke(index, wait);
   if (message >= 0) return translatePhrases('for {0}', messagePhrase(index, message, 'receiver'));
+  const backOff = reasonOfBackOff(trace, task[wait]) ?? reasonOfBackOff(trace, trace.events.task[wakerOf(trace, wait)]);
+  if (backOff !== null) return translatePhrases('for the back-off after {0}', translateText(backOff));
   if (waitReasons[reason[wait]] === 'start' || waitReasons[reason[wait]] === 'next')
     return [{ text: t(taskTraits[taskKinds[trace.tasks.kind[task[wait]]]].waits) }];
   if (awaited[wait] >= 0) return translatePhrases('for {0}', taskPhrase(index, awaited[wait]));

@@ -5,7 +5,7 @@ import type { Action } from '../../protocol/runStory.ts';
 import { displayName } from '../../text/displayName.ts';
 import { t, translatable } from '../../text/translate.ts';
 
-/** `{0}` is the name of a function or thread. `short` and `cost` default to the name. */
+/** `{0}` is the name of a function or thread, and `{1}` the reason of a back-off. `short` and `cost` default to the name. */
 interface Wording {
   readonly state: Action['state'];
   readonly label: string;
@@ -21,6 +21,7 @@ export type ActionKind =
   | 'call'
   | 'await'
   | 'timer'
+  | 'backOff'
   | 'io'
   | 'unknown'
   | 'child'
@@ -48,6 +49,12 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     label: translatable('{0} waited for a timer'),
     short: translatable('timer in {0}'),
     cost: translatable('waiting for timers in {0}'),
+  },
+  backOff: {
+    state: 'waiting',
+    label: translatable('{0} backed off after {1}'),
+    short: translatable('back-off in {0}'),
+    cost: translatable('backing off in {0} after {1}'),
   },
   io: {
     state: 'waiting',
@@ -90,18 +97,18 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
   },
 };
 
-export type ActionOf = (kind: ActionKind, name: string, source: SourceLocation | null) => Action;
+export type ActionOf = (kind: ActionKind, name: string, source: SourceLocation | null, reason?: string) => Action;
 
 /** The function words each action once, because a run can repeat it millions of times. */
 export function createActions(): ActionOf {
   const known = new Map<string, Action>();
-  return (kind, name, source) => {
-    const id = `${kind} ${name} ${source?.file}:${source?.line}`;
+  return (kind, name, source, reason = '') => {
+    const id = `${kind} ${name} ${source?.file}:${source?.line}${reason}`;
     let action = known.get(id);
     if (action === undefined) {
       const { state, label, short = '{0}', cost = '{0}' } = wordings[kind];
       const shown = displayName(name);
-      action = { id, label: t(label, shown), shortLabel: t(short, shown), cost: t(cost, shown), source, state };
+      action = { id, label: t(label, shown, reason), shortLabel: t(short, shown), cost: t(cost, shown, reason), source, state };
       known.set(id, action);
     }
     return action;

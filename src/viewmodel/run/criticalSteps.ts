@@ -1,5 +1,6 @@
 // The steps of a run's critical path, with the names and colors of the timeline.
 
+import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import { busyTime } from '../../analysis/path/blocks.ts';
 import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
@@ -14,6 +15,7 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
 import type { Action } from '../../protocol/runStory.ts';
+import { translateText } from '../../text/translate.ts';
 import { type ActionKind, type ActionOf, createActions } from './actions.ts';
 import { actionOfTopLevel } from './programSteps.ts';
 import type { ActionStep } from './steps.ts';
@@ -60,6 +62,8 @@ function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs
     const frame = blockingFunction(trace, thread, startNs, endNs);
     return frame && actionOf(kind, frame.name, frame.location);
   };
+  const backOff = what === 'waited' && row?.kind === 'wait' ? reasonOfBackOff(trace, waits.task[row.index]) : null;
+  if (backOff !== null) return actionOf('backOff', subject, location, translateText(backOff));
   switch (what) {
     case 'started':
       return actionOf('start', ownThread, location);

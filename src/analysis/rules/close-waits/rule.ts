@@ -23,7 +23,7 @@ export const closeWaits: Rule = {
   help: [
     '`server.close()` stops accepting connections, and calls back when all open requests have ended. A stream of events, a long poll or a forgotten response never ends by itself, so the shutdown waits forever.',
     'End such responses when the shutdown begins, or call `server.closeAllConnections()` after a grace period.',
-    'The rule covers `node:http` and `node:https`, at level `full`. It reports a request that was open at the call, and still open at least a second later when the program was stopped. It is silent for upgraded connections such as WebSockets.',
+    'The rule covers `node:http` and `node:https`, at level `full`. It reports a request that was open at the call, and still open at least a second later when the program was stopped. The finding is at the first `write` of the response, or else at its handler. It is silent for upgraded connections such as WebSockets.',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'all records',
@@ -48,17 +48,20 @@ function requestHolding(trace: Trace, { task, timeNs, requestNs }: Observation<'
   return isOpen && !trace.threads[thread].isFinished && isOverdue(trace, thread, timeNs) ? request : -1;
 }
 
-function describe(trace: Trace, { source, task, timeNs }: Observation<'serverClosing'>, request: SpanIndex): Found {
+function describe(trace: Trace, { source, writeSource, task, timeNs }: Observation<'serverClosing'>, request: SpanIndex): Found {
   const thread = trace.threads[trace.spans.thread[request]];
   const route = trace.strings[trace.spans.name[request]];
-  const [handler, closer] = [sourceLocation(trace, source), nearestUserCode(trace, task, timeNs)];
+  const [handler, closer] = [sourceLocation(trace, writeSource || source), nearestUserCode(trace, task, timeNs)];
   return {
     id: findingId('closeWaits', handler, route),
     severity: 'warning',
     name: '',
     location: handler ?? closer.location,
     count: 1,
-    message: translatableText('server.close() waits for the response to {0}, which has not ended.', route),
+    message:
+      writeSource === 0
+        ? translatableText('server.close() waits for the response to {0}, which has not ended.', route)
+        : translatableText('server.close() waits for the response to {0}, which was begun here and has not ended.', route),
     evidence: [{ kind: 'span', index: request }],
     // The wait for the server, and the handles that were open at the end.
     explains: [

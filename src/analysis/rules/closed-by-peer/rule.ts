@@ -1,4 +1,4 @@
-// The rule `closed-by-peer`: clients that failed because a traced server closed their connection.
+// The rule `closed-by-peer`: clients that failed because a traced server closed their connection, and what an exit has cut off.
 
 import type { Observation } from '../../../model/facts/observations.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
@@ -10,6 +10,7 @@ import { hasSucceeded, isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { handlesOpenDuring } from '../../handles/openHandles.ts';
 import { observationsOf } from '../../observations.ts';
+import { findEndedPeers } from './endedPeers.ts';
 
 const suggestion = translatableText('Let requests finish before the server closes their connection, or retry them on a new one.');
 
@@ -19,7 +20,8 @@ export const closedByPeer: Rule = {
   help: [
     'A client got `ECONNRESET`, `EPIPE`, "socket hang up" or "other side closed", because the server closed a TCP connection that was in use. The finding shows the line that closed it. If that was a timeout or a library, it shows where the server was started.',
     'Let requests finish before a shutdown, and give the server longer timeouts than its clients.',
-    'Both ends must be traced. The rule is silent if the process of the server dies, if a client goes away, and during passing tests of a successful run. If the run succeeds, the finding is information.',
+    '`process.exit` waits neither for open requests nor for writes. The rule reports its line if a client lost its answer, or if a message to another process, a socket or a piped `stdout` had not been sent in full. Set `process.exitCode` instead, or exit in the callback of the write.',
+    'Both ends of a connection must be traced. The rule is silent if the server is killed or crashes, if a client goes away, and during passing tests of a successful run. If the run succeeds, the error of a client is information.',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'level full',
@@ -31,7 +33,8 @@ export const closedByPeer: Rule = {
     return Array.from(byCloser)
       .slice(0, maxFindings)
       .map(([id, alike]) => describeCuts(trace, id, alike))
-      .filter(({ location }) => location !== null);
+      .filter(({ location }) => location !== null)
+      .concat(findEndedPeers(trace));
   },
 };
 

@@ -8,7 +8,7 @@ import type { Nanoseconds } from '../../../model/units.ts';
 import { runHas, threadHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
-import { createFrameFinder, type StallFrame } from '../../stalls/stallFrames.ts';
+import { createFrameFinder, packageOfStall, type StallFrame } from '../../stalls/stallFrames.ts';
 import { testsOf } from '../../tests.ts';
 
 interface Stall {
@@ -30,6 +30,8 @@ export interface StallGroup extends Omit<Found, 'message' | 'related'> {
   readonly waitedNs: Nanoseconds;
   /** Empty if no stack was sampled. */
   readonly frames: readonly StallFrame[];
+  /** The package that ran for most of the longest stall; empty if there is none. */
+  readonly packageName: string;
 }
 
 type Culprit = Pick<StallGroup, 'id' | 'name' | 'location' | 'frames'>;
@@ -99,6 +101,7 @@ export function findStalls(trace: Trace): readonly StallGroup[] {
     ...stalls[0].culprit,
     severity: stalls.some(({ durationNs, waitedNs }) => durationNs - waitedNs >= noticeableNs) ? 'warning' : 'information',
     count: stalls.length,
+    packageName: packageOfStall(trace, stalls[0].span)?.name ?? '',
     longestNs: stalls[0].durationNs,
     totalNs: stalls.reduce((sum, { durationNs }) => sum + durationNs, 0),
     waitedNs: stalls.reduce((sum, { waitedNs }) => sum + waitedNs, 0),

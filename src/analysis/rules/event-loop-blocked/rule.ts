@@ -12,7 +12,7 @@ import { awaitBehind } from '../../causes/awaitBehind.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { findingId } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
-import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { handlesOpenDuring } from '../../handles/openHandles.ts';
 import type { StallFrame } from '../../stalls/stallFrames.ts';
 import { findSeries, integralOf } from '../../time/counterTimes.ts';
@@ -28,7 +28,7 @@ export const eventLoopBlocked: Rule = {
   name: 'event-loop-blocked',
   question: 'What blocked the event loop?',
   help: [
-    'Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. It also shows an endless loop, if you stop the program. For a loop that only awaits settled promises, or a chain of ticks, it shows the line that repeats and the timers that could not run.',
+    'Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. If an installed package ran for most of the time, the finding names it. It also shows an endless loop, if you stop the program. For a loop that only awaits settled promises, or a chain of ticks, it shows the line that repeats and the timers that could not run.',
     'Use the asynchronous version of a `…Sync` function, move computations to a worker thread, or split them with `await setImmediate()` from `node:timers/promises`.',
     'Stalls under 50 ms and time spent waiting for a CPU do not count. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.',
   ].join('\n\n'),
@@ -41,6 +41,9 @@ export const eventLoopBlocked: Rule = {
         message: messageOf(found),
         related: relatedOf(trace, found),
         ...adviceFor(found.frames[0]),
+        ...(found.packageName !== '' && {
+          suggestion: translatableText('Give {0} less to do at once, cache its results, or call it in a worker thread.', found.packageName),
+        }),
       })),
     ),
 };
@@ -49,8 +52,8 @@ export const eventLoopBlocked: Rule = {
 const notableShare = 1 / 4;
 const maxSearchedStalls = 5;
 
-function messageOf({ name, frames, count, longestNs, totalNs, waitedNs }: StallGroup): TranslatableText {
-  const subject = subjectOf(name, frames[0]);
+function messageOf({ name, frames, packageName, count, longestNs, totalNs, waitedNs }: StallGroup): TranslatableText {
+  const subject = packageName === '' ? subjectOf(name, frames[0]) : subjectOfPackage(packageName, name, frames);
   const longest = { ns: longestNs };
   const total = { ns: totalNs };
   const waited = { ns: waitedNs };
@@ -69,6 +72,12 @@ function messageOf({ name, frames, count, longestNs, totalNs, waitedNs }: StallG
         total,
         waited,
       );
+}
+
+function subjectOfPackage(packageName: string, name: string, frames: readonly StallFrame[]): TranslatableText {
+  return frames.length === 0
+    ? translatableText('The package {0}', packageName)
+    : translatableText('The package {0}, called by {1},', packageName, functionName(name));
 }
 
 function subjectOf(name: string, top: StallFrame | undefined): TranslatableText | string {

@@ -6,6 +6,7 @@ import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocati
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
 import { tasksOfActivity } from '../../activities/taskActivities.ts';
+import { reasonOfBackOff } from '../../calls/retries.ts';
 import { isWatched, runHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
@@ -20,7 +21,7 @@ import { withService } from './withService.ts';
 export const slowAwait: Rule = {
   name: 'slow-await',
   question: 'Which await is slow?',
-  help: `One \`await\` on the critical path took at least half of the time of a request (100 ms or more), of a test (1 s or more) or of the run (250 ms or more, not counting start-up). The finding is at the innermost \`await\` in your code, outside of helpers such as \`sleep\` or \`query\`. Its related locations are the functions that waited because of it. The rule also reports an \`await\` during which three or more calls in turn held a mutex, if another call waited 500 ms or more for them.
+  help: `One \`await\` on the critical path took at least half of the time of a request (100 ms or more), of a test (1 s or more) or of the run (250 ms or more, not counting start-up). The finding is at the innermost \`await\` in your code, outside of helpers such as \`sleep\` or \`query\`. Its related locations are the functions that waited because of it. If the time was the back-off before a retry, the finding names the call that failed. The rule also reports an \`await\` during which three or more calls in turn held a mutex, if another call waited 500 ms or more for them.
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
@@ -103,7 +104,7 @@ function findInRun(trace: Trace): readonly Found[] {
   const line = slowestLine(trace, path, Math.max(minNs.run, ((path.at(-1)?.endNs ?? 0) - startUpNs) / 2));
   if (line === null || isPlainSleep(trace, line)) return [];
   const found = findingOf(trace, line, translatableText('The run'), trace.header.durationNs);
-  if (!canPredictQuickly(trace)) return [found];
+  if (found.suggestion !== undefined || !canPredictQuickly(trace)) return [found];
   const ns = savingIfHalved(trace, waitsAtLine(trace, found.location!));
   // Something else takes as long, so this line is not the reason.
   if (ns < line.ns / 10) return [];
@@ -114,13 +115,15 @@ function findInRun(trace: Trace): readonly Found[] {
 
 /** A timer that the outermost function awaits takes as long as its author wants. */
 function isPlainSleep(trace: Trace, { chain, cause }: SlowLine): boolean {
+  if (reasonOfBackOff(trace, trace.waits.task[cause]) !== null) return false;
   return taskKinds[trace.tasks.kind[trace.waits.task[cause]]] !== 'io' && (chain.outer === null || waiterOf(trace, chain.wait) === 'main');
 }
 
-function findingOf(trace: Trace, { chain, ns }: SlowLine, subject: TranslatableText | string, totalNs: number): Found {
+function findingOf(trace: Trace, { chain, cause, ns }: SlowLine, subject: TranslatableText | string, totalNs: number): Found {
   const { waits } = trace;
   const name = waiterOf(trace, chain.wait);
   const location = sourceLocation(trace, waits.source[chain.wait])!;
+  const backOff = reasonOfBackOff(trace, waits.task[cause]);
   const related: Found['related'][number][] = [];
   for (let inner = chain; inner.outer !== null && related.length < maxChain; inner = inner.outer) {
     const [waiter, awaited] = [waiterOf(trace, inner.outer.wait), waiterOf(trace, inner.wait)];
@@ -143,6 +146,19 @@ function findingOf(trace: Trace, { chain, ns }: SlowLine, subject: TranslatableT
       { ns },
       shortLocation(location),
     ),
+    ...(backOff !== null && {
+      message: translatableText(
+        '{0} took {1}, of which {2} backed off for {3} after {4}.',
+        subject,
+        { ns: totalNs },
+        functionName(name),
+        { ns },
+        backOff,
+      ),
+      suggestion: translatableText(
+        'Avoid the failure, for example by sending fewer calls at once. A shorter back-off only repeats it sooner.',
+      ),
+    }),
     related,
     evidence: [{ kind: 'wait', index: chain.wait }],
   };

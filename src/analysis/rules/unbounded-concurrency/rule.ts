@@ -1,20 +1,19 @@
 // The rule `unbounded-concurrency`: code that starts more operations at once than a resource can serve.
 
-import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
-import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
-import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
-import { resourceOf, waitsOf } from '../../../model/trace/taskHistory.ts';
+import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { isUserTask } from '../../../model/userCode.ts';
 import { outcomes } from '../../../model/vocabulary.ts';
 import { idleTime } from '../../awaits/idleTime.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 import { statusOfEvent } from '../../requests/statusOfEvent.ts';
+import { type FanOut, findFanOut } from './fanOut.ts';
 import { findOverlappingCalls } from './overlappingCalls.ts';
 import { findPeaks, type Peak, type Resource } from './peaks.ts';
+import { findQueuedCalls } from './queuedCalls.ts';
 import { findQueuedCommands } from './queuedCommands.ts';
 
 const errors: Record<Resource, RegExp | null> = {
@@ -30,16 +29,6 @@ const longQueueNs = 1e9;
 /** Each takes a pass over the tasks. */
 const maxPeaks = 10;
 
-interface FanOut {
-  readonly starter: TaskIndex;
-  /** The line that starts the operations. */
-  readonly source: SourceIndex;
-  /** The operations, and their ancestors below the starter. */
-  readonly started: readonly TaskIndex[];
-}
-
-const fromClients: readonly ResourceKind[] = ['server', 'http request', 'http'];
-
 export const unboundedConcurrency: Rule = {
   name: 'unbounded-concurrency',
   question: 'What starts too much at once?',
@@ -47,6 +36,7 @@ export const unboundedConcurrency: Rule = {
     'One function started many operations at the same time, typically with `Promise.all(items.map(…))`. They compete for file descriptors, connections, memory and the threads of the libuv pool, where all other file, DNS and crypto work has to queue behind them.',
     'Limit the concurrency: let a fixed number of loops take items from the list, or use a package such as `p-limit`.',
     'From 50 operations on, the rule warns if an error such as `EMFILE` or HTTP 429 followed, if the first calls succeeded and the later ones failed, or if the queue of the pool lasted a second. Otherwise it only informs, from 500 requests to the pool, 300 connections or 100 processes on. It is silent for timers, for calls that wait in a limiter, and for the load that clients put on a server. It also informs if the calls of a function overlap because `setInterval` does not wait for them, provided that a name such as `poll` or `sync` suggests a job.',
+    'An `http.Agent` or a pool of undici limits its connections, but not its queue, and the timeout of a call already runs while it waits there. The rule informs from 1,000 queued calls on, and warns if they took a second. From 100 on, it warns if 20 calls or more timed out or were aborted.',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'level full',
@@ -62,9 +52,11 @@ export const unboundedConcurrency: Rule = {
         bySource.set(fanOut.source, findingOf(trace, peak, fanOut, harm));
     }
     const overlaps = findOverlappingCalls(trace).flatMap((calls) => calls.map((call) => overlapOf(trace, call)));
-    const queued = findQueuedCommands(trace, findFanOut);
-    for (const [source, { id }] of bySource) if (queued.some((each) => each.id === id)) bySource.delete(source);
-    return [...queued, ...bySource.values(), ...accessFindings(trace, 'unboundedConcurrency', overlaps)];
+    const queued = [...findQueuedCommands(trace, findFanOut), ...findQueuedCalls(trace)];
+    const others = [...bySource.values()].filter(
+      ({ location }) => !queued.some((each) => each.location?.file === location?.file && each.location?.line === location?.line),
+    );
+    return [...queued, ...others, ...accessFindings(trace, 'unboundedConcurrency', overlaps)];
   },
 };
 
@@ -144,47 +136,4 @@ function findingOf(
     explains: started.map((index) => ({ kind: 'task', index })),
     related: [],
   };
-}
-
-/**
- * Finds the code that has started many operations at once: where the tree of their ancestors branches. Null unless one function of the user
- * has started most of them. A server's clients, for example, are not its choice. O(tasks).
- */
-function findFanOut(trace: Trace, operations: readonly TaskIndex[]): FanOut | null {
-  const { tasks } = trace;
-  const tree = withAncestors(trace, operations);
-  const forks = [...Map.groupBy(tree, (task) => tasks.parent[task])].filter(([parent, children]) => parent >= 0 && children.length > 1);
-  // A recursive function, such as a crawler, branches a little in each of its calls.
-  const widest = [...Map.groupBy(forks, ([parent]) => tasks.lane[parent]).values()].find(
-    (own) => own.reduce((sum, [, children]) => sum + children.length - 1, 0) * 2 >= operations.length,
-  );
-  if (widest === undefined) return null;
-  const [starter, children] = widest.reduce((a, b) => (b[1].length > a[1].length ? b : a));
-  const source = startingSource(trace, starter, children[children.length >> 1]);
-  return source === 0 ? null : { starter, source, started: tree.filter((task) => task > starter) };
-}
-
-function withAncestors({ tasks }: Trace, leaves: readonly TaskIndex[]): readonly TaskIndex[] {
-  const tree = leaves.slice();
-  const isListed = new Uint8Array(tasks.count);
-  for (const task of leaves) isListed[task] = 1;
-  for (const task of tree) {
-    const parent = tasks.parent[task];
-    if (parent < 0 || isListed[parent] === 1) continue;
-    isListed[parent] = 1;
-    tree.push(parent);
-  }
-  return tree;
-}
-
-function startingSource(trace: Trace, starter: TaskIndex, child: TaskIndex): SourceIndex {
-  const { tasks, waits, promises } = trace;
-  if (fromClients.includes(resourceOf(trace, starter))) return 0;
-  if (factsAt(trace, tasks.source[child]).passedTo !== undefined) return tasks.source[child];
-  const createdNs = tasks.createdNs.at(child);
-  const next = waitsOf(trace, starter).find((wait) => waits.startNs.at(wait) >= createdNs);
-  const untilNs = next === undefined ? Number.POSITIVE_INFINITY : waits.startNs.at(next);
-  const call = promises.ignored.find(({ caller, returnedNs }) => caller === starter && returnedNs >= createdNs && returnedNs <= untilNs);
-  const isUserCode = isUserTask(trace, starter);
-  return call?.source || (next === undefined ? 0 : waits.source[next]) || tasks.source[starter] || (isUserCode ? tasks.source[child] : 0);
 }

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-const server = createServer((_request, response) => { // finds: close-waits: server.close() waits for the response to GET /prices, which has not ended.
-  response.write('data: 12.50\n\n');
+const server = createServer((_request, response) => {
+  response.write('data: 12.50\n\n'); // finds: close-waits: server.close() waits for the response to GET /prices, which was begun here and has not ended.
 });
 await once(server.listen(0, '127.0.0.1'), 'listening');
 await once(get(`http://127.0.0.1:${(server.address() as AddressInfo).port}/prices`), 'response');

@@ -71,6 +71,16 @@ await runCases({
     client.disconnect();
   },
 
+  async slowStatement() {
+    const client = await (await pgPool()).connect();
+    const archive = async () => {
+      await client.query('begin');
+      await client.query('select amname from pg_am, pg_sleep(0.3)');
+      await client.query('commit');
+    };
+    await archive();
+    client.release();
+  },
   async slowQuery() {
     const pool = await pgPool({ max: 1 });
     const report = async () => await pool.query('select pg_sleep(0.3)');

@@ -1,0 +1,87 @@
+// Finds retries: outgoing calls that the failure of an equal call has led to. The timers between the two are their back-off.
+
+import type { Observation } from '../../model/facts/observations.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { SliceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
+import { observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { pointOfTask } from '../path/blocks.ts';
+import { callStartedAt } from './outgoingCalls.ts';
+
+interface Retry {
+  readonly failed: SpanIndex;
+  /** 2 for the first retry. */
+  readonly attempt: number;
+  readonly backOffNs: Nanoseconds;
+}
+
+interface Retries {
+  readonly byCall: ReadonlyMap<SpanIndex, Retry>;
+  /** By the task of a timer: the failed call after which it waits. */
+  readonly backOffs: ReadonlyMap<TaskIndex, SpanIndex>;
+}
+
+/** Streams and clients pass a response through many ticks and reactions. */
+const maxBlocks = 200;
+const maxSearches = 5000;
+const maxClosingNs = 50e6;
+
+/** O(observations + searches × {@link maxBlocks} × log slices), once per trace. */
+export const retriesOf: (trace: Trace) => Retries = oncePerTrace((trace) => {
+  const retries = { byCall: new Map<SpanIndex, Retry>(), backOffs: new Map<TaskIndex, SpanIndex>() };
+  const { tasks, slices } = trace;
+  const failures = new Map<string, Observation<'callFailed'>>();
+  const lastFailures = new Map<string, Observation<'callFailed'>>();
+  let searches = 0;
+  for (const row of observationsOf(trace, 'callFailed', 'callRepeated')) {
+    const [thread, point] = [tasks.thread[row.task], pointOfTask(trace, row.task, row.timeNs)];
+    if (row.kind === 'callFailed') {
+      failures.set(`${point?.block} ${row.target}`, row);
+      lastFailures.set(`${thread} ${row.target}`, row);
+    } else if (lastFailures.has(`${thread} ${row.target}`) && searches++ < maxSearches) {
+      const timers: TaskIndex[] = [];
+      const last = lastFailures.get(`${thread} ${row.target}`)!;
+      for (const block of localCauses(trace, point, maxBlocks)) {
+        const failure = failures.get(`${block} ${row.target}`) ?? (isTimeoutOf(trace, block, last) ? last : undefined);
+        if (failure !== undefined) {
+          addRetry(trace, retries, callStartedAt(trace, thread, failure.callNs), callStartedAt(trace, thread, row.timeNs), timers);
+          break;
+        }
+        if (isTimerBlock(trace, block)) timers.push(slices.task[block]);
+      }
+    }
+  }
+  return retries;
+});
+
+/** node:http reports an abort only when the socket has closed, and a client need not wait for that. */
+function isTimeoutOf(trace: Trace, block: SliceIndex, { task, callNs, timeNs }: Observation<'callFailed'>): boolean {
+  const firedNs = trace.slices.startNs.at(block);
+  if (!isTimerBlock(trace, block) || firedNs < callNs || firedNs > timeNs || timeNs - firedNs > maxClosingNs) return false;
+  return trace.strings[trace.spans.detail[callStartedAt(trace, trace.tasks.thread[task], callNs)]] === 'aborted';
+}
+
+function addRetry(
+  { tasks, slices }: Trace,
+  { byCall, backOffs }: { byCall: Map<SpanIndex, Retry>; backOffs: Map<TaskIndex, SpanIndex> },
+  failed: SpanIndex,
+  call: SpanIndex,
+  timers: readonly TaskIndex[],
+): void {
+  if (failed < 0 || call < 0) return;
+  const backOffNs = timers.reduce((sum, timer) => sum + slices.startNs.at(tasks.lastSlice[timer]) - tasks.createdNs.at(timer), 0);
+  byCall.set(call, { failed, attempt: (byCall.get(failed)?.attempt ?? 1) + 1, backOffNs });
+  for (const timer of timers) backOffs.set(timer, failed);
+}
+
+/** `HTTP 429 from GET example.com/items`, if the task is the timer of a back-off; otherwise null. */
+export function reasonOfBackOff(trace: Trace, timer: TaskIndex): TranslatableText | null {
+  const { spans, strings } = trace;
+  const failed = retriesOf(trace).backOffs.get(timer);
+  if (failed === undefined) return null;
+  const [name, detail] = [strings[spans.name[failed]], strings[spans.detail[failed]]];
+  return detail === 'aborted' ? translatableText('the aborted call {0}', name) : translatableText('{0} from {1}', detail, name);
+}

@@ -1,0 +1,57 @@
+// The rule `continues-after-timeout`: a timeout has ended the wait for some work, but not the work, and a retry ran beside it.
+
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { findingId, relatedAt } from '../../findings/finding.ts';
+import { isProvokedByTest } from '../../findings/provoked.ts';
+import type { Found, Rule } from '../../findings/rule.ts';
+import { findOverlaps, type Overlap } from './overlaps.ts';
+
+const suggestion = translatableText('Cancel the work at the timeout with an AbortSignal, or make it safe to run twice.');
+
+export const continuesAfterTimeout: Rule = {
+  name: 'continues-after-timeout',
+  question: 'Why did the work happen twice after a timeout?',
+  help: [
+    'A timeout such as `Promise.race([work(), timer])` ends the wait, but not the work. If the caller then tries again, both calls run at the same time, and both can take effect. The finding shows where the first call was made, where it was still waiting, the timer, and where the second call was made.',
+    'Pass an `AbortSignal` to the work and abort it at the timeout, or give both calls the same idempotency key.',
+    'The rule sees calls of your async functions and outgoing HTTP calls, with the timeouts of any library. It warns if the first call went on to succeed, and otherwise informs. It does not know the arguments of a function, so the second call can be for another item. It is silent for a function if a signal was aborted after the timeout, and during passing tests of a successful run.',
+  ].join('\n\n'),
+  severity: 'warning',
+  needs: 'level full',
+  suggestion,
+  find(trace) {
+    const overlaps = findOverlaps(trace).filter(
+      ({ first, retry }) => first.caller.location !== null && !isProvokedByTest(trace, retry.startNs),
+    );
+    const groups = Map.groupBy(overlaps, ({ first, name }) => findingId('continuesAfterTimeout', first.caller.location, name));
+    return Array.from(groups, ([id, alike]) => describe(trace, id, alike));
+  },
+};
+
+function describe(trace: Trace, id: string, alike: readonly Overlap[]): Found {
+  const { name, timeout, first, retry, hasSucceeded } = alike.find((each) => each.hasSucceeded) ?? alike[0];
+  const { tasks, waits, slices } = trace;
+  const after = { ns: slices.startNs.at(timeout.block) - first.startNs };
+  const wait =
+    first.row.kind === 'task' ? waitsOf(trace, first.row.index).findLast((each) => waits.startNs.at(each) <= retry.startNs) : undefined;
+  const { location } = retry.caller;
+  return {
+    id,
+    severity: hasSucceeded ? 'warning' : 'information',
+    name: first.caller.name,
+    location: first.caller.location,
+    count: new Set(alike.map((each) => each.first.row.index)).size,
+    message: hasSucceeded
+      ? translatableText('{0} timed out after {1}, but continued beside the next call of it, and succeeded.', name, after)
+      : translatableText('{0} timed out after {1}, but continued beside the next call of it.', name, after),
+    suggestion,
+    evidence: [first.row, retry.row],
+    related: [
+      ...(wait === undefined ? [] : relatedAt(trace, waits.source[wait], translatableText('The first call was still waiting here'))),
+      ...relatedAt(trace, tasks.source[timeout.timer], translatableText('This timer ended only the wait for it')),
+      ...(location === null ? [] : [{ location, message: translatableText('The next call was made here') }]),
+    ],
+  };
+}
