@@ -1,6 +1,7 @@
 // The names of threads in the timeline, in findings and in the summary, and the families of threads that run the same code.
 
 import type { ThreadIndex } from '../model/trace/indexes.ts';
+import { machineNameOf, processLaneOf, programThreadOf, runOf } from '../model/trace/runs.ts';
 import type { RunTotals } from '../model/trace/runTotals.ts';
 import { oncePerTrace } from './oncePerTrace.ts';
 
@@ -27,7 +28,7 @@ export function threadFile(trace: ThreadTables, thread: ThreadIndex): string | n
 
 /** Equal for the workers of one file, and for the child processes of one file. Doesn't change while the trace grows. */
 export function familyKey(trace: ThreadTables, thread: ThreadIndex): string {
-  if (thread === 0) return 'program';
+  if (thread === 0 && trace.header.merged === undefined) return 'program';
   return `${trace.threads[thread].threadId === 0 ? 'process' : 'worker'} ${familyName(trace, thread)}`;
 }
 
@@ -39,10 +40,13 @@ export function inOrderOfCreation(trace: ThreadTables): readonly ThreadIndex[] {
   const { threads } = trace;
   const lives = livesOf(trace);
   // Windows does not count its pids up.
-  const starts = new Map(trace.header.machine.platform === 'win32' ? threads.toReversed().map(({ pid, startNs }) => [pid, startNs]) : []);
-  const rankOf = (pid: number): number => (pid === threads[0].pid ? -1 : (starts.get(pid) ?? pid));
-  const rank = (thread: ThreadIndex): number => rankOf(threads[thread].pid);
-  const compare = (a: ThreadIndex, b: ThreadIndex): number => rank(a) - rank(b) || threads[a].threadId - threads[b].threadId || a - b;
+  const starts = new Map([...threads.keys()].toReversed().map((thread) => [processLaneOf(trace, thread), threads[thread].startNs]));
+  const ranks = threads.map(({ pid }, thread) => {
+    if (pid === threads[programThreadOf(trace, thread)].pid) return -1;
+    return runOf(trace, thread).machine.platform === 'win32' ? starts.get(processLaneOf(trace, thread))! : pid;
+  });
+  const compare = (a: ThreadIndex, b: ThreadIndex): number =>
+    programThreadOf(trace, a) - programThreadOf(trace, b) || ranks[a] - ranks[b] || threads[a].threadId - threads[b].threadId || a - b;
   return [...threads.keys()].sort((a, b) => compare(lives[a].first, lives[b].first) || lives[a].restarts - lives[b].restarts);
 }
 
@@ -60,7 +64,7 @@ export const livesOf: (trace: ThreadTables) => readonly { readonly first: Thread
 
 /** Without the suffix that makes the names of lanes unique. */
 function recordedName({ lanes, threads, header }: ThreadTables, thread: ThreadIndex): string {
-  if (thread === 0 && isTestRunner(header.command)) return 'node --test';
+  if (thread === programThreadOf({ header }, thread) && isTestRunner(runOf({ header }, thread).command)) return 'node --test';
   const { lane, threadId, pid } = threads[thread];
   const { name } = (threadId === 0 && lanes[lanes[lane].parent]) || lanes[lane];
   const suffix = threadId === 0 ? ` (pid ${pid})` : ` #${threadId}`;
@@ -73,8 +77,13 @@ function isTestRunner(command: readonly string[]): boolean {
   return /(?:^|[\\/])node(?:\.exe)?$/.test(command[0]) && command.slice(1, script < 0 ? undefined : script).includes('--test');
 }
 
+function onMachine(trace: ThreadTables, thread: ThreadIndex, name: string): string {
+  const machine = machineNameOf(trace, thread);
+  return machine === '' ? name : `${machine}: ${name}`;
+}
+
 const namesOf = oncePerTrace((trace: ThreadTables): readonly string[] => {
-  const names = trace.threads.map(({ node }, thread) => node?.name || recordedName(trace, thread));
+  const names = trace.threads.map(({ node }, thread) => node?.name || onMachine(trace, thread, recordedName(trace, thread)));
   const lives = livesOf(trace);
   const firsts = inOrderOfCreation(trace).filter((thread) => lives[thread].restarts === 0);
   const taken = new Set(names);
@@ -83,7 +92,7 @@ const namesOf = oncePerTrace((trace: ThreadTables): readonly string[] => {
     if (threads.length === 1) continue;
     const stem = name.replace(extension, '');
     const prefix = /\d$/.test(stem) ? `${stem} #` : `${stem} `;
-    for (const thread of threads.filter((thread) => thread > 0)) {
+    for (const thread of threads.filter((thread) => thread > 0 || trace.header.merged !== undefined)) {
       let ordinal = (lastOrdinals.get(prefix) ?? 0) + 1;
       while (taken.has(prefix + ordinal)) ordinal++;
       lastOrdinals.set(prefix, ordinal);

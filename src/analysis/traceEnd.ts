@@ -1,6 +1,8 @@
 // What is known about the last moment of a trace: the program has ended there, or is still running.
 
+import type { EndlessStall } from '../model/contract/stackSamples.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
+import { runOf } from '../model/trace/runs.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
@@ -9,11 +11,17 @@ export function reachesEnd({ ended, isRunning }: Trace['header']): boolean {
   return ended !== null || isRunning === true;
 }
 
-export function isStillRunning({ header, threads }: Trace, thread: ThreadIndex): boolean {
-  return header.isRunning === true && Number.isNaN(threads[thread].endNs);
+export function isStillRunning(trace: Trace, thread: ThreadIndex): boolean {
+  return runOf(trace, thread).isRunning === true && Number.isNaN(trace.threads[thread].endNs);
 }
 
 /** The end of a thread, or the present if it still runs. NaN in an earlier part of a run. */
 export function seenUntil(trace: Trace, thread: ThreadIndex): Nanoseconds {
-  return isStillRunning(trace, thread) ? trace.header.durationNs : trace.threads[thread].endNs;
+  return isStillRunning(trace, thread) ? runOf(trace, thread).durationNs : trace.threads[thread].endNs;
+}
+
+/** The stall that blocked the main thread of a process when it was killed, or when the trace was saved. Undefined for a worker. */
+export function endlessStallOf(trace: Trace, thread: ThreadIndex): EndlessStall | undefined {
+  const { pid, threadId } = trace.threads[thread];
+  return threadId === 0 ? runOf(trace, thread).endlessStalls?.findLast((stall) => stall.pid === pid) : undefined;
 }

@@ -27,6 +27,7 @@ Commands
   explore    Make a flaky test fail, and explain why
   replay     Repeat a failure that "explore" has found
   export     Convert a trace to another format
+  merge      Join the traces of several machines or programs
   pause      Pause the recording of a running program
   resume     Resume the recording of a running program
   look       Record a running program in full detail for a while
@@ -246,6 +247,18 @@ ${exportFormats.map(({ name, description }) => `  --format ${name.padEnd(8)} ${d
 
 Of a very long run, an HTML file contains the end, and other formats need a time
 range.
+`;
+
+export const mergeHelp: string = `Usage: trace-concurrency merge TRACE TRACE... -o FILE
+
+Joins the traces of several machines, containers or separately started programs.
+Causes, vector clocks and findings then follow the messages between them. The
+clocks of the machines are aligned by these messages; the first trace sets the
+reference.
+
+${explainTrace}
+
+  -o, --out FILE    The trace to write
 `;
 
 export const templatesHelp = `Usage: trace-concurrency templates

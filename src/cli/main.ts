@@ -20,6 +20,7 @@ import { exploreSubcommand } from './subcommands/explore.ts';
 import { exportSubcommand } from './subcommands/export.ts';
 import { findSubcommand } from './subcommands/find.ts';
 import { infoSubcommand } from './subcommands/info.ts';
+import { mergeSubcommand } from './subcommands/merge.ts';
 import { newSubcommand, templatesSubcommand } from './subcommands/new.ts';
 import { replaySubcommand } from './subcommands/replay.ts';
 import { runSubcommand } from './subcommands/run.ts';
@@ -36,6 +37,7 @@ const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['explore', exploreSubcommand],
   ['replay', replaySubcommand],
   ['export', exportSubcommand],
+  ['merge', mergeSubcommand],
   ['pause', pauseSubcommand],
   ['resume', resumeSubcommand],
   ['look', lookSubcommand],

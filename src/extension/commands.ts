@@ -16,6 +16,7 @@ import { pickProcess } from './programs/pickProcess.ts';
 import { currentFile, type Program, programOfFile } from './programs/program.ts';
 import { openSample } from './programs/sample.ts';
 import { exportTrace, openInBrowser } from './runs/exportTrace.ts';
+import { mergeTraces } from './runs/mergeTraces.ts';
 import { columnBesideEditor, openWideTimeline } from './runs/openRunTimeline.ts';
 import { newestTrace, runCommands } from './runs/runCommands.ts';
 import type { RunNode, RunsView } from './runs/runsView.ts';
@@ -34,6 +35,7 @@ export function commandHandlers(
 
   return {
     ...findingCommands(dependencies, timelines, view, () => showNoRuns(dependencies)),
+    mergeTraces: (clicked, selected) => mergeTraces(view, dist, clicked, selected),
     ...compareCommands(context, timelines, view),
     ...exploreCommands(context, timelines),
     ...runCommands(dependencies, view),

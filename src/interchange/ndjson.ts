@@ -7,7 +7,7 @@ import { observationTypes } from '../model/facts/observations.ts';
 import { messageBases } from '../model/kinds/linkKinds.ts';
 import { deprecatedRowsOf } from '../model/olderLayouts/deprecatedRows.ts';
 import type { EventIndex } from '../model/trace/indexes.ts';
-import type { Trace, TraceHeader } from '../model/trace/trace.ts';
+import type { MergedHeader, Trace, TraceHeader } from '../model/trace/trace.ts';
 import {
   activityOutcomes,
   aggregateModes,
@@ -62,10 +62,20 @@ function traceLine(header: TraceHeader): string {
     ended,
     trigger: header.trigger,
     standstills: header.standstills,
+    ...(header.merged && describeMerged(header.merged)),
     gaps,
   };
   const fields = { type: 'trace', version: ndjsonVersion, startedAt, ...times, ...losses, dropped, ...run };
   return `${JSON.stringify(withDeprecatedFields(fields, deprecatedNames.traceLineFields))}\n`;
+}
+
+function describeMerged({ machines, runs }: MergedHeader): object {
+  return {
+    machines: machines.map(({ lane, name, anchor, clock }) => ({ lane: `l${lane}`, name, anchor: `l${machines[anchor].lane}`, clock })),
+    runs: runs.map(({ machine, header: { runId, startedAt, command, cwd, ended } }) => {
+      return { runId, machine: `l${machines[machine].lane}`, startedAt, command, cwd, ended };
+    }),
+  };
 }
 
 function* laneLines(trace: Trace): Generator<string, void> {

@@ -6,7 +6,6 @@ import { eventAt } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { assembleMessages } from './assemble/assembleMessages.ts';
 import type { RunMetadata, RunState, ThreadPart } from './assemble/assembleMetadata.ts';
-import { assembleMetadata } from './assemble/assembleMetadata.ts';
 import { assemblePendingPromises } from './assemble/assemblePendingPromises.ts';
 import { assembleAggregates, assemblePromises } from './assemble/assemblePromises.ts';
 import { assembleSpans } from './assemble/assembleSpans.ts';
@@ -14,6 +13,7 @@ import { LaneList } from './assemble/laneList.ts';
 import type { AssembledCounters } from './counters/assembleCounters.ts';
 import { assembleCounters } from './counters/assembleCounters.ts';
 import { activityOf } from './counters/derivedCounters.ts';
+import { assembleAllRuns } from './machines/assembleMerged.ts';
 import type { EventRows } from './rows/eventRows.ts';
 import { noPendingPromises } from './rows/pendingPromiseRows.ts';
 import { RowBudget } from './rows/rowBudget.ts';
@@ -25,7 +25,10 @@ import { ProgramClock } from './standstills/programClock.ts';
 import { SegmentReplay } from './thread/segmentReplay.ts';
 
 /** The tables that depend on several threads, and are therefore built from all records each time. */
-interface DerivedTables extends Pick<Trace, 'aggregates' | 'promises' | 'messages' | 'spans' | 'commands'>, AssembledCounters {}
+interface DerivedTables extends Pick<Trace, 'aggregates' | 'promises' | 'messages' | 'spans' | 'commands'>, AssembledCounters {
+  /** Those that only the messages show. */
+  readonly gaps: readonly string[];
+}
 
 /** Replay writes each row once, at its final index. A snapshot is a view of these rows, and is valid until more records are replayed. */
 export class TraceBuilder {
@@ -66,18 +69,18 @@ export class TraceBuilder {
   snapshot(state: RunState, manifest: RunManifest = this.#manifest, mayReuse = false): Trace {
     const { texts } = this.#rows;
     const { lanes } = this.#laneList;
-    const metadata = assembleMetadata(manifest, this.#segments, { texts, laneList: this.#laneList }, state);
+    const metadata = assembleAllRuns(manifest, this.#segments, { texts, laneList: this.#laneList }, state);
     const { header, threads, parts } = metadata;
     this.#groupColumns.update(this.#rows, lanes, numberThreads(parts));
     this.#updateOpenRows(parts);
     const tables = viewTables(this.#rows, this.#groupColumns);
     if (!mayReuse || threads.length !== this.#last?.threads.length) this.#derived = this.#derive(metadata, tables);
-    const { order, ...derived } = this.#derived!;
+    const { order, gaps, ...derived } = this.#derived!;
     const laneOrder = metadata.lanes.order.concat(order);
     let pending = header.ended === null && !header.isRunning ? noPendingPromises : undefined;
     const findPending = (): Trace['pendingPromises'] => assemblePendingPromises(parts, tables, this.#waitingTasks());
     this.#last = {
-      header,
+      header: { ...header, gaps: [...header.gaps, ...gaps] },
       strings: texts.strings,
       sources: texts.sourceTable(),
       lanes: [...lanes],
@@ -121,7 +124,7 @@ export class TraceBuilder {
     return {
       aggregates: assembleAggregates(metadata.parts),
       promises: assemblePromises(metadata.parts),
-      messages: assembleMessages(metadata, this.#rows, this.#derived?.messages),
+      ...assembleMessages(metadata, this.#rows, this.#derived?.messages),
       spans,
       ...(commands.length > 0 && { commands }),
       ...assembleCounters(metadata, activityOf(tables, metadata.header.durationNs)),

@@ -2,14 +2,13 @@
 
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { Occasion } from '../analysis/findings/rule.ts';
-import { isStop } from '../analysis/handles/stoppedProcesses.ts';
 import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
 import { graphOf } from '../analysis/nodes/graphOf.ts';
 import { fateCode } from '../analysis/nodes/nodeGraph.ts';
 import { isIdleServer } from '../analysis/path/endsArbitrarily.ts';
 import { totalTime } from '../analysis/path/pathParts.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
-import { isDetached, unsettledExitCode } from '../model/contract/launch.ts';
+import { isDetached, isStop, unsettledExitCode } from '../model/contract/launch.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';

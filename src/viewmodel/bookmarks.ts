@@ -4,6 +4,7 @@ import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import { laneOfKey } from '../layout/rows/rowKey.ts';
 import type { RowOptions } from '../layout/rows.ts';
 import type { EventIndex, LaneIndex, MessageIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { runOf, runOfLane } from '../model/trace/runs.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -48,7 +49,7 @@ function startTimes(trace: Trace, kind: Kind): { at(index: number): Nanoseconds 
 function signatureOf(trace: Trace, kind: Kind, index: number): string {
   const { threads, tasks, events, spans } = trace;
   const inThread = (thread: ThreadIndex, task: TaskIndex, code = 0): string =>
-    [threads[thread].pid, threads[thread].threadId, tasks.id[task], code].join(' ');
+    [threads[thread].pid, threads[thread].threadId, tasks.id[task], code].join(' ') + runSuffix(trace, thread);
   switch (kind) {
     case 'task':
       return inThread(tasks.thread[index], index);
@@ -94,7 +95,16 @@ function mapLanes(options: RowOptions, map: (lane: number) => number | undefined
   return { ...options, toggled: convert(options.toggled), oneTaskPerRow: convert(options.oneTaskPerRow), pinned: convert(options.pinned) };
 }
 
-function laneSignature({ lanes, sources }: Trace, lane: LaneIndex): string {
+/** Pids are unique only in a run. */
+function runSuffix(trace: Trace, thread: ThreadIndex): string {
+  return trace.header.merged === undefined || thread < 0 ? '' : ` ${runOf(trace, thread).runId}`;
+}
+
+function laneSignature(trace: Trace, lane: LaneIndex): string {
+  return trace.header.merged === undefined ? ownSignature(trace, lane) : `${ownSignature(trace, lane)} ${runOfLane(trace, lane).runId}`;
+}
+
+function ownSignature({ lanes, sources }: Trace, lane: LaneIndex): string {
   const { kind, pid, threadId, name, source } = lanes[lane];
   // Their names can change during the run.
   if (kind === 'process' || kind === 'thread') return `${kind} ${pid} ${threadId}`;

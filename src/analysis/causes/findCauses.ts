@@ -3,6 +3,7 @@
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { ResourceKind } from '../../model/kinds/resourceKinds.ts';
 import type { SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
+import { programThreadOf } from '../../model/trace/runs.ts';
 import { resourceOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, spanKinds, taskKinds } from '../../model/vocabulary.ts';
@@ -74,7 +75,7 @@ function endWithoutCause(trace: Trace, block: SliceIndex): ChainEnd {
   const firstGap = gapsOf(trace)[thread].at(0);
   if (firstGap !== undefined && trace.spans.startNs.at(firstGap) <= slices.startNs.at(block)) return 'gap';
   if (taskKinds[tasks.kind[slices.task[block]]] !== 'root') return 'unknown';
-  return thread === 0 && threads[thread].creator < 0 ? 'programStart' : 'threadStart';
+  return thread === programThreadOf(trace, thread) && threads[thread].creator < 0 ? 'programStart' : 'threadStart';
 }
 
 function crossesGap(trace: Trace, hop: Hop): boolean {

@@ -5,10 +5,12 @@ import { unknownSignal } from '../../model/contract/launch.ts';
 import type { EndlessStall } from '../../model/contract/stackSamples.ts';
 import type { CounterSeries } from '../../model/trace/counters.ts';
 import type { EventIndex, LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { describeProcess, processLaneOf, runOf } from '../../model/trace/runs.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type CounterKind, counterKinds, eventKinds, markKinds, spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { endlessStallOf } from '../traceEnd.ts';
 
 export interface FullHeap {
   readonly thread: ThreadIndex;
@@ -70,12 +72,13 @@ function endsReportedByParents(trace: Trace, among: readonly ThreadIndex[]): Rea
 
 /** The signal that ended the run need not be the one that ended a child. */
 function endByRun(trace: Trace, thread: ThreadIndex): End {
-  if (!mayHaveAborted(trace)) return 'other';
-  return trace.header.ended?.signal === unknownSignal || trace.threads[thread].creator >= 0 ? 'unknown' : 'aborted';
+  const header = runOf(trace, thread);
+  if (!mayHaveAborted({ header })) return 'other';
+  return header.ended?.signal === unknownSignal || trace.threads[thread].creator >= 0 ? 'unknown' : 'aborted';
 }
 
 /** Whether the run ends in this trace, as it does after an abort. */
-export function mayHaveAborted({ header: { ended, excerpt } }: Trace): boolean {
+export function mayHaveAborted({ header: { ended, excerpt } }: Pick<Trace, 'header'>): boolean {
   return (ended?.signal === 'SIGABRT' || ended?.signal === unknownSignal || ended?.code === abortCode) && excerpt?.toNs === excerpt?.runNs;
 }
 
@@ -85,20 +88,19 @@ function hasCalledAbort({ threads, events }: Trace, thread: ThreadIndex): boolea
 }
 
 function checkHeap(trace: Trace, thread: ThreadIndex, end: End): FullHeap | null {
-  const { header, threads, counters, lanes } = trace;
-  const { pid } = threads[thread];
-  const limitBytes = header.processes.findLast((process) => process.pid === pid)?.heapLimitBytes;
+  const { counters, lanes } = trace;
+  const limitBytes = describeProcess(trace, thread)?.heapLimitBytes;
   if (limitBytes === undefined) return null;
   const seriesOf = (kind: CounterKind, isOwn: (series: CounterSeries) => boolean): CounterSeries | undefined =>
     counters.series.findLast((series) => counterKinds[series.kind] === kind && series.endSample > series.firstSample && isOwn(series));
   const heap = seriesOf('heap', (series) => series.thread === thread);
   const [used, minBytes] = [heap === undefined ? 0 : counters.value[heap.endSample - 1], limitBytes * minShare];
-  const stall = header.endlessStalls?.find((each) => each.pid === pid);
+  const stall = endlessStallOf(trace, thread);
   if (heap !== undefined && used >= minBytes) {
     const isProven = end === 'aborted' || stall !== undefined || staysFull(trace, heap, minBytes);
     return isProven ? { thread, evidence: end === 'aborted' ? end : 'ended', bytes: used, limitBytes, lane: heap.lane, stall } : null;
   }
-  const memory = seriesOf('memory', ({ lane }) => lanes[lane].pid === pid);
+  const memory = seriesOf('memory', ({ lane }) => lanes[lanes[lane].parent]?.parent === processLaneOf(trace, thread));
   if (end !== 'aborted' || memory === undefined) return null;
   // The last sample of the heap can be long before the end, because the timer that takes it waits for a quiet moment.
   const bytes = growthSince(

@@ -1,9 +1,12 @@
 // Finds the processes that were still running when the run was stopped from outside, and the handles that they had.
 
 import { eventCode, markCode } from '../../model/codes.ts';
+import { isStop } from '../../model/contract/launch.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
-import type { Thread, Trace, TraceHeader } from '../../model/trace/trace.ts';
+import { runsOf } from '../../model/trace/runs.ts';
+import type { Thread, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { endlessStallOf } from '../traceEnd.ts';
 import { handlesOpenDuring, type OpenHandle } from './openHandles.ts';
 import { testEndsOf } from './testEnds.ts';
 
@@ -17,26 +20,22 @@ export interface Stop {
 
 /** Younger handles belong to work in progress, and a process may need this long to end. */
 const settleNs = 500e6;
-/** The usual exit codes after SIGINT and SIGTERM. */
-const stoppedCodes: readonly unknown[] = [130, 143];
 const stopSignals: readonly string[] = ['SIGINT', 'SIGTERM'];
 
 /** O(events). */
 export function findStops(trace: Trace): readonly Stop[] {
-  const { header, threads } = trace;
-  if (header.ended === null || threads.length === 0) return [];
-  const signalNs = handledSignals(trace, threads[0]).at(-1);
-  if (!isStop(header.ended) && signalNs === undefined) return [];
-  const stoppedNs = signalNs ?? header.stoppedNs ?? header.durationNs;
-  const blocked = new Set(header.endlessStalls?.map(({ pid }) => pid));
-  return threads.flatMap(({ threadId, pid, endNs }, thread) =>
-    threadId === 0 && endNs >= stoppedNs - settleNs && !blocked.has(pid) ? (stopOf(trace, thread) ?? []) : [],
-  );
-}
-
-/** Whether the program ended as one that is stopped from outside does. */
-export function isStop({ code, signal: name }: NonNullable<TraceHeader['ended']>): boolean {
-  return /^(?:SIG(?:INT|TERM|KILL|HUP)|unknown)$/.test(name ?? '') || stoppedCodes.includes(code);
+  const { threads } = trace;
+  return runsOf(trace).flatMap(({ header, firstThread }, run, runs) => {
+    const own = threads.slice(firstThread, runs[run + 1]?.firstThread);
+    if (header.ended === null || own.length === 0) return [];
+    const signalNs = handledSignals(trace, own[0]).at(-1);
+    if (!isStop(header.ended) && signalNs === undefined) return [];
+    const stoppedNs = signalNs ?? header.stoppedNs ?? header.durationNs;
+    return own.flatMap(({ threadId, endNs }, at) => {
+      const wasRunning = threadId === 0 && endNs >= stoppedNs - settleNs && endlessStallOf(trace, firstThread + at) === undefined;
+      return wasRunning ? (stopOf(trace, firstThread + at) ?? []) : [];
+    });
+  });
 }
 
 function stopOf(trace: Trace, thread: ThreadIndex): Stop | null {

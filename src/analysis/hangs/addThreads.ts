@@ -1,6 +1,7 @@
 // Adds waits between threads and processes to the wait-for graph: a blocked thread needs any of the threads that could wake it.
 
 import type { ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { waitReasons } from '../../model/vocabulary.ts';
 import { isStillRunning } from '../traceEnd.ts';
@@ -15,10 +16,10 @@ const fromOtherThread = /^(?:message|exit)$/;
 export const sameEndNs: number = 2e9;
 
 export function addThreads(trace: Trace, graph: WaitGraph): void {
-  const { threads, header } = trace;
+  const { threads } = trace;
   if (threads.length < 2) return;
-  const endedWithRun = (at: ThreadIndex): boolean => !threads[at].isFinished && header.durationNs - threads[at].endNs < sameEndNs;
-  const alive = [...threads.keys()].filter((at) => (header.isRunning ? isStillRunning(trace, at) : endedWithRun(at)));
+  const endedWithRun = (at: ThreadIndex): boolean => !threads[at].isFinished && runOf(trace, at).durationNs - threads[at].endNs < sameEndNs;
+  const alive = [...threads.keys()].filter((at) => (runOf(trace, at).isRunning ? isStillRunning(trace, at) : endedWithRun(at)));
   if (alive.length < 2) return;
   const blocked = findBlocked(trace, graph, alive);
   const outside = graph.add(0);

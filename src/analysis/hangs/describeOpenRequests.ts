@@ -3,6 +3,7 @@
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { ThreadGap, Trace } from '../../model/trace/trace.ts';
@@ -11,6 +12,7 @@ import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.t
 import { tasksOfActivity } from '../activities/taskActivities.ts';
 import { findingId, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
+import { endlessStallOf } from '../traceEnd.ts';
 import { nameOfTask } from './describeWaits.ts';
 import { longWaitNs } from './overdue.ts';
 
@@ -21,24 +23,23 @@ const maxChain = 8;
 export function describeOpenRequests(trace: Trace): readonly Found[] {
   const { header, spans } = trace;
   if (header.ended === null && !(header.isRunning && header.trigger !== undefined)) return [];
-  const blockedSince = new Map(header.endlessStalls?.map(({ pid, startNs }) => [pid, startNs]));
   const open: SpanIndex[] = [];
-  for (let span = 0; span < spans.count; span++) if (isLongOpen(trace, span, blockedSince)) open.push(span);
+  for (let span = 0; span < spans.count; span++) if (isLongOpen(trace, span)) open.push(span);
   open.sort((a, b) => spans.startNs.at(a) - spans.startNs.at(b));
   const routes = [...Map.groupBy(open, (span) => spans.name[span]).values()];
   return routes.slice(0, maxRoutes).map((alike) => describe(trace, alike));
 }
 
-/** `blockedSince`: by pid. The time in which the event loop was blocked does not count. */
-function isLongOpen(trace: Trace, span: SpanIndex, blockedSince: ReadonlyMap<number, Nanoseconds>): boolean {
-  const { header, spans, threads } = trace;
+/** The time in which the event loop was blocked does not count. */
+function isLongOpen(trace: Trace, span: SpanIndex): boolean {
+  const { spans, threads } = trace;
   if (spanKinds[spans.kind[span]] !== 'request' || activityOutcomes[spans.outcome[span]] !== 'unfinished') return false;
-  const thread = threads[spans.thread[span]];
-  const endNs = endOf(trace, span);
+  const [thread, header] = [threads[spans.thread[span]], runOf(trace, spans.thread[span])];
+  const endNs = Math.min(endOf(trace, span), header.durationNs);
   const hasResponse = spans.status[span] !== 0;
   const isOpenAtEnd = endNs >= (header.ended === null ? header.durationNs : thread.endNs);
   if (hasResponse || !isOpenAtEnd || (header.ended !== null && !hasGapSinceStart(trace, span))) return false;
-  return Math.min(endNs, blockedSince.get(thread.pid) ?? endNs) - spans.startNs.at(span) >= longWaitNs;
+  return Math.min(endNs, endlessStallOf(trace, spans.thread[span])?.startNs ?? endNs) - spans.startNs.at(span) >= longWaitNs;
 }
 
 function hasGapSinceStart({ spans, threads }: Trace, span: SpanIndex): boolean {

@@ -3,6 +3,7 @@
 import { unsettledExitCode } from '../../model/contract/launch.ts';
 import type { PendingPromiseIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type PendingPromise, pendingPromiseAt } from '../../model/trace/pendingPromise.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -82,7 +83,8 @@ function endingOf(graph: WaitGraph, node: WaitNode): Ending | null {
   const activity = hungActivityOf(trace, task);
   if (activity === 'timedOut') return activity;
   if (isStillRunning(trace, graph.threadOf(node))) return 'running';
-  if (!isFinished) return activity !== null || (trace.header.ended?.signal != null && exitCode === null) ? 'stopped' : null;
+  if (!isFinished)
+    return activity !== null || (runOf(trace, graph.threadOf(node)).ended?.signal != null && exitCode === null) ? 'stopped' : null;
   if (!complete) return null;
   return exitCode === unsettledExitCode && taskKinds[trace.tasks.kind[task]] === 'root' ? 'exitedEarly' : 'finished';
 }

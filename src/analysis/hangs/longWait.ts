@@ -7,7 +7,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Evidence } from '../findings/finding.ts';
 import { unheldTime } from '../time/heldTime.ts';
-import { isStillRunning, seenUntil } from '../traceEnd.ts';
+import { endlessStallOf, isStillRunning, seenUntil } from '../traceEnd.ts';
 import { isOverdue } from './overdue.ts';
 
 /** The calls that wait at one line, or the requests to one route. */
@@ -28,8 +28,7 @@ export const usualFactor = 10;
 
 /** A blocked event loop holds up all waits of its thread, and has a finding of its own. */
 export function isLong(trace: Trace, thread: ThreadIndex, sinceNs: Nanoseconds): boolean {
-  const { pid, threadId } = trace.threads[thread];
-  const stall = trace.header.endlessStalls?.find((each) => each.pid === pid && threadId === 0);
+  const stall = endlessStallOf(trace, thread);
   const ns = (stall?.startNs ?? seenUntil(trace, thread)) - sinceNs;
   return isStillRunning(trace, thread) && ns >= minWaitNs && isOverdue(trace, thread, sinceNs, minWaitNs);
 }

@@ -8,6 +8,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
+import { endlessStallOf } from '../traceEnd.ts';
 import { blocksOf, type Point, pointOfTask, pointOfThread, threadOfSlice } from './blocks.ts';
 import { lastWorkUpTo } from './lastWork.ts';
 import { PathSearch } from './pathSearch.ts';
@@ -102,9 +103,10 @@ function boundsOfUnfinished(trace: Trace, thread: ThreadIndex, fromNs: Nanosecon
 }
 
 /** From this time on, code without records may have been running, so it is unknown whether a wait has continued. Infinity if there is none. */
-function blockedFrom({ header, threads, spans }: Trace, thread: ThreadIndex): Nanoseconds {
-  const { pid, threadId, endNs, busySinceNs } = threads[thread];
-  let fromNs = header.endlessStalls?.find((stall) => stall.pid === pid && threadId === 0)?.startNs ?? busySinceNs ?? Infinity;
+function blockedFrom(trace: Trace, thread: ThreadIndex): Nanoseconds {
+  const { spans } = trace;
+  const { endNs, busySinceNs } = trace.threads[thread];
+  let fromNs = endlessStallOf(trace, thread)?.startNs ?? busySinceNs ?? Infinity;
   for (let span = 0; span < spans.count; span++)
     if (spans.kind[span] === spanCode.gap && spans.thread[span] === thread && spans.endNs.at(span) >= endNs)
       fromNs = Math.min(fromNs, spans.startNs.at(span));

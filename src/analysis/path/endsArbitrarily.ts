@@ -1,11 +1,11 @@
 // Recognizes traces whose critical path says nothing.
 
+import { isStop } from '../../model/contract/launch.ts';
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, spanKinds, transports } from '../../model/vocabulary.ts';
 import { wasAnyThreadThrottled } from '../coverage.ts';
 import { hasListeningThread } from '../handles/openHandles.ts';
-import { isStop } from '../handles/stoppedProcesses.ts';
 import { testsOf } from '../tests.ts';
 
 /**

@@ -2,6 +2,7 @@
 
 import { poolLaneName } from '../../model/trace/counters.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { runOfLane } from '../../model/trace/runs.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Lane } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -66,7 +67,8 @@ export function machineUse(trace: Run): MachineUse | null {
   return {
     cpus,
     processes: processes.flatMap(([process, own]) => usageOfProcess(trace, process, own) ?? []),
-    warnings: findPoolWarnings(trace, processes, cpus),
+    // They compare the processes with one machine.
+    warnings: trace.header.merged === undefined ? findPoolWarnings(trace, processes, cpus) : [],
   };
 }
 
@@ -84,7 +86,7 @@ function usageOfProcess(trace: Run, process: number, own: readonly number[]): Pr
   const sum = (kind: 'running' | 'runnable'): number =>
     findSeries(trace, own, kind, isWhole).reduce((total, series) => total + integralOf(trace, series), 0);
   const memory = findSeries(trace, own, 'memory');
-  const runnableNs = trace.header.machine.unsampled === undefined ? sum('runnable') : null;
+  const runnableNs = runOfLane(trace, process).machine.unsampled === undefined ? sum('runnable') : null;
   if (memory.length === 0 && findSeries(trace, own, 'running', isWhole).length === 0) return null;
   const peak = memory.length === 0 ? null : memory.reduce((most, series) => Math.max(most, maxOf(trace, series)), 0);
   return { name, pid, runningNs: sum('running'), runnableNs, maxMemoryBytes: peak };

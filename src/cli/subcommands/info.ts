@@ -5,6 +5,7 @@ import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
 import { loadTotals } from '../../host/traces/loadTrace.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
+import type { TraceHeader } from '../../model/trace/trace.ts';
 import { laneKinds } from '../../model/vocabulary.ts';
 import { missingTexts } from '../../report/missing.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
@@ -13,6 +14,7 @@ import { traceArgument } from '../arguments/traceArgument.ts';
 import { infoHelp } from '../help.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { machineText, processTexts } from '../summary/machineText.ts';
+import { machineLines } from '../summary/mergeText.ts';
 import { summaryJson } from '../summary/summaryJson.ts';
 import { missingSection, summaryLines } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
@@ -50,7 +52,7 @@ function unmeasuredTexts({ header, threads }: RunTotals): readonly string[] {
 
 /** The output of `--json`. */
 function infoFields(path: string, totals: RunTotals, summary: Summary): object {
-  const { runId, startedAt, clockErrorNs, bytes, command, cwd, machine, processes, sampler } = totals.header;
+  const { runId, startedAt, clockErrorNs, bytes, command, cwd, machine, processes, sampler, merged } = totals.header;
   const lanes = Object.fromEntries(laneKinds.map((kind) => [kind, totals.lanes.filter((lane) => lane.kind === kind).length]));
   return {
     trace: path,
@@ -60,7 +62,11 @@ function infoFields(path: string, totals: RunTotals, summary: Summary): object {
     bytes,
     command,
     cwd,
-    machines: [machine],
+    machines: merged?.machines.map((own, at) => ({
+      ...merged.runs.find((run) => run.machine === at)!.header.machine,
+      anchor: own.anchor,
+      clock: own.clock,
+    })) ?? [machine],
     processes,
     sampler,
     unmeasured: unmeasuredTexts(totals),
@@ -73,16 +79,22 @@ function infoFields(path: string, totals: RunTotals, summary: Summary): object {
 
 function infoLines(format: number, totals: RunTotals, summary: Summary): readonly string[] {
   const { header } = totals;
-  const { hostname, platform, architecture } = header.machine;
   const style = styleFor(process.stdout);
   return [
     style.colors.heading(printable(header.command.join(' '))),
     `format ${format}, level ${header.level}, ${writeModeText(totals)}, ${formatQuantity(header.records, 'record')} in ${formatBytes(header.bytes)}, clock accuracy ±${formatDuration(header.clockErrorNs)}`,
-    `recorded ${printable(header.startedAt)} on ${printable(hostname)} (${printable(`${platform} ${architecture}`)})`,
-    machineText(header.machine),
+    ...originLines(header),
     ...processTexts(header.processes),
     ...unmeasuredTexts(totals).map(printable),
     ...summaryLines(summary, style),
     ...missingSection(missingTexts(totals), style),
   ];
+}
+
+function originLines({ startedAt, machine, merged }: TraceHeader): readonly string[] {
+  if (merged !== undefined && merged.machines.length > 1)
+    return [`recorded ${startedAt} on ${formatQuantity(merged.machines.length, 'machine')}`, ...machineLines(merged.machines)].map(
+      printable,
+    );
+  return [printable(`recorded ${startedAt} on ${machine.hostname} (${machine.platform} ${machine.architecture})`), machineText(machine)];
 }

@@ -8,8 +8,8 @@ import type { CommandHandler } from '../commandHandler.ts';
 import { revealSource } from '../editor/revealSource.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
-import { pathOf } from '../pathOf.ts';
-import type { RunNode, RunsView } from '../runs/runsView.ts';
+import type { RunsView } from '../runs/runsView.ts';
+import { traceFileOf } from '../runs/traceFileOf.ts';
 import { readSettings } from '../settings.ts';
 import { ComparisonRow, ComparisonView, comparisonRows } from './comparisonTree.ts';
 import { pickRuns } from './pickRuns.ts';
@@ -37,12 +37,6 @@ export function compareCommands(
       if (location) await revealSource(location, undefined);
     },
   };
-}
-
-function traceFileOf(target: unknown): readonly string[] {
-  if (target instanceof vscode.Uri) return target.path.endsWith('.ctrace') ? [pathOf(target)] : [];
-  const node = target as RunNode | undefined;
-  return node?.kind === 'run' ? [node.run.file] : [];
 }
 
 async function showEvidence(timelines: Timelines, row: unknown): Promise<void> {

@@ -1,6 +1,5 @@
 // Exports a trace with the bundled command line, showing progress.
 
-import { execFile } from 'node:child_process';
 import { appendFileSync, existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
@@ -10,6 +9,7 @@ import { viewElement } from '../../protocol/pageElements.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { pathOf } from '../pathOf.ts';
+import { runCommandLine } from '../runCommandLine.ts';
 
 /** Asks for a format and a file, then exports the trace. */
 export async function exportTrace(trace: vscode.Uri, dist: string): Promise<void> {
@@ -82,18 +82,4 @@ async function showExported(out: vscode.Uri): Promise<void> {
   );
   // The file manager can't show files of a remote machine.
   if (answer === reveal) await vscode.commands.executeCommand(vscode.env.remoteName ? 'revealInExplorer' : 'revealFileInOS', out);
-}
-
-/** Runs the bundled command line. Resolves to null on success, `cancelled` if it was killed, or else the error message. */
-function runCommandLine(dist: string, args: readonly string[], signal: AbortSignal): Promise<string | null> {
-  return new Promise((done) => {
-    // In the desktop version of VS Code, `process.execPath` is Electron, which needs this variable to run as Node.js.
-    const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' };
-    const child = execFile(process.execPath, [join(dist, 'cli.cjs'), ...args], { env }, (error, _stdout, stderr) => {
-      if (error === null) done(null);
-      else if (error.signal != null) done('cancelled');
-      else done(stderr.trim() || error.message);
-    });
-    signal.addEventListener('abort', () => child.kill());
-  });
 }

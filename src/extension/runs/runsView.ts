@@ -46,7 +46,7 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
   readonly #state: vscode.Memento;
   readonly #changed = new vscode.EventEmitter<undefined>();
   readonly onDidChangeTreeData: vscode.Event<undefined> = this.#changed.event;
-  readonly #tree = vscode.window.createTreeView(runsViewId, { treeDataProvider: this });
+  readonly #tree = vscode.window.createTreeView(runsViewId, { treeDataProvider: this, canSelectMany: true });
   #watching: vscode.Disposable[] = [];
 
   constructor(activeRuns: ActiveRuns, findings: RunFindings, context: vscode.ExtensionContext) {

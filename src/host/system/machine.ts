@@ -1,8 +1,9 @@
 // Describes this machine for the trace: hardware, operating system, container and limits.
 
-import { closeSync, openSync, readSync } from 'node:fs';
+import { closeSync, openSync, readlinkSync, readSync } from 'node:fs';
 import { arch, availableParallelism, cpus, hostname, platform, totalmem } from 'node:os';
 import type { ControlGroupLimits, MachineDescription, ProcessorTopology } from '../../model/stored/machine.ts';
+import { valueOrNull } from '../valueOrNull.ts';
 
 const mount = '/sys/fs/cgroup';
 /** Version 1 represents "no limit" as the largest number of pages. */
@@ -20,9 +21,19 @@ export function describeMachine(): MachineDescription {
   return { ...machine, ...(platform() === 'linux' ? describeLinux(readText, machine.cpus) : { unsampled: unsampledReason(platform()) }) };
 }
 
+/** See `MachineDescription.instance`. Null on other systems than Linux. */
+function instanceOfMachine(): string | null {
+  const boot = platform() === 'linux' ? readText('/proc/sys/kernel/random/boot_id') : null;
+  if (boot === null) return null;
+  const network = valueOrNull(() => readlinkSync('/proc/self/ns/net')) ?? '';
+  const offset = /^monotonic +(\S+) +(\S+)/m.exec(readText('/proc/self/timens_offsets') ?? '');
+  return `${boot.slice(0, 8)} ${network} ${offset?.[1] ?? 0}.${offset?.[2] ?? 0}`;
+}
+
 /** The part of {@link describeMachine} that takes little time. */
 export function describeHardware(): MachineDescription {
   const cpuList = cpus();
+  const instance = instanceOfMachine();
   return {
     hostname: hostname(),
     platform: platform(),
@@ -31,6 +42,7 @@ export function describeHardware(): MachineDescription {
     cpus: cpuList.length,
     memoryBytes: totalmem(),
     availableParallelism: availableParallelism(),
+    ...(instance !== null && { instance }),
   };
 }
 

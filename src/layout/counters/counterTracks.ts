@@ -4,6 +4,7 @@ import { runHas } from '../../analysis/coverage.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex } from '../../model/trace/indexes.ts';
+import { runOfLane } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type CounterKind, counterKinds } from '../../model/vocabulary.ts';
@@ -79,7 +80,7 @@ export class CounterTracks {
   }
 
   #build(lane: LaneIndex, series: readonly number[]): CounterTrack {
-    const { counters, lanes, header } = this.#trace;
+    const { counters, lanes } = this.#trace;
     const parts = series.map((index): CounterLayer => {
       const { kind, firstSample, endSample, endNs } = counters.series[index];
       const fromNs = Float64Array.from({ length: endSample - firstSample }, (_, at) => counters.fromNs.at(firstSample + at));
@@ -93,7 +94,7 @@ export class CounterTracks {
     const max = maxOf(layers);
     const isPartial = !runHas(this.#trace, 'level full') && (unit === 'time' || unit === 'requests');
     const holes = isPartial ? holesBetween(byKind.get(layers[0].kind)!) : [];
-    const top = isMachine ? header.machine.cpus : topOf(unit, max);
+    const top = isMachine ? runOfLane(this.#trace, lane).machine.cpus : topOf(unit, max);
     return { layers, unit, top, facts: factsOf(layers, unit, max, isPartial), isPartial, holes };
   }
 }

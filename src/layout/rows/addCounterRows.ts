@@ -31,8 +31,10 @@ export function addCounterRows(builder: RowBuilder, index: TraceIndex): void {
     const processes = children[machine].filter((lane) => lanes[lane].kind === 'process');
     if (processes.length === 0) continue;
     const row = { lane: machine, startsBlock: true, collapsible: true, collapsed: true };
-    if (counters.has(machine)) addCounter(builder, index, { ...row, ...cpuSize, kind: 'cpu', label: 'CPU', facts: '' });
-    else builder.add({ ...foldedRow(machine, t('Processes'), namesOf(processes)), ...row }, 'nothing');
+    const named = (label: string): string =>
+      (trace.header.merged?.machines.length ?? 0) > 1 ? `${label} · ${lanes[machine].name}` : label;
+    if (counters.has(machine)) addCounter(builder, index, { ...row, ...cpuSize, kind: 'cpu', label: named('CPU'), facts: '' });
+    else builder.add({ ...foldedRow(machine, named(t('Processes')), namesOf(processes)), ...row }, 'nothing');
     for (const lane of processes) {
       const own = countersBelow(index, lane);
       const folding = { collapsible: own.length > 0, collapsed: processes.length > maxExpandedProcesses };

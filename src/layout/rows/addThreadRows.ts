@@ -4,6 +4,7 @@ import { threadHas } from '../../analysis/coverage.ts';
 import { familyName, livesOf, threadFile, threadName } from '../../analysis/threadNames.ts';
 import { recordedTime } from '../../analysis/time/recordedTime.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatPercent } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
@@ -69,8 +70,9 @@ function threadRow(index: TraceIndex, thread: ThreadIndex): NewRow {
 
 function roleOf(trace: Trace, thread: ThreadIndex): string {
   const { threadId, pid, creator } = trace.threads[thread];
+  if (threadId === 0 && trace.header.merged !== undefined) return `${runOf(trace, thread).machine.hostname} · pid ${pid}`;
   if (threadId === 0) return thread === 0 ? t('main thread') : `${t('process')} · pid ${pid}`;
-  if (creator > 0) return t('worker of {0}', threadName(trace, creator));
+  if (creator > 0 || (creator === 0 && trace.header.merged !== undefined)) return t('worker of {0}', threadName(trace, creator));
   const file = threadFile(trace, thread);
   return file === null || file === threadName(trace, thread) ? t('worker') : `${t('worker')} · ${file}`;
 }

@@ -1,6 +1,7 @@
 // The launch contract: the configuration that the launcher passes to the tracer in a traced process, and the files of a run's folder.
 
 import type { MachineDescription } from '../stored/machine.ts';
+import type { MergedMachine } from '../stored/merged.ts';
 import type { LevelOption } from './levels.ts';
 import type { EndlessStall } from './stackSamples.ts';
 import type { SaveTriggers, Trigger } from './triggers.ts';
@@ -132,7 +133,26 @@ export function parseSegmentFileName(name: string): SegmentName | null {
 /** Name of the file in the run's folder that contains the {@link RunManifest} as JSON. The launcher writes it when the run starts. */
 export const manifestFileName = 'run.json';
 
-export interface RunManifest {
+export interface RunManifest extends SingleManifest {
+  /** Set if the trace joins several runs. The other fields then describe them as a whole. */
+  readonly merged?: MergedRuns;
+}
+
+export interface MergedRuns {
+  readonly machines: readonly MergedMachine[];
+  /** Ordered by machine. A segment belongs to the run whose id is in its header. */
+  readonly runs: readonly MergedRun[];
+}
+
+export interface MergedRun {
+  /** As it was recorded. */
+  readonly manifest: SingleManifest;
+  readonly machine: number;
+  /** Time 0 of the run on the clock of its machine, which starts with the machine's first run. */
+  readonly offsetNs: number;
+}
+
+interface SingleManifest {
   readonly version: number;
   readonly runId: string;
   /** Wall-clock time of the run's start, ISO 8601 with milliseconds. */
@@ -165,7 +185,7 @@ export interface RunManifest {
   readonly trigger?: Trigger;
   /** Set instead of `ended` if the trace was saved at this time, and the run continued. */
   readonly savedNs?: number;
-  /** Set by a reader if the run is stored in an older layout. It is not stored itself. */
+  /** Set by a reader if the run is stored in an older layout. It is stored only for the runs of a merged trace. */
   readonly convertedFrom?: OlderLayout;
 }
 
@@ -187,6 +207,14 @@ export const unknownSignal = 'unknown';
 /** Whether recording has ended, but the program has not. */
 export function isDetached(ended: { readonly code: number | null; readonly signal: string | null } | null | undefined): boolean {
   return ended?.code === null && ended.signal === null;
+}
+
+/** The usual exit codes after SIGINT and SIGTERM. */
+const stoppedCodes: readonly unknown[] = [130, 143];
+
+/** Whether the program ended as one that is stopped from outside does. */
+export function isStop({ code, signal: name }: { readonly code: number | null; readonly signal: string | null }): boolean {
+  return /^(?:SIG(?:INT|TERM|KILL|HUP)|unknown)$/.test(name ?? '') || stoppedCodes.includes(code);
 }
 
 /** Identifies a process, although the system reuses pids. */

@@ -174,6 +174,8 @@ const rows = {
   stallPackage: { stallNs: 'time', name: 'text', ns: 'number' },
   /** `process.exit` is called at the site, although a stream has not sent all that was written to it. */
   writeCutOff: { stream: cutStreams as typeof cutStreams, bytes: 'number' },
+  /** Equal at both ends of a TLS connection, and says nothing about its keys. Replay uses it to match the endpoint. */
+  tlsSession: { endpoint: 'number', session: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

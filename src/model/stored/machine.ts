@@ -17,6 +17,8 @@ export interface MachineDescription {
   readonly container?: string;
   /** `kvm`, `vmware`, `hyper-v`, `wsl`, or `virtual machine` if the kind is unknown. Absent on physical machines. */
   readonly virtualMachine?: string;
+  /** On Linux, identifies this boot of the machine with its namespaces of network and time. Containers differ in it. */
+  readonly instance?: string;
   /** One sentence that says why OS threads were not sampled. Absent if they were. */
   readonly unsampled?: string;
 }

@@ -10,6 +10,8 @@ import type { Fields } from '../olderLayouts/converter.ts';
 import { parseCleanJson } from '../texts/cleanText.ts';
 import { formatVersion } from './container.ts';
 import type { ControlGroupLimits, MachineDescription, ProcessorTopology } from './machine.ts';
+import { asFields, asList, asNumber, asText, asTexts, asTime, fail } from './manifestFields.ts';
+import { parseMerged } from './parseMerged.ts';
 
 type Optional = Omit<MachineDescription, 'hostname' | 'platform' | 'architecture' | 'cpuModel' | 'cpus' | 'memoryBytes'>;
 
@@ -17,7 +19,13 @@ const maxTextLength = 1000;
 
 /** @throws TraceFormatError TRACE_DAMAGED if a field is missing or invalid, TRACE_VERSION_NEWER if the format is not supported yet */
 export function parseManifest(json: string): RunManifest {
-  const { fields, layout } = convertManifest(asFields(parse(json), 'manifest'));
+  const stored = asFields(parse(json), 'manifest');
+  const manifest = asManifest(stored);
+  return stored.merged === undefined ? manifest : { ...manifest, merged: parseMerged(asFields(stored.merged, 'merged'), asManifest) };
+}
+
+function asManifest(stored: Fields): RunManifest {
+  const { fields, layout } = convertManifest(stored);
   const version = asNumber(fields, 'version');
   if (version > formatVersion) {
     throw new TraceFormatError('TRACE_VERSION_NEWER', `format ${version}; this build reads up to ${formatVersion}`);
@@ -113,46 +121,6 @@ function asEndlessStall(value: unknown): EndlessStall {
   return { pid: asNumber(fields, 'pid'), startNs: asTime(fields, 'startNs'), ...place };
 }
 
-function asFields(value: unknown, name: string): Fields {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) fail(name, 'an object', value);
-  return value as Fields;
-}
-
-function asNumber(fields: Fields, name: string): number {
-  const value = fields[name];
-  if (typeof value !== 'number' || !Number.isFinite(value)) fail(name, 'a number', value);
-  return value;
-}
-
-function asTime(fields: Fields, name: string): number {
-  const value = asNumber(fields, name);
-  if (value < 0 || value > Number.MAX_SAFE_INTEGER) fail(name, `a time from 0 to ${Number.MAX_SAFE_INTEGER} ns`, value);
-  return value;
-}
-
-function asText(fields: Fields, name: string): string {
-  const value = fields[name];
-  if (typeof value !== 'string') fail(name, 'a text', value);
-  return value;
-}
-
-function asList(fields: Fields, name: string): readonly unknown[] {
-  const value = fields[name];
-  if (!Array.isArray(value)) fail(name, 'a list', value);
-  return value;
-}
-
-function asTexts(fields: Fields, name: string): readonly string[] {
-  const value = fields[name];
-  if (!Array.isArray(value) || !value.every((item) => typeof item === 'string')) fail(name, 'a list of texts', value);
-  return value;
-}
-
-function fail(name: string, expected: string, found: unknown): never {
-  const shown = JSON.stringify(found)?.slice(0, 60) ?? 'nothing';
-  throw new TraceFormatError('TRACE_DAMAGED', `manifest, ${name}: expected ${expected}, found ${shown}`);
-}
-
 /**
  * Parses the optional fields of a machine description. Invalid values are treated as absent. Returns the optional fields of a {@link
  * MachineDescription}. Never throws.
@@ -164,6 +132,7 @@ function parseOptionalMachine(fields: Readonly<Record<string, unknown>>): Option
     controlGroup: limitsOf(fields.controlGroup),
     container: text(fields.container),
     virtualMachine: text(fields.virtualMachine),
+    instance: text(fields.instance),
     unsampled: text(fields.unsampled),
   });
 }

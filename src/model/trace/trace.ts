@@ -12,6 +12,7 @@ import type { Trigger } from '../contract/triggers.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { SiteFacts } from '../facts/sites.ts';
 import type { MachineDescription, ProcessDescription, SamplerDescription } from '../stored/machine.ts';
+import type { MergedMachine } from '../stored/merged.ts';
 import type { Nanoseconds } from '../units.ts';
 import type { GapReason, LaneKind } from '../vocabulary.ts';
 import type { Command } from './commands.ts';
@@ -113,6 +114,14 @@ export interface TraceHeader {
   readonly standstills?: readonly Standstill[];
   /** Set if the run is stored in an older layout. */
   readonly convertedFrom?: OlderLayout;
+  /** Set if the trace joins several runs. `runOf` returns the header that applies to a thread. */
+  readonly merged?: MergedHeader;
+}
+
+export interface MergedHeader {
+  readonly machines: readonly (MergedMachine & { readonly lane: LaneIndex })[];
+  /** In the order of their threads. The times of each header are those of the trace. */
+  readonly runs: readonly { readonly machine: number; readonly firstThread: ThreadIndex; readonly header: TraceHeader }[];
 }
 
 /** Locations in user code. Index 0 is "none". */

@@ -1,7 +1,6 @@
 // Creates the lanes of a trace: machine ▸ process ▸ thread ▸ task group, in the order of the timeline.
 
 import { spanCode } from '../../model/codes.ts';
-import type { RunManifest } from '../../model/contract/launch.ts';
 import { spanTraits } from '../../model/kinds/spanKinds.ts';
 import type { Lane } from '../../model/trace/trace.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
@@ -21,6 +20,17 @@ export interface AssembledLanes {
   readonly order: readonly number[];
   /** By thread: its lane. */
   readonly threadLane: readonly number[];
+  readonly machineLane: number;
+}
+
+/** Where a run is in a merged trace. */
+export interface RunPlace {
+  readonly run: number;
+  readonly machine: number;
+  readonly machineName: string;
+  /** Set if an earlier run of the same machine has added it. */
+  readonly machineLane: number | undefined;
+  readonly firstThread: number;
 }
 
 /** Beyond this number of lanes, activities with new names share one. */
@@ -28,7 +38,7 @@ const maxLanes = 50_000;
 
 /** O(lanes + spans). */
 export function assembleLanes(
-  manifest: RunManifest,
+  place: RunPlace,
   processes: readonly KnownProcess[],
   untraced: readonly UntracedProcess[],
   { texts, laneList: list }: SharedLists,
@@ -37,8 +47,11 @@ export function assembleLanes(
   const nothing = { pid: 0, threadId: 0, thread: -1, source: 0 };
   // Names can't be keys, because they change when a second process or thread with the same name starts.
   const add = (lane: Lane, startNs = 0): number =>
-    list.set(`${lane.kind} ${lane.pid} ${lane.threadId} ${startNs}`, { ...lane, name: texts.strings[texts.intern(lane.name)] });
-  const machine = add({ ...nothing, kind: 'machine', parent: -1, name: manifest.machine.hostname });
+    list.set(`${place.run} ${lane.kind} ${lane.pid} ${lane.threadId} ${startNs}`, {
+      ...lane,
+      name: texts.strings[texts.intern(lane.name)],
+    });
+  const machine = place.machineLane ?? add({ ...nothing, kind: 'machine', parent: -1, name: place.machineName });
   const processNames = distinctNames(processes.map(({ threads, pid }) => ({ name: processName(threads), mark: `(pid ${pid})` })));
   processes.forEach((process, index) => {
     const { pid } = process;
@@ -47,7 +60,7 @@ export function assembleLanes(
       process.threads.map(({ header }) => ({ name: threadName(header.threadId, header.name), mark: `#${header.threadId}` })),
     );
     process.threads.forEach((known, position) => {
-      const thread = threadLane.length;
+      const thread = place.firstThread + threadLane.length;
       const { threadId, startNs } = known.header;
       const lane = add({ kind: 'thread', parent, name: names[position], pid, threadId, thread, source: 0 }, startNs);
       threadLane.push(lane);
@@ -58,7 +71,7 @@ export function assembleLanes(
     if (collected) add({ ...nothing, kind: 'system', parent, name: 'garbage collection', pid });
   });
   for (const { pid, name } of untraced) add({ ...nothing, kind: 'process', parent: machine, name: `${name} (not traced)`, pid });
-  return { list, order: list.takeOrder(), threadLane };
+  return { list, order: list.takeOrder(), threadLane, machineLane: machine };
 }
 
 /** The versions of a function that a dev server has reloaded share one lane, which has the location of the newest. */

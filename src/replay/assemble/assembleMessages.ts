@@ -3,13 +3,13 @@
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import type { MessageTable } from '../../model/trace/trace.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
-import type { MatchedAccept, MatchedMessage } from '../matching/messageOperations.ts';
+import type { MatchedMessage } from '../matching/messageOperations.ts';
 import type { TypedArray } from '../rows/growableColumns.ts';
 import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import type { RunRows } from '../rows/runRows.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
 import { keepIndexes } from './keepIndexes.ts';
-import { pairMessages } from './pairMessages.ts';
+import { type PairedMessages, pairMessages } from './pairMessages.ts';
 import type { TraceTexts } from './traceTexts.ts';
 
 /** The messages of a run while they are matched. */
@@ -43,9 +43,13 @@ class MessageRows extends GrowableColumns {
 type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'status' | 'reason' | 'peer' | 'serverPort' | 'basis'>;
 
 /** In order of time, except that the messages of the `previous` snapshot keep their indexes. O(messages log messages). */
-export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRows, previous: MessageTable | undefined): MessageTable {
+export function assembleMessages(
+  metadata: RunMetadata,
+  { events, texts }: RunRows,
+  previous: MessageTable | undefined,
+): { readonly messages: MessageTable; readonly gaps: readonly string[] } {
   const rows = new MessageRows();
-  const accepts = addMessages(rows, metadata, texts);
+  const { accepts, gaps } = addMessages(rows, metadata, texts);
   const { send, receive, name, transport } = rows;
   const timeOf = (row: number): number => events.timeNs[send[row] < 0 ? receive[row] : send[row]];
   const byTime = Array.from({ length: rows.length }, (_, row) => row).sort((a, b) => timeOf(a) - timeOf(b));
@@ -56,7 +60,7 @@ export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRo
   }
   for (const { connect, accept, transport: name } of accepts) events.link(accept, connect, 0, codeOf(transports, name));
   const order = previous === undefined ? byTime : keepMessageIndexes(byTime, rows, previous);
-  return {
+  const messages = {
     count: rows.length,
     transport: inOrder(transport, order),
     send: inOrder(send, order),
@@ -69,17 +73,18 @@ export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRo
     serverPort: inOrder(rows.serverPort, order),
     basis: inOrder(rows.basis, order),
   };
+  return { messages, gaps };
 }
 
-function addMessages(rows: MessageRows, metadata: RunMetadata, texts: TraceTexts): readonly MatchedAccept[] {
-  const { accepts, wakes } = pairMessages(metadata, (message, threads) => {
+function addMessages(rows: MessageRows, metadata: RunMetadata, texts: TraceTexts): PairedMessages {
+  const paired = pairMessages(metadata, (message, threads) => {
     const { sendThread, sendRow, receiveThread, receiveRow } = message;
     const send = sendRow < 0 ? -1 : threads[sendThread].operations.event[sendRow];
     rows.add(message, send, receiveRow < 0 ? -1 : threads[receiveThread].operations.event[receiveRow], texts);
   });
-  for (const { send, receive, reason } of wakes)
+  for (const { send, receive, reason } of paired.wakes)
     rows.add({ transport: 'atomics', bytes: null, name: 'Atomics.notify', peer: '', serverPort: 0, reason }, send, receive, texts);
-  return accepts;
+  return paired;
 }
 
 /** Returns a copy. */

@@ -16,7 +16,7 @@ import { endsInCallback, findSilentEnd, type SilentEnd, spanOfSilence, withSilen
 import { combineLevels } from '../thread/levels.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
-import type { SharedLists } from './assembleLanes.ts';
+import type { RunPlace, SharedLists } from './assembleLanes.ts';
 import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
 import { countLosses, describeGaps } from './gaps.ts';
 
@@ -34,12 +34,19 @@ export interface RunMetadata {
   readonly processes: readonly KnownProcess[];
   /** All threads, ordered by process. */
   readonly known: readonly KnownThread[];
-  readonly samplers: readonly ThreadReplay[];
+  /** One, unless the trace is merged. */
+  readonly runs: readonly SampledRun[];
   readonly joins: ThreadJoins;
   readonly lanes: AssembledLanes;
   readonly parts: readonly ThreadPart[];
   readonly threads: readonly Thread[];
   readonly header: TraceHeader;
+}
+
+export interface SampledRun {
+  readonly processes: readonly KnownProcess[];
+  readonly samplers: readonly ThreadReplay[];
+  readonly machineLane: number;
 }
 
 /** What the other threads and the launcher add to the records of one thread. */
@@ -49,6 +56,9 @@ export interface ThreadPart {
   readonly endNs: number;
   /** Index of the thread's process. */
   readonly process: number;
+  /** Indexes in a merged trace; otherwise 0. */
+  readonly run: number;
+  readonly machine: number;
   /** See `Thread.complete`. */
   readonly complete: boolean;
   readonly spans: readonly ReplayedSpan[];
@@ -58,7 +68,13 @@ export interface ThreadPart {
 export type RunState = 'growing' | 'running' | 'ended';
 
 /** Unless the run is growing, adds the exits that only other threads have recorded. O(lanes + spans), plus the cost of {@link joinThreads}. */
-export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadInput[], lists: SharedLists, state: RunState): RunMetadata {
+export function assembleMetadata(
+  manifest: RunManifest,
+  inputs: readonly ThreadInput[],
+  lists: SharedLists,
+  state: RunState,
+  place: RunPlace = { run: 0, machine: 0, machineName: manifest.machine.hostname, machineLane: undefined, firstThread: 0 },
+): RunMetadata {
   const live = state !== 'ended' || endsEarly(manifest);
   const headed = inputs
     .filter((input) => input.replay.header !== null)
@@ -73,7 +89,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   const known = processes.flatMap((process) => process.threads);
   const joins = joinThreads(processes);
   const untraced = findUntraced(manifest, joins, known);
-  const lanes = assembleLanes(manifest, processes, untraced, lists);
+  const lanes = assembleLanes(place, processes, untraced, lists);
   const lastNs = latestTime(inputs.map(({ replay }) => replay));
   const durationNs = Math.max(lastNs, (live ? (manifest.excerpt?.toNs ?? manifest.savedNs) : manifest.ended?.atNs) ?? 0);
   const seenToEnd = new Set(joins.joins.map(({ exited }) => exited));
@@ -85,7 +101,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
     thread > 0 && header.threadId === 0 && replay.ended === null && !seenToEnd.has(thread);
   const isUpToDate = manifest.ended === undefined ? isRunning(manifest) : !live;
   const silentEnds = known.map((thread, index) => (isUpToDate ? findSilentEnd(thread, ends[index] || durationNs) : null));
-  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, silentEnds, manifest });
+  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, silentEnds, manifest, place });
   const gaps = describeGaps(
     manifest,
     known,
@@ -98,7 +114,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
     live,
     processes,
     known,
-    samplers,
+    runs: [{ processes, samplers, machineLane: lanes.machineLane }],
     joins,
     lanes,
     parts,
@@ -129,6 +145,7 @@ interface PartsInput extends Pick<RunMetadata, 'processes' | 'known' | 'live'> {
   readonly ends: readonly number[];
   readonly silentEnds: readonly (SilentEnd | null)[];
   readonly manifest: RunManifest;
+  readonly place: RunPlace;
 }
 
 function describeParts({
@@ -141,6 +158,7 @@ function describeParts({
   ends,
   silentEnds,
   manifest,
+  place: { run, machine },
 }: PartsInput): readonly ThreadPart[] {
   const processOf = processes.flatMap(({ threads }, process) => threads.map(() => process));
   const stalls = new Map(manifest.endlessStalls?.map((stall) => [stall.pid, stall]));
@@ -155,6 +173,8 @@ function describeParts({
       replay,
       endNs: replay.ended === null && !seenToEnd.has(thread) && live ? durationNs : ranUntilNs,
       process: processOf[thread],
+      run,
+      machine,
       complete: isComplete(known[thread]),
       spans: spans.concat(replay.activities.spansUntil(ends[thread]), replay.levels.spansUntil(ends[thread]), open),
     };

@@ -1,16 +1,19 @@
 // Matches the messages and wake-ups between the threads of a run.
 
+import { transportTraits } from '../../model/kinds/transports.ts';
 import { visitMessages } from '../matching/matchMessages.ts';
 import type { MatchedAccept, MatchedMessage, ThreadMessages } from '../matching/messageOperations.ts';
 import { type WakeMessage, type WakingThread, wakeMessages } from '../synchronization/wakeMessages.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
 
-interface PairedMessages {
+export interface PairedMessages {
   /** By thread. */
   readonly threads: readonly ThreadMessages[];
   /** They order events, but are not messages. */
   readonly accepts: readonly MatchedAccept[];
   readonly wakes: readonly WakeMessage[];
+  /** Like `TraceHeader.gaps`: a sentence if the clocks contradict the messages. */
+  readonly gaps: readonly string[];
 }
 
 /** Calls `visit` for each message other than a wake-up. For details and complexity, see {@link visitMessages} and {@link wakeMessages}. */
@@ -22,6 +25,8 @@ export function pairMessages(
     replay.messages.finish({
       pid: header.pid,
       process: metadata.parts[thread].process,
+      run: metadata.parts[thread].run,
+      machine: metadata.parts[thread].machine,
       threadId: header.threadId,
       complete: metadata.parts[thread].complete,
       hasWatched: replay.levels.hasSpans,
@@ -33,13 +38,32 @@ export function pairMessages(
   const isLoaded = isInExcerpt(metadata, threads);
   const withBuffers: MatchedMessage[] = [];
   const accepts: MatchedAccept[] = [];
+  let backwards = 0;
   const visitLoaded = (message: MatchedMessage): void => {
     if (!isLoaded(message)) return;
     visit(message, threads);
+    if (isBackwards(message, threads)) backwards++;
     if (metadata.known[message.sendThread]?.replay.sharing.sent.has(message.sendRow)) withBuffers.push(message);
   };
   visitMessages(threads, visitLoaded, (accept) => accepts.push(accept));
-  return { threads, accepts, wakes: wakeMessages(describeSharing(metadata, threads), withBuffers) };
+  return { threads, accepts, wakes: wakeMessages(describeSharing(metadata, threads), withBuffers), gaps: describeBackwards(backwards) };
+}
+
+/** A write to a socket is recorded before it starts, so only a wrong clock or a wrong match puts it after its read. */
+function isBackwards(
+  { transport, sendThread, sendRow, receiveThread, receiveRow }: MatchedMessage,
+  threads: readonly ThreadMessages[],
+): boolean {
+  if (sendRow < 0 || receiveRow < 0 || sendThread === receiveThread) return false;
+  const [from, to] = [threads[sendThread], threads[receiveThread]];
+  const isEarly = to.operations.timeNs[receiveRow] + from.clockErrorNs + to.clockErrorNs < from.operations.timeNs[sendRow];
+  return isEarly && transportTraits[transport].matching === 'tcpSockets';
+}
+
+function describeBackwards(count: number): readonly string[] {
+  if (count === 0) return [];
+  const subject = count === 1 ? '1 message was received before it was sent' : `${count} messages were received before they were sent`;
+  return [`${subject}. The clocks of their processes disagree, so times between these can't be trusted.`];
 }
 
 /** Some threads have records before the start of an excerpt. The other side of their messages is not loaded. */

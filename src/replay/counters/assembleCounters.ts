@@ -32,11 +32,13 @@ const maxRanges = 200;
 
 /** Adds lanes only to processes with samples. O(samples + lanes), plus one pass over the activity. */
 export function assembleCounters(
-  { processes, samplers, lanes: { list, threadLane }, header }: RunMetadata,
+  { processes, runs, lanes: { list, threadLane }, header }: RunMetadata,
   activity: Activity,
 ): AssembledCounters {
-  const assigned = assignCounters(processes, samplers);
-  if (assigned.machine.length === 0 && !assigned.processes.some(isSampled)) return { counters: noCounters, order: [] };
+  const assigned = runs.map((run) => ({ ...assignCounters(run.processes, run.samplers), lane: run.machineLane }));
+  const ofProcesses = assigned.flatMap((run) => run.processes);
+  const ofMachines = assigned.filter(({ machine }) => machine.length > 0);
+  if (ofMachines.length === 0 && !ofProcesses.some(isSampled)) return { counters: noCounters, order: [] };
   const processOf = processes.flatMap(({ threads }, process) => threads.map(() => process));
   const sizes = processes.map(({ threads }) => threadPoolSizeOf(threads[0].header.threadPoolSize));
   const pools = poolSeries(activity, processOf, sizes);
@@ -47,7 +49,7 @@ export function assembleCounters(
   processes.forEach(({ pid, threads }, index) => {
     const first = thread;
     thread += threads.length;
-    const counters = assigned.processes[index];
+    const counters = ofProcesses[index];
     if (!isSampled(counters)) return;
     const delayOf = (position: number): readonly AssignedSeries[] =>
       asList(delays[first + position]).flatMap((series) => splitSeries(series, fullDetailOf([threads[position]])));
@@ -60,7 +62,9 @@ export function assembleCounters(
       pool: pools[index].flatMap((series) => splitSeries(series, fullDetailOf(threads))),
     });
   });
-  if (assigned.machine.length > 0) table.add({ ...system, parent: 0, name: 'CPU of the machine' }, assigned.machine);
+  // Each launcher on a machine samples all of it.
+  for (const [parent, [{ machine }]] of Map.groupBy(ofMachines, ({ lane }) => lane))
+    table.add({ ...system, parent, name: 'CPU of the machine' }, machine);
   // The launcher samples the whole run, also for an excerpt of it.
   const range = header.excerpt ?? { fromNs: 0, toNs: Infinity };
   return { counters: table.table(range), order: list.takeOrder() };

@@ -1,9 +1,9 @@
-// Connects the endpoints of byte streams: sockets by their addresses, IPC channels by the child process.
+// Connects the endpoints of byte streams: those that name the same channel, such as IPC channels by the child process.
 
-import { type Connection, isComplete, newSide, type StreamSide } from './streamSides.ts';
+import { type Connection, isComplete, machineOfSide, newSide, type StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
-interface ChannelEnd {
+export interface ChannelEnd {
   readonly channel: string;
   readonly isLeft: boolean;
 }
@@ -13,14 +13,14 @@ interface Sides {
   readonly right: StreamSide[];
 }
 
-/** Returns all connections. A side whose peer is unknown gets a connection without `far`. O(endpoints log endpoints). */
-export function connectTcpSockets(endpoints: readonly ThreadEndpoint[]): readonly Connection[] {
+/** Returns all connections. A side whose peer is unknown gets a connection without `far`. O(sides log sides). */
+export function connectChannels(sides: readonly StreamSide[], endOf: (side: StreamSide) => ChannelEnd): readonly Connection[] {
   const channels = new Map<string, Sides>();
-  for (const endpoint of endpoints) addSides(channels, socketEnd(endpoint), [newSide([endpoint])]);
+  for (const side of sides) addSides(channels, endOf(side), [side]);
   return connectAll(channels);
 }
 
-/** Like {@link connectTcpSockets}. The endpoints of a thread with the same key share one stream of bytes. */
+/** Like {@link connectChannels}. The endpoints of a thread with the same key share one stream of bytes. */
 export function connectIpcChannels(endpoints: readonly ThreadEndpoint[]): readonly Connection[] {
   const channels = new Map<string, Sides>();
   for (const [key, sameKey] of Map.groupBy(endpoints, keyOf)) {
@@ -49,19 +49,6 @@ function keyOf({ of, index }: ThreadEndpoint): string {
   return of.endpoints[index].key;
 }
 
-/** For the format of the keys, see docs/format.md. */
-function socketEnd({ of, index }: ThreadEndpoint): ChannelEnd {
-  const { transport, key } = of.endpoints[index];
-  const middle = key.indexOf('>');
-  if (middle < 0) return { channel: '', isLeft: false }; // the addresses are unknown
-  const space = key.indexOf(' ', middle); // only in HTTP/2 keys, before the number of the stream
-  const local = key.slice(0, middle);
-  const peer = key.slice(middle + 1, space < 0 ? undefined : space);
-  const isLeft = local < peer;
-  const number = space < 0 ? '' : key.slice(space);
-  return { channel: `${transport} ${isLeft ? `${local}>${peer}` : `${peer}>${local}`}${number}`, isLeft };
-}
-
 function connect({ left, right }: Sides, connections: Connection[]): void {
   if (left.length === 1 && right.length === 1 && canBePeers(left[0], right[0])) {
     connections.push({ near: left[0], far: right[0] });
@@ -80,11 +67,20 @@ function connectInOrder({ left, right }: Sides, connections: Connection[]): void
   const byTime = (a: StreamSide, b: StreamSide): number => a.openedNs - b.openedNs;
   left.sort(byTime);
   right.sort(byTime);
-  const isCertain = left.length === right.length && left.every((near, index) => canBePeers(near, right[index]));
+  // The same private addresses can be in use in several networks at once.
+  const isCertain =
+    left.length === right.length &&
+    isOnOneMachine(left) &&
+    isOnOneMachine(right) &&
+    left.every((near, index) => canBePeers(near, right[index]));
   if (isCertain) for (const [index, near] of left.entries()) connections.push({ near, far: right[index] });
   else for (const near of [...left, ...right]) connections.push({ near, far: 'ambiguous' });
 }
 
-function canBePeers(one: StreamSide, other: StreamSide): boolean {
+export function canBePeers(one: StreamSide, other: StreamSide): boolean {
   return (one.read <= other.written || !isComplete(other)) && (other.read <= one.written || !isComplete(one));
+}
+
+function isOnOneMachine(sides: readonly StreamSide[]): boolean {
+  return sides.every((side) => machineOfSide(side) === machineOfSide(sides[0]));
 }

@@ -1,6 +1,7 @@
 // Matches UDP datagrams, by the addresses of the sockets.
 
 import { type MessageFacts, type MessageSink, undeliveredReason } from './messageList.ts';
+import { hostOf, isLocal, isLoopback, portOf } from './socketKeys.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
 /** The datagrams that a socket exchanged with one address. */
@@ -70,7 +71,8 @@ function matchSamePorts(senders: readonly Flow[], receivers: readonly Flow[], me
 }
 
 function pairUp(from: Flow, to: Flow, statuses: DeliveryStatus[], messages: MessageSink): void {
-  const order = matchInOrder(from.endpoint, to.endpoint);
+  const match = from.endpoint.of.machine === to.endpoint.of.machine ? matchInOrder : matchBySize;
+  const order = match(from.endpoint, to.endpoint);
   /** The end of the sends that are marked as ambiguous if they were not received. */
   let marked = 0;
   for (const [index, row] of to.endpoint.in.entries()) {
@@ -81,7 +83,7 @@ function pairUp(from: Flow, to: Flow, statuses: DeliveryStatus[], messages: Mess
       continue;
     }
     addUnmatchedReceive(to, row, first < 0 ? 'lost' : 'ambiguous', messages);
-    markAmbiguous(statuses, Math.max(marked, first), last + 1);
+    markAmbiguous(statuses, Math.max(marked, first), Math.min(last + 1, statuses.length));
     marked = Math.max(marked, last + 1);
   }
 }
@@ -116,8 +118,7 @@ function readKey(endpoint: ThreadEndpoint): Flow {
 }
 
 function parseAddress(text: string): Address {
-  const colon = text.lastIndexOf(':');
-  return { host: text.slice(0, colon), port: text.slice(colon + 1) };
+  return { host: hostOf(text), port: portOf(text) };
 }
 
 /**
@@ -127,21 +128,16 @@ function parseAddress(text: string): Address {
 function reaches(from: Flow, to: Flow): boolean {
   const target = from.peer.host;
   const source = to.peer.host;
+  if (from.endpoint.of.machine !== to.endpoint.of.machine) {
+    const isRemote = !isLocal(source, target) && !isLoopback(source) && !isLoopback(target);
+    return isRemote && (to.own.host === target || isAny(to.own.host)) && (from.own.host === source || isAny(from.own.host));
+  }
   const isAddressed = to.own.host === target || (isAny(to.own.host) && (isLocal(source, target) || isForMany(from.peer)));
   return isAddressed && (from.own.host === source || (isAny(from.own.host) && (isLocal(source, target) || isForMany(from.peer))));
 }
 
 function isAny(host: string): boolean {
   return host === '0.0.0.0' || host === '[::]';
-}
-
-/** Whether a datagram with these addresses stays on the machine. */
-function isLocal(source: string, target: string): boolean {
-  return source === target || (isLoopback(source) && isLoopback(target));
-}
-
-function isLoopback(host: string): boolean {
-  return host.startsWith('127.') || host === '[::1]';
 }
 
 /** Whether the address is for multicast or broadcast: every receiving socket gets its own copy. */
@@ -182,3 +178,17 @@ function matchInOrder(from: ThreadEndpoint, to: ThreadEndpoint): readonly Candid
 }
 
 const none: CandidateRange = { first: -1, last: -1 };
+
+/** Between machines, datagrams can also be reordered or duplicated. So only a size that occurs once on each side is certain. */
+function matchBySize(from: ThreadEndpoint, to: ThreadEndpoint): readonly CandidateRange[] {
+  const sent = Map.groupBy(from.out.keys(), (index) => from.of.operations.bytes[from.out[index]]);
+  const received = Map.groupBy(to.in, (row) => to.of.operations.bytes[row]);
+  return Array.from(to.in, (row) => {
+    const bytes = to.of.operations.bytes[row];
+    const same = sent.get(bytes);
+    if (same === undefined) return none;
+    return same.length === 1 && received.get(bytes)!.length === 1 && from.of.complete
+      ? { first: same[0], last: same[0] }
+      : { first: 0, last: from.out.length };
+  });
+}

@@ -2,7 +2,8 @@
 
 import { type Matching, transportTraits } from '../../model/kinds/transports.ts';
 import { connectPipes } from './connectPipes.ts';
-import { connectIpcChannels, connectTcpSockets } from './connectSides.ts';
+import { connectIpcChannels } from './connectSides.ts';
+import { connectTcpSockets } from './connectTcpSockets.ts';
 import { connectUnixSockets } from './connectUnixSockets.ts';
 import { LinkedMessages } from './linkedMessages.ts';
 import { matchBroadcasts } from './matchBroadcasts.ts';
@@ -11,6 +12,7 @@ import { matchPorts } from './matchPorts.ts';
 import { matchStreams } from './matchStreams.ts';
 import { type ConnectionSink, MessageCreator } from './messageList.ts';
 import type { MatchedAccept, MatchedMessage, ThreadMessages } from './messageOperations.ts';
+import type { Connection } from './streamSides.ts';
 import { listThreadEndpoints, type ThreadEndpoint } from './threadEndpoints.ts';
 
 const matchers: Readonly<Record<Matching, (endpoints: readonly ThreadEndpoint[], messages: ConnectionSink) => void>> = {
@@ -18,12 +20,18 @@ const matchers: Readonly<Record<Matching, (endpoints: readonly ThreadEndpoint[],
   broadcasts: matchBroadcasts,
   datagrams: matchDatagrams,
   tcpSockets: (endpoints, messages) => matchStreams(connectTcpSockets(endpoints), messages),
-  ipcChannels: (endpoints, messages) => matchStreams(connectIpcChannels(endpoints), messages),
-  unixSockets: (endpoints, messages) => matchStreams(connectUnixSockets(endpoints), messages),
-  pipes: (endpoints, messages) => matchStreams(connectPipes(endpoints), messages),
+  ipcChannels: (endpoints, messages) => matchStreams(within('run', endpoints, connectIpcChannels), messages),
+  unixSockets: (endpoints, messages) => matchStreams(within('machine', endpoints, connectUnixSockets), messages),
+  pipes: (endpoints, messages) => matchStreams(within('run', endpoints, connectPipes), messages),
   // It has no endpoints: see synchronization/wakeMessages.ts.
   sharedMemory: () => {},
 };
+
+type Connect = (endpoints: readonly ThreadEndpoint[]) => readonly Connection[];
+
+function within(scope: 'run' | 'machine', endpoints: readonly ThreadEndpoint[], connect: Connect): readonly Connection[] {
+  return [...Map.groupBy(endpoints, ({ of }) => of[scope]).values()].flatMap(connect);
+}
 
 /** Like {@link visitMessages}, but returns a list. */
 export function matchMessages(threads: readonly ThreadMessages[]): readonly MatchedMessage[] {

@@ -6,6 +6,7 @@ import type { HttpMark, UnmatchedReason } from '../../model/vocabulary.ts';
 import { Conversation, isHttp2, type MessageNames } from './httpConversation.ts';
 import { type ConnectionSink, type MessageFacts, type MessageSink, undeliveredReason } from './messageList.ts';
 import { operationCode } from './messageOperations.ts';
+import { parseSocketKey } from './socketKeys.ts';
 import type { Connection, StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
@@ -117,7 +118,7 @@ export function describePeer({ of, index }: ThreadEndpoint): string {
   const { matching } = transportTraits[transport];
   switch (matching) {
     case 'tcpSockets':
-      return socketPeer(key);
+      return parseSocketKey(key).peer || key;
     case 'unixSockets':
       return key.slice(key.indexOf(' ', key.indexOf(' ') + 1) + 1);
     case 'pipes':
@@ -132,13 +133,6 @@ export function describePeer({ of, index }: ThreadEndpoint): string {
     default:
       return assertUnreachable(matching);
   }
-}
-
-/** In an HTTP/2 key, the number of the stream follows the address. */
-function socketPeer(key: string): string {
-  const start = key.indexOf('>') + 1;
-  const space = key.indexOf(' ', start);
-  return key.slice(start, space < 0 ? undefined : space);
 }
 
 const descriptors = ['stdin', 'stdout', 'stderr'];

@@ -110,7 +110,7 @@ export function undeliveredReason(receiver: ThreadEndpoint, timeNs: number): Unm
 }
 
 /** Recognizes the sockets that a server has accepted. For one matching, because the endpoints of a live thread change. */
-class ServerPorts {
+export class ServerPorts {
   readonly #byThread = new Map<ThreadMessages, readonly number[]>();
 
   /** The own port of a TCP socket, if its thread accepts connections or serves requests on it; otherwise 0. */

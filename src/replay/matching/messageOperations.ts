@@ -21,6 +21,8 @@ export interface MessageEndpoint {
   readonly http: readonly HttpName[];
   /** Undefined if it is not a socket, or if this was not recorded. */
   readonly opening?: Opening | undefined;
+  /** Equal at both ends of a TLS connection, whatever relays it. */
+  readonly session?: number;
 }
 
 /** The event with which one side opened a connection: the creation of a client's request, or the start of a server's callback. */
@@ -93,6 +95,9 @@ export interface ThreadMessages {
   readonly pid: number;
   /** Index of the process. Unlike the pid, it is unique in a run. */
   readonly process: number;
+  /** Indexes in a merged trace. Pids, pipes and IPC channels have a meaning only in a run, and loopback addresses only on a machine. */
+  readonly run?: number;
+  readonly machine?: number;
   readonly threadId: number;
   /** See `Thread.complete`. */
   readonly complete: boolean;

@@ -28,6 +28,7 @@ interface OpenEndpoint {
   readonly openedNs: number;
   closedNs: number | null;
   opening: Opening | undefined;
+  session?: number;
   readonly http: HttpName[];
   /** Number of messages so far, including those in gaps. */
   sent: number;
@@ -127,6 +128,11 @@ export class MessageOperationsBuilder {
   setOpening(endpoint: number, opening: Opening | undefined): void {
     const known = this.#endpoints[this.#find(endpoint)];
     if (known !== undefined) known.opening = opening;
+  }
+
+  setSession(endpoint: number, session: number): void {
+    const known = this.#endpoints[this.#find(endpoint)];
+    if (known !== undefined) known.session = session;
   }
 
   endpointClosed(timeNs: number, endpoint: number): void {

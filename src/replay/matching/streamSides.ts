@@ -33,6 +33,10 @@ function endOf({ operations }: ThreadEndpoint['of'], row: number | undefined): n
   return row === undefined ? 0 : operations.start[row] + operations.bytes[row];
 }
 
+export function machineOfSide({ threadEndpoints }: StreamSide): number {
+  return threadEndpoints[0].of.machine ?? 0;
+}
+
 export function isComplete({ threadEndpoints }: StreamSide): boolean {
   return threadEndpoints.every(({ of }) => of.complete);
 }

@@ -25,13 +25,15 @@ export class ProgramClock {
 
   /**
    * O(spans) without pauses, else O(rows). An excerpt keeps the time of the clock, because the standstills before it are unknown.
+   * So does a merged trace.
    * @param parts - have the newest pauses, also if the snapshot reuses older spans
    */
   convert(snapshot: Trace, parts: readonly ThreadPart[]): Trace {
     const pauses = parts.map(({ spans }) =>
       spans.filter(({ kind }) => kind === spanCode.paused).map(({ startNs, endNs }) => ({ fromNs: startNs, toNs: endNs })),
     );
-    if (snapshot.header.excerpt !== null || pauses.every((own) => own.length === 0)) return snapshot;
+    if (snapshot.header.excerpt !== null || snapshot.header.merged !== undefined || pauses.every((own) => own.length === 0))
+      return snapshot;
     const standstills = findStandstills(snapshot, pauses);
     const key = keyOf(standstills, snapshot.header.durationNs);
     if (key !== this.#key) this.#revision++;

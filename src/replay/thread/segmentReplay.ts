@@ -5,6 +5,7 @@ import { TraceFormatError } from '../../model/errors.ts';
 import type { Frame } from '../../model/stored/segment.ts';
 import { op } from '../../model/wire/opcodes.ts';
 import type { ThreadInput } from '../assemble/assembleMetadata.ts';
+import { runOfSegment } from '../machines/runOfSegment.ts';
 import type { RunRows } from '../rows/runRows.ts';
 import { createRows } from '../rows/runRows.ts';
 import { ThreadReplay } from './threadReplay.ts';
@@ -16,7 +17,8 @@ export class SegmentReplay implements ThreadInput {
 
   /** `firstFrame`: only a segment that starts with the header of a thread may add rows to the run. */
   constructor(manifest: RunManifest, rows: RunRows, firstFrame: Uint8Array | undefined) {
-    this.replay = new ThreadReplay(manifest, firstFrame?.[0] === op.thread ? rows : createRows(rows.budget));
+    const own = firstFrame?.[0] === op.thread ? rows : createRows(rows.budget);
+    this.replay = new ThreadReplay(manifest, own, undefined, runOfSegment(manifest, firstFrame));
   }
 
   /** Like {@link ThreadReplay.push}, but does not throw on damage, and skips everything after it. */

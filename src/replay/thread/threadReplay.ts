@@ -14,6 +14,8 @@ import { RecordReader } from '../../model/wire/readRecords.ts';
 import { type Checkpoint, type Records, unknownAwaited } from '../../model/wire/records.ts';
 import { sequels } from '../../model/wire/responses.ts';
 import { SegmentCounters } from '../counters/sampledSeries.ts';
+import { mapRecords } from '../machines/mappedRecords.ts';
+import type { PlacedRun } from '../machines/placedRuns.ts';
 import { broadcastName } from '../matching/matchBroadcasts.ts';
 import { MessageOperationsBuilder } from '../matching/messageOperationsBuilder.ts';
 import type { GrowingRange } from '../rows/eventRows.ts';
@@ -127,7 +129,16 @@ export class ThreadReplay implements Records {
   readonly #observations: RunRows['observations'];
   readonly #observedIds: Ids = { site: (id) => this.#ids.sourceOf(id), promise: (id) => this.#promiseIds.rowOf(id) };
 
-  constructor({ level, excerpt }: RunManifest, rows: RunRows, messages: MessageOperationsBuilder = new MessageOperationsBuilder()) {
+  /** Set in a merged trace. */
+  readonly run: PlacedRun | undefined;
+  readonly #map: ((recordedNs: number) => number) | undefined;
+  readonly #records: Records;
+
+  constructor(manifest: RunManifest, rows: RunRows, messages: MessageOperationsBuilder = new MessageOperationsBuilder(), run?: PlacedRun) {
+    const { level, excerpt } = run?.manifest ?? manifest;
+    this.run = run;
+    this.#map = run?.createMapping();
+    this.#records = this.#map === undefined ? this : mapRecords(this, this.#map);
     this.gaps = new ThreadGaps(excerpt === undefined ? 'expired' : 'notLoaded');
     const state = new ThreadTasks(rows);
     this.levels = new Levels(level, rows.texts);
@@ -173,7 +184,7 @@ export class ThreadReplay implements Records {
     this.budget.check();
     const before = this.#costOfRows();
     try {
-      return this.#reader.read(frame, this, from, until);
+      return this.#reader.read(frame, this.#records, from, until);
     } finally {
       this.budget.spent += this.#costOfRows() - before;
     }
@@ -250,7 +261,8 @@ export class ThreadReplay implements Records {
 
   thread(headerJson: string): void {
     if (this.records > 0) return;
-    const header = parseThreadHeader(headerJson);
+    const recorded = parseThreadHeader(headerJson);
+    const header = this.#map === undefined ? recorded : { ...recorded, startNs: this.#map(recorded.startNs) };
     const { state } = this;
     this.header = header;
     this.bufferBytes = header.bufferBytes;
@@ -606,6 +618,7 @@ export class ThreadReplay implements Records {
       return this.messages.link(time, observation, () =>
         this.#event(time, eventCode.receive, '', this.messages.transportOf(observation.endpoint)),
       );
+    if (observation?.kind === 'tlsSession') return this.messages.setSession(observation.endpoint, observation.session);
     if (observation === null || this.node.take(observation) || this.#observations === undefined) return;
     if (observation.kind === 'command') return this.commands.take(observation, (id) => this.#ids.recorded(id));
     this.#observations.push(observation);

@@ -5,14 +5,14 @@ import type { RunManifest } from '../../model/contract/launch.ts';
 import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
 import type { RunTotals, StallTotals } from '../../model/trace/runTotals.ts';
 import { codeOf, spanKinds, transports, unmatchedReasons } from '../../model/vocabulary.ts';
-import type { RunMetadata } from '../assemble/assembleMetadata.ts';
-import { assembleMetadata, type ThreadPart } from '../assemble/assembleMetadata.ts';
+import type { RunMetadata, ThreadPart } from '../assemble/assembleMetadata.ts';
 import { assembleSpans } from '../assemble/assembleSpans.ts';
 import { LaneList } from '../assemble/laneList.ts';
 import { pairMessages } from '../assemble/pairMessages.ts';
 import { TraceTexts } from '../assemble/traceTexts.ts';
 import { assembleCounters } from '../counters/assembleCounters.ts';
 import type { Activity } from '../counters/derivedCounters.ts';
+import { assembleAllRuns } from '../machines/assembleMerged.ts';
 import type { MatchedMessage } from '../matching/messageOperations.ts';
 import type { ReplayOptions, SegmentInput } from '../replay.ts';
 import { empty, GrowableColumns } from '../rows/growableColumns.ts';
@@ -25,6 +25,7 @@ import { replayTotals, type ThreadTotals } from './threadTotals.ts';
 
 interface TotalsOptions extends ReplayOptions {
   readonly limitFor?: RowLimit;
+  readonly onProgress?: ((share: number) => void) | undefined;
 }
 
 interface StreamedTotals extends RunTotals {
@@ -40,19 +41,8 @@ const limitRows: RowLimit = (kept) => Math.max(50_000, 1.5 * kept);
  * Does not throw on damaged or unknown records: counts the records before them and
  * describes the damage in `header.gaps`. O(records). Needs memory for messages, and for tasks and promises that are pending.
  */
-export function totalsOf(
-  manifest: RunManifest,
-  segments: readonly SegmentInput[],
-  { live = false, limitFor = limitRows }: TotalsOptions = {},
-): StreamedTotals {
-  const texts = new TraceTexts();
-  let budget = new RowBudget(segments);
-  const replayed = segments.map((segment) => {
-    const totals = replayTotals(segment, { manifest, texts, limitFor, budget });
-    budget = totals.replay.budget;
-    return totals;
-  });
-  const metadata = assembleMetadata(manifest, replayed, { texts, laneList: new LaneList() }, live ? 'running' : 'ended');
+export function totalsOf(manifest: RunManifest, segments: readonly SegmentInput[], options: TotalsOptions = {}): StreamedTotals {
+  const { texts, replayed, metadata } = replayForTotals(manifest, segments, options);
   const { parts, lanes, header } = metadata;
   const byReplay = new Map(replayed.map((totals) => [totals.replay, totals]));
   const threads = parts.map(({ replay }) => byReplay.get(replay)!);
@@ -60,8 +50,9 @@ export function totalsOf(
     endThread(part, threads[thread], header.durationNs);
   });
   const counted = assembleCounters(metadata, activityOf(threads, header.durationNs));
+  const { gaps, ...messages } = messageTotals(metadata);
   return {
-    header,
+    header: { ...header, gaps: [...header.gaps, ...gaps] },
     sources: texts.sourceTable(),
     lanes: lanes.list.lanes,
     threads: metadata.threads.map((thread) => ({ ...thread, eventRanges: [] })),
@@ -74,12 +65,30 @@ export function totalsOf(
     runningNs: Float64Array.from(threads, ({ slices }) => slices.runningNs),
     groups: threads.flatMap(groupTotals),
     pending: threads.flatMap(pendingTotals),
-    messages: messageTotals(metadata),
+    messages,
     stalls: stallTotals(parts, threads),
     counters: counted.counters,
     strings: texts.strings,
     ...(parts.some(({ spans }) => spans.some(({ kind }) => spanKinds[kind] === 'paused')) && { includesPauses: true }),
   };
+}
+
+/** The first half of {@link totalsOf}. */
+export function replayForTotals(
+  manifest: RunManifest,
+  segments: readonly SegmentInput[],
+  { live = false, limitFor = limitRows, onProgress }: TotalsOptions,
+): { readonly texts: TraceTexts; readonly replayed: readonly ThreadTotals[]; readonly metadata: RunMetadata } {
+  const texts = new TraceTexts();
+  let budget = new RowBudget(segments);
+  const replayed = segments.map((segment, at) => {
+    onProgress?.(at / segments.length);
+    const totals = replayTotals(segment, { manifest, texts, limitFor, budget });
+    budget = totals.replay.budget;
+    return totals;
+  });
+  const metadata = assembleAllRuns(manifest, replayed, { texts, laneList: new LaneList() }, live ? 'running' : 'ended');
+  return { texts, replayed, metadata };
 }
 
 function sumOf(threads: readonly ThreadTotals[], count: (thread: ThreadTotals) => number): number {
@@ -158,12 +167,13 @@ class MessageSizes extends GrowableColumns {
 }
 
 /** Lists the messages of a run with only their transports, sizes and errors. For the complexity, see {@link pairMessages}. */
-function messageTotals(metadata: RunMetadata): RunTotals['messages'] {
+function messageTotals(metadata: RunMetadata): RunTotals['messages'] & Pick<RunTotals['header'], 'gaps'> {
   const rows = new MessageSizes();
-  const { wakes } = pairMessages(metadata, (message) => rows.add(message));
+  const { wakes, gaps } = pairMessages(metadata, (message) => rows.add(message));
   for (const { reason } of wakes) rows.add({ transport: 'atomics', bytes: null, reason });
   const { length } = rows;
   return {
+    gaps,
     count: length,
     transport: rows.transport.subarray(0, length),
     bytes: rows.bytes.subarray(0, length),

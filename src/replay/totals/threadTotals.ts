@@ -1,11 +1,13 @@
 // Replays one thread for its totals only.
 
+import { attempt } from '../../model/attempt.ts';
 import { spanCode } from '../../model/codes.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import type { Frame } from '../../model/stored/segment.ts';
 import { httpMarks } from '../../model/vocabulary.ts';
 import type { ThreadInput } from '../assemble/assembleMetadata.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
+import { runOfSegment } from '../machines/runOfSegment.ts';
 import { endsHttp } from '../matching/httpConversation.ts';
 import type { HttpName } from '../matching/messageOperations.ts';
 import { MessageOperationsBuilder } from '../matching/messageOperationsBuilder.ts';
@@ -83,7 +85,7 @@ function replayFirst(segment: SegmentInput, run: TotalsRun): { readonly totals: 
 /** If a record needs the content of a removed row, starts again. If that does not help, removes none. */
 function replayExactly(segment: SegmentInput, run: TotalsRun, windows: readonly Window[]): ThreadTotals {
   const repeating = new Set<number>();
-  for (let attempt = 0, known = -1; attempt < maxAttempts && repeating.size > known; attempt++) {
+  for (let tries = 0, known = -1; tries < maxAttempts && repeating.size > known; tries++) {
     known = repeating.size;
     const totals = replayOnce(segment, run, windows, repeating);
     if (!totals.replay.state.promises.needsRemoved) return totals;
@@ -93,10 +95,16 @@ function replayExactly(segment: SegmentInput, run: TotalsRun, windows: readonly 
 
 function replayOnce({ frames, cutBytes }: SegmentInput, run: TotalsRun, windows: readonly Window[], repeating: Set<number>): ThreadTotals {
   const tasks = new TaskSums();
+  const placed =
+    run.manifest.merged &&
+    runOfSegment(
+      run.manifest,
+      attempt(() => frames[0]?.payload),
+    );
   const slices = new SummedSlices(tasks, run.manifest.excerpt?.fromNs ?? 0, windows);
   const waits = new SummedWaits(tasks);
   const rows = { budget: run.budget.copy(), texts: run.texts, groups: [], events: new CountedEvents(), tasks, slices, waits };
-  const replay = new ThreadReplay(run.manifest, rows, new CountedMessages());
+  const replay = new ThreadReplay(run.manifest, rows, new CountedMessages(), placed);
   const removed = new RemovedTasks();
   const thread = { replay, tasks, removed, slices, waits, timers: new PendingTimers(replay.state, waits, removed) };
   const damage = replayFrames(replay, removeAfterEach(frames, new SettledRows(thread, run.limitFor, repeating)));

@@ -11,6 +11,7 @@ import type { MessageRecorder } from './messageRecorder.ts';
 import { noPorts } from './messageRecorder.ts';
 import { tcpIdentity } from './socketIdentity.ts';
 import type { Stream, StreamHandle, Streams } from './streams.ts';
+import { recordTlsSession } from './tlsSession.ts';
 import { dataProperty } from './transferList.ts';
 
 /** The fields used of Node's Http2Stream. */
@@ -115,6 +116,7 @@ class Http2Names {
     const key = socket === undefined ? null : keyOf(stream, socket);
     if (key !== null) this.#streams.identify(followedStream, { transport: 'http2', key });
     if (!this.#streams.ensureIdentified(followedStream)) return undefined;
+    if (socket !== undefined) recordTlsSession(this.#recorder, followedStream.endpoint, socket);
     // The first stream stands for its connection.
     if (socket !== undefined && stream.id === 1) this.#streams.recordHandle(followedStream.endpoint, socket);
     return followedStream;

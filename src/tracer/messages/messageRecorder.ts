@@ -1,5 +1,6 @@
 // The interfaces that the recording of messages depends on.
 
+import type { FieldsOf } from '../../model/facts/observations.ts';
 import { codeOf, type Transport, transports } from '../../model/vocabulary.ts';
 import type { Records } from '../../model/wire/records.ts';
 
@@ -9,6 +10,7 @@ type MessageRecords = Pick<
 >;
 
 export interface MessageRecorder {
+  observe(kind: 'tlsSession', site: number, fields: FieldsOf<'tlsSession'>, keepsTime: boolean): void;
   /** True while the tracer itself works on the program's thread. */
   readonly isSuppressed: boolean;
   /** `time`: its last reading. */

@@ -5,6 +5,7 @@ import { guarded } from '../patching/patchMethod.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
 import type { Framing } from './names/framings.ts';
+import { recordTlsSession } from './tlsSession.ts';
 
 /** Node's internal handle of a socket or pipe. */
 export interface StreamHandle {
@@ -29,6 +30,8 @@ export interface Stream {
   internalEndpoint: number;
   /** Null until it is known. */
   identity: Identity | null;
+  /** Whether it is a TLS connection whose session has yet to be recorded. */
+  lacksSession: boolean;
   /** The number of bytes read, according to the records written so far. */
   read: number;
   /** The value of `AsyncResources.interruptions` for which `read` is valid; -1 if there is none. */
@@ -106,6 +109,7 @@ export class Streams {
       endpoint: 0,
       internalEndpoint: 0,
       identity: null,
+      lacksSession: false,
       read: 0,
       interruptions: -1,
       httpMessage: undefined,
@@ -204,6 +208,7 @@ export class Streams {
 
   /** Identifies the stream and defines its endpoint, if that has not happened yet. Returns false if it can't be identified. */
   ensureIdentified(stream: Stream): boolean {
+    if (stream.lacksSession) stream.lacksSession = !recordTlsSession(this.#recorder, stream.endpoint, stream.handle);
     if (stream.endpoint !== 0) return true;
     const identity = stream.identity ?? this.#identify(stream.handle);
     if (identity === null) return false;
@@ -211,6 +216,7 @@ export class Streams {
     stream.endpoint = defineEndpoint(this.#recorder, identity.transport, identity.key);
     if (identity.transport === 'tcp' || identity.transport === 'tls' || identity.transport === 'unix')
       this.recordHandle(stream.endpoint, stream.handle);
+    stream.lacksSession = identity.transport === 'tls' && !recordTlsSession(this.#recorder, stream.endpoint, stream.handle);
     return true;
   }
 

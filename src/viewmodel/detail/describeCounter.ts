@@ -5,6 +5,7 @@ import type { Range } from '../../layout/counters/stepPyramid.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
 import type { LaneIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { runOfLane } from '../../model/trace/runs.ts';
 import { resourceOf, slicesOf, taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { CounterKind } from '../../model/vocabulary.ts';
@@ -86,9 +87,11 @@ function wholeRun({ layers, unit }: CounterTrack, measure: keyof Range): string 
 /** The requests in the libuv thread pool at that time, most frequent first: `crypto pbkdf2 × 8`. O(I/O tasks of the process). */
 function requestFacts(index: TraceIndex, lane: LaneIndex, atNs: Nanoseconds): readonly (readonly [string, string])[] {
   const { lanes } = index.trace;
+  const run = runOfLane(index.trace, lane);
   const counts = new Map<string, number>();
   for (const [group, { tasks }] of index.groups) {
-    if (lanes[group].pid !== lanes[lane].pid || !isPoolWork(resourceOf(index.trace, tasks[0]))) continue;
+    const isOwn = lanes[group].pid === lanes[lane].pid && runOfLane(index.trace, group) === run;
+    if (!isOwn || !isPoolWork(resourceOf(index.trace, tasks[0]))) continue;
     for (const task of tasks) {
       if (index.trace.tasks.createdNs.at(task) > atNs || requestEnd(index, task) <= atNs) continue;
       counts.set(lanes[group].name, (counts.get(lanes[group].name) ?? 0) + 1);

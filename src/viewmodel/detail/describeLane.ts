@@ -43,7 +43,7 @@ function factsOf(index: TraceIndex, at: number): Detail['facts'] {
       fact(t('threads'), formatCount(index.children[at].filter((child) => trace.lanes[child].kind === 'thread').length)),
       ...processFacts(index, at),
     ];
-  return lane.kind === 'machine' ? machineFacts(index) : [];
+  return lane.kind === 'machine' ? machineFacts(index, at) : [];
 }
 
 function groupFacts(index: TraceIndex, at: number): Detail['facts'] {

@@ -3,11 +3,13 @@
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
+import { uncertaintyOfEvents } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
-import { formatBytes, formatDuration, formatInstant } from '../../text/format.ts';
+import { formatUncertain } from '../../text/describeClock.ts';
+import { formatBytes, formatInstant } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { messageTitle, plainText, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
 import { sliceAt } from '../neighbor.ts';
@@ -52,7 +54,11 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   return [
     { name: t('sent'), value: endpointPhrases(index, messages.send[message], latency) },
     { name: t('received'), value: endpointPhrases(index, messages.receive[message], latency) },
-    ...(Number.isNaN(latency) ? [] : [fact(t('latency'), formatDuration(latency))]),
+    ...(Number.isNaN(latency)
+      ? []
+      : [
+          fact(t('latency'), formatUncertain(latency, uncertaintyOfEvents(index.trace, messages.send[message], messages.receive[message]))),
+        ]),
     ...(messages.bytes[message] >= 0 ? [fact(t('size'), formatBytes(messages.bytes[message]))] : []),
     ...(peer === '' ? [] : [fact(t('peer'), peer)]),
     ...(messageBases[messages.basis[message]] === 'key' ? [fact(t('basis'), t('the same key on both sides of the untraced peer'))] : []),

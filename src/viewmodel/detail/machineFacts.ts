@@ -3,17 +3,23 @@
 import { type CounterTrack, formatCounter } from '../../layout/counters/counterTracks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { runOfLane } from '../../model/trace/runs.ts';
+import type { MergedHeader } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type CounterKind, counterKinds } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
+import { describeClock } from '../../text/describeClock.ts';
 import { formatBytes, formatPercent } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { fact } from './description.ts';
 
 type Facts = Detail['facts'];
 
-export function machineFacts({ trace }: TraceIndex): Facts {
-  const { platform, architecture, cpus, cpuModel, memoryBytes, topology, controlGroup, container, virtualMachine } = trace.header.machine;
+export function machineFacts({ trace }: TraceIndex, lane: LaneIndex): Facts {
+  const { platform, architecture, cpus, cpuModel, memoryBytes, topology, controlGroup, container, virtualMachine } = runOfLane(
+    trace,
+    lane,
+  ).machine;
   const kinds = [container, virtualMachine].filter((kind) => kind !== undefined);
   const limits = [
     ...(controlGroup?.cpus != null ? [`${formatCounter('cpus', controlGroup.cpus)} ${t('CPUs')}`] : []),
@@ -33,12 +39,18 @@ export function machineFacts({ trace }: TraceIndex): Facts {
     fact(t('memory'), formatBytes(memoryBytes)),
     ...(kinds.length > 0 ? [fact(t('runs in'), kinds.join(` ${t('in')} `))] : []),
     ...(limits.length > 0 ? [fact(t('limits'), limits.join(', '))] : []),
+    ...clockFacts(trace.header.merged?.machines ?? [], lane),
   ];
+}
+
+function clockFacts(machines: MergedHeader['machines'], lane: LaneIndex): Facts {
+  const machine = machines.findIndex((each) => each.lane === lane);
+  return machines.length > 1 && machine >= 0 ? [fact(t('clock'), describeClock(machines, machine))] : [];
 }
 
 /** Versions and thread pool size of a process. */
 export function processFacts({ trace }: TraceIndex, lane: LaneIndex): Facts {
-  const found = trace.header.processes.find(({ pid }) => pid === trace.lanes[lane].pid);
+  const found = runOfLane(trace, lane).processes.find(({ pid }) => pid === trace.lanes[lane].pid);
   if (found === undefined || found.node === '') return [];
   const versions = [`node ${found.node}`, ...(found.v8 === '' ? [] : [`v8 ${found.v8}`]), ...(found.uv === '' ? [] : [`uv ${found.uv}`])];
   return [

@@ -2,6 +2,7 @@
 
 import { spanCode } from '../../../model/codes.ts';
 import type { SourceIndex, SpanIndex, TaskIndex } from '../../../model/trace/indexes.ts';
+import { runsOf } from '../../../model/trace/runs.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
@@ -62,7 +63,11 @@ function stallsOf(trace: Trace): readonly Stall[] {
   const startsRequest = createRequestTest(trace);
   const stalls: Stall[] = [];
   // These have findings of their own.
-  const endlessStarts = new Set(trace.header.endlessStalls?.map(({ startNs }) => startNs));
+  const endlessStarts = new Set(
+    runsOf(trace)
+      .flatMap(({ header }) => header.endlessStalls ?? [])
+      .map(({ startNs }) => startNs),
+  );
   // The record that a server listens is among the first that expire.
   const servers = runHas(trace, 'no gaps')
     ? new Set()

@@ -3,6 +3,7 @@
 import type { EndlessStall } from '../../../model/contract/stackSamples.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import { runOf } from '../../../model/trace/runs.ts';
 import { baseName, shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Thread, Trace } from '../../../model/trace/trace.ts';
@@ -16,7 +17,7 @@ import { capitalizedFunctionName, type Found, functionName, type Rule } from '..
 import { handlesOpenDuring } from '../../handles/openHandles.ts';
 import type { StallFrame } from '../../stalls/stallFrames.ts';
 import { findSeries, integralOf } from '../../time/counterTimes.ts';
-import { reachesEnd } from '../../traceEnd.ts';
+import { endlessStallOf, reachesEnd } from '../../traceEnd.ts';
 import { findStalls, type StallGroup } from './findStalls.ts';
 import { withStarvation } from './starvation.ts';
 
@@ -122,12 +123,10 @@ function delayedBy(trace: Trace, stall: SpanIndex): Finding['related'] {
  * stalls × counters).
  */
 function findEndlessStalls(trace: Trace): readonly Found[] {
-  const { header, threads } = trace;
-  if (!reachesEnd(header) || header.endlessStalls === undefined) return [];
-  const byPid = new Map(header.endlessStalls.map((stall) => [stall.pid, stall]));
-  const found = threads.flatMap((own, index) => {
+  const found = trace.threads.flatMap((own, index) => {
+    const header = runOf(trace, index);
     const thread = Number.isNaN(own.endNs) ? { ...own, endNs: header.durationNs } : own;
-    const stall = thread.threadId === 0 && thread.exitCode === null && thread.eventCount > 0 ? byPid.get(thread.pid) : undefined;
+    const stall = reachesEnd(header) && thread.exitCode === null && thread.eventCount > 0 ? endlessStallOf(trace, index) : undefined;
     const isLong = stall !== undefined && stall.startNs >= thread.startNs && thread.endNs - stall.startNs >= minDurationNs;
     return isLong && !isProvokedByTest(trace, stall.startNs)
       ? [

@@ -1,11 +1,10 @@
 // The rule `never-settled`: calls, callbacks and streams that wait for something that did not happen.
 
-import { isDetached } from '../../../model/contract/launch.ts';
+import { isDetached, isStop } from '../../../model/contract/launch.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
-import { isStop } from '../../handles/stoppedProcesses.ts';
 import { withCause } from '../../hangs/describeCause.ts';
 import { describeChains } from '../../hangs/describeChains.ts';
 import { describeObstacles } from '../../hangs/describeObstacles.ts';

@@ -109,7 +109,10 @@ function withWriter(trace: Trace, thread: ThreadIndex, found: Found): Found {
 }
 
 function messageOf(trace: Trace, { thread, evidence, bytes, limitBytes }: FullHeap): Found['message'] {
-  const subject = thread === 0 ? translatableText('The process') : translatableText('The process {0}', threadName(trace, thread));
+  const subject =
+    thread === 0 && trace.header.merged === undefined
+      ? translatableText('The process')
+      : translatableText('The process {0}', threadName(trace, thread));
   const facts = [subject, { bytes }, { bytes: limitBytes }];
   if (evidence === 'grew') return translatableText('{0} aborted after its memory had grown by {1}, with a heap limit of {2}.', ...facts);
   return evidence === 'aborted'

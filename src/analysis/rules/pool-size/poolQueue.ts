@@ -2,6 +2,7 @@
 
 import { isPoolWork } from '../../../model/kinds/resourceKinds.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import { describeProcess, processLaneOf } from '../../../model/trace/runs.ts';
 import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
@@ -23,17 +24,16 @@ export interface PoolQueue {
 
 /** For each process with a request that took at least `minNs`. O(tasks + requests × log requests). */
 export function poolQueuesOf(trace: Trace, minNs: Nanoseconds): readonly PoolQueue[] {
-  const { tasks, slices, threads, header } = trace;
+  const { tasks, slices, threads } = trace;
   const all: TaskIndex[] = [];
   for (let task = 0; task < tasks.count; task++) if (isPoolWork(resourceOf(trace, task))) all.push(task);
   // A request without a callback may have been synchronous, like that of `pbkdf2Sync`.
   const completed = all.filter((task) => tasks.lastSlice[task] >= 0);
   const endOf = (task: TaskIndex): Nanoseconds => slices.startNs.at(tasks.lastSlice[task]);
-  const sizes = new Map(header.processes.map(({ pid, threadPoolSize }) => [pid, threadPoolSize]));
-  return [...Map.groupBy(completed, (task) => threads[tasks.thread[task]].pid)].flatMap(([pid, own]) => {
-    const size = sizes.get(pid);
+  return [...Map.groupBy(completed, (task) => processLaneOf(trace, tasks.thread[task]))].flatMap(([process, own]) => {
+    const size = describeProcess(trace, tasks.thread[own[0]])?.threadPoolSize;
     // All threads of a process share its pool.
-    const isKnown = threads.every((each, thread) => each.pid !== pid || threadHas(trace, thread, 'level full'));
+    const isKnown = threads.every((_, thread) => processLaneOf(trace, thread) !== process || threadHas(trace, thread, 'level full'));
     if (size === undefined || !isKnown || own.every((task) => endOf(task) - tasks.createdNs.at(task) < minNs)) return [];
     const ends = Float64Array.from(own, endOf).sort();
     own.sort((a, b) => tasks.createdNs.at(a) - tasks.createdNs.at(b));

@@ -1,0 +1,83 @@
+// The run and the machine of a thread, in a trace that may join several.
+
+import { countBefore } from '../columns/binarySearch.ts';
+import type { ProcessDescription } from '../stored/machine.ts';
+import { clockErrorAt } from '../stored/merged.ts';
+import type { Nanoseconds } from '../units.ts';
+import type { EventIndex, LaneIndex, ThreadIndex } from './indexes.ts';
+import { threadOfEvent } from './threadEvents.ts';
+import type { MergedHeader, Trace, TraceHeader } from './trace.ts';
+
+type Run = MergedHeader['runs'][number];
+type Headed = Pick<Trace, 'header'>;
+
+/** An ordinary trace has one. */
+export function runsOf({ header }: Headed): readonly Run[] {
+  return header.merged?.runs ?? [{ machine: 0, firstThread: 0, header }];
+}
+
+function findRun({ runs }: MergedHeader, thread: ThreadIndex): Run {
+  return runs[Math.max(0, countBefore(runs.length, (at) => runs[at]!.firstThread <= thread) - 1)]!;
+}
+
+/** Says how the program of a thread ended, and describes its machine and its processes. Pids are unique only in a run. O(log runs). */
+export function runOf({ header }: Headed, thread: ThreadIndex): TraceHeader {
+  return header.merged === undefined ? header : findRun(header.merged, thread).header;
+}
+
+/** The main thread of the program that the thread belongs to. */
+export function programThreadOf({ header }: Headed, thread: ThreadIndex): ThreadIndex {
+  return header.merged === undefined ? 0 : findRun(header.merged, thread).firstThread;
+}
+
+/** The index of its machine in a merged trace; otherwise 0. */
+export function machineOf({ header }: Headed, thread: ThreadIndex): number {
+  return header.merged === undefined ? 0 : findRun(header.merged, thread).machine;
+}
+
+/** Empty unless the trace has several machines. */
+export function machineNameOf(trace: Headed, thread: ThreadIndex): string {
+  const machines = trace.header.merged?.machines ?? [];
+  return machines.length > 1 ? machines[machineOf(trace, thread)]!.name : '';
+}
+
+/** Identifies the process of a thread, which its pid does not. */
+export function processLaneOf({ lanes, threads }: Pick<Trace, 'lanes' | 'threads'>, thread: ThreadIndex): LaneIndex {
+  return lanes[threads[thread]!.lane]!.parent;
+}
+
+export function describeProcess(trace: Pick<Trace, 'header' | 'threads'>, thread: ThreadIndex): ProcessDescription | undefined {
+  return runOf(trace, thread).processes.findLast(({ pid }) => pid === trace.threads[thread]!.pid);
+}
+
+/** Like {@link runOf}, for any lane. Of a machine with several runs, the first. O(threads) in a merged trace. */
+export function runOfLane(trace: Pick<Trace, 'header' | 'lanes' | 'threads'>, lane: LaneIndex): TraceHeader {
+  const { header, lanes, threads } = trace;
+  if (header.merged === undefined) return header;
+  if (lanes[lane]!.thread >= 0) return runOf(trace, lanes[lane]!.thread);
+  let top = lane;
+  while (lanes[top]!.kind !== 'process' && lanes[top]!.parent >= 0) top = lanes[top]!.parent;
+  const thread = threads.findIndex((_, each) => processLaneOf(trace, each) === top);
+  if (thread >= 0) return runOf(trace, thread);
+  const { machines, runs } = header.merged;
+  return runs.find(({ machine }) => [top, lanes[top]!.parent].includes(machines[machine]!.lane))?.header ?? header;
+}
+
+/** By how much the time between two moments on different machines can be wrong. 0 on one machine; infinite if no message ties their clocks. */
+export function uncertaintyBetween(trace: Headed, ...moments: readonly [Moment, Moment]): Nanoseconds {
+  const [a, b] = moments.map(({ thread }) => trace.header.merged?.machines[machineOf(trace, thread)]);
+  if (a === undefined || b === undefined || a === b) return 0;
+  return a.anchor === b.anchor ? clockErrorAt(a, moments[0].timeNs) + clockErrorAt(b, moments[1].timeNs) : Number.POSITIVE_INFINITY;
+}
+
+/** Like {@link uncertaintyBetween}; 0 if one of the events is unknown. */
+export function uncertaintyOfEvents(trace: Trace, a: EventIndex, b: EventIndex): Nanoseconds {
+  if (trace.header.merged === undefined || a < 0 || b < 0) return 0;
+  const momentOf = (event: EventIndex): Moment => ({ thread: threadOfEvent(trace, event), timeNs: trace.events.timeNs.at(event) });
+  return uncertaintyBetween(trace, momentOf(a), momentOf(b));
+}
+
+interface Moment {
+  readonly thread: ThreadIndex;
+  readonly timeNs: Nanoseconds;
+}
