@@ -60,14 +60,14 @@ export function uncaughtError(trace: Trace): string | null {
   return last < 0 ? null : strings[events.name[last]];
 }
 
-function describePart({ what, name, location, ns, command }: PathPart): string {
+function describePart({ what, name, location, ns, detail }: PathPart): string {
   const subject = location === null ? name : `${name} (${shortLocation(location)})`;
   const duration = formatDuration(ns);
   switch (what) {
     case 'ran':
       return `${subject} ran for ${duration}`;
     case 'waited':
-      return command === undefined ? `${subject} waited for ${duration}` : `${subject} waited ${duration} for ${command}`;
+      return detail === undefined ? `${subject} waited for ${duration}` : `${subject} waited ${duration} ${detail}`;
     case 'ready':
       return `${subject} was ready for ${duration}, but its thread was busy`;
     case 'started':

@@ -1,13 +1,14 @@
 // Finds the chains of `then` that still waited at the end of a run, and that the program needed. No task stands for them.
 
 import { taskCode } from '../../model/codes.ts';
+import { isStop } from '../../model/contract/launch.ts';
 import type { PendingPromiseIndex, SourceIndex } from '../../model/trace/indexes.ts';
 import { type PendingPromise, pendingPromiseAt } from '../../model/trace/pendingPromise.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
 import { isProvokedByTest } from '../findings/provoked.ts';
-import { isStop } from '../handles/stoppedProcesses.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isStillRunning } from '../traceEnd.ts';
 import { missedEventOf } from './missedEvents.ts';
@@ -39,7 +40,8 @@ export const findChains: (trace: Trace) => readonly Chain[] = oncePerTrace((trac
     if (!threadHas(trace, thread, 'all records') || isStillRunning(trace, thread) || !isOverdue(trace, thread, createdNs)) return [];
     const activity = hungActivityOf(trace, creator);
     const isFinal = trace.threads[thread].isFinished || activity === 'timedOut';
-    const isStopped = trace.header.ended !== null && isStop(trace.header.ended);
+    const { ended } = runOf(trace, thread);
+    const isStopped = ended !== null && isStop(ended);
     if (!(isFinal || isStopped) || timerOfPromise(trace, promise) >= 0 || isProvokedByTest(trace, createdNs)) return [];
     // A later call got past the same callback, as after a newer search: the program went on without this one.
     const isReplaced = (lastRuns.get(`${thread} ${table.source[leaf]}`) ?? 0) > table.createdNs.at(leaf);

@@ -8,6 +8,7 @@ import type { StepList } from './stepList.ts';
 /** One or more steps in which the same code did the same. */
 export interface PathPart extends Pick<PathStep, 'what' | 'name' | 'location'> {
   readonly ns: Nanoseconds;
+  /** Continues a sentence such as `f waited 3 ms`: `for Redis GET`. */
   readonly detail?: string;
 }
 
@@ -71,6 +72,6 @@ export function longestParts(parts: readonly PathPart[]): readonly PathPart[] {
   return sums.longestFirst();
 }
 
-function keyOf({ what, name, location, command }: PathPart): string {
-  return `${what} ${name} ${command} ${location?.file}:${location?.line}:${location?.column}`;
+function keyOf({ what, name, location, detail }: PathPart): string {
+  return `${what} ${name} ${detail} ${location?.file}:${location?.line}:${location?.column}`;
 }

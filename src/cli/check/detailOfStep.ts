@@ -1,8 +1,8 @@
 // Says what the name of a step of the critical path does not: the command of a service, the reason of a back-off, or the package that ran.
 
-import { commandOfStep } from '../../analysis/services/serviceWaits.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
+import { commandOfStep } from '../../analysis/services/serviceWaits.ts';
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { translateText } from '../../text/translate.ts';
@@ -12,7 +12,7 @@ export function detailOfStep(trace: Trace, step: PathStep): string {
   const command = commandOfStep(trace, step);
   if (command !== undefined) return `for ${command}`;
   const backOff = what === 'waited' && row?.kind === 'wait' ? reasonOfBackOff(trace, trace.waits.task[row.index]!) : null;
-  if (backOff !== null) return `back-off after ${translateText(backOff)}`;
+  if (backOff !== null) return `in a back-off after ${translateText(backOff)}`;
   const blocker = what === 'ran' ? blockingFunction(trace, thread, startNs, endNs) : undefined;
   return blocker?.isPackage ? `in ${blocker.name}` : '';
 }

@@ -3,6 +3,7 @@
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import { runDuration } from '../../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../../model/trace/indexes.ts';
+import { processLaneOf } from '../../../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -68,7 +69,9 @@ function describeWorkers(trace: Trace): readonly Found[] {
   return observationsOf(trace, 'workerOutOfMemory').flatMap(({ task, threadId, timeNs }) => {
     if (isProvokedByTest(trace, timeNs)) return [];
     const parent = tasks.thread[task];
-    const worker = threads.findIndex((each) => each.pid === threads[parent].pid && each.threadId === threadId && each.eventCount > 0);
+    const worker = threads.findIndex(
+      (each, at) => processLaneOf(trace, at) === processLaneOf(trace, parent) && each.threadId === threadId && each.eventCount > 0,
+    );
     const own = threads[worker] ?? threads[parent];
     const location = worker < 0 ? null : lastUserCode(trace, worker);
     return withWriter(trace, worker, {
