@@ -14,12 +14,21 @@ import { describeEmission, eventOf, missedEventOf } from './missedEvents.ts';
 import { isBehind } from './skippedCallbacks.ts';
 
 const maxRelated = 5;
+/** The number of milliseconds in which such chains were started. */
+const minPileUp = 100;
 
 export function describeChains(trace: Trace): readonly Found[] {
   const skips = expectedSkips(trace).slice(0, 100);
   const chains = Map.groupBy(findChains(trace), ({ sources }) => sources[0]).values();
   // A skipped callback has a finding of its own.
-  return [...chains].flatMap((alike) => (skips.some((skip) => isBehind(trace, skip, alike[0].promise)) ? [] : [describe(trace, alike)]));
+  return [...chains].flatMap((alike) =>
+    pilesUp(alike) || skips.some((skip) => isBehind(trace, skip, alike[0].promise)) ? [] : [describe(trace, alike)],
+  );
+}
+
+/** `pending-promises-grow` reports those. */
+function pilesUp(alike: readonly Chain[]): boolean {
+  return new Set(alike.map(({ promise }) => Math.floor(promise.createdNs / 1e6))).size >= minPileUp;
 }
 
 function describe(trace: Trace, { 0: { promise, sources, isFinal }, length: count }: readonly Chain[]): Found {

@@ -6,7 +6,7 @@ import { streamState } from '../obstacles/obstacleStates.ts';
 import type { Obstacles } from '../obstacles/obstacles.ts';
 import type { CaptureStack } from '../stacks/userStacks.ts';
 import { stateOfAwaitedEnd } from './streamStates.ts';
-import { createBudget, type EmitterTools } from './tools.ts';
+import { callKeepingFrames, createBudget, type EmitterTools } from './tools.ts';
 
 interface Unheard {
   count: number;
@@ -54,7 +54,7 @@ export class MissedEvents {
     const events = this;
     this.#tools.patch(prototype, 'emit', (emit) => ({
       method(this: object, ...args) {
-        const wasHeard = apply(emit, this, args);
+        const wasHeard = callKeepingFrames(emit, this, args);
         try {
           if (wasHeard === false) events.#unheard(this, args[0]);
         } catch {

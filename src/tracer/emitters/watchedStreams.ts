@@ -1,11 +1,10 @@
 // Watches streams for a write that never completes, an output that nobody reads, and a buffer that keeps growing.
 
 import type { Frame } from '../loading/stackCorrector.ts';
-import { withRaisedStackTraceLimit } from '../patching/stackTraceLimit.ts';
 import type { CaptureStack } from '../stacks/userStacks.ts';
 import type { GrowingBuffers } from './growingBuffers.ts';
 import { type Family, familyOf, type Side } from './streamStates.ts';
-import { type EmitterTools, ownerOf } from './tools.ts';
+import { callKeepingFrames, type EmitterTools, ownerOf } from './tools.ts';
 
 interface Origin {
   /** Where the stream was last piped into, or else created. */
@@ -70,9 +69,7 @@ export class WatchedStreams {
     };
     this.#tools.patch(owner, name, (write) => ({
       method(this: object, ...args) {
-        // The frames of this method, of the function that raises the limit, and of its callback.
-        const hasRoom =
-          side === '_writableState' ? withRaisedStackTraceLimit(3, true, () => apply(write, this, args)) : apply(write, this, args);
+        const hasRoom = callKeepingFrames(write, this, args);
         try {
           if (hasRoom === false) onFull(this);
         } catch {
