@@ -22,6 +22,7 @@ const bundles = {
   adoptMain: 'src/host/auto/adoptMain.ts',
   register: 'src/cli/register/register.ts',
   startRegistered: 'src/cli/register/startRegistered.ts',
+  store: 'src/store/main.ts',
   helperMain: 'src/host/flight/helperMain.ts',
   extension: 'src/extension/activate.ts',
   terminalMain: 'src/extension/terminal/terminalMain.ts',
@@ -34,7 +35,7 @@ const workers = {
 };
 
 /** Nobody sees a stack of these bundles, so short names only make the package smaller. */
-const withShortNames = ['compile', 'mcpServer', 'workers'];
+const withShortNames = ['compile', 'mcpServer', 'store', 'workers'];
 
 /** As in a browser, TypeScript then neither loads modules of Node.js nor changes the process. */
 const compilerOptions = { define: { 'process.browser': 'true' } };
@@ -62,6 +63,8 @@ async function buildForNode(name, input) {
     metafile: true,
     logLevel: 'warning',
     ...(name === 'compile' && compilerOptions),
+    // Only of ES modules can the unused parts of the S3 client be left out.
+    ...(name === 'store' && { mainFields: ['module', 'main'] }),
   });
   await writeFile(`build/meta/${name}.json`, JSON.stringify(result.metafile));
 }

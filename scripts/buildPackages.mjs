@@ -14,6 +14,9 @@ const buildPackages = [
   'chart.js',
   'cross-spawn',
   '@modelcontextprotocol/server',
+  '@aws-sdk/client-s3',
+  'hyparquet',
+  'hyparquet-writer',
 ];
 const staging = 'build/packages';
 

@@ -6,7 +6,7 @@ import { exportFormats } from '../interchange/exportFormats.ts';
 import { recorderSignal } from '../model/contract/triggers.ts';
 import { agentTools, toolNames } from '../protocol/agentTools.ts';
 
-const explainTrace = `TRACE is a .ctrace file, or the folder of a run that is in progress or was
+export const explainTrace = `TRACE is a .ctrace file, or the folder of a run that is in progress or was
 interrupted.`;
 
 const explainRun = `RUN is the id of a recorded process, or the folder of the run in
@@ -28,6 +28,7 @@ Commands
   replay     Repeat a failure that "explore" has found
   export     Convert a trace to another format
   merge      Join the traces of several machines or programs
+  pull       Fetch and merge what several machines have uploaded
   pause      Pause the recording of a running program
   resume     Resume the recording of a running program
   look       Record a running program in full detail for a while
@@ -100,6 +101,11 @@ Flight recorder
                  Save the kept records as a trace when one of these events
                  happens, while the program continues. "signal" is ${recorderSignal}.
                  Changes the default of --keep to 30s
+  --store FOLDER, --store s3://BUCKET/PREFIX
+                 Upload what these events save, for "trace-concurrency pull".
+                 Peers with the same store upload the same seconds. Changes the
+                 default of --save-on to exit,error
+  --store-all    Upload all records, and not only those around events
 
 Dropped records are counted, and the timeline shows each gap.
 If child processes outlive the program, "run" waits up to half a second for
@@ -247,18 +253,6 @@ ${exportFormats.map(({ name, description }) => `  --format ${name.padEnd(8)} ${d
 
 Of a very long run, an HTML file contains the end, and other formats need a time
 range.
-`;
-
-export const mergeHelp: string = `Usage: trace-concurrency merge TRACE TRACE... -o FILE
-
-Joins the traces of several machines, containers or separately started programs.
-Causes, vector clocks and findings then follow the messages between them. The
-clocks of the machines are aligned by these messages; the first trace sets the
-reference.
-
-${explainTrace}
-
-  -o, --out FILE    The trace to write
 `;
 
 export const templatesHelp = `Usage: trace-concurrency templates

@@ -22,6 +22,7 @@ import { findSubcommand } from './subcommands/find.ts';
 import { infoSubcommand } from './subcommands/info.ts';
 import { mergeSubcommand } from './subcommands/merge.ts';
 import { newSubcommand, templatesSubcommand } from './subcommands/new.ts';
+import { pullSubcommand } from './subcommands/pull.ts';
 import { replaySubcommand } from './subcommands/replay.ts';
 import { runSubcommand } from './subcommands/run.ts';
 import { mcpSubcommand, toolSubcommand } from './subcommands/tool.ts';
@@ -38,6 +39,7 @@ const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['replay', replaySubcommand],
   ['export', exportSubcommand],
   ['merge', mergeSubcommand],
+  ['pull', pullSubcommand],
   ['pause', pauseSubcommand],
   ['resume', resumeSubcommand],
   ['look', lookSubcommand],

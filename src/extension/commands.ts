@@ -18,6 +18,7 @@ import { openSample } from './programs/sample.ts';
 import { exportTrace, openInBrowser } from './runs/exportTrace.ts';
 import { mergeTraces } from './runs/mergeTraces.ts';
 import { columnBesideEditor, openWideTimeline } from './runs/openRunTimeline.ts';
+import { pullFromStore } from './runs/pullFromStore.ts';
 import { newestTrace, runCommands } from './runs/runCommands.ts';
 import type { RunNode, RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
@@ -36,6 +37,7 @@ export function commandHandlers(
   return {
     ...findingCommands(dependencies, timelines, view, () => showNoRuns(dependencies)),
     mergeTraces: (clicked, selected) => mergeTraces(view, dist, clicked, selected),
+    pullFromStore: () => pullFromStore(context, dist),
     ...compareCommands(context, timelines, view),
     ...exploreCommands(context, timelines),
     ...runCommands(dependencies, view),

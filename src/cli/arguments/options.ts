@@ -4,8 +4,8 @@ import { currentName, deprecatedNames } from '../../model/deprecatedNames.ts';
 import { suggest } from './suggest.ts';
 import { UsageError } from './usageError.ts';
 
-/** A `flag` has no value; a `value` is the next argument or follows `=`. */
-export type OptionKinds = Readonly<Record<string, 'flag' | 'value'>>;
+/** A `flag` has no value; a `value` is the next argument or follows `=`. `values` may be repeated, and are joined by commas. */
+export type OptionKinds = Readonly<Record<string, 'flag' | 'value' | 'values'>>;
 
 export interface ParsedOptions {
   readonly flags: ReadonlySet<string>;
@@ -44,8 +44,8 @@ export function parseOptions(args: readonly string[], kinds: OptionKinds, stopAt
     } else {
       const value = attached ?? args[++at];
       if (value === undefined || value === '') throw new UsageError(`--${given} needs a value`);
-      if (values.has(name)) throw new UsageError(`--${name} is given twice`);
-      values.set(name, value);
+      if (values.has(name) && kind === 'value') throw new UsageError(`--${name} is given twice`);
+      values.set(name, values.has(name) ? `${values.get(name)},${value}` : value);
     }
   }
   return { flags, values, positionals, hasSeparator: false };

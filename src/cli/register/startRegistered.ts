@@ -5,6 +5,7 @@ import { createOwnRun } from '../../host/auto/createOwnRun.ts';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { handleRecorderSignal } from '../../host/flight/recorderSignal.ts';
 import { startHelper } from '../../host/flight/startHelper.ts';
+import type { StoreOptions } from '../../host/flight/uploads.ts';
 import { runTimeNs } from '../../host/runFolder/runFolder.ts';
 import { describeHardware } from '../../host/system/machine.ts';
 import { makeTracesFolder } from '../../host/traces/tracesFolder.ts';
@@ -13,6 +14,7 @@ import { tracesFolderName } from '../../model/contract/launch.ts';
 import { recorderSignal } from '../../model/contract/triggers.ts';
 import { parseOptions } from '../arguments/options.ts';
 import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
+import { readStoreOptions, storeOptions } from '../arguments/storeOptions.ts';
 import { UsageError } from '../arguments/usageError.ts';
 import { warn } from './warn.ts';
 
@@ -30,16 +32,16 @@ function startRun(dist: string, options: RegisterOptions): LaunchContract {
     // Other users may enter it, but not list it: root may change to one of them, who must reach the folder of the run.
     if (process.geteuid?.() === 0) makeTracesFolder(options.traces, 0o711);
     // The helper completes the description of the machine.
-    return createOwnRun({ ...options, dist, machine: describeHardware() }, (contract) => handOver(dist, contract));
+    return createOwnRun({ ...options, dist, machine: describeHardware() }, (contract) => handOver(dist, contract, options.store));
   } catch (error) {
     const why = error instanceof HostError ? 'other users can write to it' : describeSystemError(error);
     throw new UsageError(`cannot record into ${options.traces}: ${why}; choose another folder with --traces`);
   }
 }
 
-function handOver(dist: string, contract: LaunchContract): void {
+function handOver(dist: string, contract: LaunchContract, store: StoreOptions | undefined): void {
   const { folder, limits } = contract;
-  startHelper(dist, { folder, limits }, (why) => warn(`its helper process has ended (${why}). No more traces are saved.`));
+  startHelper(dist, { folder, limits, store }, (why) => warn(`its helper process has ended (${why}). No more traces are saved.`));
   // Only on request, because the program could count the listener.
   if (limits.saveOn?.signal !== undefined) process.on(recorderSignal, () => handleRecorderSignal(folder, limits, runTimeNs(contract)));
 }
@@ -50,14 +52,18 @@ const optionsVariable = 'TRACE_CONCURRENCY_OPTIONS';
 /** The program runs unattended, so its recording is small, and is only kept if something has gone wrong. */
 const defaults = { limit: '100MB', 'save-on': 'exit,error' };
 
-type RegisterOptions = ReturnType<typeof readRecordingOptions> & { readonly traces: string };
+type RegisterOptions = ReturnType<typeof readRecordingOptions> & { readonly traces: string; readonly store: StoreOptions | undefined };
 
 /** @throws UsageError */
 function readRegisterOptions(text: string): RegisterOptions {
-  const parsed = parseOptions(splitWords(text), { ...recordingOptions, traces: 'value' }, false);
+  const parsed = parseOptions(splitWords(text), { ...recordingOptions, ...storeOptions, traces: 'value' }, false);
   if (parsed.positionals.length > 0) throw new UsageError(`expected only options, found ${JSON.stringify(parsed.positionals[0])}`);
   const values = new Map([...Object.entries(defaults), ...parsed.values]);
-  return { ...readRecordingOptions({ ...parsed, values }), traces: resolve(values.get('traces') ?? tracesFolderName) };
+  return {
+    ...readRecordingOptions({ ...parsed, values }),
+    store: readStoreOptions(parsed),
+    traces: resolve(values.get('traces') ?? tracesFolderName),
+  };
 }
 
 /** As in NODE_OPTIONS, double quotes keep spaces. */

@@ -6,7 +6,7 @@ import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { MergeError, type MergeInput, type MergeResult, mergeRuns } from '../../replay/machines/mergeRuns.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { UsageError } from '../arguments/usageError.ts';
-import { mergeHelp } from '../help.ts';
+import { mergeHelp } from '../machinesHelp.ts';
 import { writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { mergeText } from '../summary/mergeText.ts';

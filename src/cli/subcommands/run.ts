@@ -5,6 +5,7 @@ import { dirname, resolve } from 'node:path';
 import { describeSystemError, reportAsUnwritable } from '../../host/errors.ts';
 import { checkReplaceable } from '../../host/files/atomicFile.ts';
 import { createFolders } from '../../host/files/createFolders.ts';
+import { uploadsTo } from '../../host/flight/uploads.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
 import { RecordCount } from '../../host/runFolder/countRecords.ts';
@@ -15,6 +16,7 @@ import { formatBytes, formatDuration, formatQuantity } from '../../text/format.t
 import type { ParsedOptions } from '../arguments/options.ts';
 import { readProgram } from '../arguments/readProgram.ts';
 import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
+import { readStoreOptions, storeOptions, withStoreDefaults } from '../arguments/storeOptions.ts';
 import { failureOf } from '../exitCodes.ts';
 import { runHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
@@ -28,7 +30,16 @@ import { printNotice } from '../terminal/warnings.ts';
 
 export const runSubcommand: Subcommand = {
   help: runHelp,
-  options: { out: 'value', html: 'value', json: 'flag', quiet: 'flag', progress: 'flag', node: 'value', ...recordingOptions },
+  options: {
+    out: 'value',
+    html: 'value',
+    json: 'flag',
+    quiet: 'flag',
+    progress: 'flag',
+    node: 'value',
+    ...recordingOptions,
+    ...storeOptions,
+  },
   stopsAtPositional: true,
   run,
 };
@@ -54,9 +65,12 @@ function createRequest(parsed: ParsedOptions, installation: Installation): RunRe
   return {
     ...readProgram(parsed),
     out: parsed.values.get('out'),
-    ...readRecordingOptions(parsed),
+    ...readRecordingOptions(withStoreDefaults(parsed)),
     replacesOldNode: parsed.flags.has(switchedFlag),
-    saving: printSaves(parsed.flags.has('quiet')),
+    saving: {
+      ...printSaves(parsed.flags.has('quiet')),
+      startUploads: uploadsTo(readStoreOptions(parsed), dirname(installation.commandLine)),
+    },
     preload: installation.preload,
   };
 }

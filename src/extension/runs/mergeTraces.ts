@@ -1,4 +1,4 @@
-// The command Merge Traces…
+// Merges the traces that the user selects, and opens the result.
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -6,12 +6,13 @@ import { describeSystemError } from '../errors.ts';
 import type { Pace } from '../launch/pace.ts';
 import { readCurrentStalls } from '../runFolder/present.ts';
 import { runTimeNs } from '../runFolder/runFolder.ts';
-import { readManifest } from '../traces/readRecordedRun.ts';
+import { readManifest, readRecordedRun } from '../traces/readRecordedRun.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { handleRecorderSignal } from './recorderSignal.ts';
 import { limitSavedTraces, savedTracePath } from './savedTraces.ts';
-import { describeSnapshot, saveSnapshot } from './saveSnapshot.ts';
+import { describeSnapshot, saveSnapshot, withSnapshot } from './saveSnapshot.ts';
 import { clearTrigger, isReported, markAsSaved, readTrigger, reportTrigger } from './triggerFiles.ts';
+import type { ReadRing, StartUploads, Uploads } from './uploads.ts';
 
 const pollMs = 250;
 /** A trace also has this time after its trigger: the consequences, and the records that threads write late. */
@@ -25,6 +26,7 @@ export interface SaveListener {
   onFailure?(text: string): void;
   /** Called often while a trace is written, which blocks all timers. */
   onProgress?(): void;
+  readonly startUploads?: StartUploads | undefined;
 }
 
 /** No method throws. Does not keep the process alive. */
@@ -37,6 +39,8 @@ export class FlightRecorder {
   readonly #steps = new Map<TriggerKind, { readonly action: 'save' | 'clear'; readonly atMs: number }>();
   readonly #pace: Pace;
   #cancel: (() => void) | undefined;
+  /** Set with `--store`. */
+  readonly uploads: Uploads | undefined;
 
   constructor(folder: string, limits: RecordingLimits, listener: SaveListener, pace: Pace) {
     this.#pace = pace;
@@ -44,8 +48,28 @@ export class FlightRecorder {
     this.#limits = limits;
     this.#listener = listener;
     this.#kinds = triggerKinds.filter((kind) => limits.saveOn?.[kind] !== undefined);
+    this.uploads = this.#startUploads();
     if (this.#kinds.length > 0) this.#pass();
     process.on(recorderSignal, this.#onSignal);
+  }
+
+  #startUploads(): Uploads | undefined {
+    const [folder, onFailure] = [this.#folder, (text: string): void => this.#listener.onFailure?.(text)];
+    const readRing: ReadRing = (use) => {
+      const manifest = readManifest(folder);
+      return withSnapshot(folder, describeSnapshot(folder, manifest, null, runTimeNs(manifest)), use);
+    };
+    try {
+      return this.#listener.startUploads?.({
+        manifest: readManifest(folder),
+        keepNs: this.#limits.keepNs ?? Infinity,
+        readRing,
+        onFailure,
+      });
+    } catch (error) {
+      onFailure(`nothing is uploaded: ${describeSystemError(error)}`);
+      return undefined;
+    }
   }
 
   #pass(): void {
@@ -104,6 +128,7 @@ export class FlightRecorder {
       const trace = saveSnapshot(this.#folder, snapshot, file, { onProgress: this.#listener.onProgress });
       markAsSaved(this.#folder, trigger.kind);
       this.#listener.onSaved?.(trace, trigger);
+      this.uploads?.addSaved(readRecordedRun(trace));
       valueOrNull(() => limitSavedTraces(trace, this.#limits));
     } catch (error) {
       this.#listener.onFailure?.(`${file}: cannot be written: ${describeSystemError(error)}`);

@@ -8,11 +8,13 @@ import type { RecordingLimits } from '../../model/contract/launch.ts';
 import { describeSystemError } from '../errors.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { createHeartbeat } from './heartbeat.ts';
+import type { StoreOptions } from './uploads.ts';
 
 export interface HelperRequest {
   /** The folder of the run. */
   readonly folder: string;
   readonly limits: RecordingLimits;
+  readonly store?: StoreOptions | undefined;
 }
 
 /** The helper allocates little, and its memory counts towards the limit of the program's container. */

@@ -9,13 +9,14 @@ import { cacheFolder } from '../files/cacheFolder.ts';
 import { pruneCache } from '../files/pruneCache.ts';
 import { FlightRecorder, type SaveListener } from '../flight/flightRecorder.ts';
 import { limitSavedTraces, savedTracePath } from '../flight/savedTraces.ts';
+import { withSnapshot } from '../flight/saveSnapshot.ts';
 import { readEndlessStalls } from '../runFolder/present.ts';
 import { type RunPaths, removeRunFolder, runTimeNs, writeManifest } from '../runFolder/runFolder.ts';
 import { awaitWriters } from '../runFolder/writers.ts';
 import { type Sampling, startSampling } from '../sampling/sampler.ts';
 import { writeLifetimes } from '../sampling/writeLifetimes.ts';
 import { packRun } from '../traces/packRun.ts';
-import { readRunFolder } from '../traces/readRecordedRun.ts';
+import { readRecordedRun, readRunFolder } from '../traces/readRecordedRun.ts';
 import { chooseTracePath, fileVersion } from '../traces/tracePath.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { Pace } from './pace.ts';
@@ -82,8 +83,13 @@ export function superviseRun(
     const last = { ...monitor.stop(), ended, ...(trigger === null ? {} : { trigger }) };
     if (manifest.machine.unsampled !== undefined && seenNs > 0)
       valueOrNull(() => writeLifetimes(paths.folder, manifest.runId, monitor.seenNs));
-    if (saving.needsTrigger !== true) return pack(paths, previousTrace, last, monitor, stillRunning, saving);
+    const upload = async (packed: PackedRun): Promise<PackedRun> => {
+      if (packed.trace !== null) await recorder.uploads?.finish((use) => use(readRecordedRun(packed.trace!)));
+      return packed;
+    };
+    if (saving.needsTrigger !== true) return upload(pack(paths, previousTrace, last, monitor, stillRunning, saving));
     if (trigger === null) {
+      await recorder.uploads?.finish((use) => withSnapshot(paths.folder, last, use));
       removeRunFolder(paths.folder);
       return { trace: null, failure: null, stillRunning };
     }
@@ -93,7 +99,7 @@ export function superviseRun(
     );
     const packed = pack({ ...paths, file }, null, last, monitor, stillRunning, saving);
     valueOrNull(() => limitSavedTraces(file, limits));
-    return packed;
+    return upload(packed);
   };
   return { noteStop, finish };
 }

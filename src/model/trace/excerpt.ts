@@ -16,7 +16,7 @@ export interface TimeRange {
 }
 
 /** Consecutive frames of a thread that can be read without the earlier ones. */
-interface Section extends TimeRange {
+export interface Section extends TimeRange {
   readonly frames: readonly Frame[];
   readonly records: number;
 }
@@ -92,7 +92,7 @@ export function endsEarly({ excerpt, savedNs }: RunManifest): boolean {
   return savedNs !== undefined || (excerpt !== undefined && excerpt.toNs < excerpt.runNs);
 }
 
-function sectionsOf({ frames, endNs = Infinity }: RecordedThread): readonly Section[] {
+export function sectionsOf({ frames, endNs = Infinity }: RecordedThread): readonly Section[] {
   const starts = frames.flatMap(({ startNs }, index) => (index === 0 || startNs !== undefined ? [index] : []));
   return starts.map((start, at) => {
     const own = frames.slice(start, starts[at + 1]);

@@ -31,7 +31,7 @@ export function programThreadOf({ header }: Headed, thread: ThreadIndex): Thread
 }
 
 /** The index of its machine in a merged trace; otherwise 0. */
-export function machineOf({ header }: Headed, thread: ThreadIndex): number {
+function machineOf({ header }: Headed, thread: ThreadIndex): number {
   return header.merged === undefined ? 0 : findRun(header.merged, thread).machine;
 }
 
@@ -64,7 +64,7 @@ export function runOfLane(trace: Pick<Trace, 'header' | 'lanes' | 'threads'>, la
 }
 
 /** By how much the time between two moments on different machines can be wrong. 0 on one machine; infinite if no message ties their clocks. */
-export function uncertaintyBetween(trace: Headed, ...moments: readonly [Moment, Moment]): Nanoseconds {
+function uncertaintyBetween(trace: Headed, ...moments: readonly [Moment, Moment]): Nanoseconds {
   const [a, b] = moments.map(({ thread }) => trace.header.merged?.machines[machineOf(trace, thread)]);
   if (a === undefined || b === undefined || a === b) return 0;
   return a.anchor === b.anchor ? clockErrorAt(a, moments[0].timeNs) + clockErrorAt(b, moments[1].timeNs) : Number.POSITIVE_INFINITY;

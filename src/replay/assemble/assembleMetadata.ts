@@ -43,7 +43,7 @@ export interface RunMetadata {
   readonly header: TraceHeader;
 }
 
-export interface SampledRun {
+interface SampledRun {
   readonly processes: readonly KnownProcess[];
   readonly samplers: readonly ThreadReplay[];
   readonly machineLane: number;

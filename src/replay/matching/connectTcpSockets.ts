@@ -1,8 +1,8 @@
 // Connects TCP sockets: by their addresses, else by their TLS session, else through a NAT between two machines.
 
+import { hostOf, isLocal, parseSocketKey } from '../../model/texts/socketKeys.ts';
 import { type ChannelEnd, canBePeers, connectChannels } from './connectSides.ts';
 import { connectThroughNat } from './connectThroughNat.ts';
-import { hostOf, isLocal, parseSocketKey } from './socketKeys.ts';
 import { type Connection, machineOfSide, newSide, type StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 

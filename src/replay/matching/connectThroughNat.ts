@@ -4,9 +4,9 @@
 // times must fit the difference of the two clocks that the other connections show. This needs no common clock.
 
 import { entryOf } from '../../model/entryOf.ts';
+import { hostOf, isLoopback, parseSocketKey, portOf } from '../../model/texts/socketKeys.ts';
 import { canBePeers } from './connectSides.ts';
 import { ServerPorts } from './messageList.ts';
-import { hostOf, isLoopback, parseSocketKey, portOf } from './socketKeys.ts';
 import { type Connection, machineOfSide, type StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 

@@ -1,7 +1,7 @@
 // Matches UDP datagrams, by the addresses of the sockets.
 
+import { hostOf, isLocal, isLoopback, portOf } from '../../model/texts/socketKeys.ts';
 import { type MessageFacts, type MessageSink, undeliveredReason } from './messageList.ts';
-import { hostOf, isLocal, isLoopback, portOf } from './socketKeys.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
 /** The datagrams that a socket exchanged with one address. */

@@ -2,11 +2,11 @@
 
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { transportTraits } from '../../model/kinds/transports.ts';
+import { parseSocketKey } from '../../model/texts/socketKeys.ts';
 import type { HttpMark, UnmatchedReason } from '../../model/vocabulary.ts';
 import { Conversation, isHttp2, type MessageNames } from './httpConversation.ts';
 import { type ConnectionSink, type MessageFacts, type MessageSink, undeliveredReason } from './messageList.ts';
 import { operationCode } from './messageOperations.ts';
-import { parseSocketKey } from './socketKeys.ts';
 import type { Connection, StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 

@@ -1,4 +1,4 @@
-// raftClient.mjs SECONDS SERVER…: writes to each server on a connection that stays open, and to the last one also on new connections.
+// Writes to each server on a connection that stays open, and to the last one also on new connections. Arguments: SECONDS SERVER…
 
 import { Agent, request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';

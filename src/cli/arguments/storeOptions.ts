@@ -1,0 +1,27 @@
+// The options of `run` and `register` for uploads to a store, and the argument of `pull` that names one.
+
+import { resolve } from 'node:path';
+import type { StoreOptions } from '../../host/flight/uploads.ts';
+import type { OptionKinds, ParsedOptions } from './options.ts';
+import { UsageError } from './usageError.ts';
+
+export const storeOptions: OptionKinds = { store: 'value', 'store-all': 'flag' };
+
+/** Undefined without `--store`. @throws UsageError */
+export function readStoreOptions({ values, flags }: ParsedOptions): StoreOptions | undefined {
+  const store = values.get('store');
+  if (store === undefined && flags.has('store-all')) throw new UsageError('--store-all needs --store');
+  return store === undefined ? undefined : { location: parseStore(store), isContinuous: flags.has('store-all') };
+}
+
+/** A store gets what triggers save, so it needs some. */
+export function withStoreDefaults(parsed: ParsedOptions): ParsedOptions {
+  return parsed.values.has('store') ? { ...parsed, values: new Map([['save-on', 'exit,error'], ...parsed.values]) } : parsed;
+}
+
+/** @throws UsageError, which does not repeat the text: it may contain a password */
+export function parseStore(text: string): string {
+  if (!/^[a-z][a-z\d+.-]+:\/\//i.test(text)) return resolve(text);
+  if (/^s3:\/\/[\w.-]+(?:\/[^?#]*)?$/.test(text)) return text;
+  throw new UsageError('expected a folder or s3://BUCKET/PREFIX as the store, found another URL; AWS_ENDPOINT_URL names the server');
+}

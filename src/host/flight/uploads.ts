@@ -1,0 +1,46 @@
+// The part of the flight recorder that uploads to a store. It is a bundle of its own, which only a process with `--store` loads.
+
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import type { RunManifest } from '../../model/contract/launch.ts';
+import type { RecordedRun } from '../../model/stored/recordedRun.ts';
+
+export interface StoreOptions {
+  /** An absolute path, or `s3://BUCKET/PREFIX`. */
+  readonly location: string;
+  /** Whether all records are uploaded, and not only those around triggers. */
+  readonly isContinuous: boolean;
+}
+
+/** Calls `use` with the records that are kept at this moment. They can be read only until it returns. */
+export type ReadRing = <Result>(use: (run: RecordedRun) => Result) => Result;
+
+export interface UploadSource {
+  readonly manifest: RunManifest;
+  readonly keepNs: number;
+  readonly readRing: ReadRing;
+  /** `text`: one line. */
+  onFailure(text: string): void;
+}
+
+/** No method throws, and none waits for the store except {@link finish}. */
+export interface Uploads {
+  /** Uploads a trace that a trigger has saved, and asks the peers for the same seconds. */
+  addSaved(run: RecordedRun): void;
+  /** To be called when the program has ended. Waits some seconds at most. `readLast`: the last trace of the run, which may have a trigger. */
+  finish(readLast: ReadRing): Promise<void>;
+}
+
+export type StartUploads = (source: UploadSource) => Uploads;
+
+/** `dist`: the folder of the bundles. */
+export function loadStoreBundle<Bundle>(dist: string): Bundle {
+  const path = join(dist, 'store.cjs');
+  return createRequire(path)(path) as Bundle;
+}
+
+/** The bundle is loaded when the function is called, which is after the program has started. */
+export function uploadsTo(store: StoreOptions | undefined, dist: string): StartUploads | undefined {
+  type Bundle = { startUploads(store: StoreOptions, source: UploadSource): Uploads };
+  return store && ((source) => loadStoreBundle<Bundle>(dist).startUploads(store, source));
+}

@@ -1,0 +1,124 @@
+// Chooses the bundles of a store that belong to a trace id or a time, and those of their peers.
+
+import { maxLoadedRecords } from '../model/trace/excerpt.ts';
+import { type BundleIndex, decodeIndex, maxIndexBytes } from './indexFile.ts';
+import { type BundleName, folders, keyPart, minuteOf, parseIndexKey } from './keys.ts';
+import type { ObjectStore } from './objectStore.ts';
+import { maxSkewMs } from './peerRequests.ts';
+import { haveTalked } from './scanRun.ts';
+
+export interface PullQuery {
+  readonly traceId?: string | undefined;
+  /** In milliseconds since 1970. */
+  readonly range?: Pick<BundleName, 'fromMs' | 'toMs'> | undefined;
+  /** Empty for all. Their peers are added in any case. */
+  readonly machines: readonly string[];
+}
+
+export interface PullListener {
+  onProgress(step: 'searching' | 'downloading', done: number, total: number): void;
+  /** `text`: one line about something that the result lacks. */
+  onWarning(text: string): void;
+}
+
+export interface FoundBundle extends BundleName {
+  readonly index: BundleIndex;
+}
+
+/** A key has the minute in which its bundle ends. One that is longer than this may not be found by its start. */
+const maxBundleMs = 60 * 60_000;
+const readsAtOnce = 16;
+
+/** Those that the query names come first. They may have more records than a trace can; peers are added only up to that limit. */
+export async function findBundles(store: ObjectStore, query: PullQuery, listener: PullListener): Promise<readonly FoundBundle[]> {
+  const listed = await listBundles(store, query.range);
+  const read = createReader(store, listed.size, listener);
+  const machines = query.machines.map(keyPart);
+  const candidates = [...listed].filter(
+    ([, name]) => (query.range === undefined || overlap(name, query.range)) && (machines.length === 0 || machines.includes(name.machine)),
+  );
+  const found = query.traceId === undefined ? await read(candidates) : await findTraceId(candidates, query.traceId, read);
+  if (found.length === 0) return [];
+  const range = query.range ?? { fromMs: Math.min(...found.map(({ fromMs }) => fromMs)), toMs: Math.max(...found.map(({ toMs }) => toMs)) };
+  // A bundle that answers a request is a peer, whatever the clock of its machine says.
+  const slackMs = found.some(({ index }) => index.requests.size > 0) ? maxSkewMs : 0;
+  const near = await read([...listed].filter(([, name]) => overlap(name, range, slackMs)));
+  return withPeers(found, near, range, listener);
+}
+
+function overlap(a: NonNullable<PullQuery['range']>, b: NonNullable<PullQuery['range']>, slackMs = 0): boolean {
+  return a.fromMs <= b.toMs + slackMs && b.fromMs <= a.toMs + slackMs;
+}
+
+/** By key, oldest first. */
+async function listBundles(store: ObjectStore, range: PullQuery['range']): Promise<ReadonlyMap<string, BundleName>> {
+  const listed = new Map<string, BundleName>();
+  const end = range && folders.index + minuteOf(range.toMs + maxBundleMs);
+  for await (const key of store.list(folders.index, range ? folders.index + minuteOf(range.fromMs - maxSkewMs) : '')) {
+    if (end !== undefined && key > end) break;
+    const name = parseIndexKey(key);
+    if (name !== null) listed.set(key, name);
+  }
+  return listed;
+}
+
+type Listed = readonly (readonly [key: string, name: BundleName])[];
+type Read = (listed: Listed) => Promise<readonly FoundBundle[]>;
+
+/** Reads each index once, and skips a damaged one. */
+function createReader(store: ObjectStore, total: number, listener: PullListener): Read {
+  const known = new Map<string, FoundBundle | null>();
+  const readOne = async ([key, name]: Listed[number]): Promise<void> => {
+    const bytes = await store.get(key, maxIndexBytes);
+    const index = await decodeIndex(bytes).catch(() => null);
+    if (index === null) listener.onWarning(`${key}: expected an index in Parquet, found something else; it is skipped`);
+    known.set(key, index ? { ...name, index } : null);
+  };
+  return async (listed) => {
+    const missing = listed.filter(([key]) => !known.has(key));
+    for (let at = 0; at < missing.length; at += readsAtOnce) {
+      await Promise.all(missing.slice(at, at + readsAtOnce).map(readOne));
+      listener.onProgress('searching', known.size, total);
+    }
+    return listed.flatMap(([key]) => known.get(key) ?? []);
+  };
+}
+
+/** Newest first, until the bundles are much older than one that has the id. */
+async function findTraceId(candidates: Listed, traceId: string, read: Read): Promise<readonly FoundBundle[]> {
+  const found: FoundBundle[] = [];
+  for (let end = candidates.length; end > 0; end -= readsAtOnce) {
+    if (candidates[end - 1]![1].toMs < (found[0]?.fromMs ?? 0) - maxSkewMs) break;
+    const bundles = await read(candidates.slice(Math.max(0, end - readsAtOnce), end));
+    found.unshift(...bundles.filter(({ index }) => index.traceIds.has(traceId)));
+  }
+  return found;
+}
+
+/** Breadth first, so that the nearest peers are kept. */
+function withPeers(
+  first: readonly FoundBundle[],
+  near: readonly FoundBundle[],
+  range: NonNullable<PullQuery['range']>,
+  listener: PullListener,
+): readonly FoundBundle[] {
+  const chosen = new Set(first);
+  const leftOut = new Set<string>();
+  let records = first.reduce((sum, { index }) => sum + index.records, 0);
+  for (const own of chosen)
+    for (const other of near) {
+      if (chosen.has(other)) continue;
+      const isAsked = [...own.index.requests].some((key) => other.index.requests.has(key));
+      if (!isAsked && !(overlap(other, range) && haveTalked(own.index, other.index))) continue;
+      if (records + other.index.records > maxLoadedRecords) leftOut.add(other.machine);
+      else {
+        chosen.add(other);
+        records += other.index.records;
+      }
+    }
+  if (leftOut.size > 0)
+    listener.onWarning(
+      `one trace has at most ${maxLoadedRecords} records, so those of these peers are left out: ${[...leftOut].slice(0, 20).join(', ')}${leftOut.size > 20 ? ', …' : ''}`,
+    );
+  return [...chosen];
+}

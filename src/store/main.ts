@@ -1,0 +1,4 @@
+// Entry point of the bundle.
+
+export { pull } from './pull.ts';
+export { startUploads } from './uploads.ts';

@@ -1,0 +1,64 @@
+// Fetches the runs that belong to a trace id or a time from a store.
+
+import { existsSync } from 'node:fs';
+import { describeSystemError } from '../host/errors.ts';
+import type { RecordedRun } from '../model/stored/recordedRun.ts';
+import { maxLoadedRecords } from '../model/trace/excerpt.ts';
+import { decodeBundle, maxBundleBytes } from './bundles.ts';
+import { type FoundBundle, findBundles, type PullListener, type PullQuery } from './findBundles.ts';
+import { joinBundles } from './joinBundles.ts';
+import { sectionsKey } from './keys.ts';
+import type { ObjectStore } from './objectStore.ts';
+import { openStore } from './openStore.ts';
+
+/** Errors are results, because classes are not shared between bundles. `problem`: one line. */
+export type Pulled = { readonly runs: readonly RecordedRun[] } | { readonly problem: string };
+
+/** No runs if nothing matches. Never rejects. */
+export async function pull(location: string, query: PullQuery, listener: PullListener): Promise<Pulled> {
+  if (!location.startsWith('s3://') && !existsSync(location)) return { problem: 'expected the folder of a store, found nothing' };
+  const store = openStore(location);
+  try {
+    return await pullFrom(store, query, listener);
+  } catch (error) {
+    return { problem: `cannot be read: ${describeSystemError(error)}` };
+  } finally {
+    store.close();
+  }
+}
+
+async function pullFrom(store: ObjectStore, query: PullQuery, listener: PullListener): Promise<Pulled> {
+  const found = await findBundles(store, query, listener);
+  const records = found.reduce((sum, { index }) => sum + index.records, 0);
+  if (records > maxLoadedRecords && found.length > 1)
+    return {
+      problem: `expected at most ${maxLoadedRecords} records, found ${records}; choose machines with --machine, or a shorter time with --for`,
+    };
+  const runs: RecordedRun[] = [];
+  let done = 0;
+  for (const own of Map.groupBy(found, ({ runId }) => runId).values()) {
+    const { machine, index } = own.sort((a, b) => a.toMs - b.toMs).at(-1)!;
+    if (index.lost > 0) listener.onWarning(`${machine} could not upload ${index.lost} of its earlier bundles`);
+    const bundles = await Promise.all(
+      own.map((bundle) => download(store, bundle, listener).finally(() => listener.onProgress('downloading', ++done, found.length))),
+    );
+    if (bundles.flat().length > 0) runs.push(joinBundles(bundles.flat()));
+  }
+  return runs.length === 0 && found.length > 0 ? { problem: 'none of the matching bundles can be read' } : { runs };
+}
+
+/** Empty if the bundle is damaged, or has expired before its index. */
+async function download(store: ObjectStore, bundle: FoundBundle, listener: PullListener): Promise<readonly RecordedRun[]> {
+  const key = sectionsKey(bundle);
+  const skip = (error: unknown): readonly RecordedRun[] => {
+    listener.onWarning(`${key} is left out: ${describeSystemError(error)}`);
+    return [];
+  };
+  const isMissing = (error: NodeJS.ErrnoException): boolean => error.code === 'ENOENT' || error.name === 'NoSuchKey';
+  const bytes = await store.get(key, maxBundleBytes).catch((error: Error) => (isMissing(error) ? error : Promise.reject(error)));
+  try {
+    return bytes instanceof Error ? skip(bytes) : [decodeBundle(bytes)];
+  } catch (error) {
+    return skip(error);
+  }
+}
