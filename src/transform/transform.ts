@@ -11,6 +11,7 @@ import { restoreAsyncFunctions } from './compiledAsync.ts';
 import { findCompilerHelpers, hideCompilerWrappers } from './compilerHelpers.ts';
 import { addDutyProbes } from './duties/addDutyProbes.ts';
 import { EditList } from './editList.ts';
+import { planKeptPromiseProbes } from './keptPromises.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { visitWithLockProbes } from './locks/lockProbes.ts';
 import { planLockProbes } from './locks/planLockProbes.ts';
@@ -53,6 +54,7 @@ export function transform(request: TransformRequest): Instrumentation | null {
   planLockProbes(program, walk);
   addDutyProbes(program, walk);
   planWatchProbes(program, walk);
+  planKeptPromiseProbes(program, walk);
   walk.visit(program, program, moduleScope());
   for (const alias of walk.aliases) desugarAlias(alias, walk);
   for (const declaration of walk.imports) dropUnusedNames(declaration, removesUnusedImports, walk);

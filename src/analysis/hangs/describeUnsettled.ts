@@ -2,18 +2,28 @@
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
+import { findPendingPromise } from '../../model/trace/pendingPromise.ts';
+import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { relatedAt } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
+import { observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 import { describeServiceWait, serviceWaitOf } from '../services/serviceWaits.ts';
 import { describeWaiters, evidenceOf, foundAt, placeOf, sourceOfWait, tasksAmong } from './describeWaits.ts';
 import type { Unsettled } from './findUnsettled.ts';
+import { reachable } from './reachable.ts';
 import { waitGraphOf } from './waitGraph.ts';
+import type { WaitNode } from './waitNode.ts';
 
 export function describeUnsettled(trace: Trace, unsettled: Unsettled): Omit<Found, 'message' | 'severity'> {
   const { ending, waiting, behind } = unsettled;
   const graph = waitGraphOf(trace);
-  const created = relatedAt(trace, creationElsewhere(trace, unsettled), translatableText('The promise was created here'));
+  const created = relatedAt(
+    trace,
+    creationElsewhere(trace, unsettled) || returningCall(trace, unsettled),
+    translatableText('The promise was created here'),
+  );
   return {
     ...foundAt(trace, ending, graph.taskOf(waiting[0]), sourceOfWait(graph, waiting[0])),
     count: waiting.length,
@@ -34,7 +44,27 @@ export function describeAwaited(trace: Trace, unsettled: Unsettled): Translatabl
       ? translatableText('an unreferenced timer')
       : translatableText('a timer');
   const source = creationElsewhere(trace, unsettled);
-  return source === 0 ? null : translatableText('the promise created at {0}', placeOf(trace, source));
+  if (source !== 0) return translatableText('the promise created at {0}', placeOf(trace, source));
+  const call = returningCall(trace, unsettled);
+  return call === 0 ? null : translatableText('the promise that {0} returned at {1}', nameOfSource(trace, call), placeOf(trace, call));
+}
+
+const callsByPromise = oncePerTrace((trace): ReadonlyMap<WaitNode, SourceIndex> => {
+  const graph = waitGraphOf(trace);
+  const { pendingPromises, tasks } = trace;
+  const kept = observationsOf(trace, 'promiseKept').map(
+    ({ task, promise, source }) => [findPendingPromise(pendingPromises, tasks.thread[task], promise), source] as const,
+  );
+  // Later calls have only passed the promise on.
+  return new Map(kept.flatMap(([row, source]) => (row < 0 ? [] : [[graph.ofPromise(row), source] as const])).reverse());
+});
+
+/** The user's call that has returned a pending promise of a library, which the first task needs; 0 if unknown. */
+function returningCall(trace: Trace, { promise, waiting: [first] }: Unsettled): SourceIndex {
+  const [graph, calls] = [waitGraphOf(trace), callsByPromise(trace)];
+  if (promise?.source || calls.size === 0) return 0;
+  const needed = reachable([first], (node) => graph.needs.of(node).filter((need) => !graph.isTask(need)), new Set());
+  return needed.map((node) => calls.get(node)).find(Boolean) ?? 0;
 }
 
 function creationElsewhere(trace: Trace, { promise, waiting }: Unsettled): SourceIndex {

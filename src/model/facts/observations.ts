@@ -18,9 +18,9 @@ const rows = {
   /** An access of shared state that relies on an earlier one. `otherNs` is 0 unless a conflicting write came between them. */
   secondAccess: { access: accessKinds as typeof accessKinds, firstSource: 'site', firstNs: 'time', otherSource: 'site', otherNs: 'time' },
   /** Work has no store of an `AsyncLocalStorage`, although its caller had one. */
-  missingContext: { step: contextSteps as typeof contextSteps },
+  missingContext: { step: contextSteps as typeof contextSteps, queuedSource: 'site' },
   /** Work has the store of another caller. */
-  foreignContext: { step: contextSteps as typeof contextSteps },
+  foreignContext: { step: contextSteps as typeof contextSteps, queuedSource: 'site' },
   /** A frame of the stack that was busiest in the stall from `stallNs`, innermost first; the last has no site. */
   stallFrame: { stallNs: 'time', callee: 'text' },
   /** A frame of the stack of an uncaught error, from depth 0 for the place where the error was created. */
@@ -176,6 +176,8 @@ const rows = {
   writeCutOff: { stream: cutStreams as typeof cutStreams, bytes: 'number' },
   /** Equal at both ends of a TLS connection, and says nothing about its keys. Replay uses it to match the endpoint. */
   tlsSession: { endpoint: 'number', session: 'number' },
+  /** The call at the site has returned a promise, which is stored to be awaited elsewhere. */
+  promiseKept: { promise: 'promise' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

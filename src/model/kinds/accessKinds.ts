@@ -23,6 +23,8 @@ export const contextSteps = [
   'batch', // a loop is about to read the store for each job of an array
   'create', // a storage was created; `pass` and `call` refer to it if they have no operand
   'read', // `getStore` is about to be called
+  'queue', // a job is passed to a queue whose worker function reads the store
+  'work', // that function is about to read it
 ] as const;
 
 export type ContextStep = (typeof contextSteps)[number];

@@ -94,7 +94,7 @@ function convertObservation(
     }
     case 'missingContext':
     case 'foreignContext':
-      return stored(kind, { step: contextSteps[value]! });
+      return stored(kind, { step: contextSteps[value]!, queuedSource: 0 });
     case 'stallFrame':
       return stored(kind, { stallNs: object * 1e6, callee: name });
     case 'errorFrame':

@@ -14,6 +14,7 @@ export const lockProbes = [
   'leaseRequested',
   'leaseGranted',
   'watchRequested',
+  'promiseKept',
 ] as const;
 
 /** Each passes a response that the tracer watches. */

@@ -1,15 +1,24 @@
 // Records work that runs with another store of an `AsyncLocalStorage` than the code that handed it over.
 
-import { contextSteps } from '../../model/kinds/accessKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
+import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
 import type { Recorder } from '../recorder.ts';
 import { currentAsyncId, storeOf } from '../tasks/asyncResources.ts';
 import { evaluate, isObject, nameValue, type Operand, peek } from './operands.ts';
+import { QueuedJobs } from './queuedJobs.ts';
 import { RecentValues } from './recentValues.ts';
 import { SiteBudgets } from './siteBudgets.ts';
 
-/** `subject`: for `pass`, it receives a {@link Caller}; for `call`, the report of `pass`; otherwise the operand of the jobs. */
+/** `subject`: for `pass`, it receives a {@link Caller}; for `call`, the report of `pass`; otherwise the operand of the jobs.
+ * For `queue`, `storage` has the site of the worker function. */
 export type ContextReport = [step: number, storage: Operand, subject: unknown];
+
+interface Handover {
+  readonly site: number;
+  readonly step: ContextStep;
+  /** The store of the caller. */
+  readonly expected: string | undefined;
+  readonly queuedSource?: number;
+}
 
 interface Caller {
   readonly store: string;
@@ -18,7 +27,7 @@ interface Caller {
 
 const maxRecordsPerSecond = 20;
 const maxJobs = 16;
-const callStep = codeOf(contextSteps, 'call');
+const maxStorages = 4;
 // Captured at startup, because the program may replace them.
 const Reference = WeakRef;
 const { deref } = WeakRef.prototype;
@@ -30,9 +39,12 @@ export class Contexts {
   /** The stores with which each site has passed a callback. Any other store may have been created for the callback. */
   readonly #callers = new RecentValues<true>();
   readonly #storeByJob = new RecentValues<string>();
-  #newest: WeakRef<object> | undefined;
+  readonly #queued = new QueuedJobs();
+  /** The last ones that were created, as a ring. */
+  readonly #storages: WeakRef<object>[] = [];
+  #created = 0;
   /** The last callback that may read the store in another file. Its context matters only if it does. */
-  #suspect: { readonly site: number; readonly expected: string; readonly store: string; readonly asyncId: number } | undefined;
+  #suspect: (Handover & { readonly store: string; readonly asyncId: number }) | undefined;
 
   constructor(recorder: Recorder) {
     this.#recorder = recorder;
@@ -41,13 +53,15 @@ export class Contexts {
 
   report(site: number, report: ContextReport): void {
     const step = contextSteps[report[0]];
+    if (step === 'queue') return this.#reportQueued(site, report);
     const isImplied = report[1].length === 0;
-    if (isImplied && this.#newest === undefined) return;
+    if (isImplied && this.#created === 0) return;
     const storage = isImplied ? this.#newestStorage : evaluate(report[1]);
     const value = storeOf(storage);
     const store = nameValue(value);
     if (store === '' && value !== undefined) return;
-    if (step === 'create') this.#newest = new Reference(storage as object);
+    if (step === 'create') this.#storages[this.#created++ % maxStorages] = new Reference(storage as object);
+    else if (step === 'work') this.#reportWork(site, storage, evaluate(report[2] as Operand), store, isImplied);
     else if (step === 'read') this.#reportRead(storage, store);
     else if (step === 'call') this.#reportCall(site, (report[2] as ContextReport)[2] as Caller, store, isImplied);
     else if (step === 'pass') {
@@ -57,7 +71,23 @@ export class Contexts {
   }
 
   get #newestStorage(): unknown {
-    return this.#newest && apply(deref, this.#newest, []);
+    return this.#created === 0 ? undefined : apply(deref, this.#storages[(this.#created - 1) % maxStorages], []);
+  }
+
+  #reportQueued(site: number, report: ContextReport): void {
+    for (let index = 0; index < this.#storages.length; index++)
+      this.#queued.add(report[1][0] as number, apply(deref, this.#storages[index], []), evaluate(report[2] as Operand), site);
+  }
+
+  #reportWork(site: number, storage: unknown, job: unknown, store: string, isImplied: boolean): void {
+    this.#suspect = undefined;
+    const queued = this.#queued.find(site, storage, job, store);
+    if (queued !== undefined) this.#check({ site, step: 'work', expected: queued.store, queuedSource: queued.site }, store, isImplied);
+  }
+
+  #check(handover: Handover, store: string, isImplied: boolean): void {
+    if (isImplied) this.#suspect = { ...handover, store, asyncId: currentAsyncId() };
+    else this.#compare(handover, store);
   }
 
   #reportCall(site: number, caller: Caller, store: string, isImplied: boolean): void {
@@ -65,15 +95,14 @@ export class Contexts {
     // A function that calls its callback at once has chosen the context on purpose.
     const hasWaited = this.#recorder.clock.time > caller.timeNs;
     if (!hasWaited || (store !== '' && !this.#callers.get(`${site} ${store}`))) return;
-    if (isImplied) this.#suspect = { site, expected: caller.store, store, asyncId: currentAsyncId() };
-    else this.#compare(site, callStep, caller.store, store);
+    this.#check({ site, step: 'call', expected: caller.store }, store, isImplied);
   }
 
   #reportRead(storage: unknown, store: string): void {
     const suspect = this.#suspect;
     if (suspect === undefined || storage !== this.#newestStorage) return;
     this.#suspect = undefined;
-    if (suspect.store === store && suspect.asyncId === currentAsyncId()) this.#compare(suspect.site, callStep, suspect.expected, store);
+    if (suspect.store === store && suspect.asyncId === currentAsyncId()) this.#compare(suspect, store);
   }
 
   #reportJobs(site: number, report: ContextReport, store: string): void {
@@ -86,12 +115,12 @@ export class Contexts {
       return;
     }
     for (let index = 0; index < count && index < maxJobs; index++) {
-      this.#compare(site, report[0], this.#storeByJob.get(nameValue(peek(jobs, index))), store);
+      this.#compare({ site, step: 'batch', expected: this.#storeByJob.get(nameValue(peek(jobs, index))) }, store);
     }
   }
 
-  #compare(site: number, step: number, expected: unknown, store: string): void {
+  #compare({ site, step, expected, queuedSource = 0 }: Handover, store: string): void {
     if (expected && expected !== store && this.#records.take(site))
-      this.#recorder.observe(store === '' ? 'missingContext' : 'foreignContext', site, { step: contextSteps[step]! });
+      this.#recorder.observe(store === '' ? 'missingContext' : 'foreignContext', site, { step, queuedSource });
   }
 }

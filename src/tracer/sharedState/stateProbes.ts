@@ -16,6 +16,7 @@ export interface StateProbes {
 }
 
 const maxReportsPerSecond = 500;
+const queueStep = contextSteps.indexOf('queue');
 
 export function createStateProbes(recorder: Recorder): StateProbes {
   const budgets = new SiteBudgets(recorder.clock, maxReportsPerSecond);
@@ -33,6 +34,8 @@ export function createStateProbes(recorder: Recorder): StateProbes {
   return {
     N: (site) => (budgets.take(site) ? recorder.clock.time : 0),
     W: reportingTo(new Conflicts(recorder)),
-    C: (site, report) => (budgets.take(site * contextSteps.length + report[0]) ? reportContext(site, report) : report),
+    // Without all pushes, a job could be taken for an earlier one with the same value.
+    C: (site, report) =>
+      report[0] === queueStep || budgets.take(site * contextSteps.length + report[0]) ? reportContext(site, report) : report,
   };
 }

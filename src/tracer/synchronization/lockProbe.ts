@@ -3,6 +3,7 @@
 import { lockProbes } from '../../model/source/factProbes.ts';
 import { util } from '../patching/nodeUtil.ts';
 import type { Recorder } from '../recorder.ts';
+import { SiteBudgets } from '../sharedState/siteBudgets.ts';
 import { PromiseStamp } from '../tasks/promiseStamp.ts';
 import { LockIds, type Path } from './lockIds.ts';
 
@@ -10,15 +11,22 @@ import { LockIds, type Path } from './lockIds.ts';
 export type LockProbe = (site: number, kind: number, operands: readonly unknown[]) => readonly unknown[];
 
 const maxObservations = 300_000;
+const maxKeptPerSecond = 200;
 const { isPromise } = util.types;
 
 export function createLockProbe(recorder: Recorder): LockProbe {
   const ids = new LockIds();
+  const keptBudgets = new SiteBudgets(recorder.clock, maxKeptPerSecond);
   let count = 0;
   return (site, code, operands) => {
-    if (count === maxObservations) return operands;
     const kind = lockProbes[code]!;
     const value = operands[0];
+    if (kind === 'promiseKept') {
+      const promise = recorder.journal === undefined && keptBudgets.take(site) && isPromise(value) ? PromiseStamp.of(value) : 0;
+      if (promise !== 0) recorder.observe(kind, site, { promise });
+      return operands;
+    }
+    if (count === maxObservations) return operands;
     const recordsPromise = kind === 'jobQueued' || kind === 'jobReturned' || kind === 'leaseRequested' || kind === 'nestedJobQueued';
     const promise = recordsPromise && isPromise(value) ? PromiseStamp.of(value) : 0;
     recorder.observe(kind, site, { lock: operands.length > 1 ? ids.idAt(operands[1] as Path) : 0, promise });

@@ -15,6 +15,7 @@ import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, receiverOf } from
 import { operandOf } from './operands.ts';
 import { closest, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression } from './places.ts';
+import { addQueueProbes } from './queueProbes.ts';
 import type { Code } from './statementProbes.ts';
 
 /** Functions that run a callback in the context of their caller. */
@@ -30,8 +31,15 @@ const maxCallDepth = 4;
 export function addContextProbes(flows: readonly Flow[], walk: Walk): void {
   const calls = flows.flatMap(({ steps }) => steps.filter((step): step is Call => is(step.node, 'CallExpression')));
   const probed = new Set<Path>();
-  if (walk.source.includes('getStore')) probeKnownReads(calls, probed, walk);
-  for (const call of findPossibleReads(calls, walk.bindings)) {
+  const known = walk.source.includes('getStore') ? findStoreReads(calls) : new Map<Call, Node>();
+  const possible = findPossibleReads(calls, walk.bindings);
+  if (known.size > 0) probeKnownReads(known, calls, probed, walk);
+  const reads = [...new Set([...known.keys(), ...possible])].flatMap((call) => {
+    const worker = callbackAround(call);
+    return worker === undefined ? [] : [{ call, worker, storage: known.get(call) }];
+  });
+  addQueueProbes(reads, calls, walk);
+  for (const call of possible) {
     const callback = callbackAround(call);
     if (callback === undefined || probed.has(callback)) continue;
     probeCallback(callback, undefined, walk);
@@ -53,11 +61,11 @@ export function visitNew(node: CallNode, parent: Node, scope: Scope, walk: Walk)
   walk.edits.insert(node.end, ']])[1][0]');
 }
 
-function probeKnownReads(calls: readonly Call[], probed: Set<Path>, walk: Walk): void {
+function probeKnownReads(reads: ReadonlyMap<Call, Node>, calls: readonly Call[], probed: Set<Path>, walk: Walk): void {
   const sorted = calls.toSorted((a, b) => a.node.start - b.node.start);
   const jobParts = new Set(calls.flatMap(pushedNames));
   let batchStorage: Node | undefined;
-  for (const [call, storage] of findStoreReads(calls)) {
+  for (const [call, storage] of reads) {
     const callback = callbackAround(call);
     const loop = closest(call, (node) => isFunction(node) || is(node, 'ForOfStatement'))!;
     if (callback && !probed.has(callback)) probeCallback(callback, storage, walk);

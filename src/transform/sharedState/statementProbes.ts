@@ -61,6 +61,11 @@ export class StatementProbes {
     this.#at(expression, expression, '[', '][0]').after.push(probe);
   }
 
+  /** `X` → `open X close` */
+  surround(expression: Node, open: Code, close: string): void {
+    if (!this.#insertions.has(expression)) this.#at(expression, expression, '', close).before.push(open);
+  }
+
   /** Declares an object that identifies one instance of a scope. See `withoutStop` for its body. @returns an operand */
   identify(scope: Path): string | undefined {
     const name = `${G}s${scope.node.start}`;

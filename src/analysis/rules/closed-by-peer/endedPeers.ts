@@ -1,6 +1,6 @@
 // Finds what was lost because a process called `process.exit`: the rest of its output, and the answers that its clients waited for.
 
-import { activityCode, eventCode, markCode } from '../../../model/codes.ts';
+import { activityCode } from '../../../model/codes.ts';
 import type { Observation } from '../../../model/facts/observations.ts';
 import type { CutStream } from '../../../model/kinds/handleKinds.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
@@ -11,13 +11,13 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { unmatchedReasons } from '../../../model/vocabulary.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
 import { nearestUserCode } from '../../causes/nearestUserCode.ts';
+import { exitCallOf } from '../../exitCalls.ts';
 import { findingId } from '../../findings/finding.ts';
 import { hasSucceeded, isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
 import { threadName } from '../../threadNames.ts';
 
-const maxEventsAfterExit = 4;
 /** A client notices the end of its server within this time. */
 const maxDelayNs = 2e9;
 
@@ -84,17 +84,6 @@ function findLostAnswers(trace: Trace): readonly Found[] {
     const delayNs = exit < 0 ? -1 : failed.timeNs - trace.events.timeNs.at(exit);
     return delayNs >= 0 && delayNs < maxDelayNs ? [describeLostAnswer(trace, exit, request!, failed)] : [];
   });
-}
-
-/** −1 unless the user's code has ended the thread. */
-function exitCallOf({ threads, events }: Trace, thread: ThreadIndex): EventIndex {
-  const { eventCount } = threads[thread];
-  for (let sequence = eventCount; sequence > Math.max(0, eventCount - maxEventsAfterExit); sequence--) {
-    const event = eventAt(threads[thread], sequence);
-    if (events.kind[event] === eventCode.mark && events.detail[event] === markCode['process.exit'] && events.source[event] !== 0)
-      return event;
-  }
-  return -1;
 }
 
 function describeLostAnswer(trace: Trace, exit: EventIndex, request: MessageIndex, { errorCode }: Observation<'connectionFailed'>): Found {

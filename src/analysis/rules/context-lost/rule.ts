@@ -14,6 +14,7 @@ export const contextLost: Rule = {
   help: [
     'An `AsyncLocalStorage` follows promises and timers, but not callbacks that wait in a queue, a pool or an event emitter. These run in the context of the code that calls them, so `getStore()` returns nothing, or the store of another request. The same happens to the jobs of a batch.',
     'Wrap the callback in `AsyncResource.bind`, or read the store first and pass it on with the job.',
+    'For a queue that is created with a worker function, as by `async.queue` or `fastq`, the finding is at that function, and shows where the job was queued. The queue, its worker and the call that adds the job must be in one file, and each job must be added on its own.',
     'The rule sees callbacks that are written inside a call, and `for…of` loops over jobs, if they call `getStore()` directly or through functions of the same file. Callbacks can also call it through what they import from your other files, for the storage that was created last. It is silent if the callback gets a new store, if there was none to lose, or if it is passed to a function with a name such as `detach`.',
   ].join('\n\n'),
   severity: 'warning',
@@ -29,13 +30,19 @@ export const contextLost: Rule = {
 type Loss = Observation<'missingContext' | 'foreignContext'>;
 
 function occurrenceOf(trace: Trace, loss: Loss): Occurrence {
-  return { source: loss.source, severity: 'warning', message: messageOf(trace, loss), tasks: [loss.task], related: [] };
+  const related = [[loss.queuedSource, translatableText('The job was queued here')] as const];
+  return { source: loss.source, severity: 'warning', message: messageOf(trace, loss), tasks: [loss.task], related };
 }
 
 function messageOf(trace: Trace, { kind, source, step }: Loss): TranslatableText {
   const name = nameOfSource(trace, source);
   if (step === 'batch') {
     return translatableText('The jobs of a batch share one AsyncLocalStorage context, instead of those of their callers.');
+  }
+  if (step === 'work') {
+    return kind === 'missingContext'
+      ? translatableText('A job of {0} ran here without the AsyncLocalStorage store of its caller.', name)
+      : translatableText('A job of {0} ran here with the AsyncLocalStorage store of another caller.', name);
   }
   return kind === 'missingContext'
     ? translatableText('The callback passed to {0} ran without the AsyncLocalStorage store of its caller.', name)

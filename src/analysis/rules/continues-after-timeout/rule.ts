@@ -1,11 +1,15 @@
 // The rule `continues-after-timeout`: a timeout has ended the wait for some work, but not the work, and a retry ran beside it.
 
-import { translatableText } from '../../../model/texts/translatableText.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { SpanIndex } from '../../../model/trace/indexes.ts';
+import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { callerOf } from '../../calls/outgoingCalls.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
+import { type ContinuedHandler, findContinuedHandlers } from './handlers.ts';
 import { findOverlaps, type Overlap } from './overlaps.ts';
 
 const suggestion = translatableText('Cancel the work at the timeout with an AbortSignal, or make it safe to run twice.');
@@ -16,6 +20,7 @@ export const continuesAfterTimeout: Rule = {
   help: [
     'A timeout such as `Promise.race([work(), timer])` ends the wait, but not the work. If the caller then tries again, both calls run at the same time, and both can take effect. The finding shows where the first call was made, where it was still waiting, the timer, and where the second call was made.',
     'Pass an `AbortSignal` to the work and abort it at the timeout, or give both calls the same idempotency key.',
+    'An aborted request does not stop its handler either. If the server is traced too, the rule reports a handler of `POST` or `PATCH` that was still waiting when the retry arrived, at the line where both came to wait.',
     'The rule sees calls of your async functions and outgoing HTTP calls, with the timeouts of any library. It warns if the first call went on to succeed, and otherwise informs. It does not know the arguments of a function, so the second call can be for another item. It is silent for a function if a signal was aborted after the timeout, and during passing tests of a successful run.',
   ].join('\n\n'),
   severity: 'warning',
@@ -26,9 +31,44 @@ export const continuesAfterTimeout: Rule = {
       ({ first, retry }) => first.caller.location !== null && !isProvokedByTest(trace, retry.startNs),
     );
     const groups = Map.groupBy(overlaps, ({ first, name }) => findingId('continuesAfterTimeout', first.caller.location, name));
-    return Array.from(groups, ([id, alike]) => describe(trace, id, alike));
+    const handlers = findContinuedHandlers(trace).filter(({ retry }) => !isProvokedByTest(trace, trace.spans.startNs.at(retry)));
+    return [
+      ...Array.from(groups, ([id, alike]) => describe(trace, id, alike)),
+      ...Array.from(Map.groupBy(handlers, ({ handler }) => trace.tasks.source[handler]).values(), (alike) => describeHandler(trace, alike)),
+    ];
   },
 };
+
+function describeHandler(trace: Trace, alike: readonly ContinuedHandler[]): Found {
+  const { first, retry, request, handler, source, hasSucceeded } = alike.find((each) => each.hasSucceeded) ?? alike[0];
+  const { spans, strings, tasks } = trace;
+  const [route, location] = [strings[spans.name[request]], sourceLocation(trace, source)];
+  const after = { ns: spans.endNs.at(first) - spans.startNs.at(first) };
+  const callAt = (call: SpanIndex, message: TranslatableText): Found['related'] => {
+    const caller = callerOf(trace, call).location;
+    return caller === null ? [] : [{ location: caller, message }];
+  };
+  return {
+    id: findingId('continuesAfterTimeout', location, route),
+    severity: hasSucceeded ? 'warning' : 'information',
+    name: strings[tasks.name[handler]],
+    location,
+    count: new Set(alike.map((each) => each.request)).size,
+    message: hasSucceeded
+      ? translatableText('The client gave up on {0} after {1}, but its handler continued beside the retry, and succeeded.', route, after)
+      : translatableText('The client gave up on {0} after {1}, but its handler continued beside the retry.', route, after),
+    suggestion: translatableText('Give both requests the same idempotency key, or cancel the work when the connection closes.'),
+    evidence: [
+      { kind: 'task', index: handler },
+      { kind: 'span', index: first },
+      { kind: 'span', index: retry },
+    ],
+    related: [
+      ...callAt(first, translatableText('The client waited here')),
+      ...callAt(retry, translatableText('The next call was made here')),
+    ],
+  };
+}
 
 function describe(trace: Trace, id: string, alike: readonly Overlap[]): Found {
   const { name, timeout, first, retry, hasSucceeded } = alike.find((each) => each.hasSucceeded) ?? alike[0];

@@ -1,0 +1,81 @@
+// Probes that follow a job from `queue.push(job)` to the worker function with which the queue was created, for its async context.
+
+import { contextSteps } from '../../model/kinds/accessKinds.ts';
+import { type CallNode, type FunctionNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
+import type { Walk } from '../walk.ts';
+import { calledAs, lastNameOfNode, qualifiedCallee, receiverOf } from './flows.ts';
+import { literalOperand, operandOf } from './operands.ts';
+import { contains, type Path, scopeOf, statementOf } from './paths.ts';
+
+export interface StoreRead {
+  readonly call: Path;
+  /** The function in whose context it runs. */
+  readonly worker: Path;
+  /** Undefined if the call only may read a storage, in another file. */
+  readonly storage: Node | undefined;
+}
+
+/** What identifies a job: the worker's first parameter, or the first property into which that is destructured. */
+interface JobIdentity {
+  readonly variable: Node;
+  readonly key: string;
+}
+
+/** Names only select the probes. The tracer compares two contexts if the worker has got the very value that was passed. */
+export function addQueueProbes(reads: readonly StoreRead[], calls: readonly Path[], walk: Walk): void {
+  if (walk.isDebugged || reads.length === 0) return;
+  const callsByReceiver = Map.groupBy(calls, ({ node }) => lastNameOfNode(receiverOf((node as CallNode).callee)));
+  const called = new Set(calls.map(({ node }) => qualifiedCallee(node)));
+  const creations = walk.bindings.all.flatMap(([target, value]) =>
+    is(value, 'CallExpression', 'NewExpression')
+      ? value.arguments.map((each) => ({ name: lastNameOfNode(target), passed: unwrap(each) }))
+      : [],
+  );
+  const queuesByWorker = Map.groupBy(creations, ({ passed }): Node | string => (isFunction(passed) ? passed : nameOfPassed(passed)));
+  for (const [worker, own] of Map.groupBy(reads, (read) => read.worker)) {
+    const name = calledAs(worker);
+    const queue = (queuesByWorker.get(worker.node) ?? (name === '' || called.has(name) ? undefined : queuesByWorker.get(name)))?.[0]?.name;
+    const pushes = queue ? (callsByReceiver.get(queue) ?? []).filter(({ node }) => canBeJob((node as CallNode).arguments[0])) : [];
+    const job = pushes.length === 0 ? undefined : identityOf(worker.node as FunctionNode, walk);
+    if (job === undefined) continue;
+    const site = walk.edits.site('access', queue!, worker.node);
+    for (const { node } of pushes) probePush(node as CallNode, site, job, walk);
+    for (const read of own) probeWork(read, site, job, walk);
+  }
+}
+
+/** In the form of `calledAs`. Also for `this.work.bind(this)`. */
+function nameOfPassed(passed: Node): string {
+  if (is(passed, 'CallExpression')) return qualifiedCallee(passed) === '.bind' ? nameOfPassed(receiverOf(passed.callee)!) : '';
+  return (receiverOf(passed) ? '.' : '') + lastNameOfNode(passed);
+}
+
+function canBeJob(argument: Node | undefined): boolean {
+  return argument !== undefined && argument.type !== 'SpreadElement' && !isFunction(unwrap(argument));
+}
+
+function identityOf(worker: FunctionNode, { bindings }: Walk): JobIdentity | undefined {
+  const [parameter] = worker.params;
+  const property = is(parameter, 'ObjectPattern') ? parameter.properties[0] : undefined;
+  const isNamed = is(property, 'ObjectProperty') && !property.computed;
+  const [variable, key] = isNamed ? [property.value, lastNameOfNode(property.key)] : [parameter, ''];
+  if (!is(variable, 'Identifier')) return undefined;
+  const isAssigned = bindings.all.some(
+    ([target]) => is(target, 'Identifier') && target.name === variable.name && contains(worker.body, target),
+  );
+  return isAssigned ? undefined : { variable, key };
+}
+
+/** `push(X)` → `push(C(site,[queue,[workerSite],[X,key]])[2][0])` */
+function probePush(call: CallNode, workerSite: number, { key }: JobIdentity, walk: Walk): void {
+  const sites = [walk.edits.site('access', lastNameOfNode(call.callee), call), workerSite];
+  const text = `${walk.probes.open('C', '\0')}[${contextSteps.indexOf('queue')},[\0],[`;
+  walk.statements.surround(call.arguments[0]!, { text, sites }, `${key && `,${literalOperand(key)}`}]])[2][0]`);
+}
+
+function probeWork({ call, worker, storage }: StoreRead, site: number, { variable }: JobIdentity, walk: Walk): void {
+  const operand = storage ? operandOf(storage, call) : '[]';
+  if (operand === undefined || scopeOf(lastNameOfNode(variable), call) !== worker) return;
+  const text = `${walk.probes.open('C', '\0')}[${contextSteps.indexOf('work')},${operand},${operandOf(variable, call) ?? '[]'}])`;
+  walk.statements.add('before', statementOf(call), walk.statements.statement({ text, sites: [site] }));
+}
