@@ -56,7 +56,8 @@ export class CallQueues {
   /** Records each queue that has grown, or has become empty. */
   recordChanges(): void {
     this.#queues.forEach((queue) => {
-      const [length, { callNs }] = [measure(queue), queue];
+      const length = measure(queue);
+      const { callNs } = queue;
       if (queue.peak < minLength) return;
       if (queue.peak > queue.recordedPeak) this.#recorder.observe('callsQueued', 0, { callNs, count: queue.peak }, true);
       if (length === 0) this.#recorder.observe('callsQueued', 0, { callNs, count: 0 }, true);

@@ -60,7 +60,8 @@ function followHttp(recorder: Recorder, calls: OutgoingCalls, queues: CallQueues
     queues.onCall(host, startNs);
   });
   subscribe('http.client.response.finish', (message) => {
-    const [request, response] = [message.request as ClientRequest, message.response as IncomingMessage];
+    const request = message.request as ClientRequest;
+    const response = message.response as IncomingMessage;
     calls.respond(request, response.statusCode!);
     onResponseEnd(request, response, () => end(request));
   });

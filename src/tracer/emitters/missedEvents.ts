@@ -4,9 +4,10 @@ import type { Frame } from '../loading/stackCorrector.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import { streamState } from '../obstacles/obstacleStates.ts';
 import type { Obstacles } from '../obstacles/obstacles.ts';
+import { lowerLimit, raiseLimit } from '../patching/stackTraceLimit.ts';
 import type { CaptureStack } from '../stacks/userStacks.ts';
 import { stateOfAwaitedEnd } from './streamStates.ts';
-import { callKeepingFrames, createBudget, type EmitterTools } from './tools.ts';
+import { createBudget, type EmitterTools } from './tools.ts';
 
 interface Unheard {
   count: number;
@@ -54,7 +55,13 @@ export class MissedEvents {
     const events = this;
     this.#tools.patch(prototype, 'emit', (emit) => ({
       method(this: object, ...args) {
-        const wasHeard = callKeepingFrames(emit, this, args);
+        const limit = raiseLimit();
+        let wasHeard: unknown;
+        try {
+          wasHeard = apply(emit, this, args);
+        } finally {
+          lowerLimit(limit);
+        }
         try {
           if (wasHeard === false) events.#unheard(this, args[0]);
         } catch {

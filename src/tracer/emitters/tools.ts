@@ -3,7 +3,6 @@
 import type { Obstacles } from '../obstacles/obstacles.ts';
 import { util } from '../patching/nodeUtil.ts';
 import { type Method, type RegisterPatch, wrapMethod } from '../patching/patchMethod.ts';
-import { withRaisedStackTraceLimit } from '../patching/stackTraceLimit.ts';
 import type { Recorder } from '../recorder.ts';
 import type { UserStacks } from '../stacks/userStacks.ts';
 
@@ -55,12 +54,4 @@ export function createBudget({ clock }: Recorder, burst: number, intervalNs: num
     refilledAtNs = (refilledAtNs > clock.time ? refilledAtNs : clock.time) + intervalNs;
     return true;
   };
-}
-
-/** Those of a wrapper, of the next function, of the one that raises the limit, and of its callback. */
-const tracerFrames = 4;
-
-/** For a wrapper below which the program runs: its stacks keep all of their frames. */
-export function callKeepingFrames(original: Method, self: object, args: readonly unknown[]): unknown {
-  return withRaisedStackTraceLimit(tracerFrames, true, () => apply(original, self, args));
 }

@@ -1,10 +1,11 @@
 // Watches streams for a write that never completes, an output that nobody reads, and a buffer that keeps growing.
 
 import type { Frame } from '../loading/stackCorrector.ts';
+import { lowerLimit, raiseLimit } from '../patching/stackTraceLimit.ts';
 import type { CaptureStack } from '../stacks/userStacks.ts';
 import type { GrowingBuffers } from './growingBuffers.ts';
 import { type Family, familyOf, type Side } from './streamStates.ts';
-import { callKeepingFrames, type EmitterTools, ownerOf } from './tools.ts';
+import { type EmitterTools, ownerOf } from './tools.ts';
 
 interface Origin {
   /** Where the stream was last piped into, or else created. */
@@ -69,7 +70,13 @@ export class WatchedStreams {
     };
     this.#tools.patch(owner, name, (write) => ({
       method(this: object, ...args) {
-        const hasRoom = callKeepingFrames(write, this, args);
+        const limit = raiseLimit();
+        let hasRoom: unknown;
+        try {
+          hasRoom = apply(write, this, args);
+        } finally {
+          lowerLimit(limit);
+        }
         try {
           if (hasRoom === false) onFull(this);
         } catch {

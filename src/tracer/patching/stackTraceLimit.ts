@@ -35,6 +35,27 @@ export function withRaisedStackTraceLimit<Result>(tracerFrames: number, runsProg
   }
 }
 
+/**
+ * Like {@link withRaisedStackTraceLimit}, for a wrapper of a frequent call that is the only frame of the tracer. It must pass the result to
+ * {@link lowerLimit}, also after an exception.
+ */
+export function raiseLimit(): number {
+  const limit = Error.stackTraceLimit;
+  if (typeof limit !== 'number' || !(limit > 0) || !setLimit(limit + 1)) return 0;
+  limitOfProgram = programLimit(limit);
+  raisedTo = limit + 1;
+  depth++;
+  if (raisedTo - limitOfProgram > maxRaise) maxRaise = raisedTo - limitOfProgram;
+  return limit;
+}
+
+export function lowerLimit(limit: number): void {
+  if (limit === 0) return;
+  depth--;
+  raisedTo = limit;
+  if (Error.stackTraceLimit === limit + 1) setLimit(limit);
+}
+
 /** Uses an assignment because `Reflect.set` is much slower: it takes a tenth of the time of a file write. @returns whether it succeeded */
 function setLimit(limit: number): boolean {
   try {
