@@ -67,7 +67,7 @@ function keepSending(port: number, pauseMs: number | undefined, onResponse: () =
   return socket;
 }
 
-function cpuNs(pid: number): number {
+export function cpuNs(pid: number): number {
   const ofThread = (thread: string): number => Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'), 10);
   return readdirSync(`/proc/${pid}/task`).reduce((sum, thread) => sum + ofThread(thread), 0);
 }

@@ -3,9 +3,9 @@
 import { execFileSync, type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
+import { freePort } from './freePort.ts';
 
 export interface ServiceServer {
   readonly port: number;
@@ -32,10 +32,7 @@ function createHome(): { readonly folder: string; readonly options: SpawnOptions
 }
 
 async function start({ folder, options }: ReturnType<typeof createHome>, ready: RegExp, command: (port: number) => readonly string[]) {
-  const probe = createServer().listen(0, host);
-  await once(probe, 'listening');
-  const { port } = probe.address() as AddressInfo;
-  await once(probe.close(), 'close');
+  const port = await freePort();
   const [program, ...args] = command(port);
   const server = spawn(program!, args, { ...options, env: { ...process.env, LC_ALL: 'C' }, stdio: ['ignore', 'pipe', 'pipe'] });
   const closed = once(server, 'close');

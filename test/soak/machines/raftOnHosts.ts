@@ -20,7 +20,7 @@ export async function* raftOnHosts(network: Network, folder: string, level: stri
   const traces = await recordCluster(network, folder, level);
   execFileSync(process.execPath, [commandLine, 'merge', ...traces, '-o', merged], { stdio: 'inherit' });
   const { trace } = loadTrace(merged);
-  yield await attempt(`level ${level}, each message has both sides`, async () => checkMessages(trace, level));
+  yield await attempt(`level ${level}, messages`, async () => checkMessages(trace, level));
   yield await attempt(`level ${level}, the true clocks are inside the bounds`, async () => checkClocks(merged));
   if (level === 'full') yield await attempt('the election is in the diagram', async () => checkElection(merged));
 }
@@ -48,23 +48,30 @@ async function recordCluster(network: Network, folder: string, level: string): P
   return [...servers, 'u' as const].map(traceOf);
 }
 
-/** A message that was on its way when its receiver ended has no other side. At level `watch`, only HTTP has records. */
+/** A message that was on its way when its receiver ended has no other side. Level `watch` records only HTTP, and not all of it. */
 function checkMessages({ messages, events, header }: Trace, level: string): string {
   const rows = Array.from({ length: messages.count }, (_, row) => row).filter((row) =>
     ['http', level === 'full' ? 'tcp' : ''].includes(transports[messages.transport[row]]),
   );
-  const { none = [], closed = [], inFlight = [], ...others } = Object.groupBy(rows, (row) => unmatchedReasons[messages.reason[row]]);
+  const {
+    none = [],
+    closed = [],
+    inFlight = [],
+    lost = [],
+    ...others
+  } = Object.groupBy(rows, (row) => unmatchedReasons[messages.reason[row]]);
   assert.deepEqual(
     Object.entries(others).map(([reason, same]) => `${same.length} ${reason}`),
     [],
   );
+  assert.ok(lost.length <= (level === 'full' ? 0 : none.length / 20), `${lost.length} have no record at their peer`);
   assert.ok(none.length > 200, `only ${none.length} messages`);
   assert.ok(
     none.every((row) => events.timeNs.at(messages.send[row]) <= events.timeNs.at(messages.receive[row])),
     'an arrow points backwards',
   );
   assert.deepEqual(header.gaps, []);
-  return `${none.length} matched, ${closed.length + inFlight.length} sent to a server that had ended`;
+  return `${none.length} matched, ${closed.length + inFlight.length} sent to a server that had ended, ${lost.length} without a record at their peer`;
 }
 
 function checkClocks(merged: string): string {

@@ -3,9 +3,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { freePort } from '../freePort.ts';
 import type { DevServer } from './devServers.ts';
 
 const projects = join(import.meta.dirname, '../../programs/servers');
@@ -18,7 +18,7 @@ const timeoutMs = 300_000;
  */
 export async function useDevServer(server: DevServer, folder: string, launcher: readonly string[]): Promise<readonly string[]> {
   createProject(server, folder);
-  const port = String(await findFreePort());
+  const port = String(await freePort());
   const [command, ...args] = [...launcher, ...server.command.replace('PORT', port).split(' ')];
   const path = [join(folder, '../../node_modules/.bin'), process.env.PATH].join(delimiter);
   const env = { ...process.env, PATH: path, PORT: port, NODE_ENV: 'development', NEXT_TELEMETRY_DISABLED: '1' };
@@ -68,12 +68,4 @@ async function request(url: string, signal: AbortSignal): Promise<string> {
   const response = await fetch(url, { signal });
   const body = await response.text();
   return `${response.status} ${response.headers.get('content-type')} ${/<main.*<\/main>/.exec(body)?.[0] ?? body}`;
-}
-
-async function findFreePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
 }

@@ -2,9 +2,9 @@
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
+import { freePort } from '../freePort.ts';
 
 export const root = resolve(import.meta.dirname, '../../..');
 const modules = join(root, 'tools/vscode/node_modules');
@@ -157,17 +157,6 @@ async function waitUntilReady(url: string, forMs: number): Promise<boolean> {
     await new Promise((resume) => setTimeout(resume, 50));
   }
   return false;
-}
-
-function freePort(): Promise<number> {
-  return new Promise((found, failed) => {
-    const probe = createServer();
-    probe.once('error', failed);
-    probe.listen(0, '127.0.0.1', () => {
-      const address = probe.address();
-      probe.close(() => (typeof address === 'object' && address !== null ? found(address.port) : failed(new Error('no port'))));
-    });
-  });
 }
 
 async function killProcessGroup(child: ChildProcess): Promise<void> {
