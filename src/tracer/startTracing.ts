@@ -200,6 +200,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   );
   recorder.beforeEnd = () => {
     requests?.end();
+    guarded(() => obstacles.recordCleared());
     guarded(() => services?.recordSlow());
     guarded(() => checkCalls?.());
     guarded(() => recordIdentity?.());

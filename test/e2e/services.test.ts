@@ -23,7 +23,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
   it('gives each command to its call, and records no secret', () => checkClients(['pgPool', 'postgresJs', 'ioredis'], options));
 
   it('finds a nested acquisition, and nothing in its corrected twin', () =>
-    checkFindings('transactions', ['fixedKnex', 'nestedKnex'], options));
+    checkFindings('transactions', ['fixedKnex', 'nestedKnex', 'nestedKnexThen'], options));
 
   it('finds a query for each row, and a queue in a pool', () => checkFindings('loads', ['queryPerRow', 'queuedInPool'], options));
 

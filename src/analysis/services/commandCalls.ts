@@ -55,7 +55,8 @@ function isForService(trace: Trace, wait: WaitIndex): boolean {
   return answerThatEnded(trace, wait) !== undefined || endingTimer(trace, wait) >= 0;
 }
 
-const bySettle = oncePerTrace(
+/** By the event of their answer. */
+export const bySettle: (trace: Trace) => ReadonlyMap<EventIndex, Command> = oncePerTrace(
   (trace): ReadonlyMap<EventIndex, Command> => new Map(commandsOf(trace).flatMap((each) => (each.settle < 0 ? [] : [[each.settle, each]]))),
 );
 

@@ -10,11 +10,20 @@ import { type Evidence, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../findings/rule.ts';
 import { foundAt, nameOfTask, placeOf } from '../hangs/describeWaits.ts';
 import { blockedCommands, lockHolders } from './blockedCommands.ts';
-import { callsOf, sourceOfCommand } from './commandCalls.ts';
+import { callsOf } from './commandCalls.ts';
 import { nameOf, sentAt, serverOf } from './commandFacts.ts';
 import { describeVictims, explainedBy } from './describeVictims.ts';
 import { findStarvations, hasStarted, isAtServiceSite, type Starvation } from './starvedCalls.ts';
-import { callerOf, callsUpTo, runningCommand, settledAt, type Transaction, transactionsOf, waitAt } from './transactions.ts';
+import {
+  callerOf,
+  callsUpTo,
+  runningCommand,
+  settledAt,
+  sourceOfTransaction,
+  type Transaction,
+  transactionsOf,
+  waitAt,
+} from './transactions.ts';
 
 /** A transaction, and the wait that keeps it from going on. */
 interface Nesting {
@@ -84,8 +93,12 @@ function describeNesting(trace: Trace, nestings: readonly Nesting[]) {
   const found = foundAt(trace, 'deadlock', task, sourceIn(task));
   const nameOfCall = (call: TaskIndex) => capitalizedFunctionName(nameOfTask(trace, call));
   const related = [
-    ...[...Map.groupBy(nestings, (each) => sourceOfCommand(trace, each.transaction.begin))].flatMap(([source, [each]]) =>
-      relatedAt(trace, source, translatableText('{0} has held its connection since this line', nameOfCall(each.transaction.opener))),
+    ...[...Map.groupBy(nestings, (each) => sourceOfTransaction(trace, each.transaction))].flatMap(([source, [{ transaction: own }]]) =>
+      relatedAt(
+        trace,
+        source,
+        translatableText('{0} has held its connection since this line', nameOfCall(own.isManaged ? own.holder : own.opener)),
+      ),
     ),
     ...(task === calls[0]
       ? []

@@ -4,16 +4,17 @@ import { functionCodes, outcomeCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { Command } from '../../model/trace/commands.ts';
-import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { lastWaitEndedBy, waitsOf } from '../../model/trace/taskHistory.ts';
+import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { aggregateOfWait, lastWaitEndedBy, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { threadHas } from '../coverage.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { callsOf } from './commandCalls.ts';
+import { callsOf, sourceOfCommand } from './commandCalls.ts';
 import { connectionsOf, endedAt, sentAt, threadOf } from './commandFacts.ts';
 import { endOfWait } from './libraryWaits.ts';
+import { callbackOf } from './transactionCallbacks.ts';
 
 export interface Transaction {
   /** After its answer, the connection was in the transaction. */
@@ -26,8 +27,10 @@ export interface Transaction {
   readonly ending: 'command' | 'closed' | 'unknown' | 'open';
   /** The function that has sent `begin`; −1 if unknown. */
   readonly opener: TaskIndex;
-  /** The opener, or its caller if the opener has done nothing else. */
+  /** The opener, or its caller if the opener has done nothing else; −1 if unknown. See also `isManaged`. */
   readonly holder: TaskIndex;
+  /** No function waits for this transaction alone. Its holder is the callback that a library runs in it, and the library ends it. */
+  readonly isManaged: boolean;
 }
 
 const maxAncestors = 200;
@@ -59,7 +62,14 @@ export const transactionsOf: (trace: Trace) => readonly Transaction[] = oncePerT
   const goOn = new Set(
     found.filter((each) => each.opener >= 0 && !endsWith(trace, each.opener, each.begin)).map(({ opener }) => trace.tasks.lane[opener]),
   );
-  return found.map((each) => ({ ...each, holder: goOn.has(trace.tasks.lane[each.opener]) ? each.opener : holderOf(trace, each.begin) }));
+  return found.map((each) => {
+    const { begin, opener } = each;
+    const wait = callsOf(trace).byCommand.get(begin)?.wait ?? -1;
+    const callback = opener >= 0 && (wait < 0 || aggregateOfWait(trace, wait) >= 0) ? callbackOf(trace, begin, opener) : -1;
+    // That a function has ended says nothing about a transaction that it has not waited for.
+    if (callback >= 0 || wait < 0) return { ...each, holder: callback, isManaged: callback >= 0 };
+    return { ...each, holder: goOn.has(trace.tasks.lane[opener]) ? opener : holderOf(trace, begin), isManaged: false };
+  });
 });
 
 function splitTransactions(commands: readonly Command[]) {
@@ -143,4 +153,9 @@ export function findInheritor(trace: Trace, { begin, commands, opener, holder }:
   const isOpenCall = endOfWait(trace, callsOf(trace).byCommand.get(begin)!.wait) > calledNs;
   const isAgain = holderOf(trace, next) === holder && (settledAt(trace, opener) <= calledNs || (task === opener && !isOpenCall));
   return settledAt(trace, holder) <= sentAt(trace, next) || isAgain ? next : undefined;
+}
+
+/** The user's line at which it has begun; 0 if unknown. */
+export function sourceOfTransaction(trace: Trace, { begin, holder, isManaged }: Transaction): SourceIndex {
+  return isManaged ? trace.tasks.source[holder] : sourceOfCommand(trace, begin);
 }

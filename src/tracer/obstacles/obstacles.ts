@@ -108,6 +108,15 @@ export class Obstacles {
     for (let index = 0; index < this.#groups.length; index++) this.#groups[index]!.recordChanges();
   }
 
+  /** For the exit of the thread. An obstacle that is new by then has held up nothing. O(watches). */
+  recordCleared(): void {
+    for (let index = 0; index < this.#watches.length; index++) {
+      const watch = this.#watches[index]!;
+      if (watch.state !== 'none' && !hasEnded(watch.state) && readState(watch) === 'done') this.#update(watch);
+    }
+    for (let index = 0; index < this.#groups.length; index++) this.#groups[index]!.recordCleared();
+  }
+
   #takeFromBudget(): boolean {
     const { time } = this.#recorder.clock;
     if (this.#refilledAtNs - time > burst * intervalNs) return false;

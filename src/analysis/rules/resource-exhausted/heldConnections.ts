@@ -5,12 +5,11 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../../findings/rule.ts';
 import { foundAt, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
-import { sourceOfCommand } from '../../services/commandCalls.ts';
 import { nameOf, serverOf } from '../../services/commandFacts.ts';
 import { describeVictims, explainedBy } from '../../services/describeVictims.ts';
 import { nestingsOf } from '../../services/nestedAcquisitions.ts';
 import { findStarvations, isAtServiceSite, type Starvation } from '../../services/starvedCalls.ts';
-import { callerOf, runningCommand, settledAt, type Transaction, waitAt } from '../../services/transactions.ts';
+import { callerOf, runningCommand, settledAt, sourceOfTransaction, type Transaction, waitAt } from '../../services/transactions.ts';
 
 /** Without the transactions that were left open, and those that wait for a connection themselves: other rules report them. */
 export function findHeldConnections(trace: Trace): readonly Found[] {
@@ -29,7 +28,7 @@ export function findHeldConnections(trace: Trace): readonly Found[] {
 const minHeldNs = 1e9;
 
 function describe(trace: Trace, { waits, atNs, failed }: Starvation, live: readonly Transaction[], total: number): Found {
-  const groups = [...Map.groupBy(live, ({ begin }) => sourceOfCommand(trace, begin))].sort(([, a], [, b]) => b.length - a.length);
+  const groups = [...Map.groupBy(live, (each) => sourceOfTransaction(trace, each))].sort(([, a], [, b]) => b.length - a.length);
   const [source, { 0: first, length: count }] = groups[0];
   const found = foundAt(trace, 'exhausted', first.opener, source);
   const running = runningCommand(trace, first, atNs);

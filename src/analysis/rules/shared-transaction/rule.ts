@@ -10,7 +10,15 @@ import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWa
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { sourceOfCommand } from '../../services/commandCalls.ts';
 import { commandsOf, nameOf, sentAt, serverOf, threadOf } from '../../services/commandFacts.ts';
-import { callerOf, callsUpTo, findInheritor, settledAt, type Transaction, transactionsOf } from '../../services/transactions.ts';
+import {
+  callerOf,
+  callsUpTo,
+  findInheritor,
+  settledAt,
+  sourceOfTransaction,
+  type Transaction,
+  transactionsOf,
+} from '../../services/transactions.ts';
 
 export const sharedTransaction: Rule = {
   name: 'shared-transaction',
@@ -36,7 +44,7 @@ function describe(trace: Trace, transaction: Transaction): Found | undefined {
     capitalizedFunctionName(nameOfTask(trace, callerOf(trace, command))),
     nameOf(trace, command),
     functionName(nameOfTask(trace, holder)),
-    placeOf(trace, sourceOfCommand(trace, begin)),
+    placeOf(trace, sourceOfTransaction(trace, transaction)),
   ];
   const second = findInheritor(trace, transaction) ? undefined : commands.find((each) => each.role === 'begin' && isConcurrent(each));
   if (second !== undefined) {

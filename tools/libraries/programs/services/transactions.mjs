@@ -36,6 +36,19 @@ async function convert(db, isFixed) {
   });
 }
 
+function convertLater(db, isFixed) {
+  return db.transaction(async (transaction) => {
+    await transaction.raw('select pg_sleep(0.05)');
+    await (isFixed ? transaction : db).raw('select 1'); // nestedKnexThen: deadlock
+  });
+}
+
+function convertAtOnce(db) {
+  return db.transaction(async () => {
+    await db.raw('select 1'); // stoppedKnexThen: deadlock
+  });
+}
+
 async function deposit(client, id) {
   await client.query('begin'); // sharedClient: shared-transaction
   await client.query(`update ${accounts} set cents = cents + 1 where id = $1`, [id]);
@@ -73,6 +86,19 @@ await runCases({
     await convert(db, false);
     await times(2, () => convert(db, false).catch(() => {}));
     await db.destroy();
+  },
+  async nestedKnexThen() {
+    const db = await knexPool(2, { acquireConnectionTimeout: 1000 });
+    Promise.allSettled([convertLater(db, false), convertLater(db, false)]).then(() => db.destroy());
+  },
+  async stoppedKnexThen() {
+    const db = await knexPool(2);
+    stopSoon();
+    Promise.all([convertAtOnce(db), convertAtOnce(db)]).then(() => db.destroy());
+  },
+  async fixedKnexThen() {
+    const db = await knexPool(2);
+    Promise.all([1, 2, 3].map(() => convertLater(db, true))).then(() => db.destroy());
   },
   async nestedPg() {
     const pool = await pgPool({ max: 2 });
