@@ -22,7 +22,7 @@ export async function* raftOnHosts(network: Network, folder: string, level: stri
   const { trace } = loadTrace(merged);
   yield await attempt(`level ${level}, messages`, async () => checkMessages(trace, level));
   yield await attempt(`level ${level}, the true clocks are inside the bounds`, async () => checkClocks(merged));
-  if (level === 'full') yield await attempt('the election is in the diagram', async () => checkElection(merged));
+  if (level === 'full') yield await attempt('the election is in the diagram', async () => checkElection(merged, trace));
 }
 
 async function recordCluster(network: Network, folder: string, level: string): Promise<readonly string[]> {
@@ -95,8 +95,12 @@ function checkClocks(merged: string): string {
   return `median errors ${texts.join(', ')}`;
 }
 
-function checkElection(merged: string): void {
-  const diagram = execFileSync(process.execPath, [commandLine, 'export', merged, '--format', 'mermaid', '--to', '4s', '-o', '-'], {
+function checkElection(merged: string, { events, strings }: Trace): void {
+  const marks = Array.from({ length: events.count }, (_, event) => event).filter((event) =>
+    strings[events.name[event]].startsWith('leader of'),
+  );
+  const until = `${Math.ceil(Math.min(...marks.map((event) => events.timeNs.at(event))) / 1e6) + 10}ms`;
+  const diagram = execFileSync(process.execPath, [commandLine, 'export', merged, '--format', 'mermaid', '--to', until, '-o', '-'], {
     encoding: 'utf8',
   });
   assert.match(diagram, /requestVote/);
