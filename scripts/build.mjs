@@ -11,6 +11,7 @@ const bundles = {
   cli: 'src/cli/start.ts',
   commandLine: 'src/cli/main.ts',
   mcpServer: 'src/cli/tools/mcpServer.ts',
+  formats: 'src/cli/formats/bundle.ts',
   preload: 'src/tracer/preload.ts',
   scheduler: 'src/scheduler/preload.ts',
   tracer: 'src/tracer/startTracing.ts',
@@ -35,7 +36,7 @@ const workers = {
 };
 
 /** Nobody sees a stack of these bundles, so short names only make the package smaller. */
-const withShortNames = ['compile', 'mcpServer', 'store', 'workers'];
+const withShortNames = ['compile', 'formats', 'mcpServer', 'store', 'workers'];
 
 /** As in a browser, TypeScript then neither loads modules of Node.js nor changes the process. */
 const compilerOptions = { define: { 'process.browser': 'true' } };

@@ -2,7 +2,6 @@
 
 import { noDownloadVariable } from '../host/nodes/downloadNode.ts';
 import { nodeRange } from '../host/nodes/nodeVersion.ts';
-import { exportFormats } from '../interchange/exportFormats.ts';
 import { recorderSignal } from '../model/contract/triggers.ts';
 import { agentTools, toolNames } from '../protocol/agentTools.ts';
 
@@ -27,6 +26,7 @@ Commands
   explore    Make a flaky test fail, and explain why
   replay     Repeat a failure that "explore" has found
   export     Convert a trace to another format
+  import     Convert the trace or log of another tool
   merge      Join the traces of several machines or programs
   pull       Fetch and merge what several machines have uploaded
   pause      Pause the recording of a running program
@@ -238,21 +238,6 @@ continues. Also saves the folder that a killed run has left behind.
 ${explainRun}
 
   -o, --out FILE   The file to write. Default: next to the folder of the run
-`;
-
-export const exportHelp: string = `Usage: trace-concurrency export TRACE --format FORMAT -o FILE
-
-Converts a trace to another format.
-
-${explainTrace}
-
-${exportFormats.map(({ name, description }) => `  --format ${name.padEnd(8)} ${description}`).join('\n')}
-  -o, --out FILE    The file to write; "-" for stdout
-  --from 90s        Export only the part of the run after its first 90 seconds
-  --to 2m           Export only the part before this time
-
-Of a very long run, an HTML file contains the end, and other formats need a time
-range.
 `;
 
 export const templatesHelp = `Usage: trace-concurrency templates

@@ -19,6 +19,7 @@ import { explainSubcommand } from './subcommands/explain.ts';
 import { exploreSubcommand } from './subcommands/explore.ts';
 import { exportSubcommand } from './subcommands/export.ts';
 import { findSubcommand } from './subcommands/find.ts';
+import { importSubcommand } from './subcommands/import.ts';
 import { infoSubcommand } from './subcommands/info.ts';
 import { mergeSubcommand } from './subcommands/merge.ts';
 import { newSubcommand, templatesSubcommand } from './subcommands/new.ts';
@@ -38,6 +39,7 @@ const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['explore', exploreSubcommand],
   ['replay', replaySubcommand],
   ['export', exportSubcommand],
+  ['import', importSubcommand],
   ['merge', mergeSubcommand],
   ['pull', pullSubcommand],
   ['pause', pauseSubcommand],

@@ -14,6 +14,9 @@ const rows = {
   ndjson: { label: 'NDJSON', extension: 'ndjson', description: 'One JSON object per line, with vector clocks' },
   svg: { label: 'SVG', extension: 'svg', description: 'Picture of the nodes and their messages' },
   mermaid: { label: 'Mermaid', extension: 'mmd', description: 'Sequence diagram of the messages, for Markdown' },
+  otlp: { label: 'OTLP', extension: 'jsonl', description: 'OpenTelemetry spans as JSON Lines' },
+  chrome: { label: 'Chrome JSON', extension: 'json', description: 'Slices and flows, for Perfetto and Chrome DevTools' },
+  shiviz: { label: 'ShiViz', extension: 'log', description: 'Log of the messages with vector clocks, for ShiViz' },
 } as const;
 
 export type ExportFormatName = keyof typeof rows;

@@ -30,6 +30,7 @@ const minFailedShare = 0.2;
 /** @param parts - of the critical path, the largest first */
 export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
   const { durationNs, excerpt, ended, trigger } = trace.header;
+  if (trace.header.imported !== undefined) return describeMessages(trace) ?? t('Imported from {0}', trace.header.imported.file);
   const failure = describeFailure(trace, findings);
   if (failure !== null) return failure;
   if (trigger !== undefined && trigger.kind !== 'exit') return describeTrigger(trigger);

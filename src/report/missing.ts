@@ -61,6 +61,7 @@ export function isWhole(trace: Trace): boolean {
 
 export function describeNoFindings(trace: Trace): string {
   const { header, tasks } = trace;
+  if (header.imported !== undefined) return t('Not checked for problems, because the trace is imported');
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
   if (!runHas(trace, 'level full'))
     return withThreadNames(t('No problems found. Some can be found only at the recording level "full".'), trace);

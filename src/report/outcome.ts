@@ -17,6 +17,7 @@ const minPart = 1 / 10;
 export function describeOutcome(header: TraceHeader, path: readonly PathPart[]): string {
   const { ended, durationNs, trigger } = header;
   if (ended === null && trigger !== undefined) return `${describeSave(trigger)}.`;
+  if (header.imported !== undefined) return `Imported from ${header.imported.file}.`;
   if (header.isRunning) return `Still running after ${formatDuration(durationNs)}.`;
   const part = longestParts(path).at(0);
   // A part without a location is in Node.js or a library, and says little about the program.
@@ -40,6 +41,7 @@ export function describeExit(ended: TraceHeader['ended']): string {
 /** `exit code 1: TypeError: …` */
 export function describeEnd(trace: Trace): string {
   const { ended } = trace.header;
+  if (trace.header.imported !== undefined) return t('imported');
   if (ended === null) return t('end not recorded');
   if (endingOf(ended) === 'succeeded') return t('ended normally');
   const error = ended.code === null ? null : uncaughtError(trace);

@@ -3,6 +3,7 @@
 import { siteKinds } from '../../model/facts/sites.ts';
 import { createIgnoreCheck } from '../../model/source/ignoreComments.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
@@ -43,7 +44,9 @@ export function* applyRules(trace: Trace): Pausable<readonly Finding[]> {
 }
 
 function findInCoveredThreads(trace: Trace, { needs, find }: Rule): readonly Found[] {
-  const isCovered = trace.threads.map((_, thread) => needs === undefined || threadHas(trace, thread, needs));
+  const isCovered = trace.threads.map(
+    (_, thread) => !runOf(trace, thread).imported && (needs === undefined || threadHas(trace, thread, needs)),
+  );
   if (!isCovered.includes(false)) return find(trace);
   if (!isCovered.includes(true)) return [];
   return find(trace)

@@ -11,6 +11,8 @@ const minMessages = 10;
 /** True if it has annotations, or named messages among at least three peers. */
 export function isAboutMessages(trace: Trace): boolean {
   if (trace.threads.some(({ node }) => node !== undefined && node.annotations.length > 0)) return true;
+  if (trace.header.imported !== undefined)
+    return trace.header.imported.format !== 'chrome' && (trace.messages.count > 0 || trace.spans.count === 0);
   // Snapshots of a live trace share their messages.
   const known = verdictOf(trace.messages);
   known.value ??= trace.threads.length > 2 && hasPeers(trace);

@@ -15,7 +15,7 @@ import { testsOf } from '../tests.ts';
 export function endsArbitrarily(trace: Trace): boolean {
   const { header, spans, messages } = trace;
   const { trigger, ended, excerpt } = header;
-  if (trigger !== undefined && ended === null) return true;
+  if ((trigger !== undefined && ended === null) || header.imported !== undefined) return true;
   const hasRequests = (): boolean => [...spans.kind].includes(codeOf(spanKinds, 'request'));
   if (trigger !== undefined || excerpt !== null) return hasRequests();
   if (wasAnyThreadThrottled(trace) && hasRequests()) return true;

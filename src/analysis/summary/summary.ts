@@ -3,6 +3,7 @@
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import type { TraceLevel } from '../../model/contract/levels.ts';
 import type { Trigger } from '../../model/contract/triggers.ts';
+import type { ImportOrigin } from '../../model/stored/imported.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Transport, transports, type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
@@ -26,6 +27,7 @@ export interface Summary {
   readonly ended: { readonly code: number | null; readonly signal: string | null } | null;
   /** Absent unless an event saved the trace. */
   readonly trigger?: Trigger;
+  readonly imported?: ImportOrigin;
   readonly threads: readonly ThreadSummary[];
   /** By running time, then waiting time, longest first. */
   readonly functions: readonly FunctionSummary[];
@@ -97,6 +99,7 @@ export function summarize(totals: RunTotals): Summary {
     counts: countAll(totals),
     ended: header.ended,
     ...(header.trigger === undefined ? {} : { trigger: header.trigger }),
+    ...(header.imported && { imported: header.imported }),
     threads: threadSummaries(totals),
     functions: functionSummaries(totals),
     transports: transportSummaries(totals),

@@ -26,6 +26,8 @@ import { detailOfStep } from './detailOfStep.ts';
 /** Fields may be added, but not removed or changed, without a new version. */
 export interface CheckReport {
   readonly version: 1;
+  /** Set if the trace is from another tool, so that no rule applies. */
+  readonly imported?: true;
   /** The message of the first finding; without findings, the outcome. */
   readonly headline: string;
   /** One sentence: how the run ended, how long it took, and where most of the time went. */
@@ -90,7 +92,8 @@ export function stepName({ name, detail }: ReportedStep): string {
 const maxEvidence = 100;
 
 /** For a report without findings. A trace with missing parts does not prove that there are no problems. */
-export function withoutFindings({ missing, waiting, failedRequests, invariants }: CheckReport): string {
+export function withoutFindings({ missing, waiting, failedRequests, invariants, imported }: CheckReport): string {
+  if (imported) return 'Not checked for problems';
   if (failedRequests.length > 0) return 'No findings that explain the failed requests';
   if (missing.length > 0 || invariants?.some(({ result }) => result === 'unknown')) return 'No findings in the checked part';
   return waiting === undefined ? 'No findings' : 'No findings so far';
@@ -132,6 +135,7 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
       ns: Math.round(ns),
       ...(detail && { detail }),
     })),
+    ...(trace.header.imported && { imported: true }),
     whatIf: predictLongestWaits(trace, path),
     ...(invariants.length > 0 && { invariants }),
     missing: missingFromAnalysis(trace, damage, trace.header.excerpt === null ? [] : uncheckedTexts(trace.header.excerpt, checkedFromNs)),

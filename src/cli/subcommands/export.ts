@@ -11,11 +11,14 @@ import { divideRun, excerptOf, maxLoadedRecords, type TimeRange } from '../../mo
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatCount } from '../../text/format.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
+import { readOtlpUrl } from '../arguments/otlpReceiver.ts';
 import { suggest } from '../arguments/suggest.ts';
 import { parseTimeRange, timeRangeOptions } from '../arguments/timeRange.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
-import { exportHelp } from '../help.ts';
+import { exportHelp } from '../formats/help.ts';
+import { loadFormats } from '../formats/loadFormats.ts';
+import { sendTrace } from '../formats/sendTrace.ts';
 import type { Installation } from '../installation.ts';
 import { standalonePage } from '../output/htmlExport.ts';
 import { blocksOf, writeOutput } from '../output/output.ts';
@@ -24,7 +27,7 @@ import { warnOfDamage, warnOfUnreadRecords } from '../terminal/warnings.ts';
 
 export const exportSubcommand: Subcommand = {
   help: exportHelp,
-  options: { format: 'value', out: 'value', ...timeRangeOptions },
+  options: { format: 'value', out: 'value', otlp: 'value', ...timeRangeOptions },
   run: exportTrace,
 };
 
@@ -35,6 +38,9 @@ const exporters: Readonly<Record<ExportFormatName, Exporter>> = {
   ndjson: (path, range) => convertedParts(path, range, exportNdjson),
   svg: (path, range) => convertedParts(path, range, (trace) => diagramText(path, trace, 'svg', range), true),
   mermaid: (path, range) => convertedParts(path, range, (trace) => diagramText(path, trace, 'mermaid', range), true),
+  otlp: (path, range, installation) => convertedParts(path, range, (trace) => loadFormats(installation).exportOtlp(trace, range)),
+  chrome: (path, range, installation) => convertedParts(path, range, (trace) => loadFormats(installation).exportChrome(trace, range)),
+  shiviz: (path, range, installation) => convertedParts(path, range, (trace) => loadFormats(installation).exportShiviz(trace, range), true),
 };
 
 function diagramText(path: string, trace: Trace, format: 'svg' | 'mermaid', range: TimeRange): readonly string[] {
@@ -49,8 +55,11 @@ async function exportTrace(parsed: ParsedOptions, installation: Installation): P
   const trace = traceArgument(parsed.positionals);
   const format = parseFormat(parsed.values.get('format'));
   const out = parsed.values.get('out');
-  if (out === undefined) throw new UsageError('expected an output file: -o FILE, or -o - for stdout');
   const range = parseTimeRange(parsed);
+  const url = readOtlpUrl(parsed);
+  if (url !== undefined && (format !== 'otlp' || out !== undefined)) throw new UsageError('--otlp needs --format otlp, and replaces -o');
+  if (url !== undefined) return sendTrace(loadPart(trace, range, false), range, url, installation);
+  if (out === undefined) throw new UsageError('expected an output file: -o FILE, or -o - for stdout');
   await writeOutput(out, exporters[format](trace, range, installation));
 }
 
@@ -63,14 +72,20 @@ function parseFormat(name: string | undefined): ExportFormatName {
   throw new UsageError(`unknown format "${name}"${near === null ? `, expected ${names.join(', ')}` : `; did you mean ${near}?`}`);
 }
 
-/** @throws UsageError if the requested part is too long to be loaded */
-/** `prefersWhole`: the result depends on what happened before the range, as the states of nodes do. */
 function* convertedParts(
   path: string,
   range: TimeRange,
   convert: (trace: Trace) => Iterable<string>,
   prefersWhole = false,
 ): Generator<Uint8Array, void> {
+  yield* blocksOf(convert(loadPart(path, range, prefersWhole)));
+}
+
+/**
+ * `prefersWhole`: the result depends on what happened before the range, as the states of nodes do.
+ * @throws UsageError if the requested part is too long to be loaded
+ */
+function loadPart(path: string, range: TimeRange, prefersWhole: boolean): Trace {
   const { trace, damage } = loadTrace(path, (run) => {
     if (prefersWhole && countRecords(run) <= maxLoadedRecords) return run;
     const part = excerptOf(run, range);
@@ -83,7 +98,7 @@ function* convertedParts(
   });
   warnOfDamage(path, damage);
   if (damage === null) warnOfUnreadRecords(path, trace.header);
-  yield* blocksOf(convert(trace));
+  return trace;
 }
 
 async function* pageParts(path: string, range: TimeRange, installation: Installation): AsyncGenerator<Uint8Array, void> {

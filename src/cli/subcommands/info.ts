@@ -43,7 +43,7 @@ function writeModeText({ threads }: RunTotals): string {
 
 /** What this platform or installation can't measure. It is the same in every run, so only `info` says it. */
 function unmeasuredTexts({ header, threads }: RunTotals): readonly string[] {
-  const hasAddon = threads.length === 0 || threads.some(({ writeMode }) => writeMode === 'mapped');
+  const hasAddon = threads.length === 0 || header.imported !== undefined || threads.some(({ writeMode }) => writeMode === 'mapped');
   return [
     ...(header.machine.unsampled === undefined ? [] : [header.machine.unsampled]),
     ...(hasAddon ? [] : ['The native addon was not used, so no stacks are sampled: stalls name a task but not the line that ran.']),
@@ -83,8 +83,7 @@ function infoLines(format: number, totals: RunTotals, summary: Summary): readonl
   return [
     style.colors.heading(printable(header.command.join(' '))),
     `format ${format}, level ${header.level}, ${writeModeText(totals)}, ${formatQuantity(header.records, 'record')} in ${formatBytes(header.bytes)}, clock accuracy ±${formatDuration(header.clockErrorNs)}`,
-    ...originLines(header),
-    ...processTexts(header.processes),
+    ...(header.imported === undefined ? [...originLines(header), ...processTexts(header.processes)] : []),
     ...unmeasuredTexts(totals).map(printable),
     ...summaryLines(summary, style),
     ...missingSection(missingTexts(totals), style),

@@ -59,8 +59,9 @@ function excerptLines({ excerpt }: Summary): readonly string[] {
   return [`The following covers ${range}, and more of threads with few records:`];
 }
 
-function exitText({ ended, durationNs }: Summary, colors: Colors): string {
+function exitText({ ended, durationNs, imported }: Summary, colors: Colors): string {
   const duration = formatDuration(durationNs);
+  if (imported !== undefined) return `Imported, with a length of ${duration}`;
   if (ended === null) return `No exit status after ${duration}: still running, or the launcher was killed`;
   return `${colors[hasEndedWell(ended) ? 'good' : 'bad'](printable(describeExit(ended)))} after ${duration}`;
 }

@@ -1,5 +1,6 @@
 // The launch contract: the configuration that the launcher passes to the tracer in a traced process, and the files of a run's folder.
 
+import type { ImportOrigin } from '../stored/imported.ts';
 import type { MachineDescription } from '../stored/machine.ts';
 import type { MergedMachine } from '../stored/merged.ts';
 import type { LevelOption } from './levels.ts';
@@ -185,6 +186,8 @@ interface SingleManifest {
   readonly trigger?: Trigger;
   /** Set instead of `ended` if the trace was saved at this time, and the run continued. */
   readonly savedNs?: number;
+  /** Set if the run was converted from the file of another tool. It has no `ended`. */
+  readonly imported?: ImportOrigin;
   /** Set by a reader if the run is stored in an older layout. It is stored only for the runs of a merged trace. */
   readonly convertedFrom?: OlderLayout;
 }

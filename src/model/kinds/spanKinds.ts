@@ -32,6 +32,8 @@ const rows = {
   command: { label: 'command', shape: 'box', group: 'services' },
   /** An HTTP request of a client, until the end of its response. Its task is the one that has started it. */
   outgoing: { label: 'outgoing call', shape: 'box', group: 'outgoing calls' },
+  /** From the file of another tool. */
+  imported: { label: 'imported span', shape: 'box', group: 'spans' },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

@@ -2,7 +2,16 @@
 // The position of a row is its code in tables and files, so only append.
 
 /** How sends are matched with receives. It also determines the format of an endpoint's key: see docs/format.md. */
-export type Matching = 'ports' | 'broadcasts' | 'datagrams' | 'tcpSockets' | 'ipcChannels' | 'unixSockets' | 'pipes' | 'sharedMemory';
+export type Matching =
+  | 'ports'
+  | 'broadcasts'
+  | 'datagrams'
+  | 'tcpSockets'
+  | 'ipcChannels'
+  | 'unixSockets'
+  | 'pipes'
+  | 'sharedMemory'
+  | 'imported';
 
 interface TransportTraits {
   /** The name that users see, in English. It is the key of the translations. */
@@ -34,6 +43,8 @@ const rows = {
   workerStdio: { label: 'worker stdio', matching: 'ports' },
   /** postMessageToThread, between any two threads of a process. */
   workerMessage: { label: 'postMessageToThread', matching: 'ports' },
+  /** From the file of another tool. */
+  imported: { label: 'imported', matching: 'imported' },
 } as const;
 
 export const transportTraits: Readonly<Record<keyof typeof rows, TransportTraits>> = rows;

@@ -9,6 +9,7 @@ import { convertManifest } from '../olderLayouts/convert.ts';
 import type { Fields } from '../olderLayouts/converter.ts';
 import { parseCleanJson } from '../texts/cleanText.ts';
 import { formatVersion } from './container.ts';
+import { parseOrigin } from './imported.ts';
 import type { ControlGroupLimits, MachineDescription, ProcessorTopology } from './machine.ts';
 import { asFields, asList, asNumber, asText, asTexts, asTime, fail } from './manifestFields.ts';
 import { parseMerged } from './parseMerged.ts';
@@ -49,6 +50,7 @@ function asManifest(stored: Fields): RunManifest {
     ...(fields.excerpt === undefined ? {} : { excerpt: asExcerpt(asFields(fields.excerpt, 'excerpt')) }),
     ...(fields.trigger === undefined ? {} : { trigger: asTrigger(asFields(fields.trigger, 'trigger')) }),
     ...(fields.savedNs === undefined ? {} : { savedNs: asTime(fields, 'savedNs') }),
+    ...(fields.imported === undefined ? {} : { imported: parseOrigin(asFields(fields.imported, 'imported')) }),
     ...(layout === undefined ? {} : { convertedFrom: layout }),
   };
 }

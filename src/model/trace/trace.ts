@@ -11,6 +11,7 @@ import type { EndlessStall } from '../contract/stackSamples.ts';
 import type { Trigger } from '../contract/triggers.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { SiteFacts } from '../facts/sites.ts';
+import type { ImportOrigin } from '../stored/imported.ts';
 import type { MachineDescription, ProcessDescription, SamplerDescription } from '../stored/machine.ts';
 import type { MergedMachine } from '../stored/merged.ts';
 import type { Nanoseconds } from '../units.ts';
@@ -114,6 +115,8 @@ export interface TraceHeader {
   readonly standstills?: readonly Standstill[];
   /** Set if the run is stored in an older layout. */
   readonly convertedFrom?: OlderLayout;
+  /** Set if the trace was converted from the file of another tool. */
+  readonly imported?: ImportOrigin;
   /** Set if the trace joins several runs. `runOf` returns the header that applies to a thread. */
   readonly merged?: MergedHeader;
 }

@@ -133,7 +133,7 @@ export interface Records {
    * A message is sent. `moved`: the endpoints that are transferred with it, in transfer order; 0 for one that is not recorded.
    * `bytes`: 0, because the size of the payload is unknown. Exceptions: for a broadcast, the duration of the `postMessage` call in
    * nanoseconds, which shows whether the order of posts is certain; for workerStdio and workerMessage, a code from
-   * `src/model/wire/nodePorts.ts`.
+   * `src/model/wire/nodePorts.ts`; for an imported message, its number, which its receives repeat.
    */
   send(time: Nanoseconds, endpoint: number, bytes: number, moved: readonly number[]): void;
   /** The endpoint's next message is received. `moved`: the endpoints that were transferred with it. */

@@ -36,7 +36,8 @@ class MessageRows extends GrowableColumns {
     this.reason[row] = codeOf(unmatchedReasons, message.reason);
     this.peer[row] = texts.intern(message.peer);
     this.serverPort[row] = message.serverPort;
-    this.basis[row] = message.basis === undefined ? 0 : codeOf(messageBases, message.basis);
+    const basis = message.transport === 'imported' ? 'imported' : message.basis;
+    this.basis[row] = basis === undefined ? 0 : codeOf(messageBases, basis);
   }
 }
 

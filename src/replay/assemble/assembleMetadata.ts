@@ -243,6 +243,7 @@ function describeRun(
     ...(manifest.endlessStalls === undefined ? {} : { endlessStalls: manifest.endlessStalls }),
     ...(manifest.trigger === undefined ? {} : { trigger: manifest.trigger }),
     excerpt: manifest.excerpt ?? null,
+    ...(manifest.imported && { imported: manifest.imported }),
     ...(manifest.convertedFrom === undefined ? {} : { convertedFrom: manifest.convertedFrom }),
   };
 }

@@ -1,6 +1,7 @@
 // Describes what is missing from a trace and why, in one sentence for each gap.
 
 import type { ExpiredThreads, RunManifest } from '../../model/contract/launch.ts';
+import { describeOrigin } from '../../model/stored/imported.ts';
 import type { KnownThread } from '../processes/processes.ts';
 import type { UntracedProcess } from '../processes/untracedProcesses.ts';
 import { tooManyRows } from '../rows/rowBudget.ts';
@@ -76,7 +77,7 @@ export function describeGaps(
   samplers: readonly ThreadReplay[],
   { live, isCut, silentEnds }: Circumstances,
 ): readonly string[] {
-  const gaps: string[] = [];
+  const gaps: string[] = manifest.imported === undefined ? [] : [...describeOrigin(manifest.imported)];
   if (isCut) gaps.push(cutText);
   for (const why of headless)
     if (why !== tooManyRows) gaps.push(`A segment was skipped because its first record could not be read: ${why}.`);

@@ -8,6 +8,7 @@ import { connectUnixSockets } from './connectUnixSockets.ts';
 import { LinkedMessages } from './linkedMessages.ts';
 import { matchBroadcasts } from './matchBroadcasts.ts';
 import { matchDatagrams } from './matchDatagrams.ts';
+import { matchImported } from './matchImported.ts';
 import { matchPorts } from './matchPorts.ts';
 import { matchStreams } from './matchStreams.ts';
 import { type ConnectionSink, MessageCreator } from './messageList.ts';
@@ -25,6 +26,9 @@ const matchers: Readonly<Record<Matching, (endpoints: readonly ThreadEndpoint[],
   pipes: (endpoints, messages) => matchStreams(within('run', endpoints, connectPipes), messages),
   // It has no endpoints: see synchronization/wakeMessages.ts.
   sharedMemory: () => {},
+  imported: (endpoints, messages) => {
+    for (const ofRun of Map.groupBy(endpoints, ({ of }) => of.run).values()) matchImported(ofRun, messages);
+  },
 };
 
 type Connect = (endpoints: readonly ThreadEndpoint[]) => readonly Connection[];

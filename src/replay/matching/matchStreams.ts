@@ -129,6 +129,7 @@ export function describePeer({ of, index }: ThreadEndpoint): string {
     case 'broadcasts':
     case 'datagrams':
     case 'sharedMemory':
+    case 'imported':
       return ''; // not streams
     default:
       return assertUnreachable(matching);

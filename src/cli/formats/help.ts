@@ -1,0 +1,44 @@
+// The help texts of `export` and `import`, at most 80 columns wide.
+
+import { exportFormats } from '../../interchange/exportFormats.ts';
+import { explainTrace } from '../help.ts';
+
+export const exportHelp: string = `Usage: trace-concurrency export TRACE --format FORMAT -o FILE
+
+Converts a trace to another format.
+
+${explainTrace}
+
+${exportFormats.map(({ name, description }) => `  --format ${name.padEnd(8)} ${description}`).join('\n')}
+  -o, --out FILE    The file to write; "-" for stdout
+  --otlp URL        With --format otlp and instead of -o: send the spans to this
+                    receiver of OTLP/HTTP, with the headers in
+                    OTEL_EXPORTER_OTLP_HEADERS. The exit code is 1 unless it
+                    accepts them all
+  --from 90s        Export only the part of the run after its first 90 seconds
+  --to 2m           Export only the part before this time
+
+Of a very long run, an HTML file contains the end, and other formats need a time
+range.
+`;
+
+export const importHelp: string = String.raw`Usage: trace-concurrency import FILE -o FILE.ctrace
+
+Converts the trace or log of another tool, so that the timeline and the Messages
+view can show it. The file may be packed with gzip.
+
+  -o, --out FILE    The trace to write
+  --format shiviz   A log with vector clocks, such as that of GoVector or TLC
+  --format otlp     OpenTelemetry spans as JSON, JSON Lines or protobuf
+  --format chrome   The Trace Event Format of Chrome
+                    Default: detected from the content
+  --parser RE       For a log: a regular expression with the groups host, clock
+                    and event, such as
+                    '(?<host>\S*) (?<clock>{.*})\n(?<event>.*)'
+                    Default: the first line of the log, or a guess
+  --delimiter RE    For a log: what separates its executions. The group trace
+                    names them
+
+Limits: 256 MB, 2 million events, 1,000 hosts, threads or services, and JSON
+that is nested 100 levels deep.
+`;

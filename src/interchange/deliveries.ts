@@ -1,0 +1,30 @@
+// Lists the messages whose send and receive are both known, recorded or declared.
+
+import { graphOf } from '../analysis/nodes/graphOf.ts';
+import type { TimeRange } from '../model/trace/excerpt.ts';
+import type { EventIndex } from '../model/trace/indexes.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { transports } from '../model/vocabulary.ts';
+
+export interface Delivery {
+  readonly send: EventIndex;
+  readonly receive: EventIndex;
+  readonly name: string;
+}
+
+/** Those that are under way at some time in the range. */
+export function deliveriesOf(trace: Trace, { fromNs, toNs }: TimeRange): readonly Delivery[] {
+  const { messages, strings, events } = trace;
+  const found: Delivery[] = [];
+  const add = (send: EventIndex, receive: EventIndex, name: string): void => {
+    if (send >= 0 && receive >= 0 && events.timeNs.at(send) <= toNs && events.timeNs.at(receive) >= fromNs)
+      found.push({ send, receive, name });
+  };
+  for (let row = 0; row < messages.count; row++)
+    add(messages.send[row], messages.receive[row], strings[messages.name[row]] || transports[messages.transport[row]]);
+  if (!trace.threads.some(({ node }) => node?.annotations.length)) return found;
+  const { messages: all, points, names } = graphOf(trace);
+  for (let at = 0; at < all.count; at++)
+    if (all.row[at] < 0) add(points.event[all.send[at]] ?? -1, points.event[all.receive[at]] ?? -1, names[all.name[at]].text || 'message');
+  return found;
+}

@@ -1,0 +1,71 @@
+// Reads the objects of a JSON array or of JSON Lines one by one, so that an error has a line and a cut-off file has a result.
+
+import { ImportError, importLimits, lineAt, quote } from './importError.ts';
+
+export type JsonObject = Readonly<Record<string, unknown>>;
+
+export function objectIn(value: unknown): JsonObject {
+  return typeof value === 'object' && value !== null ? (value as JsonObject) : {};
+}
+
+/** Empty unless the value is a text or a number. */
+export function textIn(value: unknown): string {
+  return typeof value === 'string' || typeof value === 'number' ? String(value) : '';
+}
+
+/**
+ * Visits each object from the offset `from` on, up to a `]` or the end. Lines that start with something else are skipped.
+ * `visit` gets a function that names the place of the object. Returns the notes about what was left out. @throws ImportError
+ */
+export function visitObjects(text: string, from: number, visit: (object: JsonObject, place: () => string) => void): readonly string[] {
+  const next = /[^\s,]/g;
+  const notes: string[] = [];
+  let [skipped, firstSkipped, count] = [0, 0, 0];
+  next.lastIndex = from;
+  for (let found = next.exec(text); found !== null && found[0] !== ']'; found = next.exec(text)) {
+    const { index } = found;
+    if (found[0] !== '{') {
+      if (skipped++ === 0) firstSkipped = index;
+      next.lastIndex = text.indexOf('\n', index) + 1 || text.length;
+      continue;
+    }
+    const end = endOfObject(text, index);
+    if (end < 0 && count === 0) throw new ImportError(lineAt(text, index), 'a complete JSON object', 'the end of the file');
+    if (end < 0) {
+      notes.push(`The file is cut off. Left out: the object that starts in ${lineAt(text, index)}.`);
+      break;
+    }
+    visit(parseObject(text, index, end), () => lineAt(text, index));
+    count++;
+    next.lastIndex = end;
+  }
+  return skipped === 0 ? notes : [...notes, `Left out: lines that are not JSON objects (${skipped}), first ${lineAt(text, firstSkipped)}.`];
+}
+
+function parseObject(text: string, start: number, end: number): JsonObject {
+  try {
+    return JSON.parse(text.slice(start, end));
+  } catch (error) {
+    const at = start + Number(/position (\d+)/.exec((error as Error).message)?.[1] ?? 0);
+    throw new ImportError(lineAt(text, at), 'valid JSON', quote(text.slice(at, end)));
+  }
+}
+
+/** The offset after the object; −1 if the text ends before. */
+function endOfObject(text: string, start: number): number {
+  let [depth, isInString] = [0, false];
+  for (let at = start; at < text.length; at++) {
+    const sign = text[at];
+    if (isInString) {
+      if (sign === '\\') at++;
+      else if (sign === '"') isInString = false;
+      else if (sign === '\n' && text.slice(at).trim() !== '')
+        throw new ImportError(lineAt(text, at), 'a closing quote', 'the end of the line');
+    } else if (sign === '"') isInString = true;
+    else if (sign === '{' || sign === '[') {
+      if (++depth > importLimits.nesting)
+        throw new ImportError(lineAt(text, at), `at most ${importLimits.nesting} levels of nesting`, 'more');
+    } else if ((sign === '}' || sign === ']') && --depth === 0) return at + 1;
+  }
+  return -1;
+}

@@ -1,0 +1,95 @@
+// Imports the Trace Event Format of Chrome: slices and async events become spans, instant events marks, and flows messages.
+
+import { entryOf } from '../../model/entryOf.ts';
+import { checkCount, ImportError, importLimits, leftOut, quote } from './importError.ts';
+import { type JsonObject, objectIn, textIn, visitObjects } from './jsonObjects.ts';
+import type { Imported } from './threadWriter.ts';
+import { type Moment, TimedDraft } from './timedDraft.ts';
+
+type Role = 'slice' | 'begin' | 'end' | 'mark' | 'flowStart' | 'flowStep' | 'flowEnd';
+
+const roles: ReadonlyMap<unknown, Role> = new Map(
+  Object.entries({ slice: 'X', begin: 'BbS', end: 'EeF', mark: 'iInR', flowStart: 's', flowStep: 't', flowEnd: 'f' }).flatMap(
+    ([role, phases]) => [...phases].map((phase) => [phase, role as Role] as const),
+  ),
+);
+
+interface Entry extends Moment {
+  readonly role: Role;
+  readonly name: string;
+  /** Connects a begin with its end, or the steps of a flow. */
+  readonly key: string;
+  readonly durationNs: number;
+}
+
+/** The array may lack its end. @throws ImportError */
+export function readChrome(text: string, runId: string): Imported {
+  const start = /^\s*\[|"traceEvents"\s*:\s*\[/.exec(text);
+  const draft = new TimedDraft();
+  const [entries, names] = [[] as Entry[], new Map<string, string>()];
+  let [others, originUs] = [0, Number.NaN];
+  const notes = visitObjects(text, start === null ? 0 : start.index + start[0].length, (event, place) => {
+    const [role, pid, tid] = [roles.get(event.ph), textIn(event.pid), textIn(event.tid)];
+    if (typeof event.ph !== 'string') throw new ImportError(place(), 'an event with the field "ph"', quote(event));
+    if (event.ph === 'M' && event.name === 'process_name') names.set(pid, textIn(objectIn(event.args).name));
+    if (event.ph === 'M' && event.name === 'thread_name') names.set(`${pid} ${tid}`, textIn(objectIn(event.args).name));
+    if (role === undefined && event.ph !== 'M') others++;
+    if (role === undefined) return;
+    const [us, durationUs] = [Number(textIn(event.ts) || Number.NaN), Number(textIn(event.dur) || Number.NaN)];
+    if (!Number.isFinite(us)) throw new ImportError(place(), 'microseconds in the field "ts"', quote(event.ts));
+    if (Number.isNaN(originUs)) originUs = Math.floor(us);
+    const [thread, timeNs, durationNs] = [draft.threadOf(pid, tid), Math.round((us - originUs) * 1000), Math.round(durationUs * 1000)];
+    const entry = { thread, timeNs, durationNs, role, name: textIn(event.name), key: keyOf(event, role) };
+    checkCount(entries.push(entry), 2 * importLimits.events, 'entries');
+    // The second form of flows is a field of a slice.
+    if (event.bind_id !== undefined && (event.flow_in || event.flow_out))
+      entries.push({ ...entry, key: `bound ${textIn(event.bind_id)}`, role: event.flow_in ? 'flowStep' : 'flowStart' });
+  });
+  const unpaired = addEntries(draft, entries);
+  const imported = draft.finish(runId, (pid, tid) =>
+    tid === undefined ? names.get(pid) || `process ${pid}` : names.get(`${pid} ${tid}`) || `thread ${tid}`,
+  );
+  return {
+    ...imported,
+    notes: [
+      ...notes,
+      ...imported.notes,
+      ...leftOut(unpaired, 'event', 'whose other end is not in the file'),
+      ...leftOut(others, 'event', 'of other kinds, such as counters and samples'),
+    ],
+  };
+}
+
+function keyOf({ ph, pid, tid, cat, name, id, id2, scope }: JsonObject, role: Role): string {
+  if (role === 'slice' || role === 'mark') return '';
+  if (ph === 'B' || ph === 'E') return `stack ${textIn(pid)} ${textIn(tid)}`;
+  const { local, global } = objectIn(id2);
+  const isLocal = local !== undefined || (global === undefined && (role === 'begin' || role === 'end'));
+  return [isLocal ? pid : '', cat, name, scope, id ?? local ?? global].map(textIn).join('\n');
+}
+
+/** Returns the number of ends and flow events without a partner. */
+function addEntries(draft: TimedDraft, entries: Entry[]): number {
+  const open = new Map<string, Entry[]>();
+  const flows = new Map<string, Entry>();
+  let unpaired = 0;
+  for (const entry of entries.sort((a, b) => a.timeNs - b.timeNs)) {
+    const { role, key, name, timeNs } = entry;
+    if (role === 'slice') draft.span(entry, timeNs + entry.durationNs, name);
+    else if (role === 'mark') draft.mark(entry, name);
+    else if (role === 'begin') entryOf(open, key, () => []).push(entry);
+    else if (role === 'end') {
+      const begin = open.get(key)?.pop();
+      if (begin === undefined) unpaired++;
+      else draft.span(begin, timeNs, begin.name);
+    } else {
+      const before = flows.get(key);
+      if (role !== 'flowStart' && before !== undefined) draft.message(before, entry, before.name);
+      else if (role !== 'flowStart' || before?.role === 'flowStart') unpaired++;
+      if (role === 'flowEnd') flows.delete(key);
+      else flows.set(key, entry);
+    }
+  }
+  for (const begins of open.values()) for (const begin of begins) draft.span(begin, Number.NaN, begin.name);
+  return unpaired + [...flows.values()].filter(({ role }) => role === 'flowStart').length;
+}
