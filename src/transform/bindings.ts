@@ -80,3 +80,8 @@ function requiredModule(value: Node | undefined): string | undefined {
 export function originsOf({ values }: Bindings, name: string): readonly CallNode[] {
   return (values.get(name) ?? []).filter((value) => is(value, 'CallExpression', 'NewExpression'));
 }
+
+/** Relative paths, and the usual forms of path aliases and workspace packages. */
+export function isOwnModule(module: string): boolean {
+  return /^[./~#@]/.test(module);
+}

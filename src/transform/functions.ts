@@ -11,6 +11,7 @@ import { canBeBlock } from './declarations.ts';
 import { findInstantProbes } from './instantProbes.ts';
 import { declaredName, factsOfCallback, lastSegment } from './names.ts';
 import { planObstacleProbe } from './obstacles.ts';
+import { measureCallback } from './packageCallbacks.ts';
 import type { FunctionNode } from './syntax.ts';
 import { forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
 import { plainScope, type Scope, taskScope, type Walk } from './walk.ts';
@@ -33,7 +34,7 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
       node,
       'it is an async generator compiled for a target before ES2018',
     );
-  if (!node.async || walk.isLibrary(node)) return walk.visit(node.body, node, inner);
+  if (!node.async || walk.isLibrary(node)) return measureCallback(node, node.body, walk, () => walk.visit(node.body!, node, inner));
   const name = declaredName(node, parent, scope.className, walk.source);
   if (!canBeBlock(node.body)) {
     walk.edits.skip(name, node, 'it declares the name of an inner function twice');

@@ -15,6 +15,7 @@ import { planKeptPromiseProbes } from './keptPromises.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { visitWithLockProbes } from './locks/lockProbes.ts';
 import { planLockProbes } from './locks/planLockProbes.ts';
+import { findPackageCallbacks } from './packageCallbacks.ts';
 import { parse } from './parse.ts';
 import { addAccessProbes } from './sharedState/accessProbes.ts';
 import { addContextProbes } from './sharedState/contextProbes.ts';
@@ -91,6 +92,7 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings): Walk {
     aliases: [],
     knownFunctions: settings.isDebugged ? new Set() : findKnownFunctions(program, startsWithoutProbe),
     plainFunctions: findPlainFunctions(program, settings.source),
+    packageCallbacks: settings.isDebugged ? new Map() : findPackageCallbacks(program, settings.source, bindingsOf(program)),
     ignoredCalls: settings.isDebugged ? new Map() : findIgnoredCalls(program, settings.source),
     awaitRoles: findIndependentAwaits(program, settings.source),
     bindings: bindingsOf(program),

@@ -69,6 +69,8 @@ export interface Walk {
   readonly knownFunctions: ReadonlySet<string>;
   /** Names that a timer can be named after: see timerCallbacks.ts. */
   readonly plainFunctions: ReadonlySet<string>;
+  /** With their names: see packageCallbacks.ts. */
+  readonly packageCallbacks: ReadonlyMap<Node, string>;
   /** Calls that may lack an `await`: see awaits/ignoredCalls.ts. */
   readonly ignoredCalls: ReadonlyMap<Node, SiteUse>;
   readonly awaitRoles: ReadonlyMap<Node, AwaitRole>;

@@ -9,6 +9,7 @@ import { outgoingCallsOf } from '../../src/analysis/calls/outgoingCalls.ts';
 import { retriesOf } from '../../src/analysis/calls/retries.ts';
 import { findCauses } from '../../src/analysis/causes/findCauses.ts';
 import { withoutPauses } from '../../src/analysis/pausable.ts';
+import { createCheckReport } from '../../src/cli/check/checkReport.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { linkSecretVariable } from '../../src/model/contract/launch.ts';
@@ -51,6 +52,11 @@ it('calls have a lane for each route, and the timers between their attempts are 
   expect([...new Set(labels.filter((label) => /^retry .*(?:timer|backed)/.test(label)))]).toEqual([
     'retry backed off after HTTP 429 from GET HOST/users/:id',
     'retry backed off after HTTP 503 from GET HOST/stock',
+  ]);
+  const details = createCheckReport(trace, null).criticalPath.map(({ detail }) => withoutPort(detail ?? ''));
+  expect([...new Set(details.filter((detail) => detail.includes('back-off')))]).toEqual([
+    'in a back-off after HTTP 429 from GET HOST/users/:id',
+    'in a back-off after HTTP 503 from GET HOST/stock',
   ]);
 });
 

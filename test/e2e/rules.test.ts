@@ -110,6 +110,7 @@ const soakOnly = byEffort(
     'slow-await/request.ts',
     'unbounded-concurrency/limited.ts',
     'unbounded-concurrency/overload.ts',
+    'unbounded-concurrency/queuedInPool.mjs',
     'unbounded-concurrency/rateLimit.ts',
     'unbounded-concurrency/synchronousHashes.ts',
     'unhandled-rejection/crashedWorker.ts',

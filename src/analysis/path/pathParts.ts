@@ -44,7 +44,7 @@ export function totalTime(parts: readonly Timed[]): Nanoseconds {
 const minPart = 1 / 1000;
 
 /** In order of time. Combines the short steps between two long ones by their code, and drops what is still short. */
-export function condensePath(path: StepList, detailOf: (step: PathStep) => string = () => ''): readonly PathPart[] {
+export function condensePath(path: StepList, refine: (step: PathStep) => Partial<PathPart> = () => ({})): readonly PathPart[] {
   const minNs = path.durationNs * minPart;
   const isLong = ({ ns }: PathPart): boolean => ns >= minNs;
   const parts: PathPart[] = [];
@@ -54,15 +54,11 @@ export function condensePath(path: StepList, detailOf: (step: PathStep) => strin
     const part = { what, name, location, ns: endNs - startNs };
     if (part.ns < minNs) short.add(keyOf(part), part);
     else {
-      parts.push(...short.list().filter(isLong), withDetail(part, detailOf(step)));
+      parts.push(...short.list().filter(isLong), { ...part, ...refine(step) });
       short = new PartSums();
     }
   }
   return parts.concat(short.list().filter(isLong));
-}
-
-function withDetail(part: PathPart, detail: string): PathPart {
-  return detail === '' ? part : { ...part, detail };
 }
 
 /** Summed up over the whole path, the longest first. */

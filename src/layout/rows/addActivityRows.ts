@@ -1,6 +1,7 @@
 // The sections of activities, one for each kind: tests, requests and other named intervals.
 
 import { inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
+import { spanCode } from '../../model/codes.ts';
 import type { LaneIndex } from '../../model/trace/indexes.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -13,6 +14,8 @@ import { rowKey } from './rowKey.ts';
 
 /** For the threads of a section, and for the names of a thread. */
 const maxListed = 10;
+/** The method, host and route of an outgoing call. */
+const callName = /^(\S+) ([^/]+)(\/.*)$/;
 
 export function addActivityRows(builder: RowBuilder, index: TraceIndex): void {
   const { trace, children, activities } = index;
@@ -36,7 +39,16 @@ export function addActivityRows(builder: RowBuilder, index: TraceIndex): void {
 
 function addNames(builder: RowBuilder, index: TraceIndex, group: LaneIndex, level: number): void {
   const lanes = index.children[group].filter((lane) => index.activities.lanes.has(lane));
-  addList(builder, index, { lanes, level, nameOf: (lane) => index.trace.lanes[lane].name }, (row) => addLane(builder, index, row));
+  const hasOneHost = new Set(lanes.map((lane) => callName.exec(index.trace.lanes[lane].name)?.[2])).size === 1;
+  addList(builder, index, { lanes, level, nameOf: (lane) => labelOf(index, lane, hasOneHost) }, (row) => addLane(builder, index, row));
+}
+
+/** A label is cut off at its end, so it omits the service, which is the heading, and a host that all calls share. */
+function labelOf({ trace: { lanes, spans }, activities }: TraceIndex, lane: LaneIndex, hasOneHost: boolean): string {
+  const { name, parent } = lanes[lane];
+  const [kind, prefix] = [spans.kind[activities.lanes.get(lane)!.spans[0]], `${lanes[parent].name} `];
+  if (kind === spanCode.outgoing) return name.replace(callName, hasOneHost ? '$1 $3' : '$1 $3 · $2');
+  return kind === spanCode.command && name.startsWith(prefix) ? name.slice(prefix.length) : name;
 }
 
 interface LaneList {

@@ -34,6 +34,8 @@ const rows = {
   outgoing: { label: 'outgoing call', shape: 'box', group: 'outgoing calls' },
   /** From the file of another tool. */
   imported: { label: 'imported span', shape: 'box', group: 'spans' },
+  /** A long call of a synchronous function that the user has passed to a package. It is no task, so its outcome is unknown. */
+  callback: { label: 'long callback', shape: 'box', group: 'long callbacks' },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

@@ -5,12 +5,13 @@ import { ranSinceReading } from '../clock.ts';
 import type { Recorder } from '../recorder.ts';
 import { createStateProbes, type StateProbes } from '../sharedState/stateProbes.ts';
 import { createLockProbe, type LockProbe } from '../synchronization/lockProbe.ts';
+import { type CallbackProbes, createCallbackProbes } from './callbackProbes.ts';
 
 /** Task id of a thread's top-level code. */
 export const rootTask = 1;
 
 /** Called by instrumented source. The names have one letter to keep that source small. A probe that takes a value returns it. */
-export interface Probes extends StateProbes {
+export interface Probes extends StateProbes, CallbackProbes {
   /** The body of a coroutine starts. @returns its task id */
   e(site: number): number;
   /** As {@link e}, if the next probe follows without measurable time. */
@@ -55,10 +56,11 @@ export interface Probes extends StateProbes {
 export function createSharedProbes(
   recorder: Recorder,
   topLevelSuspended: (site: number) => void,
-): Pick<Probes, keyof StateProbes | 'e' | 'b' | 'y' | 'f' | 'l' | 'm'> {
+): Pick<Probes, keyof StateProbes | keyof CallbackProbes | 'e' | 'b' | 'y' | 'f' | 'l' | 'm'> {
   const clock = recorder.clock;
   return {
     ...createStateProbes(recorder),
+    ...createCallbackProbes(recorder),
     e(site: number): number {
       clock.now(ranSinceReading.instant);
       clock.ran = ranSinceReading.program;

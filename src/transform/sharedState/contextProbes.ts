@@ -5,7 +5,7 @@ import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
 import { testCalls, testRunners } from '../../model/testRunners.ts';
 import { hasWord } from '../../model/words.ts';
-import { type Bindings, originsOf } from '../bindings.ts';
+import { type Bindings, isOwnModule, originsOf } from '../bindings.ts';
 import { visitCall } from '../calls.ts';
 import { declaredNames } from '../declarations.ts';
 import { calleeName } from '../names.ts';
@@ -181,12 +181,9 @@ function findStoreReads(calls: readonly Call[]): ReadonlyMap<Call, Node> {
   return reads;
 }
 
-/** Relative paths, and the usual forms of path aliases and workspace packages. */
-const ownModule = /^[./~#@]/;
-
 /** The calls of what the file imports from other files of the project, or creates with such an import. */
 function findPossibleReads(calls: readonly Call[], bindings: Bindings): readonly Call[] {
-  const isImported = (name: string): boolean => ownModule.test(bindings.imports.get(name)?.module ?? '');
+  const isImported = (name: string): boolean => isOwnModule(bindings.imports.get(name)?.module ?? '');
   return calls.filter((call) => {
     const owner = ownerOf(call.node);
     const isOwn = isImported(owner) || originsOf(bindings, owner).some((origin) => isImported(ownerOf(origin)));

@@ -74,6 +74,10 @@ export class StatementProbes {
     return isAdded ? `[typeof ${name}=="function"?${name}:null]` : undefined;
   }
 
+  has(node: Node): boolean {
+    return this.#insertions.has(node);
+  }
+
   enter(node: Node): void {
     const insertion = this.#insertions.get(node);
     if (insertion === undefined) return;

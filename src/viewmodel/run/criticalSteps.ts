@@ -8,6 +8,7 @@ import type { Pausable } from '../../analysis/pausable.ts';
 import { commandOfStep } from '../../analysis/services/serviceWaits.ts';
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import { threadName } from '../../analysis/threadNames.ts';
+import { longCallbackIn } from '../../analysis/time/longCallbacks.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { LaneIndex, TaskIndex } from '../../model/trace/indexes.ts';
@@ -59,7 +60,7 @@ function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs
   const subject = location === null || anonymous.test(name) ? ownThread : name;
   const isBusy = (): boolean => busyTime(trace, thread, startNs, endNs) > (endNs - startNs) / 2;
   const blocking = (kind: ActionKind): Action | undefined => {
-    const frame = blockingFunction(trace, thread, startNs, endNs);
+    const frame = blockingFunction(trace, thread, startNs, endNs) ?? longCallbackIn(trace, thread, startNs, endNs);
     return frame && actionOf(kind, frame.name, frame.location);
   };
   const backOff = what === 'waited' && row?.kind === 'wait' ? reasonOfBackOff(trace, waits.task[row.index]) : null;

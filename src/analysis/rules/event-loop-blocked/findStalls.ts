@@ -11,6 +11,7 @@ import { findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
 import { createFrameFinder, packageOfStall, type StallFrame } from '../../stalls/stallFrames.ts';
 import { testsOf } from '../../tests.ts';
+import { longCallbackIn } from '../../time/longCallbacks.ts';
 
 interface Stall {
   readonly span: SpanIndex;
@@ -100,7 +101,7 @@ export function findStalls(trace: Trace): readonly StallGroup[] {
     const frames = framesOf(stall.span);
     if (source === 0 && (!stall.delays || (frames.length === 0 && (isTestRun || isInDevServer(trace, stall))))) return [];
     if (source !== 0 && frames.length > 0) knownFrames.set(source, frames);
-    return [{ ...stall, culprit: culpritOf(trace, stall.task, knownFrames.get(source) ?? frames) }];
+    return [{ ...stall, culprit: culpritOf(trace, stall, knownFrames.get(source) ?? frames) }];
   });
   return Array.from(Map.groupBy(blamed, ({ culprit }) => culprit.id).values(), (stalls) => ({
     ...stalls[0].culprit,
@@ -114,9 +115,15 @@ export function findStalls(trace: Trace): readonly StallGroup[] {
   }));
 }
 
-function culpritOf(trace: Trace, task: TaskIndex, frames: readonly StallFrame[]): Culprit {
-  const taskName = task < 0 ? '' : trace.strings[trace.tasks.name[task]];
-  const definition = task < 0 ? null : sourceLocation(trace, trace.tasks.source[task]);
+function culpritOf(
+  trace: Trace,
+  { task, span }: { readonly task: TaskIndex; readonly span: SpanIndex },
+  frames: readonly StallFrame[],
+): Culprit {
+  const { spans, tasks, strings } = trace;
+  const callback = tasks.source[task] ? undefined : longCallbackIn(trace, spans.thread[span], spans.startNs.at(span), spans.endNs.at(span));
+  const taskName = callback?.name ?? (task < 0 ? '' : strings[tasks.name[task]]);
+  const definition = callback?.location ?? (task < 0 ? null : sourceLocation(trace, tasks.source[task]));
   const location = frames[0]?.location ?? definition;
   const named = frames.find(({ name }) => name !== '');
   if (named === undefined) return { id: findingId('stall', definition ?? location, taskName), name: taskName, location, frames };

@@ -1,0 +1,86 @@
+// Probes that measure the synchronous functions which a file passes to installed packages. These have no task, which would show their time.
+//
+//   app.get('/', (request, response) => {                            body                             })
+//                                        const start=M(site);try{         }finally{O(site,start,name)}
+
+import { runtimeGlobal as G } from '../model/contract/launch.ts';
+import { testRunners } from '../model/testRunners.ts';
+import { type Bindings, isOwnModule, originsOf } from './bindings.ts';
+import { canBeBlock } from './declarations.ts';
+import { escapeNonAscii } from './editList.ts';
+import { calleeName, declaredName, withoutReceiver } from './names.ts';
+import { type CallNode, type FunctionNode, forEachNode, is, isFunction, type Node, unwrap } from './syntax.ts';
+import type { Walk } from './walk.ts';
+
+/** Modules of Node.js whose callbacks are tasks, or have probes of their own. */
+const builtinModule =
+  /^(?:node:|(?:assert|async_hooks|child_process|cluster|crypto|dgram|dns|events|fs|http[s2]?|net|readline|stream|timers|tls|util|worker_threads|zlib)(?:\/|$))/;
+const maxDerivations = 3;
+
+/** The name of each such function. O(program). */
+export function findPackageCallbacks(program: Node, source: string, bindings: Bindings): ReadonlyMap<Node, string> {
+  const names = new Map<Node, string>();
+  if (![...bindings.imports.values()].some(({ module }) => isPackage(module))) return names;
+  forEachNode(program, (call) => {
+    if (!is(call, 'CallExpression', 'NewExpression') || !comesFromPackage(call, bindings, maxDerivations)) return;
+    const add = (node: Node, parent: Node): void => {
+      const values = is(node, 'Identifier') && !bindings.parameters.has(node.name) ? (bindings.values.get(node.name) ?? []) : [node];
+      const [callback] = values;
+      if (values.length !== 1 || !isFunction(callback!) || callback.async || callback.generator || !canTakeLong(callback)) return;
+      const name = is(node, 'Identifier') ? node.name : declaredName(callback, parent, '', source).replace('async …)', '…)');
+      names.set(callback, parent === call || is(node, 'Identifier') ? name : `${calleeName(call.callee)}({ ${name} })`);
+    };
+    for (const argument of call.arguments.map(unwrap)) {
+      add(argument, call);
+      if (is(argument, 'ObjectExpression'))
+        for (const each of argument.properties) add(is(each, 'ObjectProperty') ? each.value : each, each);
+    }
+  });
+  return names;
+}
+
+/** A function without calls and loops, such as a comparator or a selector, stays as it is. */
+function canTakeLong(callback: Node): boolean {
+  let found = false;
+  forEachNode(callback, ({ type }) => {
+    found ||= /Call|^(?:New|Tagged|For|While|DoWhile)/.test(type);
+  });
+  return found;
+}
+
+function isPackage(module: string): boolean {
+  const isScoped = /^@[\w-]+\//.test(module);
+  return (isScoped || !isOwnModule(module)) && !builtinModule.test(module) && !testRunners.some((each) => each.module === module);
+}
+
+/** Whether the callee is imported from a package, or is a method of something that a package has returned. */
+function comesFromPackage({ callee }: CallNode, bindings: Bindings, derivations: number): boolean {
+  let owner = withoutReceiver(callee);
+  while (is(owner, 'CallExpression', 'NewExpression') || (is(owner, 'MemberExpression') && !is(owner.object, 'ThisExpression')))
+    owner = withoutReceiver(is(owner, 'MemberExpression') ? owner.object : owner.callee);
+  const last = is(owner, 'MemberExpression') ? owner.property : owner;
+  if (!is(last, 'Identifier')) return false;
+  const imported = bindings.imports.get(last.name);
+  if (imported !== undefined) return isPackage(imported.module);
+  return (
+    derivations > 0 &&
+    originsOf(bindings, last.name)
+      .slice(0, 2)
+      .some((origin) => comesFromPackage(origin, bindings, derivations - 1))
+  );
+}
+
+/** Surrounds the visit of the body, if the function is such a callback. */
+export function measureCallback(node: FunctionNode, body: Node, walk: Walk, visitBody: () => void): void {
+  const name = walk.packageCallbacks.get(node);
+  if (name === undefined || walk.isLibrary(node) || !canBeBlock(body) || walk.statements.has(body)) return visitBody();
+  const { edits } = walk;
+  const site = edits.site('call', name, node);
+  const begin = `const ${G}m=${G}.M(\0);try{`;
+  const end = `}finally{${G}m&&${G}.O(\0,${G}m,${escapeNonAscii(JSON.stringify(name))})}`;
+  if (is(body, 'BlockStatement')) edits.insert(body.directives.at(-1)?.end ?? body.start + 1, `;${begin}`, site);
+  else edits.insert(body.start, `{${begin}return `, site);
+  visitBody();
+  if (is(body, 'BlockStatement')) edits.insert(body.end - 1, end, site);
+  else edits.insert(body.end, `${end}}`, site);
+}
