@@ -92,7 +92,7 @@ it('calls that wait for a library are listed by line', async () => {
 it('a wait whose reason is known is listed with it', async () => {
   const { report } = startRunning('reasons.mjs');
   const expected = [
-    /^copy has waited .* transform did not call its callback/,
+    /^copy has waited .* transform took a path here that does not call done/,
     /^listen has waited .* emitted before the listener was added/,
   ];
   await vi.waitFor(() => expect(waits(report(), false)).toEqual(expected.map((text) => expect.stringMatching(text))), patiently);

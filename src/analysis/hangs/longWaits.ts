@@ -11,6 +11,7 @@ import { isListening } from '../handles/openHandles.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { causeOf } from './describeCause.ts';
 import { obstaclesByVictim } from './describeObstacles.ts';
+import { describeSkips } from './describeSkips.ts';
 import { describeAwaited } from './describeUnsettled.ts';
 import { evidenceOf, isLooping, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
 import { findWithIdle, type Unsettled } from './findUnsettled.ts';
@@ -67,11 +68,17 @@ function describeOutside(graph: WaitGraph, unsettled: Unsettled): readonly LongW
 /** They are listed with their lock. */
 const requestersOf = oncePerTrace((trace) => new Set(Array.from(waitGraphOf(trace).requests.values(), ({ requester }) => requester)));
 const obstaclesOf = oncePerTrace(obstaclesByVictim);
+/** By the task that waits for the callback. */
+const skipsOf = oncePerTrace(
+  (trace) =>
+    new Map(describeSkips(trace, 'never-settled').flatMap((found) => (found.explains ?? []).map((task) => [task, found] as const))),
+);
 
 /** A wait with a known reason not to end is not idle. */
 function withReason(graph: WaitGraph, unsettled: Unsettled, wait: LongWait): LongWait {
   const [first] = unsettled.waiting;
   const reason =
+    skipsOf(graph.trace).get(graph.taskOf(first)) ??
     obstaclesOf(graph.trace).get(first) ??
     causeOf(graph.trace, unsettled, { name: nameOfTask(graph.trace, graph.taskOf(first)), related: [] });
   if (reason?.message === undefined) return wait;

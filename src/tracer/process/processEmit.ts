@@ -51,12 +51,14 @@ export interface ProcessEvents {
  */
 export function installProcessEmit(events: ProcessEvents, registerPatch: RegisterPatch): void {
   const isReadForSignal = watchSignalListening(registerPatch);
-  let current = internals.emit;
+  const inherited = Object.getPrototypeOf(Object.getPrototypeOf(process)) as { readonly emit: Emit };
+  let assigned: Emit | undefined;
   let wasExiting = false;
   Object.defineProperty(Object.getPrototypeOf(process), 'emit', {
     configurable: true,
     enumerable: true, // as the property that it hides
     get: () => {
+      const current = assigned ?? inherited.emit;
       if (isReadForSignal()) return withSignalEvent(current, events);
       if (isExiting()) {
         if (!wasExiting) events.onExiting();
@@ -69,7 +71,7 @@ export function installProcessEmit(events: ProcessEvents, registerPatch: Registe
       return internals._events.unhandledRejection === undefined ? current : withRejectionEvent(current, events);
     },
     set: (emit: Emit) => {
-      current = wrappedEmits.get(emit) ?? emit;
+      assigned = wrappedEmits.get(emit) ?? emit;
     },
   });
 }

@@ -59,7 +59,7 @@ describe('info and export, without a readable trace', () => {
       'a newer format version',
       () => damaged((bytes) => bytes.writeUInt16LE(9, containerMagic.length)),
       3,
-      /^trace-concurrency: x\.ctrace: format 9; this build reads up to 2; open it with a newer trace-concurrency\n$/,
+      /^trace-concurrency: x\.ctrace: format 9; this build reads up to 3; open it with a newer trace-concurrency\n$/,
     ],
     [
       'too many threads',
@@ -173,7 +173,7 @@ describe('the command line', () => {
   it.each([
     [
       [],
-      'expected a command: run, attach, info, check, explain, diff, explore, replay, export, pause, resume, look, save, find, templates, new, mcp, tool (see "trace-concurrency --help")',
+      'expected a command: run, attach, info, check, explain, diff, explore, replay, export, import, merge, pull, pause, resume, look, save, find, templates, new, mcp, tool (see "trace-concurrency --help")',
     ],
     [['rnu'], 'unknown command "rnu"; did you mean run? (see "trace-concurrency --help")'],
     [['run'], 'run: expected a program to run, found nothing (see "trace-concurrency run --help")'],
