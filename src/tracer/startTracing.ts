@@ -226,9 +226,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
 /** Used if shared memory can't be traced. */
 const untracedMemory: SharedMemoryTracker = { sending: () => {}, startingWorker: () => {} };
 
-function tracerFolders({ folder, cache, preload }: LaunchContract): readonly string[] {
-  return [folder, cache, dirname(preload)];
-}
+const tracerFolders = ({ folder, cache, preload }: LaunchContract): readonly string[] => [folder, cache, dirname(preload)];
 
 function createFailureHandlers(loading: Loading | undefined, obstacles: Obstacles): FailureHandlers {
   return {

@@ -1,12 +1,13 @@
 // Probes of calls that create a task, combine promises, or use `Atomics`: they report the call's site just before the call runs.
 
 import type { Builtin } from '../model/facts/sites.ts';
+import { lastName, type SiteFacts } from '../model/facts/sites.ts';
 import { debugProbe } from '../model/source/probeSyntax.ts';
 import { aggregateModes } from '../model/vocabulary.ts';
 import { addAwaitedEvent } from './awaitedEvents.ts';
 import { planListenerProbe } from './listeners.ts';
-import { lastSegment, type NamedPart } from './names.ts';
-import { type CallNode, is, type Node } from './syntax.ts';
+import { calleeName, lastSegment, type NamedPart } from './names.ts';
+import { type CallNode, is, type Node, unwrap } from './syntax.ts';
 import { addTimerCallback } from './timerCallbacks.ts';
 import { openProbe, type Scope, type Walk } from './walk.ts';
 
@@ -25,8 +26,23 @@ export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Wal
   walk.visit(node.callee, node, scope);
   for (const argument of node.arguments) {
     if (callee === null || argument !== last || walk.isLibrary(callee.at)) walk.visit(argument, node, scope);
-    else probeArgument(argument, node, walk.edits.site('call', callee.name, callee.at, { builtin: callee.builtin }), scope, walk);
+    else
+      probeArgument(
+        argument,
+        node,
+        walk.edits.site('call', callee.name, callee.at, { builtin: callee.builtin, ...factsOfChain(node, callee, walk) }),
+        scope,
+        walk,
+      );
   }
+}
+
+/** For `load().then(…)`. A probe around `load()` would change the error that V8 throws if that returns no promise. */
+function factsOfChain({ callee }: CallNode, { name, at }: NamedPart, walk: Walk): SiteFacts {
+  const call = is(callee, 'MemberExpression') && reactions.has(lastName(name)) ? unwrap(callee.object) : null;
+  const last = is(call, 'CallExpression') ? lastSegment(call.callee) : null;
+  if (!is(call, 'CallExpression') || last === null || reactions.has(last.name)) return {};
+  return { chainedTo: calleeName(call.callee), linesAbove: walk.source.slice(last.at.start, at.start).split('\n').length - 1 };
 }
 
 /** Under a debugger `[X,k[site]][0]`, because after an assignment V8 would name the anonymous functions among the arguments. */

@@ -20,9 +20,9 @@ export function nameOfNode(node: Node & Named, parent: Node, source: string): st
 }
 
 /** `Class.method` for a method; for an anonymous callback the call that it is passed to, such as `app.get('/', async …)`. */
-export function declaredName(node: Node & Named, parent: Node, className: string, source: string): string {
+export function declaredName(node: Node & Named, parent: Node, className: string, source: string, keyword = 'async'): string {
   const name = nameOfNode(node, parent, source);
-  return (name === anonymous && passedName(node, parent, source)) || memberName(className, name);
+  return (name === anonymous && passedName(node, parent, source, keyword)) || memberName(className, name);
 }
 
 /** `Class.method`, or only `method` if the class is anonymous. */
@@ -48,12 +48,12 @@ export function factsOfCallback(node: Node & Named, parent: Node, source: string
   return { passedTo: calleeName(parent.callee), ...(is(first, 'StringLiteral') && { event: firstLine(first.value) }) };
 }
 
-function passedName(node: Node, parent: Node, source: string): string | null {
+function passedName(node: Node, parent: Node, source: string, keyword: string): string | null {
   if (!is(parent, 'CallExpression', 'OptionalCallExpression', 'NewExpression')) return null;
-  if (unwrap(parent.callee) === node) return '(async …)()';
+  if (unwrap(parent.callee) === node) return `(${keyword} …)()`;
   const first = parent.arguments[0];
   const topic = is(first, 'StringLiteral') ? `${firstLine(source.slice(first.start, first.end))}, ` : '';
-  return `${is(parent, 'NewExpression') ? 'new ' : ''}${calleeName(parent.callee)}(${topic}async …)`;
+  return `${is(parent, 'NewExpression') ? 'new ' : ''}${calleeName(parent.callee)}(${topic}${keyword} …)`;
 }
 
 /** `pool.run` for `this.pool.run`, like the names of call sites. For `each(rows)(…)` the name of `each`. */

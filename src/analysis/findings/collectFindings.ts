@@ -93,7 +93,7 @@ function foldSymptoms(trace: Trace, ranked: readonly (Finding & Pick<Found, 'exp
   const kept: Finding[] = [];
   for (const { explains = [], ...finding } of ranked) {
     const explainedBy = finding.evidence.every(causeOf) ? causeOf(finding.evidence[0]) : undefined;
-    const cause = explainedBy ?? { ...finding, related: finding.related.slice(0, maxRelated) };
+    const cause = explainedBy ?? { ...finding, related: withoutRepeats(finding.related).slice(0, maxRelated) };
     if (explainedBy === undefined) kept.push(cause);
     else addSymptom(cause, finding);
     for (const { kind, index } of explains) if (causes.get(kind, index) === undefined) causes.set(kind, index, cause);
@@ -105,4 +105,8 @@ function addSymptom(cause: Cause, { location, message }: Finding): void {
   if (location === null || cause.related.length >= maxRelated) return;
   const isNamed = [cause, ...cause.related].some((each) => each.location?.file === location.file && each.location.line === location.line);
   if (!isNamed) cause.related.push({ location, message });
+}
+
+function withoutRepeats(related: Finding['related']): Finding['related'] {
+  return [...new Map(related.map((each) => [JSON.stringify([each.location.file, each.location.line, each.message]), each])).values()];
 }

@@ -47,13 +47,18 @@ export interface Found extends Omit<Finding, 'rule' | 'suggestion'> {
   readonly explains?: readonly Evidence[];
 }
 
+/** The name of `(async () => …)()`. */
+const calledAtOnce = '(async …)()';
+
 /** The name of a function within a sentence. Top-level code has none. */
 export function functionName(name: string): TranslatableText | string {
+  if (name === calledAtOnce) return translatableText('an anonymous async function');
   return isTopLevel(name) ? translatableText('top-level code') : name;
 }
 
 /** The name of a function at the start of a sentence. */
 export function capitalizedFunctionName(name: string): TranslatableText | string {
+  if (name === calledAtOnce) return translatableText('An anonymous async function');
   return isTopLevel(name) ? translatableText('Top-level code') : name;
 }
 

@@ -1,7 +1,8 @@
 // Describes the chains of `then` that never went on.
 
 import { translatableText } from '../../model/texts/translatableText.ts';
-import { factsAt, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { SourceIndex } from '../../model/trace/indexes.ts';
+import { factsAt, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { findingId, relatedAt } from '../findings/finding.ts';
@@ -37,11 +38,12 @@ function describe(trace: Trace, { 0: { promise, sources, isFinal }, length: coun
   const event = factsAt(trace, promise.source).event ?? '';
   const missed = missedEventOf(trace, promise, event);
   const created = placeOf(trace, promise.source) === placeOf(trace, sources[0]) ? 0 : promise.source;
+  const returned = promise.source === 0 ? describeReturned(trace, sources[0]) : null;
   const awaited =
     event !== ''
       ? translatableText('the event "{0}"', event)
       : created === 0
-        ? translatableText('a promise that never settled')
+        ? (returned?.text ?? translatableText('a promise that never settled'))
         : translatableText('the promise created at {0}', placeOf(trace, created));
   const later = [...new Set(sources)].slice(1, maxRelated + 1);
   const found: Found = {
@@ -56,6 +58,7 @@ function describe(trace: Trace, { 0: { promise, sources, isFinal }, length: coun
       : translatableText('This callback was still waiting for {0} when the program was stopped.', awaited),
     ...(isFinal && { suggestion: adviceFor({ promise, event, timer: -1 }) }),
     related: relatedAt(trace, created, translatableText('The promise was created here')).concat(
+      returned?.related ?? [],
       later.flatMap((source) => relatedAt(trace, source, translatableText('This callback comes after it'))),
     ),
   };
@@ -72,5 +75,16 @@ function describe(trace: Trace, { 0: { promise, sources, isFinal }, length: coun
       describeEmission(trace, missed),
       found.related,
     ),
+  };
+}
+
+/** The call to whose result a callback was added; null if the source does not show it. */
+function describeReturned(trace: Trace, reaction: SourceIndex) {
+  const [{ chainedTo, linesAbove = 0 }, own] = [factsAt(trace, reaction), sourceLocation(trace, reaction)];
+  if (chainedTo === undefined || own === null) return null;
+  const location = { file: own.file, line: own.line - linesAbove, column: 1 };
+  return {
+    text: translatableText('the promise that {0} returned at {1}', chainedTo, shortLocation(location)),
+    related: linesAbove === 0 ? [] : [{ location, message: translatableText('The promise was created here') }],
   };
 }

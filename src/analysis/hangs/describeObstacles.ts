@@ -58,8 +58,10 @@ const traits: Readonly<Record<ObstacleKind, Traits>> = {
     rule: 'never-settled',
     severity: 'warning',
     victims: victimsOfTransform,
-    message: () => translatableText('Nothing reads the output of this transform stream, so it stopped when its buffer was full.'),
-    suggestion: translatableText('Read the stream while it is written: pipe it to a destination, or call resume().'),
+    message: () => translatableText('Nothing reads a stream that this line creates or pipes into, so it stopped when its buffer was full.'),
+    suggestion: translatableText(
+      'Read the stream while it is written: pipe it to a destination, or call resume(). After clone(), read both copies at the same time.',
+    ),
   },
   unreadStream: {
     rule: 'never-settled',

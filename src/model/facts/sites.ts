@@ -91,6 +91,9 @@ const types = {
   isOwnMethod: 'flag',
   /** At an `await` of a call: the last name of the callee. */
   awaitedName: 'text',
+  /** Of a `then` or `finally` on the result of a call: the called function, and how many lines above it is. */
+  chainedTo: 'text',
+  linesAbove: 'number',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -24,7 +24,7 @@ export function findOvertaken({ replay: { state: thread } }: ThreadPart): readon
     if (aggregate !== undefined && aggregateModes[aggregate.mode] !== 'race') continue;
     const subscription = aggregate === undefined ? subscriptionAfter(thread, promise) : promise;
     if (subscription === 0) continue;
-    const members = aggregate?.members.slice(0, maxDerivations) ?? [parent[subscription]];
+    const members = aggregate?.members.slice(0, maxDerivations) ?? membersFrom(thread, promise, subscription);
     for (const member of members.filter((each) => settleEvent[each] < 0 || settleEvent[each] > event)) {
       const work = callBehind(thread, member);
       const rows = work < 0 ? others : calls;
@@ -45,6 +45,16 @@ function subscriptionAfter({ promises, tasks }: ThreadTasks, promise: number): n
     } else if (creator[next] < creator[promise] || tasks.createdNs[creator[next]] < promises.createdNs[promise]) break;
   }
   return 0;
+}
+
+/** A race in a library subscribes to its members one after another. They are older than its promise. */
+function membersFrom({ promises: { parent, creator, length } }: ThreadTasks, promise: number, subscription: number): readonly number[] {
+  const members = [parent[subscription]];
+  for (let next = subscription + 1; next < Math.min(length, subscription + maxDerivations); next++) {
+    if (creator[next] !== creator[promise] || parent[next] === 0 || parent[next] >= promise || members.includes(parent[next])) break;
+    members.push(parent[next]);
+  }
+  return members;
 }
 
 function callBehind({ promises, tasks }: ThreadTasks, member: number): number {

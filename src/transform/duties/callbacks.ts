@@ -27,7 +27,7 @@ export function addCallbackProbes(owner: Path, node: FunctionNode, walk: Walk): 
   if (!isExecutor && !(isCompletion(calls, owner) && responseOf(node, parent, walk.source) === undefined)) return;
   const duty = findDuty(owner, uses);
   if (duty === null) return;
-  const name = isExecutor ? 'Promise' : declaredName(node, parent, '', walk.source);
+  const name = isExecutor ? 'Promise' : declaredName(node, parent, '', walk.source, node.async ? 'async' : 'function');
   const ownerSite = walk.edits.site('call', name, isExecutor ? parent : node);
   const state = `${G}k${node.start}`;
   walk.statements.addFirst(owner, { text: `var ${state}=0;`, sites: [] });

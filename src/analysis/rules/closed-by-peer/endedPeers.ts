@@ -47,8 +47,13 @@ function describeCut(trace: Trace, { source, task, stream, bytes }: Observation<
     count: 1,
     message:
       lost === ''
-        ? translatableText('{0} called process.exit during a write, so {1} bytes of {2} were never sent.', name, size, streamTexts[stream])
-        : translatableText('{0} called process.exit during a write, so {1} did not arrive in full.', name, lost),
+        ? translatableText(
+            'In "{0}", this line called process.exit during a write, so {1} bytes of {2} were never sent.',
+            name,
+            size,
+            streamTexts[stream],
+          )
+        : translatableText('In "{0}", this line called process.exit during a write, so {1} did not arrive in full.', name, lost),
     suggestion: translatableText('Exit in the callback of the write, or set process.exitCode and let the process end by itself.'),
     evidence: [{ kind: 'event', index: eventAt(trace.threads[thread], trace.threads[thread].eventCount) }],
     related: [],

@@ -15,7 +15,7 @@ export const contextLost: Rule = {
     'An `AsyncLocalStorage` follows promises and timers, but not callbacks that wait in a queue, a pool or an event emitter. These run in the context of the code that calls them, so `getStore()` returns nothing, or the store of another request. The same happens to the jobs of a batch.',
     'Wrap the callback in `AsyncResource.bind`, or read the store first and pass it on with the job.',
     'For a queue that is created with a worker function, as by `async.queue` or `fastq`, the finding is at that function, and shows where the job was queued. The queue, its worker and the call that adds the job must be in one file, and each job must be added on its own.',
-    'The rule sees callbacks that are written inside a call, and `for…of` loops over jobs, if they call `getStore()` directly or through functions of the same file. Callbacks can also call it through what they import from your other files, for the storage that was created last. It is silent if the callback gets a new store, if there was none to lose, or if it is passed to a function with a name such as `detach`.',
+    'The rule sees callbacks that are written inside a call, and `for…of` loops over jobs, if they call `getStore()` directly or through functions of the same file. A callback may also call a function that is imported from another of your files. The rule then checks only the `AsyncLocalStorage` that was created last. It is silent if the callback gets a new store, if there was none to lose, or if it is passed to a function with a name such as `detach`.',
   ].join('\n\n'),
   severity: 'warning',
   suggestion: translatableText('Wrap the callback in AsyncResource.bind, or pass the store on with the job.'),

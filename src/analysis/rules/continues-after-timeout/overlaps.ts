@@ -12,6 +12,8 @@ import { nearestUserCode, type UserCode } from '../../causes/nearestUserCode.ts'
 import type { Evidence } from '../../findings/finding.ts';
 import { observationsOf } from '../../observations.ts';
 import { type Point, pointOfEvent, pointOfTask } from '../../path/blocks.ts';
+import { commandsOf, endedAt, hasFailed } from '../../services/commandFacts.ts';
+import { callerOf as callerOfCommand, callsUpTo } from '../../services/transactions.ts';
 import { findTimeouts, isFollowedByAbort, type Timeout } from './timeouts.ts';
 
 interface Attempt {
@@ -65,10 +67,18 @@ function overlapsOfFunctions(trace: Trace, timeouts: readonly Timeout[]): readon
           searches++ < maxSearches &&
           followsFrom(trace, pointOfEvent(trace, tasks.createEvent[call]), new Map([[block, timeout]])) !== undefined,
       );
-    if (retry === undefined || isFollowedByAbort(trace, timeout, tasks.createdNs.at(retry))) return [];
+    if (retry === undefined) return [];
+    const retryNs = tasks.createdNs.at(retry);
+    if (isFollowedByAbort(trace, timeout, retryNs) && !writesAfter(trace, work, retryNs)) return [];
     const hasSucceeded = tasks.outcome[work] === outcomeCode.fulfilled;
     return [{ name: strings[tasks.name[work]], timeout, first: attemptOf(work), retry: attemptOf(retry), hasSucceeded }];
   });
+}
+
+/** Whether a service has completed a write of the call after a time. An abort has then not stopped it. */
+function writesAfter(trace: Trace, work: TaskIndex, ns: Nanoseconds): boolean {
+  const late = commandsOf(trace).filter((each) => each.role === 'write' && each.isAnswered && endedAt(trace, each) > ns);
+  return late.some((each) => !hasFailed(trace, each) && callsUpTo(trace, callerOfCommand(trace, each), work).length > 0);
 }
 
 /** Whether the timeout has cancelled the work, which then needs some more microtasks or the close of a socket. */

@@ -21,7 +21,7 @@ export const continuesAfterTimeout: Rule = {
     'A timeout such as `Promise.race([work(), timer])` ends the wait, but not the work. If the caller then tries again, both calls run at the same time, and both can take effect. The finding shows where the first call was made, where it was still waiting, the timer, and where the second call was made.',
     'Pass an `AbortSignal` to the work and abort it at the timeout, or give both calls the same idempotency key.',
     'An aborted request does not stop its handler either. If the server is traced too, the rule reports a handler of `POST` or `PATCH` that was still waiting when the retry arrived, at the line where both came to wait.',
-    'The rule sees calls of your async functions and outgoing HTTP calls, with the timeouts of any library. It warns if the first call went on to succeed, and otherwise informs. It does not know the arguments of a function, so the second call can be for another item. It is silent for a function if a signal was aborted after the timeout, and during passing tests of a successful run.',
+    'The rule sees calls of your async functions and outgoing HTTP calls. The timeout can be that of a library, if the library races the call against its own timer. It warns if the first call went on to succeed, and otherwise informs. It does not know the arguments of a function, so the second call can be for another item. It is silent during passing tests of a successful run. It is also silent for a function if a signal was aborted after the timeout, as `p-queue` does, even if the function ignores that signal. The exception is a function whose write to a [service](../services.md) succeeds after the retry has begun.',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'level full',

@@ -29,10 +29,20 @@ export function findTimeouts(trace: Trace): readonly Timeout[] {
       if (!isTimerBlock(trace, block)) continue;
       const startBlock = each.creator < 0 ? -1 : (pointOfTask(trace, each.creator, each.subscribedNs)?.block ?? -1);
       const isItsOwn = startBlock >= 0 && pointOfEvent(trace, tasks.createEvent[task])?.block === startBlock;
-      return isItsOwn ? [{ ...each, timer: task, block, startBlock }] : [];
+      return isItsOwn
+        ? [{ ...each, work: each.work < 0 ? wrappedCall(trace, task, each) : each.work, timer: task, block, startBlock }]
+        : [];
     }
     return [];
   });
+}
+
+/** The function that a library has called between the start of its timer and the race, if it has outlasted that; otherwise −1. */
+function wrappedCall({ tasks, events }: Trace, timer: TaskIndex, { subscribedNs, settleEvent }: OvertakenWork): TaskIndex {
+  const call = timer + 1;
+  const isWrapped =
+    tasks.source[timer] === 0 && tasks.kind[call] === taskCode['async function'] && tasks.parent[call] === tasks.parent[timer];
+  return isWrapped && tasks.createdNs.at(call) <= subscribedNs && !(tasks.settledNs.at(call) <= events.timeNs.at(settleEvent)) ? call : -1;
 }
 
 /** As `await sleep(ms); throw …` does. Any other function that wins a race has done work of its own. */

@@ -19,7 +19,7 @@ import type { StallFrame } from '../../stalls/stallFrames.ts';
 import { findSeries, integralOf } from '../../time/counterTimes.ts';
 import { endlessStallOf, reachesEnd } from '../../traceEnd.ts';
 import { findStalls, type StallGroup } from './findStalls.ts';
-import { withStarvation } from './starvation.ts';
+import { findStarvedStart, withStarvation } from './starvation.ts';
 
 const minDurationNs = 500e6;
 /** On a busy machine, shorter work may only seem endless. */
@@ -29,7 +29,7 @@ export const eventLoopBlocked: Rule = {
   name: 'event-loop-blocked',
   question: 'What blocked the event loop?',
   help: [
-    'Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. If an installed package ran for most of the time, the finding names it. It also shows an endless loop, if you stop the program. For a loop that only awaits settled promises, or a chain of ticks, it shows the line that repeats and the timers that could not run.',
+    'Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. If an installed package ran for most of the time, the finding names it. It also shows an endless loop, if you stop the program. If such a loop only awaits settled promises, or is a chain of ticks, it shows the line that repeats and the timers that could not run. A loop of awaits that ends by itself is a stall like any other. If it runs before the first callback of the program, it is information, and only if it lasts a second while a timer is pending.',
     'Use the asynchronous version of a `…Sync` function, move computations to a worker thread, or split them with `await setImmediate()` from `node:timers/promises`.',
     'Stalls under 50 ms and time spent waiting for a CPU do not count. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.',
   ].join('\n\n'),
@@ -37,6 +37,7 @@ export const eventLoopBlocked: Rule = {
   suggestion: translatableText('Split the work into smaller parts, or move it to a worker thread.'),
   find: (trace) =>
     findEndlessStalls(trace).concat(
+      findStarvedStart(trace),
       findStalls(trace).map((found) => ({
         ...found,
         message: messageOf(found),

@@ -1,12 +1,13 @@
 // Finds the loop that keeps a thread busy with microtasks or ticks, so that its timers and I/O never get a turn.
 
-import { outcomeCode, taskCode, timerCodes } from '../../../model/codes.ts';
+import { functionCodes, spanCode, taskCode, timerCodes } from '../../../model/codes.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
-import type { SourceIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { isUserSource } from '../../../model/userCode.ts';
+import { threadHas } from '../../coverage.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
 
@@ -21,19 +22,30 @@ interface Rounds {
 
 const minRounds = 50;
 const maxTimers = 3;
+const minStartNs = 1e9;
+/** On average. Slower rounds may have waited for something that has no callback. */
+const maxRoundNs = 5e6;
 
 /**
  * Changes the finding of a stall that lasted from `fromNs` to `toNs`, if the rounds of a loop went on until its end. The stack is of no
  * use then: it shows whatever the loop called last. O(waits + tasks).
  */
 export function withStarvation(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds, found: Found): Found {
+  return { ...found, ...describeLoop(trace, thread, fromNs, toNs) };
+}
+
+function describeLoop(
+  trace: Trace,
+  thread: ThreadIndex,
+  fromNs: Nanoseconds,
+  toNs: Nanoseconds,
+): Omit<Found, 'severity' | 'count' | 'evidence'> | null {
   const [source, rounds] = findLoop(trace, thread, fromNs, toNs) ?? [];
-  if (source === undefined || rounds === undefined) return found;
+  if (source === undefined || rounds === undefined) return null;
   const { tasks, strings } = trace;
   const [name, location] = [strings[tasks.name[rounds.task]], sourceLocation(trace, source)];
   const subject = tasks.source[rounds.task] === source ? translatableText('A chain of {0}', name) : capitalizedFunctionName(name);
   return {
-    ...found,
     id: findingId('starvation', location, name),
     name,
     location,
@@ -50,6 +62,39 @@ export function withStarvation(trace: Trace, thread: ThreadIndex, fromNs: Nanose
       relatedAt(trace, timer, translatableText('This timer could not run')),
     ),
   };
+}
+
+/**
+ * A loop that starts with its thread, and ends before the first timer or I/O callback, is in no stall. When its timers were due is not
+ * recorded, so this is information. O(slices + waits + tasks).
+ */
+export function findStarvedStart(trace: Trace): readonly Found[] {
+  const { slices, tasks, waits, spans } = trace;
+  const untilNs = new Map<ThreadIndex, Nanoseconds>();
+  const limit = (thread: ThreadIndex, ns: Nanoseconds) => untilNs.set(thread, Math.min(ns, untilNs.get(thread) ?? ns));
+  for (let slice = 0; slice < slices.count; slice++) {
+    const task = slices.task[slice];
+    if (slices.depth[slice] === 0 && !isJob(trace, task) && !functionCodes.has(tasks.kind[task]) && tasks.parent[task] >= 0)
+      limit(tasks.thread[task], slices.startNs.at(slice));
+  }
+  for (let span = 0; span < spans.count; span++) if (spans.kind[span] === spanCode.stall) limit(spans.thread[span], spans.startNs.at(span));
+  // Only the first thread: workers are meant to compute.
+  const [thread, rounds] = [0, [] as WaitIndex[]];
+  if (trace.threads[thread]?.exitCode == null || !threadHas(trace, thread, 'all records')) return [];
+  for (let wait = 0; wait < waits.count; wait++)
+    if (tasks.thread[waits.task[wait]] === thread && waits.endNs.at(wait) <= (untilNs.get(thread) ?? Infinity)) rounds.push(wait);
+  if (rounds.length < minRounds) return [];
+  const [fromNs, toNs] = [waits.startNs.at(rounds[0]), waits.endNs.at(rounds.at(-1)!)];
+  const hasTimer = (): boolean => {
+    for (let task = 0; task < tasks.count; task++)
+      if (timerCodes.has(tasks.kind[task]) && tasks.thread[task] === thread && isPendingDuring(trace, task, fromNs, toNs)) return true;
+    return false;
+  };
+  if (toNs - fromNs < minStartNs || (toNs - fromNs) / rounds.length > maxRoundNs || !hasTimer()) return [];
+  const evidence = [{ kind: 'wait', index: rounds.at(-1)! }] as const;
+  const base = { severity: 'information', count: 1, evidence } as const;
+  const loop = describeLoop(trace, thread, fromNs, toNs);
+  return loop === null ? [] : [{ ...base, ...loop }];
 }
 
 /** The `await` that one call repeats, the outermost call first. Otherwise the one of a recursion, or the most frequent callback. */
@@ -76,10 +121,16 @@ function isJob({ tasks: { kind } }: Trace, task: TaskIndex): boolean {
   return kind[task] === taskCode.promise || kind[task] === taskCode.tick || kind[task] === taskCode.microtask;
 }
 
-function starvedTimers({ tasks }: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): readonly SourceIndex[] {
+/** From before the middle of the time until near its end. */
+function isPendingDuring({ tasks }: Trace, task: TaskIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
+  return tasks.createdNs.at(task) < (fromNs + toNs) / 2 && !(tasks.settledNs.at(task) < toNs - (toNs - fromNs) / 10);
+}
+
+function starvedTimers(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): readonly SourceIndex[] {
+  const { tasks } = trace;
   const sources = new Set<SourceIndex>();
   for (let task = 0; task < tasks.count && sources.size < maxTimers; task++) {
-    const isPending = tasks.outcome[task] === outcomeCode.pending && tasks.createdNs.at(task) < (fromNs + toNs) / 2;
+    const isPending = isPendingDuring(trace, task, fromNs, toNs);
     if (timerCodes.has(tasks.kind[task]) && tasks.thread[task] === thread && isPending && tasks.source[task] !== 0)
       sources.add(tasks.source[task]);
   }

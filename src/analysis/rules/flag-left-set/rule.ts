@@ -21,9 +21,9 @@ export const flagLeftSet: Rule = {
   name: 'flag-left-set',
   question: 'Which flag was never reset?',
   help: [
-    'A function sets a flag such as `busy`, does its work, and resets the flag. One call left in between, by an error or an early `return`. Later calls found the flag set, and nothing changed it until the end of the run. The finding is at the line that set it, and shows where the call left, where the error was created, and which test turned the others away.',
+    'A function sets a flag such as `busy`, does its work, and resets the flag. One call left in between, by an error or an early `return`. Later calls found the flag set, and nothing changed it until the end of the run. The finding is at the line that set it, and shows where the call left, where the error was created, and which check turned the others away.',
     'Reset the flag in a `finally` block, or in the `finally` callback of the promise.',
-    'A flag is a variable or field that a function tests, assigns and later resets, also in a callback. It may be a counter, a pending promise, or a key in a `Set`, `Map` or object. Its name does not matter. The rule does not see an error that passes a `then` without a handler written in the same chain, and it does not work under a debugger. The locks of libraries are reported by [resource-exhausted](resource-exhausted.md).',
+    'A flag is a variable or field that a function checks, assigns and later resets, also in a callback. It may be a counter, a pending promise, or a key in a `Set`, `Map` or object. Its name does not matter. If the flag is reset in a `then` callback, the rule sees an error only if the same chain also has an error handler. It does not work under a debugger. The locks of libraries are reported by [resource-exhausted](resource-exhausted.md).',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'no gaps',
@@ -79,7 +79,7 @@ function describe(trace: Trace, history: readonly Row[]): readonly Found[] {
         last.count === 1
           ? translatableText('{0} was set here and never reset, because of {1}. A later test found it still set.', flag, cause)
           : translatableText(
-              '{0} was set here and never reset, because of {1}. At least {2} later tests found it still set.',
+              '{0} was set here and never reset, because of {1}. At least {2} later checks found it still set.',
               flag,
               cause,
               { count: last.count },

@@ -1,9 +1,9 @@
 // The rule `late-listener`: a loop or a listener that began after its events had been emitted.
 
-import { reasonCode } from '../../../model/codes.ts';
+import { functionCodes, reasonCode } from '../../../model/codes.ts';
 import { unsettledExitCode } from '../../../model/contract/launch.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
-import type { WaitIndex } from '../../../model/trace/indexes.ts';
+import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -24,12 +24,13 @@ const signal = /^(?:drain|readable|pause|resume|prefinish|pipe|unpipe|timeout|er
 const content = /^(?:line|data|message)$/;
 /** Between the creation of an emitter by a library and the call of the handler that gets it. */
 const maxHandOverNs = 20e6;
+const maxCallbacks = 20;
 
 export const lateListener: Rule = {
   name: 'late-listener',
   question: 'Which events came before their listener?',
   help: [
-    'An event emitter does not keep its events. If a function creates or receives one, awaits something else, and only then adds a listener or starts a `for await` loop, the events in between are lost. The finding is at that `await`, and says how many they were. If the source has closed meanwhile, the loop never ends. The rule also reports a listener of an event that comes only once, such as `exit` or `end`, if that had passed.',
+    'An event emitter does not keep its events. If a function creates or receives one, awaits something else, and only then adds a listener or starts a `for await` loop, the events in between are lost. The finding is at that `await`, and says how many they were. If a callback adds the listener of `line`, `data` or `message`, the finding is at its timer or `then`, or else at the listener. If the source has closed meanwhile, the loop never ends. The rule also reports a listener of an event that comes only once, such as `exit` or `end`, if that had passed.',
     'Add the listener or start the loop right after the emitter is created, or create the emitter after the `await`.',
     'The rule sees every `EventEmitter`, but no `EventTarget`. It counts only listeners that your code adds itself, and it needs level `full` and no debugger. Of each class, the first 200 emitters are watched, and then 20 per second. Lost events other than `line`, `data` and `message` may be unwanted, and are information. An `await` that hangs because of a missed event is reported by [never-settled](never-settled.md).',
   ].join('\n\n'),
@@ -60,8 +61,10 @@ function describe(trace: Trace, group: readonly LateListener[]): readonly Found[
   const next: WaitIndex = waitsOf(trace, task).find((wait) => waits.startNs.at(wait) >= timeNs || !(waits.endNs.at(wait) <= timeNs)) ?? -1;
   const isHere = next >= 0 && placeOf(trace, waits.source[next]) === placeOf(trace, source);
   const isLoop = isHere && waits.reason[next] === reasonCode['for await'];
-  const during = waitDuring(trace, listener);
-  const isOwn = during >= 0 && createdNs >= tasks.createdNs.at(task) - maxHandOverNs;
+  const waited = waitDuring(trace, listener);
+  const during = functionCodes.has(tasks.kind[task]) ? waited : -1;
+  const callback = during < 0 && (waited >= 0 || content.test(event)) ? callbackDuring(trace, listener) : -1;
+  const isOwn = callback >= 0 || (during >= 0 && createdNs >= tasks.createdNs.at(task) - maxHandOverNs);
   // Code that awaits the next event does not want the earlier ones.
   const wantsNext = next >= 0 && !isLoop && (isHere || factsAt(trace, waits.source[next]).event === event);
   const hangs =
@@ -72,7 +75,7 @@ function describe(trace: Trace, group: readonly LateListener[]): readonly Found[
   const isLost = lost.length > 0 && (isFinal || (isOwn && !wantsNext) || (isLoop && content.test(event)));
   if (!isLost && !hangs) return [];
   const isHarmful = hangs || isFinal || content.test(event);
-  const location = sourceLocation(trace, waits.source[during] ?? source);
+  const location = sourceLocation(trace, waits.source[during] ?? (tasks.source[callback] || source));
   const name = nameOfTask(trace, task);
   const what = isLoop
     ? translatableText('the loop at {0}', placeOf(trace, source))
@@ -91,9 +94,23 @@ function describe(trace: Trace, group: readonly LateListener[]): readonly Found[
         during < 0
           ? lateListenerAdvice
           : translatableText('Start to listen before this await, or create the source of the events after it.'),
-      related: relatedAt(trace, during < 0 ? 0 : source, translatableText('The listener was added here')),
+      related: relatedAt(
+        trace,
+        during < 0 && location?.line === trace.sources.line[source] ? 0 : source,
+        translatableText('The listener was added here'),
+      ),
     },
   ];
+}
+
+/** The callback that leads to the listener, if it was scheduled when the emitter was new, and before the first event; otherwise −1. */
+function callbackDuring({ tasks }: Trace, { task, createdNs, firstNs }: LateListener): TaskIndex {
+  let at = task;
+  for (let step = 0; step < maxCallbacks && at >= 0 && !functionCodes.has(tasks.kind[at]); step++, at = tasks.parent[at]) {
+    const scheduledNs = tasks.createdNs.at(at);
+    if (scheduledNs <= firstNs) return Math.abs(scheduledNs - createdNs) <= maxHandOverNs ? at : -1;
+  }
+  return -1;
 }
 
 function messageOf({ missed, event }: LateListener, what: TranslatableText, isDuringAwait: boolean, hangs: boolean): TranslatableText {

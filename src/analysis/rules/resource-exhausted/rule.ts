@@ -24,6 +24,7 @@ import { waitGraphOf } from '../../hangs/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../../hangs/waitNode.ts';
 import { seenUntil } from '../../traceEnd.ts';
 import { findHeldConnections } from './heldConnections.ts';
+import { findSkippedReleases } from './skippedReleases.ts';
 
 /** A request that fails sooner did not wait for a timeout. */
 const minTimeoutNs = 5e7;
@@ -34,7 +35,7 @@ export const resourceExhausted: Rule = {
   help: [
     'Calls could not get a lock, a permit or a connection: they are still waiting, or gave up. The finding shows the line that acquired what they needed. Usually a function has returned early or thrown an error without releasing it. If the holders were only slow, the finding is information. The rule also reports unread HTTP responses that hold the connections of an `http.Agent` or of undici, and a child process whose output nothing reads.',
     "Release in a `finally` block, and don't hold a connection while waiting for something else.",
-    'The rule sees an awaited call whose release is in the same function, such as `await pool.connect()` and `client.release()`, with any library. If a mutex or pool is acquired with `then`, a callback or `using`, or is released elsewhere, the rule shows where it is acquired, but not which call still holds it. It is silent about a leak as long as no call has to wait. The methods of a lock of your own need names such as `acquire`, `lock` and `release`, unless they are in the same file and keep a list of waiters. A request without a release is ignored if a name such as `semaphore` or `items` suggests that it counts something.',
+    'The rule sees an awaited call whose release is in the same function, such as `await pool.connect()` and `client.release()`, with any library. If a mutex or pool is acquired with `then`, a callback or `using`, or is released elsewhere, the rule shows where it is acquired, but not which call still holds it, and only if calls still wait at the end. The exception is a callback that gets a function such as `done` as its last parameter: if a later request at the same line times out, the rule shows the path that did not call it. It is silent about a leak as long as no call has to wait. The methods of a lock of your own need names such as `acquire`, `lock` and `release`, unless they are in the same file and keep a list of waiters. A request without a release is ignored if a name such as `semaphore` or `items` suggests that it counts something.',
     'With [Postgres and MySQL](../services.md#findings), it also names the transactions that hold the connections, whichever library has begun them. That is a warning if a call has given up.',
   ].join('\n\n'),
   severity: 'error',
@@ -49,7 +50,13 @@ export const resourceExhausted: Rule = {
     return mergeAlike(
       [...graph.holds.keys()]
         .flatMap((node) => describeBlocking(graph, node, listed))
-        .concat(failed, stalled, describeObstacles(trace, 'resource-exhausted'), findHeldConnections(trace)),
+        .concat(
+          failed,
+          stalled,
+          describeObstacles(trace, 'resource-exhausted'),
+          findHeldConnections(trace),
+          findSkippedReleases(trace, minTimeoutNs),
+        ),
     );
   },
 };

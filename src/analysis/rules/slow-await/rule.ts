@@ -127,8 +127,10 @@ function findingOf(trace: Trace, { chain, cause, ns }: SlowLine, subject: Transl
   const related: Found['related'][number][] = [];
   for (let inner = chain; inner.outer !== null && related.length < maxChain; inner = inner.outer) {
     const [waiter, awaited] = [waiterOf(trace, inner.outer.wait), waiterOf(trace, inner.wait)];
+    const isReaction = taskKinds[trace.tasks.kind[waits.task[inner.outer.wait]]] === 'promise';
+    const who = isReaction ? translatableText('The callback of {0}', waiter) : capitalizedFunctionName(waiter);
     related.push({
-      message: translatableText('{0} waited for {1}.', capitalizedFunctionName(waiter), functionName(awaited)),
+      message: translatableText('{0} waited for {1}.', who, functionName(awaited)),
       location: sourceLocation(trace, waits.source[inner.outer.wait])!,
     });
   }

@@ -8,5 +8,5 @@ const copy = new Transform({
     done(null, row);
   },
 });
-Readable.from(Array(99).keys()).pipe(copy); // finds: exited-early: Nothing reads the output of this transform stream, …
+Readable.from(Array(99).keys()).pipe(copy); // finds: exited-early: Nothing reads a stream that this line creates or pipes into, …
 await once(copy, 'finish');

@@ -10,7 +10,7 @@ async function upload(round: number): Promise<void> {
 
 async function tick(round: number): Promise<void> {
   if (busy) return;
-  busy = true; // finds: flag-left-set: busy was set here and never reset, because of an error at example.ts:14. At least 3 later tests found it still set.
+  busy = true; // finds: flag-left-set: busy was set here and never reset, because of an error at example.ts:14. At least 3 later checks found it still set.
   await upload(round);
   busy = false;
 }

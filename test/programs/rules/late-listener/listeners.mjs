@@ -34,6 +34,16 @@ async function readAll() {
   await finished(stream);
 }
 
+function greetLater(socket) {
+  setTimeout(() => socket.on('message', () => {}), 20); // finds: late-listener: Nothing listened before the listener at …, so it missed 2 "message" events.
+}
+
+function listenInTime(socket) {
+  process.nextTick(() => socket.on('message', () => {}));
+}
+
+greetLater(connect());
+listenInTime(connect());
 await Promise.all([greet(connect()), follow(), takeNext(), readAll()]);
 const child = spawn(process.execPath, ['--version'], { stdio: 'ignore' });
 child.on('close', () => {

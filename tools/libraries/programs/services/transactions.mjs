@@ -49,6 +49,10 @@ function convertAtOnce(db) {
   });
 }
 
+async function charge(pool, seconds) {
+  await pool.query(`update ${accounts} set cents = 1 from pg_sleep(${seconds}) where id = ${seconds > 0 ? 1 : 2}`);
+}
+
 async function deposit(client, id) {
   await client.query('begin'); // sharedClient: shared-transaction
   await client.query(`update ${accounts} set cents = cents + 1 where id = $1`, [id]);
@@ -80,6 +84,16 @@ async function open(pool) {
   return client;
 }
 
+/** Like a queue of a package: it starts its timer, wraps the job, and aborts a signal that the job ignores. */
+const withDeadline = new Function(
+  'job',
+  'value',
+  `const controller = new AbortController();
+  const timer = setTimeout(() => controller.abort(), 300);
+  const aborted = new Promise((_, reject) => controller.signal.addEventListener('abort', reject));
+  return Promise.race([aborted, (async () => job(value))()]).finally(() => clearTimeout(timer));`,
+);
+
 await runCases({
   async nestedKnex() {
     const db = await knexPool(2, { acquireConnectionTimeout: 1000 });
@@ -99,6 +113,11 @@ await runCases({
   async fixedKnexThen() {
     const db = await knexPool(2);
     Promise.all([1, 2, 3].map(() => convertLater(db, true))).then(() => db.destroy());
+  },
+  async abortedInVain() {
+    const pool = await withTable(await pgPool());
+    for (const seconds of [1, 0]) await withDeadline((own) => charge(pool, own), seconds).catch(() => {}); // abortedInVain: continues-after-timeout
+    await pool.end();
   },
   async nestedPg() {
     const pool = await pgPool({ max: 2 });
