@@ -22,8 +22,9 @@ interface Calls {
 
 /** Of commands and waits that are compared by their times. */
 const maxComparisons = 2e6;
-/** At level `watch`: between an answer and the function that it resumes. */
+/** At level `watch`: between an answer and the function that it resumes. After a long command, up to half its duration is no chance either. */
 const maxResumeNs = 5e6;
+const maxLateResumeNs = 100e6;
 
 /** O(commands × hops of a wait + waits). */
 export const callsOf: (trace: Trace) => Calls = oncePerTrace((trace) => {
@@ -88,7 +89,7 @@ function addByTime(trace: Trace, commands: readonly Command[], calls: Calls, add
       endOfWait(trace, wait) > sentNs &&
       (wait === command.writer?.wait || waits.startNs.at(wait) <= sentNs + (command.writer === null ? maxResumeNs : 0));
     let wait: WaitIndex | undefined;
-    if (command.isAnswered && detailOf(trace, thread, endNs) !== 'full') wait = firstResumed(trace, byEnd, endNs, isCandidate);
+    if (command.isAnswered && detailOf(trace, thread, endNs) !== 'full') wait = firstResumed(trace, byEnd, sentNs, endNs, isCandidate);
     else if (!command.isAnswered && comparisons < maxComparisons) {
       comparisons += long.length;
       wait = chooseWait(trace, command, long.filter(isCandidate), namesAt);
@@ -99,10 +100,17 @@ function addByTime(trace: Trace, commands: readonly Command[], calls: Calls, add
   }
 }
 
-function firstResumed(trace: Trace, byEnd: readonly WaitIndex[], answeredNs: number, isCandidate: (wait: WaitIndex) => boolean) {
+function firstResumed(
+  trace: Trace,
+  byEnd: readonly WaitIndex[],
+  sentNs: number,
+  answeredNs: number,
+  isCandidate: (wait: WaitIndex) => boolean,
+): WaitIndex | undefined {
+  const untilNs = answeredNs + Math.max(maxResumeNs, Math.min(maxLateResumeNs, (answeredNs - sentNs) / 2));
   const { endNs } = trace.waits;
   for (let at = countBefore(byEnd.length, (each) => endNs.at(byEnd[each]) < answeredNs); at < byEnd.length; at++) {
-    if (endNs.at(byEnd[at]) > answeredNs + maxResumeNs) break;
+    if (endNs.at(byEnd[at]) > untilNs) break;
     if (isCandidate(byEnd[at])) return byEnd[at];
   }
   return undefined;

@@ -42,6 +42,7 @@ const runtime = {
   C: same,
   p: (_site: number, _mode: number, members: unknown): unknown => members,
   a: (promise: unknown): unknown => promise,
+  l: second,
 };
 Object.defineProperty(globalThis, runtimeGlobal, { value: runtime });
 
