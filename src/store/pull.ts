@@ -12,7 +12,7 @@ import type { ObjectStore } from './objectStore.ts';
 import { openStore } from './openStore.ts';
 
 /** Errors are results, because classes are not shared between bundles. `problem`: one line. */
-export type Pulled = { readonly runs: readonly RecordedRun[] } | { readonly problem: string };
+type Pulled = { readonly runs: readonly RecordedRun[] } | { readonly problem: string };
 
 /** No runs if nothing matches. Never rejects. */
 export async function pull(location: string, query: PullQuery, listener: PullListener): Promise<Pulled> {

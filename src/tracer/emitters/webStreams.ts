@@ -1,4 +1,4 @@
-// Watches web streams. Their classes are patched when the program first gets one, because loading them takes 3 ms.
+// Watches web streams. Their classes are patched when a file of the program mentions them, because loading them takes 3 ms.
 
 import type { Loading } from '../loading/installLoading.ts';
 import { dataProperty } from '../messages/transferList.ts';
@@ -7,17 +7,10 @@ import { getSymbolProperty, getterOf, guarded, withPropertiesOf } from '../patch
 import { type GrowingBuffers, minExcess } from './growingBuffers.ts';
 import type { EmitterTools } from './tools.ts';
 
-const globals = [
-  'ReadableStream',
-  'TransformStream',
-  'WritableStream',
-  'CompressionStream',
-  'DecompressionStream',
-  'TextDecoderStream',
-  'TextEncoderStream',
-];
+/** Reading the global classes, or only their descriptors, would load them. */
+const words = ['ReadableStream', 'WritableStream', 'TransformStream', 'ompressionStream', 'coderStream', 'pipeThrough', 'pipeTo', 'toWeb'];
 // Captured at startup, because the program may replace them.
-const { apply, defineProperty, getOwnPropertyDescriptor } = Reflect;
+const { apply, defineProperty } = Reflect;
 const { get, set } = WeakMap.prototype;
 
 export function watchWebStreams(tools: EmitterTools, buffers: GrowingBuffers, { triggers, registerPatch }: Loading): void {
@@ -25,14 +18,16 @@ export function watchWebStreams(tools: EmitterTools, buffers: GrowingBuffers, { 
   const install = (): void => {
     if (isPatched) return;
     isPatched = true;
-    guarded(() => tools.recorder.withoutRecording(() => patchClasses(tools, buffers, registerPatch)));
+    const { recorder } = tools;
+    const wasSuppressed = recorder.isSuppressed;
+    // These modules create a promise that the streams of the program wait for, so it needs a record.
+    recorder.isSuppressed = false;
+    guarded(() => process.getBuiltinModule('node:stream/web'));
+    recorder.isSuppressed = wasSuppressed;
+    guarded(() => recorder.withoutRecording(() => patchClasses(tools, buffers, registerPatch)));
   };
   triggers.add(/^node:stream\/web$/, install);
-  for (const name of globals) {
-    const property = getOwnPropertyDescriptor(globalThis, name);
-    if (property?.get !== undefined) replaceGetter(globalThis, name, registerPatch, install);
-    else if (property !== undefined) install();
-  }
+  triggers.addForWords(words, install);
 }
 
 function replaceGetter(

@@ -4,11 +4,24 @@ import { guarded } from '../patching/patchMethod.ts';
 
 export class LoadTriggers {
   readonly #pending: { readonly pattern: RegExp; readonly install: (url: string) => void }[] = [];
+  readonly #pendingWords: { readonly words: readonly string[]; readonly install: () => void }[] = [];
   readonly #userCodeListeners: ((globals: object) => void)[] = [];
 
   /** Calls `install` once, before the first module whose URL matches `pattern` is loaded. */
   add(pattern: RegExp, install: (url: string) => void): void {
     this.#pending.push({ pattern, install });
+  }
+
+  /** Calls `install` once, before the first user file that contains one of the words runs. */
+  addForWords(words: readonly string[], install: () => void): void {
+    this.#pendingWords.push({ words, install });
+  }
+
+  beforeSource(source: string): void {
+    for (let index = this.#pendingWords.length - 1; index >= 0; index--)
+      guarded(() => {
+        if (this.#pendingWords[index]!.words.some((word) => source.includes(word))) this.#pendingWords.splice(index, 1)[0]!.install();
+      });
   }
 
   /** Calls `listener` before each user file runs, with the global object of its context. */

@@ -89,6 +89,7 @@ export class SourcePipeline implements PrepareDependencies {
     if (isInPackage(path) && path === process.argv[1]) this.noteUninstrumented(path, 'it is in node_modules');
     if (isInPackage(path) || this.#isScheduler(path)) return undefined;
     this.#triggers.beforeUserCode(globalThis);
+    this.#triggers.beforeSource(source);
     const code = this.#attempt(path, () => instrument(request, this.#instrumenting), source);
     if (code === undefined) this.#instrumenting.files.addUnedited(path, url, source);
     return code;

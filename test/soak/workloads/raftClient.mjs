@@ -1,4 +1,5 @@
-// Writes to each server on a connection that stays open, and to the last one also on new connections. Arguments: SECONDS SERVER…
+// Writes to each server on a connection that stays open, and to the last one also on new connections.
+// Arguments: the number of seconds, and the servers.
 
 import { Agent, request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
