@@ -106,6 +106,7 @@ Flight recorder
                  Peers with the same store upload the same seconds. Changes the
                  default of --save-on to exit,error
   --store-all    Upload all records, and not only those around events
+  --otlp URL     Send each trace that is written to this receiver of OTLP/HTTP
 
 Dropped records are counted, and the timeline shows each gap.
 If child processes outlive the program, "run" waits up to half a second for

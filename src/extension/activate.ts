@@ -21,6 +21,7 @@ import { pathOf } from './pathOf.ts';
 import { sampleFolder } from './programs/sample.ts';
 import { ActiveRuns } from './runs/activeRuns.ts';
 import { AutoRuns } from './runs/autoRuns.ts';
+import { registerImportEditor } from './runs/importTrace.ts';
 import { RunFindings } from './runs/runFindings.ts';
 import { RunsView } from './runs/runsView.ts';
 import { registerStatusItem } from './runs/statusItem.ts';
@@ -61,6 +62,7 @@ export function activate(context: vscode.ExtensionContext): void {
     registerDebugging(debugRuns, autoRuns, context.extensionPath),
     registerQuickFixes(problems, context.extensionUri),
     registerRunLenses(),
+    registerImportEditor(context),
     registerAgentTools(context),
     registerTimingLenses(new LastTimings(activeRuns, traces, (error) => log().warn(`Could not read the timings: ${error}`)), timelines),
     registerStatusItem(activeRuns),

@@ -16,6 +16,7 @@ import { pickProcess } from './programs/pickProcess.ts';
 import { currentFile, type Program, programOfFile } from './programs/program.ts';
 import { openSample } from './programs/sample.ts';
 import { exportTrace, openInBrowser } from './runs/exportTrace.ts';
+import { importedExtensions, openAnyTrace } from './runs/importTrace.ts';
 import { mergeTraces } from './runs/mergeTraces.ts';
 import { columnBesideEditor, openWideTimeline } from './runs/openRunTimeline.ts';
 import { pullFromStore } from './runs/pullFromStore.ts';
@@ -47,7 +48,7 @@ export function commandHandlers(
     attachToProcess: async () => startChosen(await pickProcess()),
     runTestAtCursor: async () => startChosen(await testAtCursor(dist)),
     newFromTemplate: async (id) => startChosen(await newFromTemplate(dist, id)),
-    openTrace,
+    openTrace: () => openTrace(context),
     exportTrace: forTrace((trace) => exportTrace(trace, dist)),
     openInBrowser: forTrace((trace) => openInBrowser(trace, dist, pathOf(context.globalStorageUri))),
     async showTimeline() {
@@ -77,13 +78,13 @@ async function runCurrentFile(dependencies: RunDependencies, uri?: vscode.Uri): 
   if (file !== null) await startRun(programOfFile(file), dependencies);
 }
 
-async function openTrace(): Promise<void> {
+async function openTrace(context: vscode.ExtensionContext): Promise<void> {
   const picked = await vscode.window.showOpenDialog({
     canSelectMany: true,
     title: vscode.l10n.t('Open Trace'),
-    filters: { [vscode.l10n.t('Concurrency traces')]: ['ctrace'] },
+    filters: { [vscode.l10n.t('Concurrency traces')]: ['ctrace', ...importedExtensions] },
   });
-  for (const uri of picked ?? []) await openTimeline(uri);
+  for (const uri of picked ?? []) await (uri.path.endsWith('.ctrace') ? openTimeline(uri) : openAnyTrace(uri, context));
 }
 
 async function showNoRuns(dependencies: RunDependencies): Promise<void> {
@@ -93,5 +94,5 @@ async function showNoRuns(dependencies: RunDependencies): Promise<void> {
   const answer = await vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'), run, sample, open);
   if (answer === run) await runCurrentFile(dependencies);
   else if (answer === sample) await startRun(await openSample(dependencies.context, false), dependencies);
-  else if (answer === open) await openTrace();
+  else if (answer === open) await openTrace(dependencies.context);
 }

@@ -179,6 +179,8 @@ export interface Overview {
   };
   /** Set if a new view opens with the Messages view. */
   readonly isAboutMessages?: true;
+  /** Set if the trace is from another tool. It has no `ended`. */
+  readonly isImported?: true;
   /** The event that saved the trace; null if there is none. */
   readonly trigger: Trigger | null;
   /** True while only the first part of the trace has been loaded. */

@@ -41,7 +41,6 @@ export function describeExit(ended: TraceHeader['ended']): string {
 /** `exit code 1: TypeError: …` */
 export function describeEnd(trace: Trace): string {
   const { ended } = trace.header;
-  if (trace.header.imported !== undefined) return t('imported');
   if (ended === null) return t('end not recorded');
   if (endingOf(ended) === 'succeeded') return t('ended normally');
   const error = ended.code === null ? null : uncaughtError(trace);

@@ -41,6 +41,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     isPartial,
     numbering,
     ended: header.ended === null ? null : describeEnd(trace),
+    ...(header.imported && { isImported: true }),
     failed: ending === 'failed',
     stopped: ending === 'stopped' || ending === 'detached',
     gaps: damage === null ? header.gaps : [t('The file is damaged: {0}.', damage), ...header.gaps],

@@ -1,8 +1,12 @@
 // The command line exports a real run for other tools, and imports it again.
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { createWriteStream, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { arrowsOf, imported } from '../unit/interchange/otherTools.ts';
 import { commandLine, exportLinesOf, makeFolder, run } from './support/runs.ts';
 
 const cwd = makeFolder();
@@ -11,9 +15,15 @@ const program = `import { isMainThread, parentPort, Worker } from 'node:worker_t
 if (isMainThread) new Worker(import.meta.filename).on('message', () => {}).postMessage({ type: 'ping' });
 else parentPort.once('message', () => parentPort.postMessage({ type: 'pong' }));`;
 
-it('keeps the messages of a run through Chrome JSON, and does not call the result free of problems', async () => {
+it('keeps the messages of a run through OTLP and Chrome JSON, and does not call the result free of problems', async () => {
   writeFileSync(join(cwd, 'app.mjs'), program);
-  await cli('run', '--quiet', '--out', 'run.ctrace', 'app.mjs');
+  const receiver = createServer((request, response) =>
+    request.pipe(createWriteStream(join(cwd, 'sent.gz'))).on('close', () => response.end()),
+  );
+  await once(receiver.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}`;
+  await cli('run', '--quiet', '--otlp', url, '--out', 'run.ctrace', 'app.mjs').finally(() => receiver.close());
+  expect(arrowsOf(imported(readFileSync(join(cwd, 'sent.gz')))).join()).toMatch(/: ping.*: pong|: pong.*: ping/);
   await cli('export', 'run.ctrace', '--format', 'chrome', '-o', 'run.json');
   expect((await cli('import', 'run.json', '-o', 'again.ctrace')).stderr).toMatch(/^Imported .* and 2 messages of 2 nodes \(Chrome JSON\)/);
   expect(exportLinesOf(join(cwd, 'again.ctrace'), 'message')).toMatchObject([{ name: 'ping', basis: 'imported' }, { name: 'pong' }]);

@@ -1,6 +1,7 @@
 // Compares two runs of a program. See docs/decisions/0031-comparing-runs.md.
 
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { hasImported } from '../../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { runHas } from '../coverage.ts';
 import { collectFindings, compareRank } from '../findings/collectFindings.ts';
@@ -23,6 +24,16 @@ const minLeading = 3;
 
 /** O(size of the traces × its logarithm). */
 export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignoredRules: readonly string[] = []): Comparison {
+  if (hasImported(first.trace) || hasImported(second.trace)) {
+    const headline = translatableText('Nothing was compared, because a trace is imported.');
+    return {
+      headline,
+      hasDiverged: false,
+      differences: [],
+      omitted: 0,
+      missing: [translatableText('An imported trace has no tasks to match.')],
+    };
+  }
   const identities = new Identities(first.trace, second.trace);
   const [a, b] = alignRuns(first, second, identities);
   const missing = describeMissing(a, b);

@@ -2,6 +2,7 @@
 
 import { isStop } from '../../model/contract/launch.ts';
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
+import { hasImported } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, spanKinds, transports } from '../../model/vocabulary.ts';
 import { wasAnyThreadThrottled } from '../coverage.ts';
@@ -15,7 +16,7 @@ import { testsOf } from '../tests.ts';
 export function endsArbitrarily(trace: Trace): boolean {
   const { header, spans, messages } = trace;
   const { trigger, ended, excerpt } = header;
-  if ((trigger !== undefined && ended === null) || header.imported !== undefined) return true;
+  if ((trigger !== undefined && ended === null) || hasImported(trace)) return true;
   const hasRequests = (): boolean => [...spans.kind].includes(codeOf(spanKinds, 'request'));
   if (trigger !== undefined || excerpt !== null) return hasRequests();
   if (wasAnyThreadThrottled(trace) && hasRequests()) return true;

@@ -72,5 +72,5 @@ function decode(bytes: Buffer): string | Uint8Array {
   if (encoding === 'utf-8' && bytes[0]! <= 0x0a && bytes.subarray(0, 1 << 16).includes(0x12)) return bytes;
   const text = new TextDecoder(encoding).decode(bytes);
   // Joined files have several byte order marks.
-  return /[\r\ufeff]/.test(text) ? text.replaceAll(/\r+\n?/g, '\n').replaceAll('\ufeff', '') : text;
+  return text.includes('\r') || text.includes('\ufeff') ? text.replaceAll(/\r+\n?/g, '\n').replaceAll('\ufeff', '') : text;
 }

@@ -13,6 +13,7 @@ import type { LaunchContract } from '../../model/contract/launch.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { recorderSignal } from '../../model/contract/triggers.ts';
 import { parseOptions } from '../arguments/options.ts';
+import { readOtlpUrl } from '../arguments/otlpReceiver.ts';
 import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
 import { readStoreOptions, storeOptions } from '../arguments/storeOptions.ts';
 import { UsageError } from '../arguments/usageError.ts';
@@ -32,16 +33,16 @@ function startRun(dist: string, options: RegisterOptions): LaunchContract {
     // Other users may enter it, but not list it: root may change to one of them, who must reach the folder of the run.
     if (process.geteuid?.() === 0) makeTracesFolder(options.traces, 0o711);
     // The helper completes the description of the machine.
-    return createOwnRun({ ...options, dist, machine: describeHardware() }, (contract) => handOver(dist, contract, options.store));
+    return createOwnRun({ ...options, dist, machine: describeHardware() }, (contract) => handOver(dist, contract, options));
   } catch (error) {
     const why = error instanceof HostError ? 'other users can write to it' : describeSystemError(error);
     throw new UsageError(`cannot record into ${options.traces}: ${why}; choose another folder with --traces`);
   }
 }
 
-function handOver(dist: string, contract: LaunchContract, store: StoreOptions | undefined): void {
+function handOver(dist: string, contract: LaunchContract, { store, otlp }: RegisterOptions): void {
   const { folder, limits } = contract;
-  startHelper(dist, { folder, limits, store }, (why) => warn(`its helper process has ended (${why}). No more traces are saved.`));
+  startHelper(dist, { folder, limits, store, otlp }, (why) => warn(`its helper process has ended (${why}). No more traces are saved.`));
   // Only on request, because the program could count the listener.
   if (limits.saveOn?.signal !== undefined) process.on(recorderSignal, () => handleRecorderSignal(folder, limits, runTimeNs(contract)));
 }
@@ -52,16 +53,21 @@ const optionsVariable = 'TRACE_CONCURRENCY_OPTIONS';
 /** The program runs unattended, so its recording is small, and is only kept if something has gone wrong. */
 const defaults = { limit: '100MB', 'save-on': 'exit,error' };
 
-type RegisterOptions = ReturnType<typeof readRecordingOptions> & { readonly traces: string; readonly store: StoreOptions | undefined };
+type RegisterOptions = ReturnType<typeof readRecordingOptions> & {
+  readonly traces: string;
+  readonly store: StoreOptions | undefined;
+  readonly otlp: string | undefined;
+};
 
 /** @throws UsageError */
 function readRegisterOptions(text: string): RegisterOptions {
-  const parsed = parseOptions(splitWords(text), { ...recordingOptions, ...storeOptions, traces: 'value' }, false);
+  const parsed = parseOptions(splitWords(text), { ...recordingOptions, ...storeOptions, otlp: 'value', traces: 'value' }, false);
   if (parsed.positionals.length > 0) throw new UsageError(`expected only options, found ${JSON.stringify(parsed.positionals[0])}`);
   const values = new Map([...Object.entries(defaults), ...parsed.values]);
   return {
     ...readRecordingOptions({ ...parsed, values }),
     store: readStoreOptions(parsed),
+    otlp: readOtlpUrl(parsed),
     traces: resolve(values.get('traces') ?? tracesFolderName),
   };
 }

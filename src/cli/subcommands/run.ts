@@ -5,6 +5,7 @@ import { dirname, resolve } from 'node:path';
 import { describeSystemError, reportAsUnwritable } from '../../host/errors.ts';
 import { checkReplaceable } from '../../host/files/atomicFile.ts';
 import { createFolders } from '../../host/files/createFolders.ts';
+import { withOtlp } from '../../host/flight/otlpUploads.ts';
 import { uploadsTo } from '../../host/flight/uploads.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
@@ -14,6 +15,7 @@ import { exitLike } from '../../host/system/endings.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
+import { readOtlpUrl } from '../arguments/otlpReceiver.ts';
 import { readProgram } from '../arguments/readProgram.ts';
 import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
 import { readStoreOptions, storeOptions, withStoreDefaults } from '../arguments/storeOptions.ts';
@@ -39,6 +41,7 @@ export const runSubcommand: Subcommand = {
     node: 'value',
     ...recordingOptions,
     ...storeOptions,
+    otlp: 'value',
   },
   stopsAtPositional: true,
   run,
@@ -62,6 +65,7 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
 }
 
 function createRequest(parsed: ParsedOptions, installation: Installation): RunRequest {
+  const dist = dirname(installation.commandLine);
   return {
     ...readProgram(parsed),
     out: parsed.values.get('out'),
@@ -69,7 +73,7 @@ function createRequest(parsed: ParsedOptions, installation: Installation): RunRe
     replacesOldNode: parsed.flags.has(switchedFlag),
     saving: {
       ...printSaves(parsed.flags.has('quiet')),
-      startUploads: uploadsTo(readStoreOptions(parsed), dirname(installation.commandLine)),
+      startUploads: withOtlp(readOtlpUrl(parsed), dist, uploadsTo(readStoreOptions(parsed), dist)),
     },
     preload: installation.preload,
   };

@@ -13,6 +13,7 @@ import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { pathOf } from '../pathOf.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
 import type { ActiveRuns } from './activeRuns.ts';
+import { importOnDrop } from './importTrace.ts';
 import { type ListedRun, listRuns, newestFirst } from './readRun.ts';
 import type { FindingKind, RunFindings } from './runFindings.ts';
 
@@ -46,10 +47,15 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
   readonly #state: vscode.Memento;
   readonly #changed = new vscode.EventEmitter<undefined>();
   readonly onDidChangeTreeData: vscode.Event<undefined> = this.#changed.event;
-  readonly #tree = vscode.window.createTreeView(runsViewId, { treeDataProvider: this, canSelectMany: true });
+  readonly #tree: vscode.TreeView<RunNode>;
   #watching: vscode.Disposable[] = [];
 
   constructor(activeRuns: ActiveRuns, findings: RunFindings, context: vscode.ExtensionContext) {
+    this.#tree = vscode.window.createTreeView(runsViewId, {
+      treeDataProvider: this,
+      canSelectMany: true,
+      dragAndDropController: importOnDrop(context),
+    });
     this.#activeRuns = activeRuns;
     this.#findings = findings;
     this.#storage = pathOf(context.storageUri ?? context.globalStorageUri);

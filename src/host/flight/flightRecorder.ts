@@ -39,7 +39,7 @@ export class FlightRecorder {
   readonly #steps = new Map<TriggerKind, { readonly action: 'save' | 'clear'; readonly atMs: number }>();
   readonly #pace: Pace;
   #cancel: (() => void) | undefined;
-  /** Set with `--store`. */
+  /** Set with `--store` or `--otlp`. */
   readonly uploads: Uploads | undefined;
 
   constructor(folder: string, limits: RecordingLimits, listener: SaveListener, pace: Pace) {
@@ -128,7 +128,7 @@ export class FlightRecorder {
       const trace = saveSnapshot(this.#folder, snapshot, file, { onProgress: this.#listener.onProgress });
       markAsSaved(this.#folder, trigger.kind);
       this.#listener.onSaved?.(trace, trigger);
-      this.uploads?.addSaved(readRecordedRun(trace));
+      this.uploads?.addSaved(readRecordedRun(trace), trace);
       valueOrNull(() => limitSavedTraces(trace, this.#limits));
     } catch (error) {
       this.#listener.onFailure?.(`${file}: cannot be written: ${describeSystemError(error)}`);

@@ -11,10 +11,11 @@ import { describeMachine } from '../system/machine.ts';
 import { readManifest } from '../traces/readRecordedRun.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { Heartbeats, heartbeatMs, listAbandoned } from './heartbeat.ts';
+import { withOtlp } from './otlpUploads.ts';
 import type { HelperRequest } from './startHelper.ts';
 import { uploadsTo } from './uploads.ts';
 
-const { folder, limits, store } = JSON.parse(process.argv[2]!) as HelperRequest;
+const { folder, limits, store, otlp } = JSON.parse(process.argv[2]!) as HelperRequest;
 const traces = dirname(folder);
 
 /** This process has no output: a reader of the program's output would otherwise wait for it. */
@@ -28,7 +29,12 @@ async function adopt(run: string, program: ProcessIdentity): Promise<void> {
   // Keeps other helpers away.
   heartbeats.start(run);
   try {
-    const options = { needsTrigger: true, onFailure, onProgress: () => heartbeats.beatIfDue(), startUploads: uploadsTo(store, __dirname) };
+    const options = {
+      needsTrigger: true,
+      onFailure,
+      onProgress: () => heartbeats.beatIfDue(),
+      startUploads: withOtlp(otlp, __dirname, uploadsTo(store, __dirname)),
+    };
     const { failure } = await adoptRun({ folder: run, file: `${run}.ctrace` }, program, limits, options);
     if (failure !== null) onFailure(failure);
   } catch (error) {

@@ -15,6 +15,8 @@ export interface HelperRequest {
   readonly folder: string;
   readonly limits: RecordingLimits;
   readonly store?: StoreOptions | undefined;
+  /** The URL of a receiver. */
+  readonly otlp?: string | undefined;
 }
 
 /** The helper allocates little, and its memory counts towards the limit of the program's container. */

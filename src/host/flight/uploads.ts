@@ -26,9 +26,9 @@ export interface UploadSource {
 /** No method throws, and none waits for the store except {@link finish}. */
 export interface Uploads {
   /** Uploads a trace that a trigger has saved, and asks the peers for the same seconds. */
-  addSaved(run: RecordedRun): void;
-  /** To be called when the program has ended. Waits some seconds at most. `readLast`: the last trace of the run, which may have a trigger. */
-  finish(readLast: ReadRing): Promise<void>;
+  addSaved(run: RecordedRun, path: string): void;
+  /** To be called when the program has ended. Waits for a limited time. `readLast`: the last trace of the run, which may have a trigger. `path`: its file, if it is kept. */
+  finish(readLast: ReadRing, path?: string): Promise<void>;
 }
 
 export type StartUploads = (source: UploadSource) => Uploads;

@@ -84,7 +84,7 @@ export function superviseRun(
     if (manifest.machine.unsampled !== undefined && seenNs > 0)
       valueOrNull(() => writeLifetimes(paths.folder, manifest.runId, monitor.seenNs));
     const upload = async (packed: PackedRun): Promise<PackedRun> => {
-      if (packed.trace !== null) await recorder.uploads?.finish((use) => use(readRecordedRun(packed.trace!)));
+      if (packed.trace !== null) await recorder.uploads?.finish((use) => use(readRecordedRun(packed.trace!)), packed.trace);
       return packed;
     };
     if (saving.needsTrigger !== true) return upload(pack(paths, previousTrace, last, monitor, stillRunning, saving));

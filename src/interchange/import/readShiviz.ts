@@ -33,7 +33,7 @@ export function readShiviz(text: string, runId: string, options: ShivizOptions):
     const { events: own, order } = execution;
     const endNs = startNs + (order.depth.reduce((most, depth) => Math.max(most, depth), 0) + 1) * stepNs;
     for (const [host, hostName] of own.hostNames.entries()) {
-      const name = executions.length > 1 ? `${execution.label}: ${hostName}` : hostName;
+      const name = executions.length > 1 ? `${hostName} (${execution.label})` : hostName;
       checkCount(threads.length + 1, importLimits.threads, 'hosts');
       const writer = new ThreadWriter({ runId, pid: threads.length + 1, threadId: 0, name, startNs }, name);
       writeHost(writer, execution, host, startNs, events);

@@ -25,7 +25,8 @@ export function orderEvents(events: ShivizEvents): ShivizOrder {
   const [clock, known] = [new Int32Array(hostNames.length), new Int32Array(hostNames.length)];
   const follow = (event: number, cause: number): void => {
     for (let at = firstEntry[cause]; at < firstEntry[cause + 1]; at += 2) {
-      const [other, value] = [entries[at], entries[at + 1]];
+      const other = entries[at];
+      const value = entries[at + 1];
       const isOwn = other === host[event];
       if (value > clock[other] || (isOwn && value === own[event])) {
         const expected = `${isOwn ? 'more than' : 'at least'} ${value} for ${quote(hostNames[other])}, because the event follows that in ${events.placeOf(cause)}`;

@@ -22,7 +22,7 @@ const variable = (pattern: string): string => String.raw`(?=(?:\n(?!State \d).+)
 const guesses = {
   clockFirst: String.raw`${clockLine}\n?(?<event>.*)`,
   textFirst: String.raw`^(?<event>.*)\n${clockLine}`,
-  oneLine: String.raw`^(?<prefix>.*?)(?<![\w.-])(?<host>[\w.-]+)[\]:]? (?<clock>\{ ?\\?"[^{}\n]*\})(?<event>.*)`,
+  oneLine: String.raw`^.*?(?<![\w.-])(?<host>[\w.-]+)[\]:]? (?<clock>\{ ?\\?"[^{}\n]*\})(?<event>.*)`,
   tlc:
     String.raw`^(?:State )?\d+: <(?<event>\w+).*` +
     variable('[Hh]ost = "?(?<host>[^"\\n]*?)"?') +

@@ -16,6 +16,11 @@ export function runsOf({ header }: Headed): readonly Run[] {
   return header.merged?.runs ?? [{ machine: 0, firstThread: 0, header }];
 }
 
+/** Whether the trace, or a run that it joins, is from another tool. */
+export function hasImported(trace: Headed): boolean {
+  return runsOf(trace).some(({ header }) => header.imported !== undefined);
+}
+
 function findRun({ runs }: MergedHeader, thread: ThreadIndex): Run {
   return runs[Math.max(0, countBefore(runs.length, (at) => runs[at]!.firstThread <= thread) - 1)]!;
 }

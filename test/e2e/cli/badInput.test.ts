@@ -182,7 +182,10 @@ describe('the command line', () => {
     [['run', '--level', 'all', 'a.ts'], 'run: unknown level "all", expected one of auto, full, watch (see "trace-concurrency run --help")'],
     [['info'], 'info: expected a .ctrace file or the folder of a run (see "trace-concurrency info --help")'],
     [['info', 'a', 'b'], 'info: expected one trace, found 2: a b (see "trace-concurrency info --help")'],
-    [['export', 'a'], 'export: expected a format: --format html|ndjson|svg|mermaid (see "trace-concurrency export --help")'],
+    [
+      ['export', 'a'],
+      'export: expected a format: --format html|ndjson|svg|mermaid|otlp|chrome|shiviz (see "trace-concurrency export --help")',
+    ],
     [['export', 'a', '--format', 'htm'], 'export: unknown format "htm"; did you mean html? (see "trace-concurrency export --help")'],
     [
       ['export', 'a', '--format', 'html', '-o', 'b', '--from', '2m', '--to', '90s'],

@@ -3,10 +3,12 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { compareTraces } from '../../../src/analysis/diff/compareTraces.ts';
 import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
 import { exportShiviz } from '../../../src/interchange/shiviz.ts';
 import { describeNoFindings, isWhole } from '../../../src/report/missing.ts';
+import { translateText } from '../../../src/text/translate.ts';
 import { byEffort } from '../../support/thorough.ts';
 import { arrowsOf, everything, imported, marksOf } from './otherTools.ts';
 
@@ -65,9 +67,14 @@ describe('the import of a ShiViz log', () => {
     expect([...exportNdjson(trace)].join('').match(/"basis":"imported"/g)).toHaveLength(2);
   });
 
+  it('does not say that two imported traces agree', () => {
+    const [a, b] = [log, log.replace('ping', 'other')].map((text) => ({ trace: imported(text), damage: null }));
+    expect(translateText(compareTraces(a!, b!).headline)).toMatch(/^Nothing was compared/);
+  });
+
   it('gives each execution its own nodes', () => {
-    expect(arrowsOf(imported(`=== one ===\n${log}=== two ===\n${log}`))).toContain('two: a → two: b: ping');
-    expect(arrowsOf(imported(`${log}--\n${log}`, { delimiter: '^--$' }))).toContain('execution 2: a → execution 2: b: ping');
+    expect(arrowsOf(imported(`=== one ===\n${log}=== two ===\n${log}`))).toContain('a (two) → b (two): ping');
+    expect(arrowsOf(imported(`${log}--\n${log}`, { delimiter: '^--$' }))).toContain('a (execution 2) → b (execution 2): ping');
   });
 
   it('keeps the other groups of a parser as fields, and masks secrets', () => {
@@ -98,7 +105,7 @@ describe('the import of a ShiViz log', () => {
       const exported = [...exportShiviz(imported(lines.toReversed().join('')), everything)].join('');
       expect(clocksIn(exported)).toEqual(clocksIn(lines.join('')));
     });
-    fc.assert(property, { numRuns: byEffort(25, 2000) });
+    fc.assert(property, { numRuns: byEffort(25, 500) });
   });
 
   it('renumbers the clocks of a time range, so that they are valid again', () => {

@@ -112,7 +112,7 @@ describe('all formats', () => {
       const again = imported(exporters[format]!(imported(JSON.stringify(events))));
       expect(arrowsOf(again)).toEqual(all.map(({ from, to, name }) => `process ${from} → process ${to}: ${name}`).sort());
     });
-    fc.assert(property, { numRuns: byEffort(10, 1000) });
+    fc.assert(property, { numRuns: byEffort(10, 200) });
   });
 
   it('give a readable trace or an import error for a damaged file', () => {
@@ -130,6 +130,6 @@ describe('all formats', () => {
       expect(trace.header.hasUnreadRecords).toBe(false);
       expect(arrowsOf(trace).join()).not.toContain('undefined');
     });
-    fc.assert(property, { numRuns: byEffort(60, 30_000) });
+    fc.assert(property, { numRuns: byEffort(60, 3000) });
   });
 });

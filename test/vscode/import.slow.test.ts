@@ -1,0 +1,41 @@
+// Imports in the editor: by Open With, and by dropping a file on the Runs view.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, vi } from 'vitest';
+import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { timeoutMs } from '../support/vscode/waitFor.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+
+vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
+
+let workbench: Workbench;
+useSharedWorkbench((shared) => {
+  workbench = shared;
+  const log = 'client {"client":1}\nping\nserver {"client":1, "server":1}\npong\nclient {"client":2, "server":1}\ndone\n';
+  for (const name of ['hosts.log', 'dropped.log']) writeFileSync(join(workspace, name), log);
+});
+
+it('opens a log as text, and imports it by Open With', async () => {
+  const { page } = workbench;
+  await workbench.open('hosts.log');
+  expect(await page.locator('.editor-instance .view-lines').innerText()).toContain('pong');
+  await workbench.command('View: Reopen Editor With...');
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Import as Concurrency Trace' }).click();
+  await page.locator('.tab.active[data-resource-name="hosts.log.ctrace"]').waitFor();
+  await workbench.waitForNotification('was guessed');
+  await workbench.clearNotifications();
+  await closeEditors(workbench);
+});
+
+it('imports a file that is dropped on the Runs view', async () => {
+  const { page } = workbench;
+  await workbench.open('two words.ts');
+  await workbench.command('Trace Concurrency: Run Current File');
+  await workbench.open('dropped.log');
+  await workbench.command('Focus on Runs View');
+  const run = page.locator('.pane-body .customview-tree .monaco-list-row', { hasText: 'two words.ts' }).first();
+  await page.locator('.tab[data-resource-name="dropped.log"]').dragTo(run);
+  await page.locator('.tab[data-resource-name="dropped.log.ctrace"]').waitFor();
+  await workbench.clearNotifications();
+});
