@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { translateText } from '../../src/text/translate.ts';
 import { nodes } from '../support/nodes.ts';
-import { checkProgram, corpus } from '../support/ruleCorpus.ts';
+import { checkProgram, corpus, findingsOf } from '../support/ruleCorpus.ts';
 import { isCausedBySlowMachine } from '../support/slowMachine.ts';
 import { byEffort, onlyThorough } from '../support/thorough.ts';
 import { record } from './support/record.ts';
@@ -137,4 +138,9 @@ describe.each(nodes)('findings under Node $version', ({ path }) => {
       expect([code, collectFindings(loadTrace(trace).trace).map(({ id }) => id)]).toEqual([0, []]);
     },
   );
+});
+
+it('does not say that a promise was created at the call that returned it', async () => {
+  const [{ related }] = await findingsOf('never-settled/libraryChain.cjs', process.execPath);
+  expect(related.map(({ location, message }) => [location.line, translateText(message)])).toEqual([[7, 'The promise was returned here']]);
 });

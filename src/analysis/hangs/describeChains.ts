@@ -85,6 +85,6 @@ function describeReturned(trace: Trace, reaction: SourceIndex) {
   const location = { file: own.file, line: own.line - linesAbove, column: 1 };
   return {
     text: translatableText('the promise that {0} returned at {1}', chainedTo, shortLocation(location)),
-    related: linesAbove === 0 ? [] : [{ location, message: translatableText('The promise was created here') }],
+    related: linesAbove === 0 ? [] : [{ location, message: translatableText('The promise was returned here') }],
   };
 }

@@ -19,17 +19,17 @@ import type { WaitNode } from './waitNode.ts';
 export function describeUnsettled(trace: Trace, unsettled: Unsettled): Omit<Found, 'message' | 'severity'> {
   const { ending, waiting, behind } = unsettled;
   const graph = waitGraphOf(trace);
-  const created = relatedAt(
-    trace,
-    creationElsewhere(trace, unsettled) || returningCall(trace, unsettled),
-    translatableText('The promise was created here'),
-  );
+  const creation = creationElsewhere(trace, unsettled);
+  const origin =
+    creation === 0
+      ? relatedAt(trace, returningCall(trace, unsettled), translatableText('The promise was returned here'))
+      : relatedAt(trace, creation, translatableText('The promise was created here'));
   return {
     ...foundAt(trace, ending, graph.taskOf(waiting[0]), sourceOfWait(graph, waiting[0])),
     count: waiting.length,
     evidence: evidenceOf(graph, waiting),
     explains: tasksAmong(graph, waiting.concat(behind)),
-    related: created.concat(describeWaiters(graph, behind)),
+    related: origin.concat(describeWaiters(graph, behind)),
   };
 }
 

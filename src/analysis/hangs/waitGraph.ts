@@ -3,6 +3,7 @@
 import { functionCodes, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { reachesEnd } from '../traceEnd.ts';
 import { addLocks } from './addLocks.ts';
@@ -13,8 +14,10 @@ import { WaitGraph, type WaitNode } from './waitNode.ts';
 /** Empty for an earlier part of a run. O(tasks + pending promises + uses of locks). */
 export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => {
   const graph = new WaitGraph(trace);
-  if (reachesEnd(trace.header)) addTasks(trace, graph);
-  if (graph.size === 0) return graph;
+  if (!reachesEnd(trace.header)) return graph;
+  addTasks(trace, graph);
+  // Jobs that use only `then` can wait for each other without a pending task.
+  if (graph.size === 0 && (trace.pendingPromises.count === 0 || observationsOf(trace, 'jobReturned').length === 0)) return graph;
   addPromises(trace, graph);
   addLocks(trace, graph);
   addThreads(trace, graph);

@@ -60,7 +60,8 @@ export function lastPointOfRun(trace: Trace): Point | null {
 function boundsOf(trace: Trace, end: PathEnd): Bounds {
   switch (end.kind) {
     case 'run':
-      return boundsOfRun(trace);
+      // Before an excerpt, a lack of records does not mean that the code waited.
+      return { ...boundsOfRun(trace), fromNs: trace.header.excerpt?.fromNs ?? 0 };
     case 'task':
       return boundsOfTask(trace, end.index);
     case 'span':

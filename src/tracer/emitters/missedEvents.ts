@@ -6,6 +6,7 @@ import { streamState } from '../obstacles/obstacleStates.ts';
 import type { Obstacles } from '../obstacles/obstacles.ts';
 import { lowerLimit, raiseLimit } from '../patching/stackTraceLimit.ts';
 import type { CaptureStack } from '../stacks/userStacks.ts';
+import { onlyForwards } from './forwarders.ts';
 import { stateOfAwaitedEnd } from './streamStates.ts';
 import { createBudget, type EmitterTools } from './tools.ts';
 
@@ -119,8 +120,8 @@ export class MissedEvents {
     let isDirect = true;
     let isFinished = false;
     for (let at = 0; at < through.length; at++) {
-      isDirect &&= apply(exec, passesListener, [through[at]]) !== null;
-      isFinished ||= through[at] === 'node:internal/streams/end-of-stream';
+      isDirect &&= apply(exec, passesListener, [through[at]!.script]) !== null || onlyForwards(emitter, through[at]!.name);
+      isFinished ||= through[at]!.script === 'node:internal/streams/end-of-stream';
     }
     if (isUnread && isDirect) this.#ends.watch(emitter, stacks.siteOf(frame), stateOfAwaitedEnd);
     if (!unheard && !isFinal) return;

@@ -68,16 +68,16 @@ export class ErrorPlaces {
     return frames;
   }
 
-  /** The topmost frame in user code, and the scripts of the frames above it, without those of the tracer. */
-  callerAndCallees(): { readonly frame: Frame | undefined; readonly through: readonly string[] } {
+  /** The topmost frame in user code, and the frames above it, without those of the tracer. */
+  callerAndCallees(): { readonly frame: Frame | undefined; readonly through: readonly Frame[] } {
     const { corrector } = this.#callSites;
     const sites = this.#callSites.current();
-    const through: string[] = [];
+    const through: Frame[] = [];
     for (let index = 0; index < sites.length; index++) {
       const frame = corrector.locateInUserCode(sites[index]!);
       if (frame !== undefined) return { frame, through };
-      const script = corrector.locate(sites[index]!)?.script;
-      if (script !== undefined) through[through.length] = script;
+      const callee = corrector.locate(sites[index]!);
+      if (callee !== undefined) through[through.length] = callee;
     }
     return { frame: undefined, through };
   }

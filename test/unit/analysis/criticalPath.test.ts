@@ -12,7 +12,7 @@ import { denseKinds } from '../../support/dense/denseKinds.ts';
 import { denseTrace } from '../../support/dense/denseTrace.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
-import { traceFromText } from '../../support/traceFromText.ts';
+import { segmentsFromText, traceFromText } from '../../support/traceFromText.ts';
 
 const normalExit = { atNs: 1e5, code: 0, signal: null };
 const stepToText = ({ what, name, location, ns }: PathPart): string =>
@@ -40,6 +40,14 @@ describe('criticalPath', () => {
         "12 ran f:1",
       ]
     `);
+  });
+
+  it('does not call the time before an excerpt a wait', () => {
+    const segments = segmentsFromText(`A: enter(f) await(f)${idle(1)}resume(f) a1 exit(f) exit`);
+    const excerpt = { fromNs: 1_020_000, toNs: 2e6, runNs: 2e6 };
+    const trace = replay({ ...testManifest, ended: { ...normalExit, atNs: 2e6 }, excerpt }, segments);
+    const [{ what, name, startNs }] = criticalPath(trace);
+    expect([what, name, startNs]).toEqual(['ran', 'f', excerpt.fromNs]);
   });
 
   it('leads through messages to the thread that sent them', () => {

@@ -41,7 +41,7 @@ export const deadlock: Rule = {
   help: [
     'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, `Atomics.wait` and messages. The related locations list it in order.',
     "Acquire locks in the same order everywhere. Don't request a lock or a slot while holding one of the same kind: pass on what you hold, or release it first.",
-    'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or a job that is passed to a lock, queue or limiter. The job is an arrow function, or an async function of the same file. A limiter is recognized by its name, or by the call in the same file that creates it, such as `pLimit(2)` or `new PQueue()`. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
+    'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or a job that is passed to a lock, queue or limiter. The job is an arrow function, which may return a chain of `then`, or an async function of the same file. A cycle of `then` without an async function or a limiter is not reported. A limiter is recognized by its name, or by the call in the same file that creates it, such as `pLimit(2)` or `new PQueue()`. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
     'With [Postgres and MySQL](../services.md#findings), the rule also reports transactions that wait for a second connection while they hold all of the pool, even if a timeout has ended that. The same goes for a transaction that waits for a command on a second connection, to a table that it has written to. This works with any client, if an async function awaits the inner query. The transaction must be begun by an `await`, or run an async callback, as in `db.transaction(async (trx) => …)`. Transactions that use only `then` or plain callbacks are not followed.',
   ].join('\n\n'),
   severity: 'error',
@@ -50,7 +50,7 @@ export const deadlock: Rule = {
   suggestion: translatableText('Break the cycle: one side must finish or answer without waiting for the other.'),
   find(trace) {
     const graph = waitGraphOf(trace);
-    const cycles = findCycles(graph).filter((cycle) => cycle.some((node) => graph.isTask(node)));
+    const cycles = findCycles(graph).filter((cycle) => cycle.some((node) => graph.isTask(node) || graph.requests.has(node)));
     const listed = new NodeSet(graph, cycles.flat());
     return mergeAlike(cycles.map((cycle) => describeCycle(graph, cycle, listed)).concat(findNestedAcquisitions(trace)));
   },
@@ -67,7 +67,13 @@ function describeCycle(graph: WaitGraph, cycle: readonly WaitNode[], listed: Nod
     relatedAt(
       trace,
       source,
-      translatableText('{0} holds what it got from {1}', capitalizedFunctionName(nameOfTask(trace, holder)), nameOfSource(trace, source)),
+      holder < 0
+        ? translatableText('A job that was queued here holds a slot')
+        : translatableText(
+            '{0} holds what it got from {1}',
+            capitalizedFunctionName(nameOfTask(trace, holder)),
+            nameOfSource(trace, source),
+          ),
     ),
   );
   return {
@@ -75,7 +81,7 @@ function describeCycle(graph: WaitGraph, cycle: readonly WaitNode[], listed: Nod
     ...(describeSleepers(graph, cycle.concat(behind)) ?? explain(trace, steps, locks)),
     severity: 'error',
     count: 1,
-    evidence: evidenceOf(graph, tasks),
+    evidence: tasks.length > 0 ? evidenceOf(graph, tasks) : steps.map(({ task }) => ({ kind: 'task', index: task })),
     explains: tasksAmong(graph, cycle.concat(behind)),
     related: describeWaiters(graph, others).concat(acquired, describeWaiters(graph, behind)),
   };
@@ -141,7 +147,7 @@ function stepsOf(graph: WaitGraph, cycle: readonly WaitNode[]): readonly CycleSt
     const request = graph.requests.get(node);
     const task = request?.requester ?? graph.taskOf(node);
     const source = request?.source ?? sourceOfWait(graph, node);
-    const who = crossesThreads ? threadName(trace, graph.threadOf(node)) : functionName(nameOfCall(trace, task, jobs.get(task) ?? task));
+    const who = crossesThreads ? threadName(trace, graph.threadOf(node)) : nameOfCall(trace, task, jobs.get(task) ?? task);
     const isCall = request !== undefined || (isAsleep(graph, node) && source > 0);
     return { task, source, who, where: isCall ? nameOfSource(trace, source) : placeOf(trace, source) };
   });
@@ -153,7 +159,8 @@ function stepsOf(graph: WaitGraph, cycle: readonly WaitNode[]): readonly CycleSt
 }
 
 /** An anonymous job is named after the function that queued it. */
-function nameOfCall(trace: Trace, task: TaskIndex, requester: TaskIndex): string {
+function nameOfCall(trace: Trace, task: TaskIndex, requester: TaskIndex): TextValue {
+  if (taskKinds[trace.tasks.kind[task]] === 'promise') return translatableText('a callback');
   const isAnonymous = factsAt(trace, trace.tasks.source[task]).passedTo !== undefined;
-  return nameOfTask(trace, isAnonymous && taskKinds[trace.tasks.kind[requester]] === 'async function' ? requester : task);
+  return functionName(nameOfTask(trace, isAnonymous && taskKinds[trace.tasks.kind[requester]] === 'async function' ? requester : task));
 }
