@@ -6,7 +6,7 @@ import { commandsOf, hasFailed, nameOf } from '../../src/analysis/services/comma
 import { describeServiceWait, serviceWaitOf } from '../../src/analysis/services/serviceWaits.ts';
 import { createCheckReport } from '../../src/cli/check/checkReport.ts';
 import { translateText } from '../../src/text/translate.ts';
-import { type CaseOptions, checkBroker, checkClients, checkFindings, recordCases } from '../support/serviceCases.ts';
+import { type CaseOptions, checkBroker, checkClients, checkExplanation, checkFindings, recordCases } from '../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../support/serviceServers.ts';
 import { makeFolder } from './support/runs.ts';
 
@@ -24,6 +24,8 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
 
   it('finds a nested acquisition, and nothing in its corrected twin', () =>
     checkFindings('transactions', ['fixedKnex', 'nestedKnex', 'nestedKnexThen'], options));
+
+  it('names the connection that a closing pool waits for', () => checkExplanation('endedClient', options));
 
   it('finds a query for each row, and a queue in a pool', () => checkFindings('loads', ['queryPerRow', 'queuedInPool'], options));
 

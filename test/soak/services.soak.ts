@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkBroker, checkClients, checkFindings, serviceFolder } from '../support/serviceCases.ts';
+import { checkBroker, checkClients, checkExplanation, checkFindings, explanations, serviceFolder } from '../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startMariaDb, startMongoDb, startPostgres, startRedis } from '../support/serviceServers.ts';
 import { attempt, type SoakResult } from './soak.ts';
 
@@ -61,6 +61,8 @@ async function* checkAll(
     for (const client of clients)
       yield await attempt(`${name} ${JSON.stringify(client)}`, () => checkClients([name], { services, folder, client }));
   yield await attempt('broker', () => checkBroker({ services, folder }));
+  for (const name of Object.keys(explanations))
+    yield await attempt(`explanation of ${name}`, () => checkExplanation(name, { services, folder }));
   for (const program of ['transactions', 'loads'])
     for (const [, name] of readFileSync(join(serviceFolder, `${program}.mjs`), 'utf8').matchAll(/^ {2}async (\w+)\(\) \{$/gm))
       yield await attempt(name!, () => checkFindings(program, [name!], { services, folder }));

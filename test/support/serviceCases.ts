@@ -5,12 +5,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { happensBefore, indexClocks } from '../../src/analysis/clocks/clocks.ts';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
-import { callsOf } from '../../src/analysis/services/commandCalls.ts';
+import { callsOf, sourceOfCommand } from '../../src/analysis/services/commandCalls.ts';
 import { commandsOf, nameOf } from '../../src/analysis/services/commandFacts.ts';
 import { runTraced } from '../../src/host/launch/runTraced.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { LevelOption } from '../../src/model/contract/levels.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
+import { translateText } from '../../src/text/translate.ts';
 
 const root = join(import.meta.dirname, '../..');
 export const serviceFolder: string = join(root, 'tools/libraries/programs/services');
@@ -64,6 +65,27 @@ export async function checkFindings(program: string, names: readonly string[], o
     .filter(({ rule, severity }) => rule !== 'event-loop-blocked' && !(general.has(rule) && severity === 'information'))
     .map(({ location, rule }) => `${location?.line}: ${rule}`);
   assert.deepEqual(found.sort(), announced.sort());
+}
+
+/** By case of transactions.mjs: the code at the first related location of its first finding, and the advice of that. */
+export const explanations: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
+  nestedReturned: [/db\.transaction\(/, /inner query/],
+  endedClient: [/pool\.connect\(/, /released/],
+  keptClient: [/pool\.connect\(/, /released/],
+};
+
+/** The finding must name the line that took the connection, and no other finding may be called its consequence. */
+export async function checkExplanation(name: string, options: CaseOptions): Promise<void> {
+  const { trace } = await recordCases('transactions', [name], options);
+  const findings = collectFindings(trace);
+  const { related, suggestion } = findings.find(({ rule }) => rule === 'deadlock' || rule === 'never-settled')!;
+  const lines = readFileSync(join(serviceFolder, 'transactions.mjs'), 'utf8').split('\n');
+  const [code, advice] = explanations[name]!;
+  assert.doesNotMatch(findings.map((each) => each.suggestion && translateText(each.suggestion)).join(), /may follow/);
+  assert.match(lines[(related[0]?.location.line ?? 0) - 1] ?? '', code);
+  assert.match(translateText(suggestion!), advice);
+  for (const begin of commandsOf(trace).filter(({ role }) => role === 'begin'))
+    assert.doesNotMatch(lines[trace.sources.line[sourceOfCommand(trace, begin)]! - 1]!, /allSettled/, 'the line of a caller');
 }
 
 const sql = ['Postgres SELECT pg_class', 'Postgres SELECT pg_am', 'Postgres DELETE missing'];

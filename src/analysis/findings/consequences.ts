@@ -3,6 +3,7 @@
 import { translatableText } from '../../model/texts/translatableText.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { isClosingWait } from '../hangs/closingWaits.ts';
 import { timeOfEvidence } from './evidenceTime.ts';
 import type { Finding } from './finding.ts';
 
@@ -11,10 +12,14 @@ const failures = /^(?:unhandled-rejection|uncaught-exception)$/;
 
 /** `findings`: the most important first. */
 export function withAdviceOfCause(trace: Trace, findings: readonly Finding[]): readonly Finding[] {
-  const cause = findings.find(({ rule, location }) => hangs.test(rule) && location !== null);
+  const first = findings.find(({ rule, location }) => hangs.test(rule) && location !== null);
+  const isClosing =
+    first?.rule === 'never-settled' && first.evidence.some(({ kind, index }) => kind === 'wait' && isClosingWait(trace, index));
   return findings.map((finding) => {
     const isTimeout = failures.test(finding.rule) && /time(?:d | ?)out/i.test(JSON.stringify(finding.message.values));
     if (!isTimeout && !(finding.rule === 'keeps-process-open' && finding.evidence[0].kind === 'event')) return finding;
+    // A wait for something to close can be the effect of an open handle.
+    const cause = isClosing && !isTimeout ? undefined : first;
     const isLater = cause !== undefined && timeOfEvidence(trace, cause.evidence[0])[0] <= timeOfEvidence(trace, finding.evidence[0])[0];
     if (cause !== undefined && (isLater || !isTimeout))
       return {

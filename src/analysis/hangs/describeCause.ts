@@ -6,6 +6,7 @@ import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
+import { describeClosingPool } from './closingWaits.ts';
 import { isLooping, placeOf } from './describeWaits.ts';
 import { describeEndedChild } from './endedChildren.ts';
 import type { Unsettled } from './findUnsettled.ts';
@@ -19,7 +20,10 @@ export const lateListenerAdvice: TranslatableText = translatableText(
 
 /** Adds the cause if it is known, and advice that fits what the call waits for. */
 export function withCause(trace: Trace, unsettled: Unsettled, found: Found): Found {
-  const cause = causeOf(trace, unsettled, found) ?? describeSkipBehind(trace, unsettled.promise, found);
+  const cause =
+    causeOf(trace, unsettled, found) ??
+    describeSkipBehind(trace, unsettled.promise, found) ??
+    describeClosingPool(trace, waitGraphOf(trace).waitOf(unsettled.waiting[0]), found);
   if (cause !== null) return { ...found, ...cause };
   return found.severity === 'information' && unsettled.event !== 'drain' ? found : { ...found, suggestion: adviceFor(unsettled) };
 }

@@ -23,6 +23,9 @@ const costOfRow = 1 / 1000;
 const costBetweenPauses = 1_000;
 /** A block with up to this many steps is always complete. */
 const minStepsOfBlock = 100_000;
+/** Work always starts a little before its `await`. A head start is a step of its own from this time and this part of the wait on. */
+const minHeadStartNs = 5e6;
+const minHeadStart = 1 / 20;
 
 export class PathSearch {
   readonly steps: StepList;
@@ -148,7 +151,18 @@ export class PathSearch {
 
   #addWait(what: PathStep['what'], task: TaskIndex, wait: WaitIndex, sinceNs: Nanoseconds): void {
     const row = wait < 0 ? null : ({ kind: 'wait', index: wait } as const);
-    this.#add(what, labelOfWait(this.#trace, task, this.#chain), this.#trace.tasks.thread[task], row, sinceNs);
+    const add = (fromNs: Nanoseconds): void =>
+      this.#add(what, labelOfWait(this.#trace, task, this.#chain), this.#trace.tasks.thread[task], row, fromNs);
+    const awaitedNs = this.#chain === null || this.#chain.wait === wait ? sinceNs : this.#trace.waits.startNs.at(this.#chain.wait);
+    if (what === 'waited' && awaitedNs - sinceNs > Math.max(minHeadStartNs, (this.#nowNs - sinceNs) * minHeadStart)) {
+      // The time before the `await` began belongs to the timer or socket alone.
+      add(awaitedNs);
+      const chain = this.#chain;
+      this.#chain = null;
+      add(sinceNs);
+      this.#chain = chain;
+      this.#dropLaterWaits();
+    } else add(sinceNs);
   }
 
   #addArrival(index: EventIndex, sinceNs: Nanoseconds): void {
@@ -177,6 +191,10 @@ export class PathSearch {
         this.steps.prepend({ what, name, source, thread, startNs: fromNs, endNs: this.#nowNs, row, chain: this.#chain });
       this.#nowNs = Math.max(startNs, hold?.fromNs ?? startNs);
     }
+    this.#dropLaterWaits();
+  }
+
+  #dropLaterWaits(): void {
     while (this.#chain !== null && this.#trace.waits.startNs.at(this.#chain.wait) >= this.#nowNs) this.#chain = this.#chain.outer;
   }
 }

@@ -5,7 +5,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import type { Command, UserCall } from '../../model/trace/commands.ts';
 import type { EventIndex, SourceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
-import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { findWaitCauses } from '../causes/waits.ts';
 import { detailOf } from '../coverage.ts';
@@ -142,6 +142,21 @@ export const serviceSites: (trace: Trace) => ReadonlySet<SourceIndex> = oncePerT
 /** The user's line that has caused a command, or else the definition of its function; 0 if unknown. */
 export function sourceOfCommand(trace: Trace, command: Command): SourceIndex {
   const call = callsOf(trace).byCommand.get(command);
-  const isOwnStack = call === undefined || call.task === command.writer?.task;
+  const isOwnStack = call === undefined || (call.task === command.writer?.task && !isLineOfCaller(trace, call, command));
   return trace.waits.source[call?.wait ?? -1] || (isOwnStack && command.source) || (trace.tasks.source[call?.task ?? -1] ?? 0);
+}
+
+const maxCallers = 10;
+
+/** A function that has returned a promise is not on the stack. The first line there is then the `await` of one of its callers. */
+function isLineOfCaller(trace: Trace, { task }: UserCall, command: Command): boolean {
+  const [source, atNs] = [command.source, sentAt(trace, command)];
+  const { tasks, waits, sources } = trace;
+  const isThere = (own: SourceIndex): boolean => sources.file[own] === sources.file[source] && sources.line[own] === sources.line[source];
+  for (let at = tasks.parent[task], step = 0; at >= 0 && step < maxCallers; at = tasks.parent[at], step++) {
+    const own = waitsOf(trace, at);
+    const wait = own[countBefore(own.length, (each) => waits.startNs.at(own[each]) <= atNs) - 1];
+    if (wait !== undefined && endOfWait(trace, wait) > atNs && isThere(waits.source[wait])) return true;
+  }
+  return false;
 }

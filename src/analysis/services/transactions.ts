@@ -5,6 +5,7 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, lastWaitEndedBy, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -156,6 +157,11 @@ export function findInheritor(trace: Trace, { begin, commands, opener, holder }:
 }
 
 /** The user's line at which it has begun; 0 if unknown. */
-export function sourceOfTransaction(trace: Trace, { begin, holder, isManaged }: Transaction): SourceIndex {
-  return isManaged ? trace.tasks.source[holder] : sourceOfCommand(trace, begin);
+export function sourceOfTransaction(trace: Trace, { begin, opener, holder, isManaged }: Transaction): SourceIndex {
+  if (isManaged) return trace.tasks.source[holder];
+  // `return db.transaction(…)` has no line of its own, but the callback is written there.
+  const wait = callsOf(trace).byCommand.get(begin)?.wait ?? -1;
+  const callback = wait >= 0 && trace.waits.source[wait] === 0 ? callbackOf(trace, begin, opener) : -1;
+  const isPassed = callback >= 0 && factsAt(trace, trace.tasks.source[callback]).passedTo !== undefined;
+  return isPassed ? trace.tasks.source[callback] : sourceOfCommand(trace, begin);
 }

@@ -98,6 +98,13 @@ describe('criticalPath', () => {
     expect([...criticalPath(trace)].map(({ name }) => name)).toContain('f');
   });
 
+  it('does not give an await the time before it began', () => {
+    const awaitsLater = `before(u) enter(f) await(f,p) after(u) ${idle(20)} ${wakes}`;
+    const trace = traceFromText(`A: promise(p) init(t,Timeout) init(u,Timeout) ${idle(30)} ${awaitsLater} exit`, normalExit);
+    const waited = [...criticalPath(trace)].filter(({ what }) => what === 'waited');
+    expect(waited.map(({ name, startNs, endNs }) => `${name} ${Math.round((endNs - startNs) / 1e6)}`)).toEqual(['timer 30', 'f 20']);
+  });
+
   it('follows a heartbeat only back to the start of the await that it ended', () => {
     const awaitsTick = 'before(t) enter(f) promise(p) await(f,p) after(t) before(i) settle(p) after(i) resume(f) exit(f)';
     const trace = traceFromText(`A: ${interval} init(t,Timeout) ${tick} ${tick} ${awaitsTick} exit`, normalExit);

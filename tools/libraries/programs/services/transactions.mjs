@@ -1,6 +1,7 @@
 // Transactions with bugs, and healthy ones. A comment names the case that must have a finding at its line, and the rule.
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { runInThisContext } from 'node:vm';
 import { knexPool, mysqlPool, pgPool, postgresJs, runCases, stopSoon, times, unique } from './setup.mjs';
 
 const accounts = unique('accounts');
@@ -46,6 +47,30 @@ function convertLater(db, isFixed) {
 function convertAtOnce(db) {
   return db.transaction(async () => {
     await db.raw('select 1'); // stoppedKnexThen: deadlock
+  });
+}
+
+/** Like an ORM: its async functions put the `await`s of their callers on the stack. */
+const ormOf = runInThisContext(
+  `(pool) => ({
+    async transaction(work) {
+      const client = await pool.connect();
+      await client.query('begin');
+      try {
+        return await work(client);
+      } finally {
+        await client.query('rollback');
+        client.release();
+      }
+    },
+  })`,
+  '/node_modules/orm/index.js',
+);
+
+async function convertReturned(db, pool) {
+  return db.transaction(async (client) => {
+    await client.query('select pg_sleep(0.05)');
+    await pool.query('select 2'); // nestedReturned: deadlock
   });
 }
 
@@ -109,6 +134,26 @@ await runCases({
     const db = await knexPool(2);
     stopSoon();
     Promise.all([convertAtOnce(db), convertAtOnce(db)]).then(() => db.destroy());
+  },
+  async nestedReturned() {
+    const pool = await pgPool({ max: 2, connectionTimeoutMillis: 1000 });
+    await Promise.allSettled([1, 2].map(() => convertReturned(ormOf(pool), pool)));
+    await pool.end();
+  },
+  async endedClient() {
+    const pool = await pgPool();
+    const close = async () => {
+      const client = await pool.connect();
+      await client.end();
+      await pool.end(); // endedClient: never-settled
+    };
+    close();
+  },
+  async keptClient() {
+    const pool = await pgPool();
+    stopSoon();
+    await (await pool.connect()).query('select 3');
+    await pool.end();
   },
   async fixedKnexThen() {
     const db = await knexPool(2);
