@@ -14,15 +14,18 @@ import { deliveriesOf } from './deliveries.ts';
 /** Viewers attach a flow to a slice, so each send and receive gets one of up to this length. */
 const anchorNs = 1000;
 
-export function* exportChrome(trace: Trace, range: TimeRange): Generator<string, void> {
+export function* exportChrome(trace: Trace, range: TimeRange): Generator<string, boolean> {
+  let hasEvents = false;
   const metadata = { startTime: trace.header.startedAt, missing: trace.header.gaps };
   let separator = '{"traceEvents":[\n';
   for (const part of [names, slices, spansAndMarks, flows])
     for (const event of part(trace, range)) {
       yield separator + JSON.stringify(event);
       separator = ',\n';
+      hasEvents ||= part !== names;
     }
   yield `${separator === ',\n' ? '\n' : separator}],"displayTimeUnit":"ns","metadata":${JSON.stringify(metadata)}}\n`;
+  return hasEvents;
 }
 
 /** Pids can repeat in a trace, so the ids are those of the lanes. */

@@ -7,7 +7,8 @@ import type { Trace } from '../model/trace/trace.ts';
 import { translateText } from '../text/translate.ts';
 
 /** The clocks count only the events in the log, as ShiViz demands, and keep their order. O(points × nodes). */
-export function* exportShiviz(trace: Trace, { fromNs, toNs }: TimeRange): Generator<string, void> {
+export function* exportShiviz(trace: Trace, { fromNs, toNs }: TimeRange): Generator<string, boolean> {
+  let hasEvents = false;
   const graph = graphOf(trace);
   const { count, node, kind, cause, event } = graph.points;
   const hosts = hostNames(graph);
@@ -24,12 +25,14 @@ export function* exportShiviz(trace: Trace, { fromNs, toNs }: TimeRange): Genera
     for (let host = 0; other !== undefined && host < clock.length; host++) clock[host] = Math.max(clock[host], other[host]);
     if (other !== undefined && --uses[cause[point]] === 0) saved.delete(cause[point]);
     if ((hasOnlyMarks ? kind[point] === pointCode.mark : kind[point] !== pointCode.link) && timeNs >= fromNs && timeNs <= toNs) {
+      hasEvents = true;
       clock[node[point]]++;
       const entries = keys.flatMap((key, host) => (clock[host] === 0 ? [] : `${key}:${clock[host]}`));
       yield `${hosts[node[point]]} {${entries.join(', ')}}\n${textOf(graph, point).replaceAll(/[\r\n]+/g, ' ')}\n`;
     }
     if (uses[point] > 0) saved.set(point, clock.slice());
   }
+  return hasEvents;
 }
 
 /** Unique, and without spaces. */

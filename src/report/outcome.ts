@@ -2,7 +2,8 @@
 
 import { longestParts, type PathPart } from '../analysis/path/pathParts.ts';
 import type { Trigger } from '../model/contract/triggers.ts';
-import { shortLocation } from '../model/trace/sourceLocation.ts';
+import { endingsOfRuns, type RunEnding } from '../model/trace/runs.ts';
+import { baseName, shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace, TraceHeader } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
 import { describeTrigger } from '../text/describeTrigger.ts';
@@ -18,12 +19,33 @@ export function describeOutcome(header: TraceHeader, path: readonly PathPart[]):
   const { ended, durationNs, trigger } = header;
   if (ended === null && trigger !== undefined) return `${describeSave(trigger)}.`;
   if (header.imported !== undefined) return `Imported from ${header.imported.file}.`;
+  const runs = endingsOfRuns(header);
+  if (runs.length > 1) return `${describeRuns(runs, durationNs)}.`;
   if (header.isRunning) return `Still running after ${formatDuration(durationNs)}.`;
   const part = longestParts(path).at(0);
   // A part without a location is in Node.js or a library, and says little about the program.
   const isUseful = part !== undefined && part.location !== null && part.ns >= durationNs * minPart;
   const where = isUseful ? `, of which ${describePart(part)}` : '';
   return `${describeExit(ended)} after ${formatDuration(durationNs)}${where}.`;
+}
+
+const maxListedRuns = 5;
+
+/** `3 runs within 2.9 s: exit code 1 (app.js on b); exit code 0 (2 runs)`. The successes come last. */
+export function describeRuns(runs: readonly RunEnding[], durationNs: number): string {
+  const isSuccess = ({ ended }: RunEnding): boolean => ended?.code === 0;
+  const sorted = runs.toSorted((a, b) => Number(isSuccess(a)) - Number(isSuccess(b)));
+  const groups = Array.from(Map.groupBy(sorted, statusOfRun), ([status, same]) => {
+    const names = same.map(({ machine, command }) => `${command.slice(0, 2).map(baseName).join(' ')} on ${machine}`);
+    return `${status} (${same.length > (isSuccess(same[0]!) ? 1 : maxListedRuns) ? `${same.length} runs` : names.join(', ')})`;
+  });
+  return `${runs.length} runs within ${formatDuration(durationNs)}: ${groups.join('; ')}`;
+}
+
+function statusOfRun({ ended, isRunning, imported }: RunEnding): string {
+  if (ended !== null) return describeStatus(ended);
+  if (imported !== undefined) return 'imported';
+  return isRunning ? 'still running' : 'no exit status';
 }
 
 /** `Saved because GET /cart took 812 ms, 41 s after the start of the run` */

@@ -27,7 +27,16 @@ export async function pull(location: string, query: PullQuery, listener: PullLis
   }
 }
 
-async function pullFrom(store: ObjectStore, query: PullQuery, listener: PullListener): Promise<Pulled> {
+async function pullFrom(store: ObjectStore, query: PullQuery, outer: PullListener): Promise<Pulled> {
+  // Whoever gets the trace has not seen the warnings.
+  const problems: string[] = [];
+  const listener: PullListener = {
+    onProgress: (...progress) => outer.onProgress(...progress),
+    onWarning(text) {
+      problems.push(text);
+      outer.onWarning(text);
+    },
+  };
   const found = await findBundles(store, query, listener);
   const records = found.reduce((sum, { index }) => sum + index.records, 0);
   if (records > maxLoadedRecords && found.length > 1)
@@ -44,7 +53,20 @@ async function pullFrom(store: ObjectStore, query: PullQuery, listener: PullList
     );
     if (bundles.flat().length > 0) runs.push(joinBundles(bundles.flat()));
   }
-  return runs.length === 0 && found.length > 0 ? { problem: 'none of the matching bundles can be read' } : { runs };
+  if (runs.length === 0 && found.length > 0) return { problem: 'none of the matching bundles can be read' };
+  return { runs: runs.map((run, at) => withProblems(run, problems.slice(0, at === 0 ? maxStoredProblems : 0))) };
+}
+
+const maxStoredProblems = 50;
+
+function withProblems(run: RecordedRun, pullProblems: readonly string[]): RecordedRun {
+  return {
+    manifest: { ...run.manifest, pullProblems },
+    threads: run.threads,
+    get damage() {
+      return run.damage;
+    },
+  };
 }
 
 /** Empty if the bundle is damaged, or has expired before its index. */

@@ -16,6 +16,8 @@ export interface QueueLimits {
 
 const defaultLimits: QueueLimits = { delaysMs: [1000, 2000, 4000, 8000, 15_000, 30_000], attemptMs: 60_000, maxBytes: 64e6 };
 
+const noAnswer = new Error('the store did not answer in time');
+
 export class UploadQueue {
   /** Number of uploads that were given up. */
   lost = 0;
@@ -25,6 +27,8 @@ export class UploadQueue {
   readonly #waiting: Upload[] = [];
   readonly #stopped = new AbortController();
   #working: Promise<void> | undefined;
+  /** It is also why the uploads are lost that have waited behind a failing one. */
+  #lastError: unknown = noAnswer;
 
   constructor(store: ObjectStore, onLoss: (why: unknown) => void, limits: QueueLimits = defaultLimits) {
     this.#store = store;
@@ -57,17 +61,17 @@ export class UploadQueue {
   async #send(upload: Upload): Promise<void> {
     const { signal: stopped } = this.#stopped;
     const delaysMs = [...this.#limits.delaysMs];
-    let lastError: unknown = new Error('the store did not answer in time');
     for (let next = 0; next < upload.length; ) {
-      if (stopped.aborted) throw lastError;
+      if (stopped.aborted) throw this.#lastError;
       const signal = AbortSignal.any([stopped, AbortSignal.timeout(this.#limits.attemptMs)]);
       try {
         await untilAborted(this.#store.put(...upload[next]!, signal), signal);
+        this.#lastError = noAnswer;
         next++;
       } catch (error) {
-        if (!signal.aborted) lastError = error;
+        if (!signal.aborted) this.#lastError = error;
         const delayMs = delaysMs.shift();
-        if (delayMs === undefined) throw lastError;
+        if (delayMs === undefined) throw this.#lastError;
         // Machines that have failed together should not retry together.
         await sleep(delayMs * (0.5 + Math.random()), undefined, { signal: stopped, ref: false }).catch(() => {});
       }

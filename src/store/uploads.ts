@@ -47,6 +47,8 @@ class RunUploads implements Uploads {
     if (options.isContinuous) this.#timers.push(setInterval(() => this.#addNew(), Math.max(250, Math.min(60_000, keepMs * 0.8))));
     else this.#timers.push(setInterval(() => void this.#poll(finishMs), Math.max(250, Math.min(10_000, keepMs / 6))));
     for (const timer of this.#timers) timer.unref();
+    // A helper process may have started long after its program.
+    if (options.isContinuous && Date.now() - Date.parse(source.manifest.startedAt) > keepMs * 0.1) this.#addNew();
   }
 
   addSaved(run: RecordedRun): void {

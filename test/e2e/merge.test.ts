@@ -1,7 +1,7 @@
 // `merge` on programs that were recorded separately.
 
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -56,4 +56,26 @@ it('pairs TLS connections through a relay, and explains a wait down to the line 
   const twice = await run(node, [commandLine, 'merge', 'all.ctrace', client.trace, '-o', 'twice.ctrace'], { cwd });
   expect([twice.code, existsSync(join(cwd, 'twice.ctrace'))]).toEqual([2, false]);
   expect(twice.stderr).toContain('expected another run, found the same one as in all.ctrace');
+});
+
+it('names the machine of a finding, keeps its inputs, and says that an export is empty', async () => {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'crash.mjs'), 'throw new Error("no");');
+  writeFileSync(join(cwd, 'fine.mjs'), 'await null;');
+  const [crash, fine] = await Promise.all(['crash.mjs', 'fine.mjs'].map((file) => runTraced([join(cwd, file)], { node })));
+  const command = (...args: string[]) => run(node, [commandLine, ...args], { cwd });
+  await command('merge', fine.trace, moveToOtherMachine(crash.trace), '-o', 'all.ctrace');
+  const before = readFileSync(join(cwd, 'all.ctrace'));
+  const [check, info, exported, merged, empty] = await Promise.all([
+    command('check', 'all.ctrace'),
+    command('info', 'all.ctrace'),
+    command('export', 'all.ctrace', '--format', 'chrome', '-o', './all.ctrace'),
+    command('merge', 'all.ctrace', crash.trace, '-o', join(cwd, 'all.ctrace')),
+    command('export', fine.trace, '--format', 'shiviz', '-o', '-'),
+  ]);
+  expect(check.stdout).toMatch(/crash\.mjs:1\S* on depot /);
+  expect(info.stdout).toMatch(/2 runs within .*: exit code 1 \(.*crash\.mjs on depot\)/);
+  for (const refused of [exported, merged]) expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining('found the input') });
+  expect(readFileSync(join(cwd, 'all.ctrace'))).toEqual(before);
+  expect(empty).toMatchObject({ code: 0, stderr: expect.stringContaining('the export is empty') });
 });

@@ -42,6 +42,10 @@ it('a slow request makes both services upload, and its trace id leads to the lin
   const report = await run(node, [commandLine, 'check', 'slow.ctrace'], { cwd });
   expect(report.stdout).toMatch(/GET \/slow took .*countStock waited .* at service\.mjs:9/);
 
+  writeFileSync(join(cwd, globSync('store/v1/**/*.zst', { cwd })[0]), 'damaged');
+  await run(node, [commandLine, 'pull', 'store', '--trace-id', traceId, '-o', 'half.ctrace'], { cwd });
+  expect(exportLinesOf(join(cwd, 'half.ctrace'), 'trace')[0].gaps).toContainEqual(expect.stringMatching(/In the store: .*zst is left out/));
+
   const other = await run(node, [commandLine, 'pull', 'store', '--trace-id', 'a'.repeat(32), '-o', 'none.ctrace'], { cwd });
   expect([other.code, existsSync(join(cwd, 'none.ctrace'))]).toEqual([1, false]);
 });

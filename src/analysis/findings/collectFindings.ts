@@ -54,7 +54,7 @@ function findInCoveredThreads(trace: Trace, { needs, find }: Rule): readonly Fou
     .filter(({ evidence }) => evidence.length > 0);
 }
 
-function threadOfEvidence(trace: Trace, { kind, index }: Evidence): ThreadIndex {
+export function threadOfEvidence(trace: Trace, { kind, index }: Evidence): ThreadIndex {
   if (kind === 'event') return threadOfEvent(trace, index);
   return kind === 'span' ? trace.spans.thread[index] : trace.tasks.thread[kind === 'wait' ? trace.waits.task[index] : index];
 }

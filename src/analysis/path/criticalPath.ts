@@ -2,6 +2,7 @@
 
 import { functionCodes, spanCode } from '../../model/codes.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import { openWaitOf, resourceOf, taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -72,10 +73,10 @@ function boundsOf(trace: Trace, end: PathEnd): Bounds {
 }
 
 function boundsOfRun(trace: Trace): Bounds {
-  const { ended, durationNs } = trace.header;
   const last = lastPointOfRun(trace);
   if (last === null) return { fromNs: 0, toNs: 0, last, open: [] };
   const first = threadOfSlice(trace, last.block);
+  const { ended, durationNs } = runOf(trace, first);
   const signalNs = lastSignalOf(trace, first);
   if (typeof ended?.code !== 'number') return boundsOfUnfinished(trace, launchedBy(trace, first, signalNs ?? last.atNs), 0, durationNs);
   const launched = signalNs === null ? first : launchedBy(trace, first, signalNs);

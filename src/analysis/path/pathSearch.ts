@@ -1,6 +1,7 @@
 // Searches a critical path backwards: from each block to its latest dependency.
 
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { programThreadOf, runStartOf } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -83,7 +84,9 @@ export class PathSearch {
     const latest = dependenciesOf(trace, block).at(0);
     if (latest === undefined) {
       // The run starts with its first process.
-      if (block === blocksOf(trace)[0][0]) this.#addStart(block, -1, trace.header.excerpt?.fromNs ?? 0);
+      const thread = threadOfSlice(trace, block);
+      if (block === blocksOf(trace)[programThreadOf(trace, thread)][0])
+        this.#addStart(block, -1, Math.max(runStartOf(trace, thread), trace.header.excerpt?.fromNs ?? 0));
     } else if (waitReasons[waits.reason[wait]] === 'debugger') this.#nowNs = Math.min(this.#nowNs, latest.atNs);
     else if (latest.what === 'started') this.#addStart(block, latest.event, latest.atNs);
     else if (latest.event >= 0) this.#addArrival(latest.event, latest.atNs);

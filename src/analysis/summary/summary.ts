@@ -4,6 +4,7 @@ import type { RunExcerpt } from '../../model/contract/launch.ts';
 import type { TraceLevel } from '../../model/contract/levels.ts';
 import type { Trigger } from '../../model/contract/triggers.ts';
 import type { ImportOrigin } from '../../model/stored/imported.ts';
+import { endingsOfRuns, type RunEnding, runsOf } from '../../model/trace/runs.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Transport, transports, type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
@@ -28,6 +29,8 @@ export interface Summary {
   /** Absent unless an event saved the trace. */
   readonly trigger?: Trigger;
   readonly imported?: ImportOrigin;
+  /** Only if several runs were merged. */
+  readonly runs?: readonly RunEnding[];
   readonly threads: readonly ThreadSummary[];
   /** By running time, then waiting time, longest first. */
   readonly functions: readonly FunctionSummary[];
@@ -100,6 +103,7 @@ export function summarize(totals: RunTotals): Summary {
     ended: header.ended,
     ...(header.trigger === undefined ? {} : { trigger: header.trigger }),
     ...(header.imported && { imported: header.imported }),
+    ...(runsOf(totals).length > 1 && { runs: endingsOfRuns(header) }),
     threads: threadSummaries(totals),
     functions: functionSummaries(totals),
     transports: transportSummaries(totals),

@@ -1,6 +1,7 @@
 // Self time: the time that a task runs, without the tasks nested in it.
 
 import type { WaitIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { unheldTime } from './heldTime.ts';
@@ -33,7 +34,8 @@ export function readyLength(trace: Trace, wait: WaitIndex): Nanoseconds {
 }
 
 function timeUntilEnd(trace: Trace, wait: WaitIndex, fromNs: Nanoseconds): Nanoseconds {
-  const { waits, tasks, header } = trace;
+  const { waits, tasks } = trace;
+  const thread = tasks.thread[waits.task[wait]];
   const end = waits.endNs.at(wait);
-  return unheldTime(trace, tasks.thread[waits.task[wait]], fromNs, Number.isNaN(end) ? header.durationNs : end);
+  return unheldTime(trace, thread, fromNs, Number.isNaN(end) ? runOf(trace, thread).durationNs : end);
 }

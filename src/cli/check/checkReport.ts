@@ -1,6 +1,6 @@
 // The result of `check`: how the run went, its findings and its critical path. It is also the format of `check --json`.
 
-import { collectFindings } from '../../analysis/findings/collectFindings.ts';
+import { collectFindings, threadOfEvidence } from '../../analysis/findings/collectFindings.ts';
 import { timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import type { LongWait } from '../../analysis/hangs/longWait.ts';
@@ -14,6 +14,7 @@ import { type FailedRequests, findFailedRequests } from '../../analysis/requests
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
+import { machineNameOf } from '../../model/trace/runs.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -55,6 +56,8 @@ export interface ReportedFinding {
   readonly place: SourceLocation | null;
   readonly related: readonly { readonly message: string; readonly place: SourceLocation }[];
   readonly count: number;
+  /** Only in a trace of several machines: those of the evidence. */
+  readonly machines?: readonly string[];
   /** The time of the first row of evidence. `endNs` is null if it had not ended. */
   readonly startNs: Nanoseconds;
   readonly endNs: Nanoseconds | null;
@@ -169,6 +172,7 @@ function reportFinding(
 ): ReportedFinding {
   const { excerpt } = trace.header;
   const [startNs, endNs] = timeOfEvidence(trace, evidence[0]!);
+  const machines = [...new Set(evidence.slice(0, maxEvidence).flatMap((row) => machineNameOf(trace, threadOfEvidence(trace, row)) || []))];
   return {
     rule,
     severity,
@@ -176,6 +180,7 @@ function reportFinding(
     place: location,
     related: related.map((each) => ({ message: translateText(each.message), place: each.location })),
     count,
+    ...(machines.length > 0 && { machines }),
     startNs: Math.round(startNs),
     endNs: Number.isNaN(endNs) ? null : Math.round(endNs),
     evidence: evidence.slice(0, maxEvidence).map((row) => evidenceId(trace, row)),

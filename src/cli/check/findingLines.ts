@@ -12,13 +12,15 @@ const severityColors: Readonly<Record<Severity, keyof Colors>> = { error: 'bad',
 export function findingLines(findings: readonly ReportedFinding[], style: TextStyle): readonly (readonly string[])[] {
   const { colors, width } = style;
   const indented = (text: string): readonly string[] => wrap(text, width - indent.length).map((line) => indent + line);
-  return withoutRepeatedSuggestions(findings).map(({ rule, severity, message, place, suggestion, related }, index) => {
+  return withoutRepeatedSuggestions(findings).map(({ rule, severity, message, place, machines, suggestion, related }, index) => {
     const [first, ...more] = wrap(`${severity}: ${oneLine(message)}`, width);
     const emphasize = (text: string): string => (index === 0 ? colors.heading(text) : text);
+    const at = place === null ? '' : `at ${formatLocation(place, style)} `;
+    const on = machines === undefined ? '' : `on ${oneLine(machines.join(', '))} `;
     return [
       colors[severityColors[severity]](severity) + emphasize(first!.slice(severity.length)),
       ...more.map(emphasize),
-      `${indent}${place === null ? '' : `at ${formatLocation(place, style)} `}${colors.dim(`(${rule})`)}`,
+      `${indent}${at}${on}${colors.dim(`(${rule})`)}`,
       ...related.flatMap((each) => indented(`${oneLine(each.message).replace(/\.$/, '')}: ${formatLocation(each.place, style)}`)),
       ...(suggestion === null ? [] : indented(oneLine(suggestion)).map(colors.dim)),
     ];

@@ -15,6 +15,11 @@ export function batchesOf(trace: Trace, range: TimeRange): Iterable<OtlpBatch> {
 }
 
 /** As the file exporters of OpenTelemetry write it: one request in each line. */
-export function* exportOtlp(trace: Trace, range: TimeRange): Generator<string, void> {
-  for (const { request } of batchesOf(trace, range)) yield `${JSON.stringify(request)}\n`;
+export function* exportOtlp(trace: Trace, range: TimeRange): Generator<string, boolean> {
+  let hasEvents = false;
+  for (const { request } of batchesOf(trace, range)) {
+    hasEvents = true;
+    yield `${JSON.stringify(request)}\n`;
+  }
+  return hasEvents;
 }

@@ -1,8 +1,10 @@
 // Writes an export to a file, atomically, or to standard output.
 
-import { writeSync } from 'node:fs';
+import { statSync, writeSync } from 'node:fs';
 import { reportAsUnwritable } from '../../host/errors.ts';
 import { openAtomicFile } from '../../host/files/atomicFile.ts';
+import { attempt } from '../../model/attempt.ts';
+import { UsageError } from '../arguments/usageError.ts';
 
 /** Writes all `parts` to the file `out`, or to standard output for `-`. `mode`: see {@link openAtomicFile}. @throws HostError OUTPUT_UNWRITABLE; no partial file remains */
 export async function writeOutput(out: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, mode?: number): Promise<void> {
@@ -14,6 +16,18 @@ export async function writeOutput(out: string, parts: AsyncIterable<Uint8Array> 
   } finally {
     file.discard();
   }
+}
+
+/** @throws UsageError if writing `out` would replace one of the `inputs`, under any name */
+export function refuseToReplace(inputs: readonly string[], out: string): void {
+  const identityOf = (path: string): string | undefined =>
+    attempt(() => {
+      const { dev, ino } = statSync(path, { bigint: true });
+      return `${dev} ${ino}`;
+    });
+  const identity = out === '-' ? undefined : identityOf(out);
+  if (identity !== undefined && inputs.some((input) => identityOf(input) === identity))
+    throw new UsageError(`${out}: expected another file for the output, found the input`);
 }
 
 /** Stops without an error if the reader closes the pipe, as `head` does. */

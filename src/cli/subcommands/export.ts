@@ -21,9 +21,9 @@ import { loadFormats } from '../formats/loadFormats.ts';
 import { sendTrace } from '../formats/sendTrace.ts';
 import type { Installation } from '../installation.ts';
 import { standalonePage } from '../output/htmlExport.ts';
-import { blocksOf, writeOutput } from '../output/output.ts';
+import { blocksOf, refuseToReplace, writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { warnOfDamage, warnOfUnreadRecords } from '../terminal/warnings.ts';
+import { printNotice, warnOfDamage, warnOfUnreadRecords } from '../terminal/warnings.ts';
 
 export const exportSubcommand: Subcommand = {
   help: exportHelp,
@@ -38,10 +38,18 @@ const exporters: Readonly<Record<ExportFormatName, Exporter>> = {
   ndjson: (path, range) => convertedParts(path, range, exportNdjson),
   svg: (path, range) => convertedParts(path, range, (trace) => diagramText(path, trace, 'svg', range), true),
   mermaid: (path, range) => convertedParts(path, range, (trace) => diagramText(path, trace, 'mermaid', range), true),
-  otlp: (path, range, installation) => convertedParts(path, range, (trace) => loadFormats(installation).exportOtlp(trace, range)),
-  chrome: (path, range, installation) => convertedParts(path, range, (trace) => loadFormats(installation).exportChrome(trace, range)),
-  shiviz: (path, range, installation) => convertedParts(path, range, (trace) => loadFormats(installation).exportShiviz(trace, range), true),
+  otlp: (path, range, installation) =>
+    convertedParts(path, range, (trace) => notingEmpty(loadFormats(installation).exportOtlp(trace, range))),
+  chrome: (path, range, installation) =>
+    convertedParts(path, range, (trace) => notingEmpty(loadFormats(installation).exportChrome(trace, range))),
+  shiviz: (path, range, installation) =>
+    convertedParts(path, range, (trace) => notingEmpty(loadFormats(installation).exportShiviz(trace, range)), true),
 };
+
+/** `parts` returns whether it had any event. */
+function* notingEmpty(parts: Generator<string, boolean>): Generator<string, void> {
+  if (!(yield* parts)) printNotice('warning: the export is empty: this part of the trace has nothing that the format can hold');
+}
 
 function diagramText(path: string, trace: Trace, format: 'svg' | 'mermaid', range: TimeRange): readonly string[] {
   try {
@@ -60,6 +68,7 @@ async function exportTrace(parsed: ParsedOptions, installation: Installation): P
   if (url !== undefined && (format !== 'otlp' || out !== undefined)) throw new UsageError('--otlp needs --format otlp, and replaces -o');
   if (url !== undefined) return sendTrace(loadPart(trace, range, false), range, url, installation);
   if (out === undefined) throw new UsageError('expected an output file: -o FILE, or -o - for stdout');
+  refuseToReplace([trace], out);
   await writeOutput(out, exporters[format](trace, range, installation));
 }
 

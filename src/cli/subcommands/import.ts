@@ -1,6 +1,5 @@
 // `trace-concurrency import`: converts the trace or log of another tool.
 
-import { resolve } from 'node:path';
 import { makeRunId } from '../../host/launch/prepareRun.ts';
 import { packRun } from '../../host/traces/packRun.ts';
 import { importFormats, importLabels } from '../../model/stored/imported.ts';
@@ -10,7 +9,7 @@ import { UsageError } from '../arguments/usageError.ts';
 import { importHelp } from '../formats/help.ts';
 import { loadFormats } from '../formats/loadFormats.ts';
 import type { Installation } from '../installation.ts';
-import { writeOutput } from '../output/output.ts';
+import { refuseToReplace, writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable } from '../terminal/printable.ts';
 
@@ -25,7 +24,7 @@ async function importFile({ positionals, values }: ParsedOptions, installation: 
   if (path === undefined || positionals.length > 1) throw new UsageError(`expected one file, found ${positionals.length}`);
   const [out, given, parser, delimiter] = ['out', 'format', 'parser', 'delimiter'].map((name) => values.get(name));
   if (out === undefined) throw new UsageError('expected an output file: -o FILE.ctrace');
-  if (resolve(out) === resolve(path)) throw new UsageError(`${out}: expected another file for the trace, found the one to import`);
+  refuseToReplace([path], out);
   const format = importFormats.find((known) => known === given);
   if (format !== given) throw new UsageError(`unknown format "${given}", expected ${importFormats.join(', ')}`);
   if ((format ?? 'shiviz') !== 'shiviz' && (parser ?? delimiter) !== undefined)

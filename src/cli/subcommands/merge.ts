@@ -7,7 +7,7 @@ import { MergeError, type MergeInput, type MergeResult, mergeRuns } from '../../
 import type { ParsedOptions } from '../arguments/options.ts';
 import { UsageError } from '../arguments/usageError.ts';
 import { mergeHelp } from '../machinesHelp.ts';
-import { writeOutput } from '../output/output.ts';
+import { refuseToReplace, writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { mergeText } from '../summary/mergeText.ts';
 import { warnOfDamage } from '../terminal/warnings.ts';
@@ -18,6 +18,7 @@ async function merge({ positionals, values }: ParsedOptions): Promise<void> {
   if (positionals.length < 2) throw new UsageError(`expected at least two traces, found ${positionals.length}`);
   const out = values.get('out');
   if (out === undefined) throw new UsageError('expected an output file: -o FILE.ctrace');
+  refuseToReplace(positionals, out);
   await writeMerged(
     positionals.map((name) => ({ name, run: readRecordedRun(name) })),
     out,

@@ -37,7 +37,8 @@ async function pull(parsed: ParsedOptions, { commandLine }: Installation): Promi
       pulled.runs.map((run) => ({ name: run.manifest.machine.hostname, run })),
       out,
     );
-  printNotice(`${location} has no such records. Without --store-all, a store gets only the seconds around triggers.`);
+  const where = query.machines.length === 0 ? '' : ` of a machine with the host name ${query.machines.join(' or ')}`;
+  printNotice(`${location} has no such records${where}. Without --store-all, a store gets only the seconds around triggers.`);
   process.exitCode = exitCodes.notFound;
 }
 

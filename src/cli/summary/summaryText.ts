@@ -3,7 +3,7 @@
 import type { FunctionSummary, MachineUse, NeverSettled, StallSummary, Summary, TransportSummary } from '../../analysis/summary/summary.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { hasEndedWell } from '../../report/ending.ts';
-import { describeExit, describeSave } from '../../report/outcome.ts';
+import { describeExit, describeRuns, describeSave } from '../../report/outcome.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../../text/format.ts';
 import type { Colors } from '../terminal/colors.ts';
 import { printable } from '../terminal/printable.ts';
@@ -59,9 +59,10 @@ function excerptLines({ excerpt }: Summary): readonly string[] {
   return [`The following covers ${range}, and more of threads with few records:`];
 }
 
-function exitText({ ended, durationNs, imported }: Summary, colors: Colors): string {
+function exitText({ ended, durationNs, imported, runs }: Summary, colors: Colors): string {
   const duration = formatDuration(durationNs);
   if (imported !== undefined) return `Imported, with a length of ${duration}`;
+  if (runs !== undefined) return printable(describeRuns(runs, durationNs));
   if (ended === null) return `No exit status after ${duration}: still running, or the launcher was killed`;
   return `${colors[hasEndedWell(ended) ? 'good' : 'bad'](printable(describeExit(ended)))} after ${duration}`;
 }

@@ -188,6 +188,8 @@ interface SingleManifest {
   readonly savedNs?: number;
   /** Set if the run was converted from the file of another tool. It has no `ended`. */
   readonly imported?: ImportOrigin;
+  /** Set if the run was fetched from a store: one line for each part that the store could not give. */
+  readonly pullProblems?: readonly string[];
   /** Set by a reader if the run is stored in an older layout. It is stored only for the runs of a merged trace. */
   readonly convertedFrom?: OlderLayout;
 }

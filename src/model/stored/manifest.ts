@@ -51,6 +51,7 @@ function asManifest(stored: Fields): RunManifest {
     ...(fields.trigger === undefined ? {} : { trigger: asTrigger(asFields(fields.trigger, 'trigger')) }),
     ...(fields.savedNs === undefined ? {} : { savedNs: asTime(fields, 'savedNs') }),
     ...(fields.imported === undefined ? {} : { imported: parseOrigin(asFields(fields.imported, 'imported')) }),
+    ...(fields.pullProblems === undefined ? {} : { pullProblems: asTexts(fields, 'pullProblems') }),
     ...(layout === undefined ? {} : { convertedFrom: layout }),
   };
 }

@@ -13,7 +13,7 @@ type Headed = Pick<Trace, 'header'>;
 
 /** An ordinary trace has one. */
 export function runsOf({ header }: Headed): readonly Run[] {
-  return header.merged?.runs ?? [{ machine: 0, firstThread: 0, header }];
+  return header.merged?.runs ?? [{ machine: 0, firstThread: 0, startNs: 0, header }];
 }
 
 /** Whether the trace, or a run that it joins, is from another tool. */
@@ -33,6 +33,11 @@ export function runOf({ header }: Headed, thread: ThreadIndex): TraceHeader {
 /** The main thread of the program that the thread belongs to. */
 export function programThreadOf({ header }: Headed, thread: ThreadIndex): ThreadIndex {
   return header.merged === undefined ? 0 : findRun(header.merged, thread).firstThread;
+}
+
+/** When the run of a thread began. */
+export function runStartOf({ header }: Headed, thread: ThreadIndex): Nanoseconds {
+  return header.merged === undefined ? 0 : findRun(header.merged, thread).startNs;
 }
 
 /** The index of its machine in a merged trace; otherwise 0. */
@@ -85,4 +90,19 @@ export function uncertaintyOfEvents(trace: Trace, a: EventIndex, b: EventIndex):
 interface Moment {
   readonly thread: ThreadIndex;
   readonly timeNs: Nanoseconds;
+}
+
+export interface RunEnding extends Pick<TraceHeader, 'command' | 'ended' | 'isRunning' | 'imported'> {
+  readonly machine: string;
+}
+
+/** Empty unless the trace is merged. */
+export function endingsOfRuns({ merged }: TraceHeader): readonly RunEnding[] {
+  return (merged?.runs ?? []).map(({ machine, header: { command, ended, isRunning, imported } }) => ({
+    machine: merged!.machines[machine]!.name,
+    command,
+    ended,
+    ...(isRunning && { isRunning }),
+    ...(imported && { imported }),
+  }));
 }

@@ -5,6 +5,7 @@ import type { ResourceKind } from '../kinds/resourceKinds.ts';
 import { resourceKinds } from '../kinds/resourceKinds.ts';
 import type { Nanoseconds } from '../units.ts';
 import type { Column, SliceIndex, TaskIndex, WaitIndex } from './indexes.ts';
+import { runOf } from './runs.ts';
 import type { Trace } from './trace.ts';
 
 /** Shorter lists are faster to build than to look up. */
@@ -92,7 +93,7 @@ export function taskEnd({ header, tasks, slices, waits }: Trace, task: TaskIndex
     tasks.createdNs.at(task),
     tasks.settledNs.at(task) || 0,
     slice < 0 ? 0 : slices.endNs.at(slice),
-    Number.isNaN(waitEndNs) ? header.durationNs : waitEndNs,
+    Number.isNaN(waitEndNs) ? runOf({ header }, tasks.thread[task]!).durationNs : waitEndNs,
   );
 }
 

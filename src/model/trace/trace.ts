@@ -124,7 +124,12 @@ export interface TraceHeader {
 export interface MergedHeader {
   readonly machines: readonly (MergedMachine & { readonly lane: LaneIndex })[];
   /** In the order of their threads. The times of each header are those of the trace. */
-  readonly runs: readonly { readonly machine: number; readonly firstThread: ThreadIndex; readonly header: TraceHeader }[];
+  readonly runs: readonly {
+    readonly machine: number;
+    readonly firstThread: ThreadIndex;
+    readonly startNs: Nanoseconds;
+    readonly header: TraceHeader;
+  }[];
 }
 
 /** Locations in user code. Index 0 is "none". */

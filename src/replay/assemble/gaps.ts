@@ -41,9 +41,10 @@ export function countLosses({ expired }: RunManifest, threads: readonly KnownThr
 }
 
 /** For example `The main thread of process 7 (a.js): 120 records between 1.204 s and 1.310 s were dropped because recording was paused.` */
-function describeGap(name: string, { reason, gaps, records, fromNs, toNs }: GapSummary): string {
+function describeGap(name: string, { reason, gaps, records, fromNs, toNs }: GapSummary, isPulled: boolean): string {
+  const why = isPulled && reason === 'expired' ? 'not uploaded, or their upload was not pulled' : gapDescriptions[reason].text;
   const where = gaps === 1 ? 'between' : `in ${gaps} gaps between`;
-  return `${name}: ${records} records ${where} ${seconds(fromNs)} and ${seconds(toNs)} were ${gapDescriptions[reason].text}.`;
+  return `${name}: ${records} records ${where} ${seconds(fromNs)} and ${seconds(toNs)} were ${why}.`;
 }
 
 function describeOpenGap(name: string, { reason, fromNs }: NonNullable<ThreadReplay['gaps']['open']>): string {
@@ -78,6 +79,7 @@ export function describeGaps(
   { live, isCut, silentEnds }: Circumstances,
 ): readonly string[] {
   const gaps: string[] = manifest.imported === undefined ? [] : [...describeOrigin(manifest.imported)];
+  gaps.push(...(manifest.pullProblems ?? []).map((problem) => `In the store: ${problem}.`));
   if (isCut) gaps.push(cutText);
   for (const why of headless)
     if (why !== tooManyRows) gaps.push(`A segment was skipped because its first record could not be read: ${why}.`);
@@ -90,7 +92,8 @@ export function describeGaps(
         `${name} was stopped before it wrote its last records: up to ${replay.bufferBytes + cutBytes} bytes are missing.${describeSilence(silentEnds[thread])}`,
       );
     }
-    for (const dropped of replay.gaps.byReason.values()) if (dropped.reason !== 'notLoaded') gaps.push(describeGap(name, dropped));
+    for (const dropped of replay.gaps.byReason.values())
+      if (dropped.reason !== 'notLoaded') gaps.push(describeGap(name, dropped, manifest.pullProblems !== undefined));
     if (replay.gaps.open !== null) gaps.push(describeOpenGap(name, replay.gaps.open));
     const unreported = (replay.ended?.lost ?? 0) - replay.gaps.lost;
     if (unreported > 0) gaps.push(`${name}: ${unreported} records were lost because writing them failed.`);
@@ -106,7 +109,7 @@ export function describeGaps(
   const notes = [...new Set(threads.flatMap(({ replay }) => [...replay.notes]))];
   gaps.push(...notes.slice(0, maxNotes));
   if (notes.length > maxNotes) gaps.push(`${notes.length - maxNotes} more notes from the tracer are in the trace as marks.`);
-  if (threads.length === 0 && manifest.expired === undefined && !live)
+  if (threads.length === 0 && manifest.expired === undefined && manifest.excerpt === undefined && !live)
     gaps.push(`Nothing was recorded for ${manifest.command.join(' ') || 'the program'}.`);
   return gaps.length <= maxGaps ? gaps : [...gaps.slice(0, maxGaps), `${gaps.length - maxGaps} more gaps are not listed.`];
 }

@@ -22,7 +22,8 @@ export function assembleAllRuns(whole: RunManifest, inputs: readonly ThreadInput
   const inputsOf = Map.groupBy(inputs, ({ replay }) => replay.run?.manifest.runId);
   const machineLanes: number[] = [];
   let [firstThread, firstProcess] = [0, 0];
-  const runs = placedRunsOf(whole).map(({ manifest, machine }, run): AssembledRun => {
+  const placed = placedRunsOf(whole);
+  const runs = placed.map(({ manifest, machine }, run): AssembledRun => {
     const place = { run, machine, machineName: machines[machine].name, machineLane: machineLanes[machine], firstThread };
     const own = {
       ...assembleMetadata(manifest, inputsOf.get(manifest.runId) ?? [], lists, state, place),
@@ -39,7 +40,7 @@ export function assembleAllRuns(whole: RunManifest, inputs: readonly ThreadInput
   });
   const header = combineHeaders(whole, {
     machines: machines.map((machine, index) => ({ ...machine, lane: machineLanes[index] })),
-    runs: runs.map(({ machine, firstThread, header }) => ({ machine, firstThread, header })),
+    runs: runs.map(({ machine, firstThread, header }, run) => ({ machine, firstThread, startNs: placed[run].createMapping()(0), header })),
   });
   return {
     live: runs.some(({ live }) => live),

@@ -13,8 +13,9 @@ export function combineHeaders(whole: RunManifest, merged: MergedHeader): TraceH
   const latestNs = Math.max(...headers.map(({ durationNs }) => durationNs));
   const gaps = merged.runs.flatMap(({ machine, header }) => header.gaps.map((gap) => `${merged.machines[machine].name}: ${gap}`));
   const trigger = headers.flatMap((header) => header.trigger ?? []).sort((a, b) => a.atNs - b.atNs)[0];
-  const isKnown = headers.every(({ ended, isRunning }) => ended !== null || isRunning);
-  const ended = headers.every((header) => header.ended !== null) ? worstEnding(headers) : null;
+  const recorded = headers.filter(({ imported }) => imported === undefined);
+  const isKnown = recorded.length > 0 && recorded.every(({ ended, isRunning }) => ended !== null || isRunning);
+  const ended = isKnown && recorded.every((header) => header.ended !== null) ? worstEnding(recorded) : null;
   return {
     runId: whole.runId,
     startedAt: whole.startedAt,
@@ -37,6 +38,7 @@ export function combineHeaders(whole: RunManifest, merged: MergedHeader): TraceH
     ended,
     ...(ended === null && isKnown && { isRunning: true }),
     ...(trigger !== undefined && { trigger }),
+    ...(recorded.length === 0 && { imported: { ...headers[0].imported!, file: headers.map(({ imported }) => imported!.file).join(', ') } }),
     excerpt: whole.excerpt ?? null,
     gaps: [
       ...describePlacement(merged),

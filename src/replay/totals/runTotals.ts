@@ -3,6 +3,7 @@
 import { spanCode } from '../../model/codes.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import type { RunTotals, StallTotals } from '../../model/trace/runTotals.ts';
 import { codeOf, spanKinds, transports, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { RunMetadata, ThreadPart } from '../assemble/assembleMetadata.ts';
@@ -47,7 +48,7 @@ export function totalsOf(manifest: RunManifest, segments: readonly SegmentInput[
   const byReplay = new Map(replayed.map((totals) => [totals.replay, totals]));
   const threads = parts.map(({ replay }) => byReplay.get(replay)!);
   parts.forEach((part, thread) => {
-    endThread(part, threads[thread], header.durationNs);
+    endThread(part, threads[thread], runOf({ header }, thread).durationNs);
   });
   const counted = assembleCounters(metadata, activityOf(threads, header.durationNs));
   const { gaps, ...messages } = messageTotals(metadata);

@@ -76,6 +76,15 @@ describe('the queue of uploads', () => {
     expect([tried, losses]).toEqual([['a', 'b', 'b', 'full', 'full', 'full'], ['no space']]);
   });
 
+  it('gives the uploads that have waited behind a failing one its error', async () => {
+    const losses: string[] = [];
+    const store = { ...newStore(), put: () => Promise.reject(new Error('no space')) };
+    const queue = new UploadQueue(store, (why) => losses.push((why as Error).message), { ...limits, delaysMs: [60_000] });
+    for (const key of 'ab') queue.add([[key, bytes]]);
+    await queue.drain(1);
+    expect(losses).toEqual(['no space', 'no space']);
+  });
+
   it('counts what a store that never answers loses: the oldest that wait, and the rest at the end', async () => {
     const { queue, losses } = queueWith(() => new Promise(() => {}));
     for (const key of 'abcd') queue.add([[key, bytes]]);

@@ -12,6 +12,7 @@ import { unmatchedReasons } from '../../../../src/model/vocabulary.ts';
 import { type MergeInput, mergeRuns } from '../../../../src/replay/machines/mergeRuns.ts';
 import { replay } from '../../../../src/replay/replay.ts';
 import { totalsOf } from '../../../../src/replay/totals/runTotals.ts';
+import { describeOutcome } from '../../../../src/report/outcome.ts';
 import { testManifest } from '../../../support/recordStream.ts';
 import { exchangesEvery, type SimulatedConnection, simulateMachines } from '../../../support/simulatedMachines.ts';
 import { byEffort } from '../../../support/thorough.ts';
@@ -195,6 +196,11 @@ describe('runs', () => {
     ]);
     expect(trace.lanes.filter(({ kind }) => kind === 'machine').map(({ name }) => name)).toEqual(['a', 'b', 'c']);
     expect(trace.header.ended).toEqual({ code: 1, signal: null });
+  });
+
+  it('are each named in the outcome, the failures first', () => {
+    const { header } = traceOf(stored(inputs));
+    expect(describeOutcome(header, [])).toMatch(/^3 runs within .*: exit code 1 \(.* on b\); exit code 0 \(2 runs\)\.$/);
   });
 
   it('keep their records, and merging in two steps gives the same trace', () => {
