@@ -37,7 +37,8 @@ static struct {
 /** Used only by the main thread. */
 static struct {
   char text[64 * MAX_SAMPLE_LENGTH];
-  size_t length;
+  /** `start`: of the latest stall. */
+  size_t start, length;
 } samples;
 
 static void remove_file(const char *path) {
@@ -58,8 +59,8 @@ static bool write_samples(const char *path) {
   uv_file file = uv_fs_open(NULL, &request, path, UV_FS_O_WRONLY | UV_FS_O_CREAT | UV_FS_O_EXCL, 0600, NULL);
   uv_fs_req_cleanup(&request);
   if (file < 0) return false;
-  uv_buf_t text = uv_buf_init(samples.text, (unsigned)samples.length);
-  bool is_written = uv_fs_write(NULL, &request, file, &text, 1, 0, NULL) == (int)samples.length;
+  uv_buf_t text = uv_buf_init(samples.text + samples.start, (unsigned)(samples.length - samples.start));
+  bool is_written = uv_fs_write(NULL, &request, file, &text, 1, 0, NULL) == (int)text.len;
   uv_fs_req_cleanup(&request);
   uv_fs_close(NULL, &request, file, NULL);
   uv_fs_req_cleanup(&request);
@@ -85,7 +86,11 @@ static void save_samples(void) {
 }
 
 static void add_sample(void) {
-  if (state.sampled_ns == state.progress_ns) samples.length = 0;
+  if (state.sampled_ns == state.progress_ns) {
+    // Earlier samples stay until they are taken: on a busy machine, the thread can stall again before it has reported a stall.
+    if (samples.length > sizeof samples.text / 2) samples.length = 0;
+    samples.start = samples.length;
+  }
   unsigned long long from_ns = state.sampled_ns - state.origin_ns;
   state.sampled_ns = uv_hrtime();
   if (samples.length + MAX_SAMPLE_LENGTH > sizeof samples.text) return;
@@ -100,7 +105,7 @@ static void add_sample(void) {
 static void on_interrupt(void *isolate, void *data) {
   (void)data;
   uv_mutex_lock(&lock);
-  // The request is outdated if the event loop has continued since. Its sample would replace those of the stall before they are taken.
+  // The request is outdated if the event loop has continued since.
   if (state.isolate == isolate && state.requested_ns == state.progress_ns && uv_hrtime() - state.progress_ns >= TICK_NS) add_sample();
   state.is_requested = false;
   uv_mutex_unlock(&lock);
@@ -184,7 +189,7 @@ napi_value wake_watchdog(napi_env env, napi_callback_info info) {
   return NULL;
 }
 
-/** takeSamples(): string. The samples of the last stall. */
+/** takeSamples(): string. The samples since the last call. Old ones can be missing. */
 napi_value take_samples(napi_env env, napi_callback_info info) {
   (void)info;
   if (has_lock) {
@@ -193,5 +198,7 @@ napi_value take_samples(napi_env env, napi_callback_info info) {
     uv_mutex_unlock(&lock);
   }
   napi_value text;
-  return napi_create_string_utf8(env, samples.text, samples.length, &text) == napi_ok ? text : NULL;
+  size_t length = samples.length;
+  samples.start = samples.length = 0;
+  return napi_create_string_utf8(env, samples.text, length, &text) == napi_ok ? text : NULL;
 }
