@@ -71,8 +71,8 @@ export function createFullProbes(recorder: Recorder, promises: Promises, topLeve
       return value;
     },
     t<T>(task: number, value: T): T {
-      const id = promises.idOf(value);
       returnsObject = (typeof value === 'object' && value !== null) || typeof value === 'function';
+      const id = returnsObject ? promises.idOf(value) : 0;
       if (id !== 0) recorder.begin().returnPromise(task, id);
       return value;
     },

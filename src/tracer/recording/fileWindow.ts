@@ -5,7 +5,8 @@
 
 import type { Mapping } from './mapping.ts';
 
-export const maxWindowBytes: number = 4 << 20;
+/** The first window and two of these cover one file of 2 MiB. Every byte of a window is zeroed and mapped, even if the file ends before it. */
+export const maxWindowBytes: number = 17 << 16;
 
 export class FileWindow {
   readonly #mapping: Mapping;

@@ -2,7 +2,7 @@
 //
 //   file    header │ frame │ frame │ frame │ open frame ……│ zeros
 //   windows └── 256 KiB ──┘└──────── 1 MiB ────────┘
-//                          ┌──────── 4 MiB ───…
+//                          ┌──────── 1 MiB ───…
 // The next window starts at the page in which the last frame ended. Its disk space is allocated before it is mapped, because a store
 // into a page without disk space would kill the program (SIGBUS).
 

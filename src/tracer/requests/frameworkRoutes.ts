@@ -79,6 +79,20 @@ export function urlPathOf(target: string): string {
 
 /** `/users/:id` for `/users/17`, `*.css` for `/styles/page.css`. */
 export function normalizePath(path: string): string {
+  const known = normalized.get(path);
+  if (known !== undefined) return known;
+  const name = normalizeNewPath(path);
+  if (normalized.size >= maxRemembered) normalized.clear();
+  if (path.length <= maxRememberedLength) normalized.set(path, name);
+  return name;
+}
+
+/** Most paths repeat. */
+const normalized = new Map<string, string>();
+const maxRemembered = 1000;
+const maxRememberedLength = 200;
+
+function normalizeNewPath(path: string): string {
   const folder = toolFolder.exec(path)?.[0];
   if (folder !== undefined) return `${folder}*`;
   const extension = assetExtension.exec(path)?.[0];

@@ -32,17 +32,22 @@ export class Promises {
   constructor(recorder: Recorder, stallDetector: StallDetector) {
     this.#recorder = recorder;
     this.#stallDetector = stallDetector;
+    // Compiles the constructors, which needs much more of the stack than running them.
+    new PromiseStamp({}, 0);
   }
 
   get hooks(): PromiseHooks {
     return {
       // An exception that leaves a hook ends the program. `before` and `after` are called on an empty stack.
       init: (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => {
+        let id = 0;
         try {
-          this.#init(promise, parent);
+          id = this.#init(parent);
         } catch {
           failedCalls.count++;
         }
+        // V8 doesn't inline `super()` inside `try`. This needs less of the stack than `#init` has just had.
+        if (id !== 0) new PromiseStamp(promise, id);
       },
       before: (promise: Promise<unknown>) => this.#before(promise),
       after: (promise: Promise<unknown>) => this.#after(promise),
@@ -102,15 +107,13 @@ export class Promises {
     return types.isPromise(value) ? PromiseStamp.of(value) : 0;
   }
 
-  #init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void {
-    if (this.#expected !== expected.anything && this.#isInternal(parent)) return;
+  /** @returns the id of the new promise; 0 if it gets none */
+  #init(parent: Promise<unknown> | undefined): number {
+    if (this.#expected !== expected.anything && this.#isInternal(parent)) return 0;
     const recorder = this.#recorder;
-    if (recorder.isSuppressed) return;
+    if (recorder.isSuppressed) return 0;
     const isDerived = parent !== undefined && this.#expected !== expected.continuation;
-    new PromiseStamp(
-      promise,
-      isDerived || recorder.creationSite !== 0 ? this.#recordCreation(isDerived ? parent : undefined) : recorder.promise(),
-    );
+    return isDerived || recorder.creationSite !== 0 ? this.#recordCreation(isDerived ? parent : undefined) : recorder.promise();
   }
 
   /** Records a new promise with its parent and creation site. @returns its id */
