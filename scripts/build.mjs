@@ -10,6 +10,7 @@ import { packTemplates } from './packTemplates.mjs';
 const bundles = {
   cli: 'src/cli/start.ts',
   commandLine: 'src/cli/main.ts',
+  codeCache: 'src/tracer/loading/codeCache.ts',
   mcpServer: 'src/cli/tools/mcpServer.ts',
   formats: 'src/cli/formats/bundle.ts',
   preload: 'src/tracer/preload.ts',
@@ -63,6 +64,8 @@ async function buildForNode(name, input) {
     legalComments: 'inline',
     metafile: true,
     logLevel: 'warning',
+    // A script from the code cache has no `import()`.
+    ...(name === 'commandLine' && { supported: { 'dynamic-import': false } }),
     ...(name === 'compile' && compilerOptions),
     // Only of ES modules can the unused parts of the S3 client be left out.
     ...(name === 'store' && { mainFields: ['module', 'main'] }),
@@ -85,6 +88,12 @@ async function hideFromExcerpts(bundle) {
   await writeFile(bundle, `${code}/* node-do-not-add-exception-line */\n`);
 }
 
+/** V8 keeps the source, in half the memory if it is ASCII. esbuild leaves other characters only in regular expressions, which have the same escapes. */
+async function escapeToAscii(bundle) {
+  const escapeUnit = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  await writeFile(bundle, (await readFile(bundle, 'utf8')).replaceAll(/[\u0080-\uffff]/g, escapeUnit));
+}
+
 /** The tracer identifies these files by their modification time. Keeping an unchanged file keeps the cache of their results valid. */
 const versionedFiles = ['transform.cjs', 'compile.cjs', 'lib.es5.d.ts'];
 
@@ -99,6 +108,7 @@ await Promise.allSettled(versionedFiles.map((name) => rename(`dist/${name}`, `bu
 await rm('dist', { recursive: true, force: true });
 await Promise.all([...Object.entries(bundles).map(([name, entry]) => buildForNode(name, { entryPoints: [entry] })), buildWorkers()]);
 await hideFromExcerpts('dist/tracer.cjs');
+await Promise.all(['dist/commandLine.cjs', 'dist/transform.cjs'].map(escapeToAscii));
 await copyFile('node_modules/typescript6/lib/lib.es5.d.ts', 'dist/lib.es5.d.ts');
 await Promise.all(versionedFiles.map(keepIfUnchanged));
 await buildTimeline();

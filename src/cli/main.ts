@@ -8,92 +8,86 @@ import { suggest } from './arguments/suggest.ts';
 import { UsageError } from './arguments/usageError.ts';
 import { failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
-import { installationIn } from './installation.ts';
+import { type Installation, installationIn } from './installation.ts';
 import { continueWithSupportedNode, takeOverFromOldNode } from './nodes/switchNode.ts';
 import type { Subcommand } from './subcommand.ts';
-import { attachSubcommand } from './subcommands/attach.ts';
-import { checkSubcommand } from './subcommands/check.ts';
-import { lookSubcommand, pauseSubcommand, resumeSubcommand, saveSubcommand } from './subcommands/controlRun.ts';
-import { diffSubcommand } from './subcommands/diff.ts';
-import { explainSubcommand } from './subcommands/explain.ts';
-import { exploreSubcommand } from './subcommands/explore.ts';
-import { exportSubcommand } from './subcommands/export.ts';
-import { findSubcommand } from './subcommands/find.ts';
-import { importSubcommand } from './subcommands/import.ts';
-import { infoSubcommand } from './subcommands/info.ts';
-import { mergeSubcommand } from './subcommands/merge.ts';
-import { newSubcommand, templatesSubcommand } from './subcommands/new.ts';
-import { pullSubcommand } from './subcommands/pull.ts';
-import { replaySubcommand } from './subcommands/replay.ts';
-import { runSubcommand } from './subcommands/run.ts';
-import { mcpSubcommand, toolSubcommand } from './subcommands/tool.ts';
 import { printable } from './terminal/printable.ts';
 
-const subcommands: ReadonlyMap<string, Subcommand> = new Map([
-  ['run', runSubcommand],
-  ['attach', attachSubcommand],
-  ['info', infoSubcommand],
-  ['check', checkSubcommand],
-  ['explain', explainSubcommand],
-  ['diff', diffSubcommand],
-  ['explore', exploreSubcommand],
-  ['replay', replaySubcommand],
-  ['export', exportSubcommand],
-  ['import', importSubcommand],
-  ['merge', mergeSubcommand],
-  ['pull', pullSubcommand],
-  ['pause', pauseSubcommand],
-  ['resume', resumeSubcommand],
-  ['look', lookSubcommand],
-  ['save', saveSubcommand],
-  ['find', findSubcommand],
-  ['templates', templatesSubcommand],
-  ['new', newSubcommand],
-  ['mcp', mcpSubcommand],
-  ['tool', toolSubcommand],
+/** Only the modules of the chosen subcommand are run. */
+const subcommands = new Map<string, () => Promise<Subcommand>>([
+  ['run', async () => (await import('./subcommands/run.ts')).runSubcommand],
+  ['attach', async () => (await import('./subcommands/attach.ts')).attachSubcommand],
+  ['info', async () => (await import('./subcommands/info.ts')).infoSubcommand],
+  ['check', async () => (await import('./subcommands/check.ts')).checkSubcommand],
+  ['explain', async () => (await import('./subcommands/explain.ts')).explainSubcommand],
+  ['diff', async () => (await import('./subcommands/diff.ts')).diffSubcommand],
+  ['explore', async () => (await import('./subcommands/explore.ts')).exploreSubcommand],
+  ['replay', async () => (await import('./subcommands/replay.ts')).replaySubcommand],
+  ['export', async () => (await import('./subcommands/export.ts')).exportSubcommand],
+  ['import', async () => (await import('./subcommands/import.ts')).importSubcommand],
+  ['merge', async () => (await import('./subcommands/merge.ts')).mergeSubcommand],
+  ['pull', async () => (await import('./subcommands/pull.ts')).pullSubcommand],
+  ['pause', async () => (await import('./subcommands/controlRun.ts')).pauseSubcommand],
+  ['resume', async () => (await import('./subcommands/controlRun.ts')).resumeSubcommand],
+  ['look', async () => (await import('./subcommands/controlRun.ts')).lookSubcommand],
+  ['save', async () => (await import('./subcommands/controlRun.ts')).saveSubcommand],
+  ['find', async () => (await import('./subcommands/find.ts')).findSubcommand],
+  ['templates', async () => (await import('./subcommands/new.ts')).templatesSubcommand],
+  ['new', async () => (await import('./subcommands/new.ts')).newSubcommand],
+  ['mcp', async () => (await import('./subcommands/tool.ts')).mcpSubcommand],
+  ['tool', async () => (await import('./subcommands/tool.ts')).toolSubcommand],
 ]);
 
-async function main([first, ...rest]: readonly string[]): Promise<void> {
+/**
+ * @param folder - that of the built command line
+ * @param saveCode - saves the functions that have been compiled, for the next start
+ */
+export async function main([first, ...rest]: readonly string[], folder: string, saveCode: () => void): Promise<void> {
+  // The reader of stderr may close it early. The program's exit code matters more than a complete summary.
+  process.stderr.on('error', () => {});
   const name = currentName(deprecatedNames.subcommands, first ?? '');
-  const subcommand = subcommands.get(name);
+  const load = subcommands.get(name);
   try {
-    if (subcommand === undefined) runWithoutSubcommand(first);
-    else await runSubcommandWith(subcommand, rest);
+    if (load === undefined) return runWithoutSubcommand(first, installationIn(folder));
+    if (reporters.has(name)) process.stdout.on('error', ignoreClosedPipe);
+    await runSubcommandWith(await load(), rest, installationIn(folder), saveCode);
   } catch (error) {
-    const failure = failureOf(error, subcommand === undefined ? null : name);
+    // A command that has failed has not called the functions that it usually needs.
+    process.off('exit', saveCode);
+    const failure = failureOf(error, load === undefined ? null : name);
     process.stderr.write(`${printable(failure.line)}\n`);
     process.exitCode = failure.code;
   }
 }
 
 /** Other commands leave stdout alone: opening the stream would change the mode of a pipe that they share with a program. */
-const reporters = new Set([checkSubcommand, diffSubcommand, explainSubcommand, findSubcommand, infoSubcommand, templatesSubcommand]);
+const reporters = new Set(['check', 'diff', 'explain', 'find', 'info', 'templates']);
 
 /** A reader such as `head` has seen enough. The exit code stays that of the command. */
 function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error;
 }
 
-async function runSubcommandWith(subcommand: Subcommand, args: readonly string[]): Promise<void> {
+async function runSubcommandWith(
+  subcommand: Subcommand,
+  args: readonly string[],
+  installation: Installation,
+  saveCode: () => void,
+): Promise<void> {
   const parsed = parseOptions(args, { ...subcommand.options, help: 'flag' }, subcommand.stopsAtPositional ?? false);
-  const installation = installationIn(__dirname);
-  if (reporters.has(subcommand)) process.stdout.on('error', ignoreClosedPipe);
-  if (parsed.flags.has('help')) process.stdout.write(subcommand.help);
-  else if (canBeTraced(process.versions.node)) await subcommand.run(takeOverFromOldNode(parsed, subcommand.options), installation);
-  else await continueWithSupportedNode(parsed, installation);
+  if (parsed.flags.has('help')) return void process.stdout.write(subcommand.help);
+  if (!canBeTraced(process.versions.node)) return continueWithSupportedNode(parsed, installation);
+  process.on('exit', saveCode);
+  await subcommand.run(takeOverFromOldNode(parsed, subcommand.options), installation);
 }
 
-function runWithoutSubcommand(first: string | undefined): void {
+function runWithoutSubcommand(first: string | undefined, installation: Installation): void {
   if (first === undefined) throw new UsageError(`expected a command: ${[...subcommands.keys()].join(', ')}`);
   if (['--help', '-h', 'help'].includes(first)) process.stdout.write(overview);
-  else if (first === '--version') process.stdout.write(`${installationIn(__dirname).version()}\n`);
+  else if (first === '--version') process.stdout.write(`${installation.version()}\n`);
   else {
     const similar = suggest(first, [...subcommands.keys()]);
     const hint = similar === null ? '' : `; did you mean ${similar}?`;
     throw new UsageError(`unknown ${first.startsWith('-') ? 'option' : 'command'} "${first}"${hint}`);
   }
 }
-
-// The reader of stderr may close it early. The program's exit code matters more than a complete summary.
-process.stderr.on('error', () => {});
-void main(process.argv.slice(2));

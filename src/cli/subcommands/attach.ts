@@ -9,7 +9,7 @@ import { exitCodes } from '../exitCodes.ts';
 import { attachHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { hasTrace, reportRun } from '../summary/runReport.ts';
+import { reportRun } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
 import { printNotice } from '../terminal/warnings.ts';
 
@@ -36,7 +36,7 @@ async function attach(parsed: ParsedOptions, { preload }: Installation): Promise
     onStart: () => process.stderr.write(`Recording process ${pid}. Press Ctrl+C to detach; the process keeps running.\n`),
   });
   if (result.failure !== null) printNotice(result.failure);
-  if (hasTrace(result)) reportRun(result, null, false, process.stderr);
+  if (result.trace !== null) reportRun({ ...result, trace: result.trace }, null, false, process.stderr);
   else process.exitCode = exitCodes.wrongUsage;
 }
 

@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path';
 import { HostError } from '../../host/errors.ts';
-import { loadStoreBundle } from '../../host/flight/uploads.ts';
+import { loadBundle } from '../../host/files/loadBundle.ts';
 import { isTraceId } from '../../model/contract/traceId.ts';
 import { parseDuration } from '../../model/texts/quantities.ts';
 import type { PullListener, PullQuery } from '../../store/findBundles.ts';
@@ -29,7 +29,7 @@ async function pull(parsed: ParsedOptions, { commandLine }: Installation): Promi
   const [location, query, out] = [parseStore(positionals[0]!), readQuery(parsed), values.get('out')];
   if (out === undefined) throw new UsageError('expected an output file: -o FILE.ctrace');
   const listener = createListener(flags.has('progress'));
-  const pulled = await loadStoreBundle<typeof import('../../store/main.ts')>(dirname(commandLine)).pull(location, query, listener);
+  const pulled = await loadBundle<typeof import('../../store/main.ts')>(dirname(commandLine), 'store').pull(location, query, listener);
   if (process.stderr.isTTY) process.stderr.write(clearLine);
   if ('problem' in pulled) throw new HostError('INPUT_MISSING', `${location}: ${pulled.problem}`);
   if (pulled.runs.length > 0)

@@ -23,10 +23,9 @@ import { failureOf } from '../exitCodes.ts';
 import { runHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
 import { switchedFlag } from '../nodes/switchNode.ts';
-import { standalonePage } from '../output/htmlExport.ts';
 import { writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { hasTrace, type RunWithTrace, reportRun } from '../summary/runReport.ts';
+import type { RunWithTrace } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
 import { printNotice } from '../terminal/warnings.ts';
 
@@ -53,13 +52,19 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
   if (html !== undefined) checkWritable(html);
   const stopProgress = parsed.flags.has('progress') ? showProgress(process.stderr) : undefined;
   const lifeline = await takeLifeline(process.env);
-  const result = await runTraced({ ...request, lifeline, onStart: stopProgress?.started });
+  const isQuiet = parsed.flags.has('quiet');
+  const onStart = (paths: RunPaths): void => {
+    stopProgress?.started(paths);
+    // Loaded while the program runs.
+    if (!isQuiet) void import('../summary/runReport.ts');
+  };
+  const { trace, ...result } = await runTraced({ ...request, lifeline, onStart });
   stopProgress?.stop();
   // Later errors are printed, but do not change the exit code.
   if (result.failure !== null) printNotice(result.failure);
-  if (hasTrace(result)) {
-    const page = html === undefined ? null : await tryExportPage(html, result, installation);
-    if (!parsed.flags.has('quiet')) tryReport(result, page, parsed);
+  if (trace !== null) {
+    const page = html === undefined ? null : await tryExportPage(html, trace, installation);
+    if (!isQuiet) await tryReport({ ...result, trace }, page, parsed);
   }
   exitLike(result.ended);
 }
@@ -89,9 +94,10 @@ function checkWritable(file: string): void {
   });
 }
 
-async function tryExportPage(html: string, result: RunWithTrace, installation: Installation): Promise<string | null> {
+async function tryExportPage(html: string, trace: string, installation: Installation): Promise<string | null> {
   try {
-    await writeOutput(html, standalonePage(installation.timelinePage, readRecordedRun(result.trace)), 0o600);
+    const { standalonePage } = await import('../output/htmlExport.ts');
+    await writeOutput(html, standalonePage(installation.timelinePage, readRecordedRun(trace)), 0o600);
     return html;
   } catch (error) {
     printNotice(describe(error));
@@ -99,8 +105,9 @@ async function tryExportPage(html: string, result: RunWithTrace, installation: I
   }
 }
 
-function tryReport(result: RunWithTrace, page: string | null, { flags, values }: ParsedOptions): void {
+async function tryReport(result: RunWithTrace, page: string | null, { flags, values }: ParsedOptions): Promise<void> {
   try {
+    const { reportRun } = await import('../summary/runReport.ts');
     reportRun(result, page, flags.has('json'), process.stderr, values.get('level'));
   } catch (error) {
     printNotice(`cannot print the summary: ${describe(error)}; the trace is ${result.trace}`);

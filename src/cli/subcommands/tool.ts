@@ -1,7 +1,8 @@
 // `trace-concurrency tool` and `mcp`: call one of the tools for coding agents, or serve all of them.
 
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { callTool } from '../../host/callTool.ts';
+import { loadBundle } from '../../host/files/loadBundle.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { isToolName, toolNames } from '../../protocol/agentTools.ts';
 import type { OptionKinds, ParsedOptions } from '../arguments/options.ts';
@@ -31,7 +32,7 @@ function serve(parsed: ParsedOptions, installation: Installation): void {
   readToolOptions(parsed, installation);
   const given = [...[...parsed.flags].map((flag) => `--${flag}`), ...[...parsed.values].flatMap(([name, value]) => [`--${name}`, value])];
   const launch = { node: process.execPath, commandLine, options: given, cwd: process.cwd(), environment: {} };
-  const { serveMcp } = require(join(dirname(commandLine), 'mcpServer.cjs')) as typeof import('../tools/mcpServer.ts');
+  const { serveMcp } = loadBundle<typeof import('../tools/mcpServer.ts')>(dirname(commandLine), 'mcpServer');
   serveMcp(version(), (name, input, signal) => callTool(launch, name, input, signal));
 }
 

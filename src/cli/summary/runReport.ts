@@ -33,11 +33,6 @@ const maxFailedRoutes = 2;
 
 export type RunWithTrace = PackedRun & { readonly trace: string };
 
-/** False if the program has deleted the folder of the run. */
-export function hasTrace(result: PackedRun): result is RunWithTrace {
-  return result.trace !== null;
-}
-
 /**
  * Writes the report as text, or the summary as one line of JSON.
  * @param page - path of the HTML file, if it was written

@@ -7,9 +7,6 @@ import { platformCache } from '../system/paths.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { createFolders } from './createFolders.ts';
 
-/** The subfolder in which Node.js caches the compiled code of the command line. */
-export const launcherCacheName = 'launcher';
-
 /** The folder may not exist yet. */
 export function cacheFolder(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string {
   return join(platformCache(environment, platform), 'trace-concurrency');

@@ -3,7 +3,7 @@
 import { lstatSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { valueOrNull } from '../valueOrNull.ts';
-import { launcherCacheName, openPrivateFolder } from './cacheFolder.ts';
+import { openPrivateFolder } from './cacheFolder.ts';
 
 const dayMs = 86_400_000;
 const maxUnusedMs = 30 * dayMs;
@@ -34,7 +34,8 @@ export function pruneCache(folder: string): void {
 }
 
 function listEntries(folder: string): Entry[] {
-  const launcher = join(folder, launcherCacheName);
+  // Earlier versions have cached the command line there.
+  const launcher = join(folder, 'launcher');
   const ofTracer = readdirSync(folder).flatMap((name) => (entryName.test(name) ? join(folder, name) : []));
   const ofLauncher = valueOrNull(() => readdirSync(launcher, { recursive: true, encoding: 'utf8' })) ?? [];
   return [...ofTracer, ...ofLauncher.map((name) => join(launcher, name))].flatMap((path) => {

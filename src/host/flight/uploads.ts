@@ -1,9 +1,8 @@
 // The part of the flight recorder that uploads to a store. It is a bundle of its own, which only a process with `--store` loads.
 
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
+import { loadBundle } from '../files/loadBundle.ts';
 
 export interface StoreOptions {
   /** An absolute path, or `s3://BUCKET/PREFIX`. */
@@ -33,14 +32,8 @@ export interface Uploads {
 
 export type StartUploads = (source: UploadSource) => Uploads;
 
-/** `dist`: the folder of the bundles. */
-export function loadStoreBundle<Bundle>(dist: string): Bundle {
-  const path = join(dist, 'store.cjs');
-  return createRequire(path)(path) as Bundle;
-}
-
 /** The bundle is loaded when the function is called, which is after the program has started. */
 export function uploadsTo(store: StoreOptions | undefined, dist: string): StartUploads | undefined {
   type Bundle = { startUploads(store: StoreOptions, source: UploadSource): Uploads };
-  return store && ((source) => loadStoreBundle<Bundle>(dist).startUploads(store, source));
+  return store && ((source) => loadBundle<Bundle>(dist, 'store').startUploads(store, source));
 }

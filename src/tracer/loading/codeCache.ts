@@ -21,11 +21,12 @@ const comparedBytes = 65_536;
 /**
  * @param path - the absolute path of a CommonJS file that requires only builtin modules
  * @param filename - its name in stacks
+ * @param use - selects another entry, for a use that calls other functions
  */
-export function loadCachedBundle(path: string, filename: string, folder: string): CachedBundle {
+export function loadCachedBundle(path: string, filename: string, folder: string, use = ''): CachedBundle {
   const source = readAsFunction(path);
   const version = cachedDataVersionTag();
-  const file = join(folder, `${contentKey(`${path} ${process.version} ${process.arch} ${version}`)}.code`);
+  const file = join(folder, `${contentKey(`${path} ${process.version} ${process.arch} ${version} ${use}`)}.code`);
   const cachedData = readCode(file, source);
   const script = new Script(source.toString(isAscii(source) ? 'latin1' : 'utf8'), { filename, cachedData });
   const createCode = script.createCachedData.bind(script);
