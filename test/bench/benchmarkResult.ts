@@ -1,7 +1,6 @@
 // Benchmark results with their targets, and how they are printed.
 
 export interface BenchmarkResult {
-  /** Key in baseline.json. */
   readonly name: string;
   readonly median: number;
   readonly minimum: number;
@@ -35,18 +34,17 @@ export function percentile(values: readonly number[], part: number): number {
 
 const short = (value: number): string => (value >= 100 ? value.toFixed(0) : value >= 10 ? value.toFixed(1) : value.toFixed(2));
 
-/** Formats a line with median, range, target, best possible result and baseline. */
-export function formatResult(result: BenchmarkResult, baseline: number | undefined): string {
+/** Formats a line with median, range, target and best possible result. */
+export function formatResult(result: BenchmarkResult): string {
   const better = result.lessIsBetter !== false;
   const reached =
     result.target === undefined ? '' : (better ? result.median <= result.target : result.median >= result.target) ? ' reached' : ' missed';
   return [
-    result.name.padEnd(48),
+    result.name.padEnd(62),
     `${short(result.median)} ${result.unit}`.padStart(12),
     `(${short(result.minimum)} – ${short(result.maximum)})`.padStart(20),
     result.target === undefined ? '' : `target ${better ? '≤' : '≥'} ${short(result.target)}${reached}`,
     result.bestPossible === undefined ? '' : `best possible ${short(result.bestPossible)}`,
-    baseline === undefined ? '' : `baseline ${short(baseline)}`,
     result.note ?? '',
   ]
     .filter((part) => part !== '')

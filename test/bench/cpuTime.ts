@@ -16,7 +16,11 @@ export function measure(command: readonly string[], environment: NodeJS.ProcessE
   });
   const wallSeconds = (performance.now() - started) / 1000;
   if (run.status !== 0) throw new Error(`${command.join(' ')} failed: ${run.stderr}`);
-  const children = run.stdout.trim().split('\n').at(-1)!;
-  const cpuSeconds = [...children.matchAll(/(\d+)m([\d.]+)s/g)].reduce((sum, match) => sum + Number(match[1]) * 60 + Number(match[2]), 0);
-  return { cpuSeconds, wallSeconds };
+  return { cpuSeconds: parseTimes(run.stdout), wallSeconds };
+}
+
+/** The CPU seconds of the child processes in the output of `times`. */
+export function parseTimes(output: string): number {
+  const children = output.trim().split('\n').at(-1)!;
+  return [...children.matchAll(/(\d+)m([\d.]+)s/g)].reduce((sum, match) => sum + Number(match[1]) * 60 + Number(match[2]), 0);
 }

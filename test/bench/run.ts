@@ -1,14 +1,11 @@
-// `npm run bench -- NAME…` runs benchmarks and compares their results with targets and baseline. `--save` updates the baseline.
+// `npm run bench -- NAME…` runs benchmarks and compares their results with their targets.
 
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync } from 'node:fs';
+import { availableParallelism, cpus } from 'node:os';
 import { type Benchmark, formatResult } from './benchmarkResult.ts';
 
-const folder = import.meta.dirname;
-const baselineFile = join(folder, 'baseline.json');
-const names = readdirSync(folder).flatMap((file) => /^(.+)\.bench\.ts$/.exec(file)?.[1] ?? []);
-const cliArguments = process.argv.slice(2);
-const requested = cliArguments.filter((word) => !word.startsWith('--'));
+const names = readdirSync(import.meta.dirname).flatMap((file) => /^(.+)\.bench\.ts$/.exec(file)?.[1] ?? []);
+const requested = process.argv.slice(2);
 const unknown = requested.filter((word) => !names.includes(word));
 
 if (unknown.length > 0) {
@@ -16,13 +13,9 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
-const baseline: Record<string, number> = existsSync(baselineFile) ? JSON.parse(readFileSync(baselineFile, 'utf8')) : {};
+console.log(`Node ${process.version}, ${process.platform} ${process.arch}, ${availableParallelism()} × ${cpus()[0]?.model}`);
 for (const name of requested.length > 0 ? requested : names) {
-  console.log(`\n${name} (Node ${process.version}, ${process.platform} ${process.arch})`);
+  console.log(`\n${name}`);
   const { benchmark } = (await import(`./${name}.bench.ts`)) as { benchmark: Benchmark };
-  for (const result of await benchmark()) {
-    console.log(formatResult(result, baseline[result.name]));
-    baseline[result.name] = Number(result.median.toPrecision(4));
-  }
+  for (const result of await benchmark()) console.log(formatResult(result));
 }
-if (cliArguments.includes('--save')) writeFileSync(baselineFile, `${JSON.stringify(baseline, Object.keys(baseline).sort(), 2)}\n`);

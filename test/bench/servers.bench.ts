@@ -14,18 +14,27 @@ import { lookCloser } from '../../src/host/runFolder/lookCloser.ts';
 import { launchVariable } from '../../src/model/contract/launch.ts';
 import type { LevelOption } from '../../src/model/contract/levels.ts';
 import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
+import { rounds, selected } from './pairs.ts';
+import { referenceBuild, root } from './reference.ts';
 import { type Client, startServer, type Usage, type WarmServer } from './warmServer.ts';
 
-const root = join(import.meta.dirname, '../..');
-/** Two processes of the same program differ by up to 5%, so each round starts new ones. */
-const rounds = Number(process.env.BENCH_ROUNDS ?? 5);
 const measuredMs = 4000;
-const only = process.env.BENCH_ONLY?.split(',') ?? [];
 /** V8 shrinks the heap of a process that is idle some seconds after its start, and then compiles much of its code again. */
 const settleMs = 12_000;
 
 /** `request times` and `empty hooks` are the lower bounds of `watch` and `full`. */
-const variants = ['watch', 'closer look', 'full', 'request times', 'empty hooks', '--cpu-prof', 'OpenTelemetry', 'dd-trace'] as const;
+const variants = [
+  'watch',
+  'closer look',
+  'full',
+  'reference watch',
+  'reference full',
+  'request times',
+  'empty hooks',
+  '--cpu-prof',
+  'OpenTelemetry',
+  'dd-trace',
+] as const;
 type Variant = (typeof variants)[number];
 
 interface Server extends Client {
@@ -37,7 +46,7 @@ interface Server extends Client {
 }
 
 const servers: Readonly<Record<string, Server>> = {
-  http: { file: 'http.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.1, 'closer look': 1.15, full: 1.3 } },
+  http: { file: 'http.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.05, 'closer look': 1.15, full: 1.35 } },
   fastify: { file: 'fastify.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.07, 'closer look': 1.15 } },
   express: { file: 'express.mjs', warmUpRequests: 40_000, connections: 16, targets: {} },
   // The three above are throttled at level `watch`. This one gets 500 requests per second, and V8 still compiles.
@@ -45,16 +54,11 @@ const servers: Readonly<Record<string, Server>> = {
   work: { file: 'work.mjs', warmUpRequests: 500, connections: 1, targets: { watch: 1.15 } },
 };
 
-function selected<Name extends string>(names: readonly Name[]): readonly Name[] {
-  const chosen = names.filter((name) => only.includes(name));
-  return chosen.length > 0 ? chosen : names;
-}
-
 type Launch = readonly [nodeArguments: readonly string[], environment: NodeJS.ProcessEnv];
 
 function launchOf(variant: Variant, folder: string, agentPort: string): Launch {
-  const traced = (level: LevelOption): Launch => {
-    const options = { command: [], cwd: root, environment: process.env, level, preload: join(root, 'dist/preload.cjs') };
+  const traced = (level: LevelOption, build = root): Launch => {
+    const options = { command: [], cwd: root, environment: process.env, level, preload: join(build, 'dist/preload.cjs') };
     return [[], programEnvironment(process.env, prepareRun(folder, options).contract)];
   };
   const preload = (file: string): readonly string[] => ['--require', join(import.meta.dirname, 'peers', file)];
@@ -67,6 +71,8 @@ function launchOf(variant: Variant, folder: string, agentPort: string): Launch {
     watch: () => traced('watch'),
     'closer look': () => traced('watch'),
     full: () => traced('full'),
+    'reference watch': () => traced('watch', referenceBuild()),
+    'reference full': () => traced('full', referenceBuild()),
     'request times': () => [preload('requestTimes.cjs'), process.env],
     'empty hooks': () => [preload('requestTimesAndHooks.cjs'), process.env],
     '--cpu-prof': () => [['--cpu-prof', `--cpu-prof-dir=${folder}`], process.env],
@@ -97,7 +103,7 @@ async function measurePair(alone: WarmServer, variant: WarmServer): Promise<Pair
   return [perRequest(aloneBefore, alone.usage()), perRequest(variantBefore, variant.usage())];
 }
 
-/** Starts new processes. @returns a pair for each variant */
+/** Starts new processes, because two processes of the same program differ by up to 5 %. @returns a pair for each variant */
 async function measureRound(name: string, folder: string, agentPort: string): Promise<readonly Pair[]> {
   const { file, warmUpRequests } = servers[name];
   const program = join(import.meta.dirname, 'workloads/servers', file);

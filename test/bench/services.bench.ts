@@ -1,6 +1,6 @@
 // Overhead on a server that makes two queries to Postgres for each request: CPU time of its process. Needs Linux.
 //
-// Relative to the same server alone, or traced by the build in the folder BENCH_BASE. Both get their requests at the same time.
+// Relative to the same server alone, and traced by the reference. The two of a pair get their requests at the same time.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,11 +10,10 @@ import { prepareRun, programEnvironment } from '../../src/host/launch/prepareRun
 import { serviceFolder } from '../support/serviceCases.ts';
 import { host, startPostgres } from '../support/serviceServers.ts';
 import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
+import { rounds, selected } from './pairs.ts';
+import { referenceBuild, referenceName, root } from './reference.ts';
 import { startServer, type WarmServer } from './warmServer.ts';
 
-const root = join(import.meta.dirname, '../..');
-const rounds = Number(process.env.BENCH_ROUNDS ?? 5);
-const base = process.env.BENCH_BASE;
 const warmUpRequests = 10_000;
 const measuredMs = 4000;
 const targets = { full: 1.1, watch: 1.03 };
@@ -26,7 +25,8 @@ function start(build: string | undefined, level: Level, folder: string, environm
   return startServer([join(serviceFolder, 'server.mjs')], build === undefined ? environment : traced, { connections: 8 });
 }
 
-async function measureRatio(level: Level, folder: string, environment: NodeJS.ProcessEnv): Promise<number> {
+/** `base`: a checkout; undefined for the server alone. */
+async function measureRatio(base: string | undefined, level: Level, folder: string, environment: NodeJS.ProcessEnv): Promise<number> {
   const pair = await Promise.all([base, root].map((build) => start(build, level, folder, environment)));
   const measure = async (): Promise<number> => {
     const before = pair.map((server) => server.usage());
@@ -50,12 +50,14 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   const environment = { ...process.env, SERVICES: JSON.stringify({ postgres: { host, port: postgres.port, user: 'postgres' } }) };
   const results: BenchmarkResult[] = [];
   try {
-    for (const level of ['full', 'watch'] as const) {
-      const ratios: number[] = [];
-      for (let round = 0; round < rounds; round++) ratios.push(await measureRatio(level, folder, environment));
-      const name = `services: CPU with ${level} ÷ ${base === undefined ? 'alone' : 'the other build'}`;
-      results.push(createResult(name, '×', ratios, base === undefined ? {} : { target: targets[level] }));
-    }
+    for (const level of selected(['full', 'watch'] as const))
+      for (const other of selected(['alone', 'reference'])) {
+        const base = other === 'alone' ? undefined : referenceBuild();
+        const ratios: number[] = [];
+        for (let round = 0; round < rounds; round++) ratios.push(await measureRatio(base, level, folder, environment));
+        const name = `services: CPU with ${level} ÷ ${base === undefined ? 'alone' : referenceName}`;
+        results.push(createResult(name, '×', ratios, base === undefined ? {} : { target: targets[level] }));
+      }
   } finally {
     await postgres.stop();
     rmSync(folder, { recursive: true, force: true });

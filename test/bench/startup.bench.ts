@@ -1,55 +1,73 @@
-// Startup overhead for a small TypeScript program: wall time with warm and cold caches, and the part of the launcher; and
-// of `trace-concurrency/register`, until the first line of an empty program and until a `node:http` server listens.
+// Startup overhead: of `run` for a small TypeScript program; and of `trace-concurrency/register`, until the first line of an empty
+// program and until a `node:http` server listens.
 //
 // Each round measures all variants and subtracts the untraced time of the same round.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
-import { measure } from './cpuTime.ts';
+import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
+import { rounds as baseRounds, measurePairs, traced, type Variant } from './pairs.ts';
+import { referenceBuild, referenceName, root } from './reference.ts';
 
-const root = join(import.meta.dirname, '../..');
-const commandLine = join(root, 'dist/cli.cjs');
-const rounds = Number(process.env.BENCH_ROUNDS ?? 5) * 4;
+const rounds = baseRounds * 2;
 const source = `interface Greeting { readonly text: string }
 async function greet(): Promise<Greeting> { await null; return { text: 'hello' }; }
 console.log((await greet()).text);
 `;
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
-  return [...measureLauncher(), ...(await measureRegister())];
+  return [...(await measureLauncher()), ...(await measureRegister())];
 }
 
-function measureLauncher(): readonly BenchmarkResult[] {
+async function measureLauncher(): Promise<readonly BenchmarkResult[]> {
+  const reference = referenceBuild();
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-startup-'));
-  const program = join(folder, 'hello.ts');
+  const program = join(folder, 'hello.mts');
   writeFileSync(program, source);
-  const warm = join(folder, 'warm');
-  const run = [process.execPath, commandLine, 'run', '--quiet', '--out', join(folder, 'run.ctrace'), program];
-  const millisecondsOf = (command: readonly string[], cache: string): number =>
-    measure(command, { XDG_CACHE_HOME: cache }).wallSeconds * 1000;
-  const added: Record<'warm' | 'cold' | 'launcher', number[]> = { warm: [], cold: [], launcher: [] };
+  const alone = { command: [process.execPath, program] };
+  const variant = (build: string, isCold: boolean, ...options: readonly string[]): Variant => {
+    const cache = mkdtempSync(join(folder, 'cache-'));
+    const prepare = (): void => void (isCold && rmSync(cache, { recursive: true, force: true }));
+    return traced(build, folder, options, { ...alone, environment: { XDG_CACHE_HOME: cache }, prepare });
+  };
+  const spawn = `require('node:child_process').spawn(process.execPath, process.argv.slice(1), { stdio: 'inherit' })`;
+  const variants = {
+    alone,
+    spawned: { command: [process.execPath, '--eval', spawn, program] },
+    quiet: variant(root, false, '--quiet'),
+    oldQuiet: variant(reference, false, '--quiet'),
+    report: variant(root, false),
+    oldReport: variant(reference, false),
+    cold: variant(root, true),
+    oldCold: variant(reference, true),
+  };
   try {
-    millisecondsOf(run, warm);
-    for (let round = 0; round < rounds; round++) {
-      const cold = join(folder, `cold${round}`);
-      mkdirSync(cold);
-      const untraced = millisecondsOf([process.execPath, program], warm);
-      added.warm.push(millisecondsOf(run, warm) - untraced);
-      added.cold.push(millisecondsOf(run, cold) - untraced);
-      added.launcher.push(millisecondsOf([process.execPath, commandLine, '--version'], warm));
-    }
+    // Fills the caches.
+    await measurePairs(variants, 1);
+    const seconds = await measurePairs(variants, rounds);
+    const added = (name: keyof typeof variants): readonly number[] =>
+      seconds[name].map((own, round) => (own - seconds.alone[round]) * 1000);
+    const result = (name: string, own: keyof typeof variants, old: keyof typeof variants, target?: number): BenchmarkResult => {
+      const note = `${referenceName}: ${percentile(added(old), 0.5).toFixed(0)} ms`;
+      return createResult(`startup: CPU added by run, ${name}`, 'ms', added(own), { note, ...(target !== undefined && { target }) });
+    };
+    return [
+      createResult(
+        'startup: CPU of a small program alone',
+        'ms',
+        seconds.alone.map((own) => own * 1000),
+      ),
+      createResult('startup: CPU added by a launcher that only spawns', 'ms', added('spawned')),
+      result('quiet', 'quiet', 'oldQuiet', 90),
+      result('with the report', 'report', 'oldReport'),
+      result('empty cache', 'cold', 'oldCold'),
+    ];
   } finally {
     rmSync(folder, { recursive: true });
   }
-  return [
-    createResult('startup: added to a small program, warm caches', 'ms', added.warm, { target: 25 }),
-    createResult('startup: added to a small program, cold caches', 'ms', added.cold, { target: 90 }),
-    createResult('startup: launcher process', 'ms', added.launcher),
-  ];
 }
 
 /** Prints the milliseconds of wall time and of CPU time that this process has used. */

@@ -1,0 +1,35 @@
+// The build that a benchmark runs in the same rounds, because neither times nor ratios carry from one day to another.
+//
+// BENCH_BASE names a commit, or the folder of a built checkout.
+
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+
+export const root: string = join(import.meta.dirname, '../..');
+export const referenceName: string = process.env.BENCH_BASE ?? '65a7b36e';
+
+/** The folder of the checkout. A commit is built once, in build/reference. */
+export function referenceBuild(): string {
+  const folder = existsSync(join(referenceName, 'dist')) ? resolve(referenceName) : buildCommit(referenceName);
+  // Old commits build without the addon in silence, and then cost something else.
+  if (existsSync(join(folder, 'dist/native')) !== existsSync(join(root, 'dist/native')))
+    throw new Error(`Only one of ${folder} and this checkout has the native addon.`);
+  return folder;
+}
+
+function buildCommit(name: string): string {
+  const git = (...args: readonly string[]): Buffer => execFileSync('git', args, { cwd: root, maxBuffer: 1 << 30 });
+  const commit = String(git('rev-parse', '--verify', `${name}^{commit}`)).trim();
+  const folder = join(root, 'build/reference', commit);
+  if (existsSync(folder)) return folder;
+  const part = `${folder}.part`;
+  rmSync(part, { recursive: true, force: true });
+  mkdirSync(part, { recursive: true });
+  execFileSync('tar', ['-x', '-C', part], { input: git('archive', commit) });
+  const options = { cwd: part, stdio: ['ignore', 'ignore', 'inherit'] as ['ignore', 'ignore', 'inherit'] };
+  execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], options);
+  execFileSync(process.execPath, ['scripts/build.mjs'], { ...options, env: { ...process.env, NODE_22: process.execPath } });
+  renameSync(part, folder);
+  return folder;
+}
