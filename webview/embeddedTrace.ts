@@ -1,5 +1,8 @@
-// Unpacks the trace that is embedded in an exported page: a gzipped .ctrace in base64.
+// Unpacks what is embedded in an exported page: a gzipped .ctrace in base64, and the answers for the first frame.
 
+import type { ViewHeight } from '../src/layout/rows/rowLayout.ts';
+import type { FirstAnswers } from '../src/protocol/firstAnswers.ts';
+import { parseAnswers } from '../src/protocol/jsonArrays.ts';
 import { traceStartTag } from '../src/protocol/pageElements.ts';
 import { gunzip } from '../src/viewmodel/gunzip.ts';
 
@@ -40,6 +43,17 @@ export async function readTraceFile(file: File): Promise<ArrayBuffer> {
   // The script of the page comes first, and also contains this text.
   const at = page.lastIndexOf(traceStartTag);
   return unpackTrace(at < 0 ? '' : page.slice(at + traceStartTag.length, page.indexOf('<', at + 1)), () => undefined);
+}
+
+/** Removes the first answers from the page, and returns those for one height. Null if there are none, or if they are damaged. */
+export function takeFirstAnswers(height: ViewHeight): FirstAnswers | null {
+  const json = document.querySelector(`[data-first-answers=${height}]`)?.textContent;
+  for (const each of document.querySelectorAll('[data-first-answers]')) each.remove();
+  try {
+    return json ? (parseAnswers(json, decodeBase64) as FirstAnswers) : null;
+  } catch {
+    return null;
+  }
 }
 
 /** `Uint8Array.fromBase64`, which not every browser has yet. About ten times as fast as decoding by character. */

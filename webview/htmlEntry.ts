@@ -2,14 +2,17 @@
 
 import { orderMarks } from '../src/model/schedule/report.ts';
 import { connect, type TimelineClient } from '../src/protocol/channel.ts';
+import type { FirstAnswers } from '../src/protocol/firstAnswers.ts';
+import { forwardSource } from '../src/protocol/forward.ts';
 import { traceStartTag } from '../src/protocol/pageElements.ts';
 import { replaceChildren } from './dom/element.ts';
-import { unpackTrace } from './embeddedTrace.ts';
-import { createPageHost } from './pageHost.ts';
+import { takeFirstAnswers, unpackTrace } from './embeddedTrace.ts';
+import { createPageHost, documentParsed, linkedView } from './pageHost.ts';
 import { progressState, unreadableState } from './panels/states.ts';
 import { followAppearance } from './theme/appearance.ts';
 import { showMarks } from './view/showMarks.ts';
 import { startView } from './view/startView.ts';
+import { currentViewHeight } from './view/viewHeight.ts';
 
 interface Reader {
   readonly client: TimelineClient;
@@ -38,31 +41,42 @@ function takeText(id: string): string {
   return text.trim();
 }
 
-/** Resolves when the browser has parsed the whole page. The trace comes after this script. */
-function documentParsed(): Promise<void> {
-  if (document.readyState !== 'loading') return Promise.resolve();
-  return new Promise((resolve) => document.addEventListener('DOMContentLoaded', () => resolve(), { once: true }));
+/** A tab in the background paints nothing. */
+const maxPaintWaitMs = 500;
+
+/** Resolves when the next frame is on screen. */
+function painted(): Promise<void> {
+  return new Promise((resolve) => {
+    requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve)));
+    setTimeout(resolve, maxPaintWaitMs);
+  });
 }
 
-async function setPageTitle(client: TimelineClient): Promise<void> {
-  const { title } = await client.overview();
-  document.title = `${title} · Trace Concurrency`;
-}
-
-async function open(root: HTMLElement): Promise<void> {
+/** @param first - with them, the view is shown before the trace is unpacked, and its requests wait for the worker */
+async function open(root: HTMLElement, first: FirstAnswers | null): Promise<void> {
   const progress = progressState();
   replaceChildren(root, progress.element);
   progress.show('Unpacking', 0);
   const { client, started } = startWorker(takeText('worker'));
-  await documentParsed();
-  let packed: string | Blob = takeText('trace');
-  const bytes = await unpackTrace(packed, (fraction) => progress.show('Unpacking', fraction));
-  const reading = client.open(bytes);
-  // This thread delivers the messages sent to the worker before it started, so it must not be busy until then.
-  await Promise.race([started, reading]);
+  let packed: string | Blob = '';
+  async function sendTrace(): Promise<{ readonly reading: Promise<void> }> {
+    await Promise.all([documentParsed(), first && painted()]);
+    packed = takeText('trace');
+    const reading = client.open(await unpackTrace(packed, (fraction) => progress.show('Unpacking', fraction)));
+    // This thread delivers the messages sent to the worker before it started, so it must not be busy until then.
+    await Promise.race([started, reading]);
+    return { reading };
+  }
+  const sending = sendTrace();
+  if (first === null) await sending;
+  const source = forwardSource((call) => sending.then(() => call(client)));
   const host = createPageHost(() => [pageStart(), traceStartTag, packed, '</script>']);
   // All requests are sent at once, and the view is built while the worker reads the trace.
-  const [, , { context, notebook }] = await Promise.all([reading, setPageTitle(client), startView(root, client, host)]);
+  const showing = startView(root, source, host, first).then((view) => {
+    document.title = `${view.trace.overview.title} · Trace Concurrency`;
+    return view;
+  });
+  const [{ context, notebook }] = await Promise.all([showing, sending.then(({ reading }) => reading)]);
   await client.whenComplete();
   // The browser keeps a blob outside the memory of the page.
   packed = new Blob([packed]);
@@ -74,9 +88,11 @@ function pageStart(): string {
   return `<!doctype html>\n${original.outerHTML.replace(/<\/body><\/html>$/, '')}`;
 }
 
-/** The page up to this script, before it changes anything. */
+const embedded = takeFirstAnswers(currentViewHeight());
+const first = embedded !== null && innerHeight <= embedded.maxHeight && linkedView() === null ? embedded : null;
+/** The page up to this script, before it changes anything else. A copy opens with another view, so it needs no first answers. */
 const original = document.documentElement.cloneNode(true) as HTMLElement;
 const root = document.getElementById('root')!;
 // The theme also applies to the progress and error pages that precede the view.
 followAppearance(document.documentElement, () => undefined);
-open(root).catch((error: unknown) => replaceChildren(root, unreadableState(error instanceof Error ? error.message : String(error))));
+open(root, first).catch((error: unknown) => replaceChildren(root, unreadableState(error instanceof Error ? error.message : String(error))));

@@ -34,6 +34,17 @@ export function createPageHost(page: () => BlobPart[]): ViewHost {
   };
 }
 
+/** The view in the address of the page; null if there is none. */
+export function linkedView(): string | null {
+  return new URLSearchParams(location.hash.slice(1)).get('view');
+}
+
+/** Resolves when the browser has parsed the whole page. The trace comes after the script. */
+export function documentParsed(): Promise<void> {
+  if (document.readyState !== 'loading') return Promise.resolve();
+  return new Promise((resolve) => document.addEventListener('DOMContentLoaded', () => resolve(), { once: true }));
+}
+
 function readStorage(): unknown {
   try {
     return JSON.parse(localStorage.getItem(notesKey) ?? 'null');
@@ -63,14 +74,14 @@ async function copyText(text: string): Promise<void> {
  * @param page - returns the HTML of this page with its trace
  */
 function createPageSharing(page: () => BlobPart[]): Sharing {
-  const linked = (): string | null => new URLSearchParams(location.hash.slice(1)).get('view');
   return {
     linkTo: (view) => new URL(`#${new URLSearchParams({ view })}`, location.href).href,
     saveFile: (view) => download([...page(), viewElement(view)], 'text/html', '-shared.html'),
     onView(show) {
       const showIfPresent = (view: string | null): void => void (view !== null && show(view));
-      showIfPresent(linked() ?? document.getElementById('view')?.textContent ?? null);
-      addEventListener('hashchange', () => showIfPresent(linked()));
+      // The view of a file comes after its trace.
+      void documentParsed().then(() => showIfPresent(linkedView() ?? document.getElementById('view')?.textContent ?? null));
+      addEventListener('hashchange', () => showIfPresent(linkedView()));
     },
   };
 }

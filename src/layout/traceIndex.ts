@@ -60,9 +60,10 @@ export class TraceIndex implements TaskIntervals {
   constructor(trace: Trace, earlier?: TraceIndex) {
     const base = earlier?.trace.tasks.revision === trace.tasks.revision ? earlier : undefined;
     const { tasks, slices, waits, header } = trace;
+    const openEnd = header.replayedNs ?? header.durationNs;
     this.trace = trace;
-    this.slices = { start: slices.startNs, end: slices.endNs, weightFrom: slices.startNs, openEnd: header.durationNs };
-    this.waits = { start: waits.startNs, end: waits.endNs, weightFrom: waits.readyNs, openEnd: header.durationNs };
+    this.slices = { start: slices.startNs, end: slices.endNs, weightFrom: slices.startNs, openEnd };
+    this.waits = { start: waits.startNs, end: waits.endNs, weightFrom: waits.readyNs, openEnd };
     this.children = childrenOf(trace);
     this.hueOfLane = base?.hueOfLane.length === trace.lanes.length ? base.hueOfLane : huesOf(trace);
     this.isUserLane = Uint8Array.from(trace.lanes, ({ source, name }) =>

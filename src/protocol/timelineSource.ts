@@ -197,7 +197,7 @@ export interface Overview {
   readonly gaps: readonly string[];
 }
 
-interface RowList {
+export interface RowList {
   readonly generation: number;
   readonly rows: readonly Row[];
 }

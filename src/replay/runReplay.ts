@@ -37,7 +37,8 @@ export class RunReplay {
   /** The trace of the records replayed so far, on the time axis of the whole run. It stays valid, because it is a copy. */
   firstPart(): Trace {
     const trace = compactTrace(this.#builder.snapshot('growing'));
-    return { ...trace, header: { ...trace.header, durationNs: Math.max(trace.header.durationNs, this.#manifest.ended?.atNs ?? 0) } };
+    const replayedNs = trace.header.durationNs;
+    return { ...trace, header: { ...trace.header, replayedNs, durationNs: Math.max(replayedNs, this.#manifest.ended?.atNs ?? 0) } };
   }
 
   /** Replays the rest. The rows of the first part keep their indexes. */

@@ -25,7 +25,7 @@ import { locateSelection } from './locate.ts';
 import { minimapOf } from './minimap.ts';
 import { neighborOf } from './neighbor.ts';
 import type { OpenTrace } from './openTrace.ts';
-import { overviewOf } from './overview.ts';
+import { overviewOf, withKnownFacts } from './overview.ts';
 import { summarizeArea } from './statistics/areaSummary.ts';
 import { summarizeLane } from './statistics/laneSummary.ts';
 import { statisticsScopeOf, wholeScope } from './statistics/scope.ts';
@@ -53,7 +53,7 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     whenComplete: async () => false,
     load: async () => null,
     overview: async () => overviewOf(current().index.trace, current().origin),
-    rows: async (options) => ({ rows: withKnownFacts(current(), showRows(options)), generation: ++generation }),
+    rows: async (options) => ({ rows: withKnownFacts(current().origin, showRows(options)), generation: ++generation }),
     tile: async (request) => layoutTile(current().index, layout(), request, matches()),
     minimap: async (columns) => minimapOf(current().index, columns),
     detail: async (selection) => describe(current(), checked(selection)),
@@ -86,11 +86,6 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
 function filterRows(open: OpenTrace, layout: RowLayout): RowLayout {
   const { options } = layout;
   return options.hideUnmatched && options.filter !== '' ? keepRows(layout, open.search(options.filter).lanes(open.index)) : layout;
-}
-
-/** The first part of a trace doesn't show how busy its threads were. */
-function withKnownFacts({ origin }: OpenTrace, { rows }: RowLayout): RowLayout['rows'] {
-  return origin.isPartial ? rows.map((row) => (row.kind === 'thread' ? { ...row, facts: '…' } : row)) : rows;
 }
 
 /**

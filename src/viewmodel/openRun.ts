@@ -2,18 +2,12 @@
 
 import { countRecords, type RecordedRun } from '../model/stored/recordedRun.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
-import { divideRun, excerptOf, maxLoadedRecords } from '../model/trace/excerpt.ts';
+import { divideRun, maxLoadedRecords } from '../model/trace/excerpt.ts';
 import type { TimelineSource } from '../protocol/timelineSource.ts';
-import { RunReplay } from '../replay/runReplay.ts';
+import { firstRecords, replayFirstPart } from './firstPart.ts';
 import { OpenTrace } from './openTrace.ts';
 import { createRunSource, type LoadedTrace, type Pause } from './runSource.ts';
 
-/** Records to replay before the first response. About a thousand for each of 10 to 15 threads, enough to show activity in every lane. */
-const firstRecords = 15_000;
-/** Up to this number of records, the whole trace is replayed at once, because the first part would not be available much earlier. */
-const maxRecordsAtOnce = 200_000;
-/** A thread takes as long to index as this many records. The first part has all threads, so it saves no time if they are most of the work. */
-const recordsPerThread = 200;
 /** Records to replay between two pauses for pending requests. Takes a few milliseconds. */
 const recordsPerTurn = 20_000;
 /** Each turn visits all threads. With fewer records for each, switching between them takes longer than replaying. */
@@ -34,21 +28,11 @@ export function openRun(run: RecordedRun, pause: Pause, maxRecords: number = max
   return () => createRunSource(ranges, load, pause);
 }
 
-/** Replays the same steps each time, so that the rows of a file always have the same indexes. */
 function loadTrace(whole: RecordedRun, range: TimeRange, pause: Pause): LoadedTrace {
-  const run = excerptOf(whole, range);
-  const records = countRecords(run);
-  const replay = new RunReplay(run.manifest, run.threads);
-  const numbering = `file ${range.fromNs} ${records}`;
-  const finish = (): OpenTrace => new OpenTrace(replay.finish(), { numbering, isPartial: false, damage: whole.damage });
-  if (records <= Math.max(maxRecordsAtOnce, run.threads.length * recordsPerThread)) return { trace: finish(), complete: null, views: 0 };
-  replay.replayTo(firstRecords / records);
-  const loaded: LoadedTrace = {
-    trace: new OpenTrace(replay.firstPart(), { numbering, isPartial: true, damage: null }),
-    complete: loadRest(),
-    views: 0,
-  };
+  const { trace, origin, run, replay } = replayFirstPart(whole, range);
+  const loaded: LoadedTrace = { trace: new OpenTrace(trace, origin), complete: origin.isPartial ? loadRest() : null, views: 0 };
   async function loadRest(): Promise<void> {
+    const records = countRecords(run);
     const turn = Math.max(recordsPerTurn, run.threads.length * minTurnRecordsPerThread);
     for (let done = firstRecords; done < records; done += turn) {
       await pause();
@@ -57,7 +41,7 @@ function loadTrace(whole: RecordedRun, range: TimeRange, pause: Pause): LoadedTr
       replay.replayTo(done / records);
     }
     await pause();
-    loaded.trace = finish();
+    loaded.trace = new OpenTrace(replay.finish(), { ...origin, isPartial: false, damage: whole.damage });
     loaded.complete = null;
   }
   return loaded;

@@ -1,6 +1,7 @@
 // The overview of a trace: title, counts, how the program ended, and missing data.
 
 import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
+import type { RowLayout } from '../layout/rows.ts';
 import { baseName } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { LaneKind } from '../model/vocabulary.ts';
@@ -46,4 +47,9 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     stopped: ending === 'stopped' || ending === 'detached',
     gaps: damage === null ? header.gaps : [t('The file is damaged: {0}.', damage), ...header.gaps],
   };
+}
+
+/** The first part of a trace doesn't show how busy its threads were. */
+export function withKnownFacts({ isPartial }: TraceOrigin, { rows }: RowLayout): RowLayout['rows'] {
+  return isPartial ? rows.map((row) => (row.kind === 'thread' ? { ...row, facts: '…' } : row)) : rows;
 }

@@ -1,5 +1,6 @@
 // Adds the debugger to a view: its bar, the line at the time of the stop, and the controls of the stopped threads.
 
+import { fractionAt, type TimeWindow } from '../../src/layout/timeWindow.ts';
 import { shortLocation } from '../../src/model/trace/sourceLocation.ts';
 import { traceTime } from '../../src/model/trace/standstills.ts';
 import type { DebugState } from '../../src/protocol/debugMessages.ts';
@@ -10,7 +11,6 @@ import { button, element } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
 import { listenToKeys } from '../input/keyboard.ts';
 import { type LinkActions, phraseNodes } from '../panels/phrases.ts';
-import { fractionAt, type TimeWindow } from '../state/timeWindow.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 import type { FocusedTask } from './followFocus.ts';

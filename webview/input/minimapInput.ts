@@ -1,6 +1,6 @@
 // Pointer and keyboard input that moves or resizes the visible time range on the minimap.
 
-import { panBy, spanOf, type TimeWindow } from '../state/timeWindow.ts';
+import { panBy, spanOf, type TimeWindow } from '../../src/layout/timeWindow.ts';
 
 export interface WindowControl {
   /** The time range that the minimap covers. */

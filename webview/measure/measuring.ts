@@ -1,13 +1,13 @@
 // Measures the time between two points, each of which is at the pointer or at a selected item.
 
+import type { TimeWindow } from '../../src/layout/timeWindow.ts';
+import { fractionAt, spanOf } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import { formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { timeAt } from '../draw/scale.ts';
 import { pickAt } from '../input/pick.ts';
-import type { TimeWindow } from '../state/timeWindow.ts';
-import { fractionAt, spanOf } from '../state/timeWindow.ts';
 import type { TimelineArea } from '../view/lanes/timelineArea.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 

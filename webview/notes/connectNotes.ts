@@ -1,11 +1,11 @@
 // Adds notes to a view: their list, their flags, and the commands that add and restore one.
 
+import { fractionAt, zoomToInterval } from '../../src/layout/timeWindow.ts';
 import { maxNoteLength, maxNotes, type Note, notesOfRun } from '../../src/protocol/notes.ts';
 import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
-import { fractionAt, zoomToInterval } from '../state/timeWindow.ts';
 import type { Store, ViewState } from '../state/viewState.ts';
 import { showCompleteExcerpt, type ViewParts } from '../view/showTrace.ts';
 import type { ViewContext } from '../view/viewContext.ts';

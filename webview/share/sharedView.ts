@@ -1,6 +1,7 @@
 // The state of a view that a link or a file carries to another person, who may have other indexes for the same items.
 
 import { defaultRowOptions } from '../../src/layout/rows.ts';
+import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from '../../src/protocol/bookmark.ts';
 import { type Check, isIndex, isNumber, listOf, nullOr, shape, text } from '../../src/protocol/checks.ts';
 import { isNote, maxNotes, type Note } from '../../src/protocol/notes.ts';
@@ -8,7 +9,6 @@ import { isOfLaterVersion } from '../../src/protocol/storedVersions.ts';
 import { isRowsBookmark } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Notebook } from '../notes/notebook.ts';
-import type { TimeWindow } from '../state/timeWindow.ts';
 import type { ViewSnapshot } from '../state/viewState.ts';
 import { showCompleteExcerpt, showNewLanes, type ViewParts } from '../view/showTrace.ts';
 import { currentViewHeight } from '../view/viewHeight.ts';

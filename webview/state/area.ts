@@ -1,8 +1,8 @@
 // Creates and resizes the selected area, for pointer and keyboard.
 
 import type { Row } from '../../src/layout/geometry.ts';
+import { spanOf } from '../../src/layout/timeWindow.ts';
 import type { Area } from '../../src/protocol/statistics.ts';
-import { spanOf } from './timeWindow.ts';
 import type { ViewState } from './viewState.ts';
 
 type AreaState = Pick<ViewState, 'range' | 'position' | 'window' | 'rows'>;

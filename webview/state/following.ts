@@ -1,8 +1,8 @@
 // Follows a live trace: keeps the latest events at the right edge until the user navigates elsewhere.
 
+import { spanOf, type TimeWindow, wholeRun, windowFrom } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Minimap, Overview } from '../../src/protocol/timelineSource.ts';
-import { spanOf, type TimeWindow, wholeRun, windowFrom } from './timeWindow.ts';
 
 /** Shows the whole run up to this duration, then only its last part. */
 const maxFullRunNs = 10e9;

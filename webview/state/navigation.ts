@@ -1,10 +1,19 @@
 // Navigation on the timeline: zoom, pan, fit and scroll, with undo.
 
+import {
+  blendWindows,
+  clampWindow,
+  fitInterval,
+  panBy,
+  spanOf,
+  type TimeWindow,
+  wholeRun,
+  zoomAround,
+} from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import { rowAt } from '../draw/scale.ts';
 import { stickRows } from '../draw/stickyRows.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
-import { blendWindows, clampWindow, fitInterval, panBy, spanOf, type TimeWindow, wholeRun, zoomAround } from './timeWindow.ts';
 import { createUndoSteps, type UndoStep } from './undoSteps.ts';
 import type { Store, ViewState } from './viewState.ts';
 

@@ -1,11 +1,11 @@
 // Selects timeline items: fetches their details and position, expands lanes that hide them, and scrolls to them.
 
+import { revealInterval, zoomToInterval } from '../../src/layout/timeWindow.ts';
 import type { Selection, TimelinePosition, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { type Direction, type Move, nextMove, noTrail, stripOf } from './causeTrail.ts';
 import type { Navigation } from './navigation.ts';
 import type { RowControl } from './rowControl.ts';
 import { createSerialQueue } from './serialQueue.ts';
-import { revealInterval, zoomToInterval } from './timeWindow.ts';
 import { isSameItem } from './undoSteps.ts';
 import { nothingSelected, type Store, type ViewState } from './viewState.ts';
 

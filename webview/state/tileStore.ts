@@ -1,7 +1,7 @@
 // Fetches tiles for the visible part of the timeline and a margin around it, one request at a time.
 
 import type { Tile, TileRequest } from '../../src/layout/geometry.ts';
-import type { TimeWindow } from './timeWindow.ts';
+import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 
 export interface Viewport {
   readonly window: TimeWindow;
@@ -20,6 +20,8 @@ export interface TileStore {
   prepare(viewport: Viewport, prefetched?: Tile): Promise<() => void>;
   /** Fetches a tile before the new rows are known. {@link prepare} uses it if it fits them. */
   prefetch(viewport: Viewport): Promise<Tile>;
+  /** Sets a tile that was computed in advance, until one has been fetched. */
+  showMeanwhile(tile: Tile, generation: number): void;
   /** Fetches a tile if the newest one does not cover `viewport`. */
   setViewport(viewport: Viewport): void;
 }
@@ -104,6 +106,9 @@ export function createTileStore(
       return () => {
         newest = { tile, generation: viewport.generation };
       };
+    },
+    showMeanwhile(tile, generation) {
+      newest = { tile, generation };
     },
     setViewport(viewport) {
       pending = viewport;

@@ -1,7 +1,7 @@
 // The steps that undo and redo go through: each movement of the view, and each change of what is selected.
 
+import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import { UndoHistory } from './history.ts';
-import type { TimeWindow } from './timeWindow.ts';
 import { noIndexes, nothingSelected, type Store, snapshotOf, type ViewSnapshot, type ViewState } from './viewState.ts';
 
 export interface UndoStep extends ViewSnapshot {

@@ -2,13 +2,13 @@
 
 import type { Row } from '../../src/layout/geometry.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
+import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Causes, PairOrder } from '../../src/protocol/causes.ts';
 import type { RunStory } from '../../src/protocol/runStory.ts';
 import type { Area } from '../../src/protocol/statistics.ts';
 import type { Detail, Selection, TimelinePosition } from '../../src/protocol/timelineSource.ts';
 import { noTrail, type Trail } from './causeTrail.ts';
-import type { TimeWindow } from './timeWindow.ts';
 
 export interface ViewState {
   readonly window: TimeWindow;

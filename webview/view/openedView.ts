@@ -1,20 +1,21 @@
 // Loads the initial data of a view: the overview of its trace, and the saved state of an earlier view.
 
+import type { Tile } from '../../src/layout/geometry.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
-import type { Minimap, Overview, TimelineSource } from '../../src/protocol/timelineSource.ts';
-import { fitInterval, windowFrom } from '../state/timeWindow.ts';
+import { type FirstAnswers, firstWindow, minimapColumns } from '../../src/protocol/firstAnswers.ts';
+import type { Minimap, Overview, RowList, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { nothingSelected, type ViewState } from '../state/viewState.ts';
 import type { ViewHost } from './host.ts';
 import { restoreView, type SavedView } from './savedView.ts';
 import { currentViewHeight } from './viewHeight.ts';
 
-const minimapColumns = 1200;
-
 export interface OpenedView {
   readonly overview: Overview;
   readonly minimap: Minimap;
-  readonly list: Awaited<ReturnType<TimelineSource['rows']>>;
+  readonly list: RowList;
+  /** Drawn until the source has sent a tile. */
+  readonly tile?: Tile;
   readonly rowOptions: RowOptions;
   /** The state to restore; null for a new view. */
   readonly savedView: SavedView | null;
@@ -65,6 +66,14 @@ export async function openView(source: TimelineSource, host: ViewHost): Promise<
   return { ...(await fetchInitialData(source, rowOptions)), rowOptions, savedView, generation };
 }
 
+/** Opens a new view without waiting for its source. */
+export function openFromAnswers(source: TimelineSource, { overview, minimap, list, tile }: FirstAnswers): OpenedView {
+  const rowOptions = { ...defaultRowOptions, viewHeight: currentViewHeight() };
+  // Later requests refer to these rows. They also report it if the source fails.
+  source.rows(rowOptions).catch(() => undefined);
+  return { overview, minimap, list, tile, rowOptions, savedView: null, generation: 0 };
+}
+
 /** Fetches everything that the page shows before the first tile. */
 export async function fetchInitialData(
   source: TimelineSource,
@@ -74,10 +83,9 @@ export async function fetchInitialData(
   return { overview, minimap, list };
 }
 
-/** @param all - the time range of the whole run */
-export function initialState({ overview, minimap, list, savedView, rowOptions }: OpenedView, all: ViewState['window']): ViewState {
+export function initialState({ overview, minimap, list, savedView, rowOptions }: OpenedView): ViewState {
   return {
-    window: savedView?.window ?? firstWindow(overview, minimap.workStartNs, all),
+    window: savedView?.window ?? firstWindow(overview, minimap),
     scrollTop: savedView?.scrollTop ?? 0,
     rowOptions,
     rows: list.rows,
@@ -105,14 +113,4 @@ export function onlyPointerMoved(now: ViewState, before: ViewState): boolean {
     now.position === before.position &&
     now.rowOptions === before.rowOptions
   );
-}
-
-/** For a trigger without a duration. */
-const beforeTriggerNs = 5e9;
-
-/** A saved trace may have the last seconds of a day. */
-function firstWindow({ excerpt, trigger }: Overview, workStartNs: number, all: ViewState['window']): ViewState['window'] {
-  if (excerpt !== null) return fitInterval(excerpt, all);
-  if (trigger === null) return windowFrom(workStartNs, all);
-  return fitInterval({ fromNs: Math.max(0, trigger.atNs - (trigger.durationNs || beforeTriggerNs)), toNs: trigger.atNs }, all);
 }

@@ -42,7 +42,7 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
     // Before the labels change: drawing text on a canvas waits for the styles of the page.
     lanes.paintFocus(theme.colors);
     lanes.paintScene(tile, theme.colors);
-    timings.painted(tile !== null && viewport.rowCount > 0 && isSharp(tile.request, viewport), trace.overview.durationNs);
+    if (tile !== null && viewport.rowCount > 0) timings.painted(isSharp(tile.request, viewport), trace.overview.durationNs);
     const { window, rowOptions, selection, range } = store.get();
     area.flags.show(store.get(), lanes.scale());
     minimap.show(window);

@@ -1,10 +1,10 @@
 // Saves the state of a view and restores it after its tab was hidden or the window reloaded.
 
 import { defaultRowOptions, type RowOptions } from '../../src/layout/rows.ts';
+import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import { isOfLaterVersion, storedVersions } from '../../src/protocol/storedVersions.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
 import { Following } from '../state/following.ts';
-import type { TimeWindow } from '../state/timeWindow.ts';
 import { noIndexes, snapshotOf, type ViewSnapshot, type ViewState } from '../state/viewState.ts';
 
 /** The state of a view, saved to restore it later. */

@@ -1,9 +1,9 @@
 // Shows the order of two performance marks: adds a note at each, and zooms to them.
 
+import { clampWindow } from '../../src/layout/timeWindow.ts';
 import type { ShowTarget } from '../../src/protocol/editorMessages.ts';
 import { maxNoteLength } from '../../src/protocol/notes.ts';
 import type { Notebook } from '../notes/notebook.ts';
-import { clampWindow } from '../state/timeWindow.ts';
 import type { ViewContext } from './viewContext.ts';
 
 const maxCandidates = 1000;

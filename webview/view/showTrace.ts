@@ -1,12 +1,12 @@
 // Puts the data of a trace on the page: when it has been opened, when the rest of it has been read, and after each live update.
 
 import type { RowOptions } from '../../src/layout/rows.ts';
+import { revealInterval, wholeRun, windowFrom } from '../../src/layout/timeWindow.ts';
 import { runDuration } from '../../src/model/trace/excerpt.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { listenToKeys } from '../input/keyboard.ts';
 import type { SerialQueue } from '../state/serialQueue.ts';
-import { revealInterval, wholeRun, windowFrom } from '../state/timeWindow.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { CurrentTrace } from './currentTrace.ts';
 import type { TimelineArea } from './lanes/timelineArea.ts';
@@ -43,7 +43,8 @@ export function showOpenedTrace(parts: ViewParts, opened: OpenedView): void {
   panels.minimap.setBounds(bounds, overview);
   frame.show(overview, host.live !== null);
   trace.show(overview, minimap);
-  store.update(initialState(opened, bounds));
+  if (opened.tile !== undefined) area.tiles.showMeanwhile(opened.tile, opened.list.generation);
+  store.update(initialState(opened));
   listenToKeys(document, area.lanes.timeline, panels.commands, panels.runCommand);
   painter.paintAll();
   // Requests the first tile right away instead of waiting for the next frame.

@@ -1,5 +1,6 @@
 // Starts the view of a trace: creates its parts and connects them.
 
+import type { FirstAnswers } from '../../src/protocol/firstAnswers.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import type { Notebook } from '../notes/notebook.ts';
 import { createFooter } from '../panels/footer.ts';
@@ -10,7 +11,7 @@ import { CurrentTrace } from './currentTrace.ts';
 import { hostCommandsOf, type ViewHost } from './host.ts';
 import { createTimelineArea } from './lanes/timelineArea.ts';
 import { createLiveMode } from './live/liveMode.ts';
-import { onlyPointerMoved, openView } from './openedView.ts';
+import { onlyPointerMoved, openFromAnswers, openView } from './openedView.ts';
 import { createFrame } from './pageFrame.ts';
 import { createPainter } from './painter.ts';
 import { captureView } from './savedView.ts';
@@ -26,13 +27,15 @@ import { addViewTools, canLookCloser } from './viewTools.ts';
 /**
  * Shows the trace of `source` in `root`. The page is built while the source still reads, and is inert until the trace's overview is known.
  * Rejects if the trace can't be read.
+ * @param first - for the current height of the window. With them, the view is shown and takes input before `source` answers
  */
 export async function startView(
   root: HTMLElement,
   source: TimelineSource,
   host: ViewHost,
+  first: FirstAnswers | null = null,
 ): Promise<ViewParts & { readonly notebook: Notebook }> {
-  const opening = openView(source, host);
+  const opening = first === null ? openView(source, host) : openFromAnswers(source, first);
   let tools: Tools | undefined;
   const parts: ViewParts = buildView(root, source, host, () => tools!);
   showOpenedTrace(parts, await opening);

@@ -7,13 +7,13 @@ export interface Timings {
   moved(): void;
   /** The whole trace has been read. */
   indexed(): void;
-  /** A frame has been painted. `sharp`: at full resolution. */
+  /** A tile has been painted. `sharp`: at full resolution. */
   painted(sharp: boolean, durationNs: number): void;
 }
 
 /**
  * Creates these performance entries:
- * - mark `timeline first frame`: the first lanes with their slices have been on screen for one frame
+ * - mark `timeline first frame`: the first lanes with their slices have been on screen for one frame, at any resolution
  * - mark `timeline indexed`: the whole trace has been read
  * - measure `timeline sharp`: from the last change of the time range or rows to the first frame at full resolution; only the latest is kept.
  *   Its `detail` is the duration of the trace in that frame
@@ -28,13 +28,12 @@ export function createTimings(frames: FrameScheduler): Timings {
     },
     indexed: () => void performance.mark('timeline indexed'),
     painted(sharp, durationNs) {
+      if (isFirst) frames.request(markFirstFrame);
+      isFirst = false;
       if (!sharp || movedMs === null) return;
       performance.clearMeasures('timeline sharp');
       performance.measure('timeline sharp', { start: movedMs, end: performance.now(), detail: durationNs });
       movedMs = null;
-      if (!isFirst) return;
-      isFirst = false;
-      frames.request(markFirstFrame);
     },
   };
 }

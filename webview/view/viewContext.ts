@@ -8,7 +8,6 @@ import { createFrameScheduler, type FrameScheduler } from '../state/frameSchedul
 import { createNavigation, type Navigation } from '../state/navigation.ts';
 import { createRowControl, type RowControl } from '../state/rowControl.ts';
 import { createSelectControl, type SelectControl } from '../state/selecting.ts';
-import { wholeRun } from '../state/timeWindow.ts';
 import { createStore, type Store, type ViewState } from '../state/viewState.ts';
 import type { ViewHost } from './host.ts';
 import type { LiveUpdates } from './live/followLiveTrace.ts';
@@ -38,7 +37,7 @@ export interface ViewContext {
 
 /** @param laneHeight - returns the visible height of the lanes in CSS pixels */
 export function createViewContext(source: TimelineSource, host: ViewHost, live: LiveMode, laneHeight: () => number): ViewContext {
-  const store = createStore<ViewState>(initialState(emptyView, wholeRun(0)));
+  const store = createStore<ViewState>(initialState(emptyView));
   const frames = createFrameScheduler((paint) => requestAnimationFrame(paint));
   const announcer = createAnnouncer();
   const onError = (error: unknown): void => announcer.showToast(error instanceof Error ? error.message : String(error));

@@ -7,8 +7,10 @@ import { packRun } from '../../host/traces/packRun.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
 import { endOfRun } from '../../model/trace/excerpt.ts';
 import { traceStartTag } from '../../protocol/pageElements.ts';
+import { firstFrameElements } from './firstFrame.ts';
 
-/** The placeholder for the trace in `dist/timeline.html`. */
+/** The placeholders in `dist/timeline.html`. */
+const firstFramePlaceholder = '<!--first frame-->';
 const tracePlaceholder = '<!--trace-->';
 
 /** Browsers hold the whole file in memory. With this number of records, that is about 250 MB. */
@@ -16,7 +18,8 @@ const maxRecords = 50_000_000;
 
 /** Yields the page at `template` with a trace; of a very long run, with its end. For errors, see {@link htmlParts} and {@link packRun}. */
 export function standalonePage(template: string, run: RecordedRun): AsyncGenerator<Uint8Array, void> {
-  return htmlParts(template, packRun(endOfRun(run, maxRecords)));
+  const end = endOfRun(run, maxRecords);
+  return htmlParts(template, packRun(end), firstFrameElements(end));
 }
 
 /**
@@ -24,11 +27,11 @@ export function standalonePage(template: string, run: RecordedRun): AsyncGenerat
  * Constant memory.
  * @throws HostError TRACER_MISSING if the page is missing
  */
-export async function* htmlParts(template: string, trace: Iterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
+export async function* htmlParts(template: string, trace: Iterable<Uint8Array>, firstFrame = ''): AsyncGenerator<Uint8Array, void> {
   const page = readTemplate(template);
   const at = page.indexOf(tracePlaceholder);
   if (at < 0) throw new HostError('TRACER_MISSING', `${template}: expected ${tracePlaceholder} in the timeline page, found none`);
-  yield Buffer.from(`${page.slice(0, at)}${traceStartTag}`);
+  yield Buffer.from(`${page.slice(0, at).replace(firstFramePlaceholder, () => firstFrame)}${traceStartTag}`);
   for await (const text of base64(gzip(trace))) yield Buffer.from(text, 'latin1');
   yield Buffer.from(`</script>${page.slice(at + tracePlaceholder.length)}`);
 }

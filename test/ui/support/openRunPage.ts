@@ -6,7 +6,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { standalonePage } from '../../../src/cli/output/htmlExport.ts';
+import { htmlParts } from '../../../src/cli/output/htmlExport.ts';
+import { packRun } from '../../../src/host/traces/packRun.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import type { RecordedRun } from '../../../src/model/stored/recordedRun.ts';
 import type { Translations } from '../../../src/text/translate.ts';
@@ -29,7 +30,7 @@ export async function openRunPage(fixture: UiFixture, run: RecordedRun, choices:
   const [template, file] = ['run', randomUUID()].map((name) => join(fixture.folder, `${name}.html`));
   const { buildTimeline } = await import(new URL('../../../scripts/buildWebview.mjs', import.meta.url).href);
   if (!existsSync(template)) await buildTimeline({ entry: 'test/ui/support/runEntry.ts', worker: null, outfile: template });
-  await writeFile(file, standalonePage(template, run));
+  await writeFile(file, htmlParts(template, packRun(run)));
   const { page } = await fixture.openAddress(`${pathToFileURL(file)}#${encodeURIComponent(JSON.stringify(choices))}`);
   await page.waitForSelector(choices.hold === 'overview' ? '.view' : '.view:not([aria-busy])');
   await waitForPaint(page);

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 import { longRun, runOfWorkers } from '../../support/generatedRuns.ts';
+import { recordedBytes, site } from '../../support/recordStream.ts';
 
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
@@ -39,6 +40,20 @@ describe('openRun', () => {
     expect(await busy()).toBe('…');
     await source.whenComplete();
     expect(await busy()).toContain('%');
+  });
+
+  it('draws a wait that is open in the first part only as far as that part goes', async () => {
+    const payload = recordedBytes({ threadId: 1 }, (records) => {
+      records.sourceFile('/app/app.ts', [site('async function', 'g', 1), site('await', '', 2)]);
+      records.enter(10, 1);
+      records.suspend(20, 2, 2, 0);
+    });
+    const run = longRun(101);
+    const threads = [...run.threads, { frames: [{ records: 1000, payload }], cutBytes: 0 }];
+    const manifest = { ...run.manifest, ended: { atNs: 1e6, code: 0, signal: null } };
+    const source = openRun({ ...run, manifest, threads }, () => new Promise(() => undefined))();
+    const { waits } = await source.tile({ fromNs: 0, toNs: 1e6, firstRow: 0, endRow: 99, nsPerPixel: 1000 });
+    expect([...waits.to].map((ns) => ns < 1e5)).toEqual([true]);
   });
 
   it('opens a small recording in one step', async () => {

@@ -1,8 +1,8 @@
 // Draws the pointer layer: the outline of the selection, its causes, the selected area and the crosshair.
 
 import type { Row } from '../../../src/layout/geometry.ts';
+import type { TimeWindow } from '../../../src/layout/timeWindow.ts';
 import type { Area } from '../../../src/protocol/statistics.ts';
-import type { TimeWindow } from '../../state/timeWindow.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { barHeightOf, barTopOf, heightOf, isRowVisible, type Scale, xOf, yOf } from '../scale.ts';
 import type { CauseShapes } from './causeShapes.ts';

@@ -1,9 +1,9 @@
 // Draws the minimap: what the program ran and awaited, the critical path below it, and ticks for findings.
 
 import { grayHue } from '../../../src/layout/hue.ts';
+import type { TimeWindow } from '../../../src/layout/timeWindow.ts';
 import type { RunStory } from '../../../src/protocol/runStory.ts';
 import type { Minimap } from '../../../src/protocol/timelineSource.ts';
-import type { TimeWindow } from '../../state/timeWindow.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { drawBreaks } from '../drawBreaks.ts';
 import { drawGap } from '../drawSpans.ts';

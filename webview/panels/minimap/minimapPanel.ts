@@ -1,5 +1,6 @@
 // The minimap as a control for the visible time range, which can be moved, resized or drawn with the pointer, and moved by keyboard.
 
+import { spanOf, type TimeWindow, wholeRun } from '../../../src/layout/timeWindow.ts';
 import { runDuration } from '../../../src/model/trace/excerpt.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../../src/text/format.ts';
@@ -8,7 +9,6 @@ import { element } from '../../dom/element.ts';
 import { drawMinimap, type MinimapData, type MinimapScale, minimapX } from '../../draw/minimap/drawMinimap.ts';
 import { context2d, resizeCanvas } from '../../draw/renderer.ts';
 import { listenToArrowKeys, listenToDrags, type WindowControl } from '../../input/minimapInput.ts';
-import { spanOf, type TimeWindow, wholeRun } from '../../state/timeWindow.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { createStepCard, listenToStepKeys, type StepControl, segmentAt } from './minimapSteps.ts';
 

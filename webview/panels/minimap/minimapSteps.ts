@@ -1,5 +1,6 @@
 // The steps in the minimap's bands: their hover card, and how the pointer and the keyboard select them.
 
+import { spanOf, type TimeWindow } from '../../../src/layout/timeWindow.ts';
 import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { BandSegment, RunStory, StoryItem } from '../../../src/protocol/runStory.ts';
 import { formatCount, formatDuration } from '../../../src/text/format.ts';
@@ -7,7 +8,6 @@ import { t } from '../../../src/text/translate.ts';
 import { type Child, element, replaceChildren } from '../../dom/element.ts';
 import { minHeightOfBothBands } from '../../draw/minimap/drawMinimap.ts';
 import { timeAtPointer } from '../../input/minimapInput.ts';
-import { spanOf, type TimeWindow } from '../../state/timeWindow.ts';
 
 export interface StepControl {
   bounds(): TimeWindow;

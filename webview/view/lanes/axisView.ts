@@ -1,6 +1,7 @@
 // The time axis above the lanes.
 
 import { timeAxis } from '../../../src/layout/timeAxis.ts';
+import { spanOf, type TimeWindow } from '../../../src/layout/timeWindow.ts';
 import { type Standstill, stoodStillNs } from '../../../src/model/trace/standstills.ts';
 import { formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
@@ -8,7 +9,6 @@ import { element } from '../../dom/element.ts';
 import { drawAxis } from '../../draw/drawAxis.ts';
 import { context2d, resizeCanvas } from '../../draw/renderer.ts';
 import type { Scale } from '../../draw/scale.ts';
-import { spanOf, type TimeWindow } from '../../state/timeWindow.ts';
 import type { ViewState } from '../../state/viewState.ts';
 import type { Theme } from '../../theme/theme.ts';
 

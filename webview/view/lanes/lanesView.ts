@@ -1,6 +1,7 @@
 // The lanes: label column, timeline canvases, time axis and scrolling, painted from the view state.
 
 import type { Tile } from '../../../src/layout/geometry.ts';
+import { spanOf } from '../../../src/layout/timeWindow.ts';
 import type { Standstill } from '../../../src/model/trace/standstills.ts';
 import { t } from '../../../src/text/translate.ts';
 import { element } from '../../dom/element.ts';
@@ -11,7 +12,6 @@ import { stickRows } from '../../draw/stickyRows.ts';
 import { createLabels, type LabelActions } from '../../panels/labels/labels.ts';
 import { stripOf } from '../../state/causeTrail.ts';
 import type { Viewport } from '../../state/tileStore.ts';
-import { spanOf } from '../../state/timeWindow.ts';
 import type { Store, ViewState } from '../../state/viewState.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { createAxisView, ticksOf } from './axisView.ts';

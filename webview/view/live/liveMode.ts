@@ -1,9 +1,9 @@
 // Live mode of a view: receives updates while the program runs, and follows the latest events until the user navigates elsewhere.
 
+import type { TimeWindow } from '../../../src/layout/timeWindow.ts';
 import type { LiveSource } from '../../../src/protocol/liveSource.ts';
 import { type FollowedRun, Following } from '../../state/following.ts';
 import type { Navigation } from '../../state/navigation.ts';
-import type { TimeWindow } from '../../state/timeWindow.ts';
 import type { CurrentTrace } from '../currentTrace.ts';
 import type { OpenedView } from '../openedView.ts';
 import { restoreFollowing } from '../savedView.ts';

@@ -1,8 +1,8 @@
 // The time range that a view shows while it follows a live trace.
 
 import { expect, it } from 'vitest';
+import { spanOf, wholeRun, windowFrom } from '../../../../src/layout/timeWindow.ts';
 import { Following } from '../../../../webview/state/following.ts';
-import { spanOf, wholeRun, windowFrom } from '../../../../webview/state/timeWindow.ts';
 
 const windowFor = (durationNs: number, workStartNs: number, ended: string | null) =>
   new Following(true).windowFor({ overview: { durationNs, ended }, minimap: { workStartNs } });

@@ -12,7 +12,7 @@ import {
   wholeRun,
   zoomAround,
   zoomToInterval,
-} from '../../../../webview/state/timeWindow.ts';
+} from '../../../../src/layout/timeWindow.ts';
 
 const bounds = wholeRun(1e9);
 const windows = fc

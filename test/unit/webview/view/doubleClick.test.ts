@@ -39,7 +39,7 @@ const scale: Scale = {
 it('a double click opens the line of the item that its clicks selected, even if a new tile shows another item there', async () => {
   const { rows, generation } = await source.rows(defaultRowOptions);
   let tile: Tile = await source.tile({ fromNs: 0, toNs: 1e5, firstRow: 0, endRow: rows.length, nsPerPixel: 1000 });
-  const store = createStore<ViewState>({ ...initialState(emptyView, { fromNs: 0, toNs: 1e5 }), generation });
+  const store = createStore<ViewState>({ ...initialState(emptyView), window: { fromNs: 0, toNs: 1e5 }, generation });
   const select: SelectControl['select'] = async (selection) => store.update({ selection, detail: await source.detail(selection) });
   const surface = new Surface();
   const opened = new Promise<number>((resolve) => {

@@ -1,13 +1,13 @@
 // What the user does while requests are on their way is not undone by the answers.
 
 import { expect, it, vi } from 'vitest';
+import { wholeRun } from '../../../../src/layout/timeWindow.ts';
 import { Following } from '../../../../webview/state/following.ts';
 import { createFrameScheduler } from '../../../../webview/state/frameScheduler.ts';
 import { createNavigation } from '../../../../webview/state/navigation.ts';
 import { createRowControl } from '../../../../webview/state/rowControl.ts';
 import { createSelectControl } from '../../../../webview/state/selecting.ts';
 import { createTileStore } from '../../../../webview/state/tileStore.ts';
-import { wholeRun } from '../../../../webview/state/timeWindow.ts';
 import { createStore } from '../../../../webview/state/viewState.ts';
 import { followLiveTrace } from '../../../../webview/view/live/followLiveTrace.ts';
 import { emptyView, initialState } from '../../../../webview/view/openedView.ts';
@@ -19,7 +19,7 @@ const window = wholeRun(trace.header.durationNs);
 
 function createView() {
   const source = sourceOfTrace(trace);
-  const store = createStore(initialState(emptyView, window));
+  const store = createStore({ ...initialState(emptyView), window });
   const navigation = createNavigation(store, createFrameScheduler(vi.fn()), () => 500, vi.fn());
   return { source, store, navigation, selecting: createSelectControl(store, source, navigation, createRowControl(store, source)) };
 }

@@ -1,6 +1,6 @@
 // The visible time range: pure functions to zoom, pan and fit it.
 
-import type { Nanoseconds } from '../../src/model/units.ts';
+import type { Nanoseconds } from '../model/units.ts';
 
 export interface TimeWindow {
   readonly fromNs: Nanoseconds;
