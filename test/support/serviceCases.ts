@@ -70,6 +70,8 @@ export async function checkFindings(program: string, names: readonly string[], o
 /** By case of transactions.mjs: the code at the first related location of its first finding, and the advice of that. */
 export const explanations: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
   nestedReturned: [/db\.transaction\(/, /inner query/],
+  nestedIsolated: [/db\.transaction\(/, /inner query/],
+  nestedNamed: [/function convertNamed/, /inner query/],
   endedClient: [/pool\.connect\(/, /released/],
   keptClient: [/pool\.connect\(/, /released/],
 };
@@ -83,6 +85,8 @@ export async function checkExplanation(name: string, options: CaseOptions): Prom
   const [code, advice] = explanations[name]!;
   assert.doesNotMatch(findings.map((each) => each.suggestion && translateText(each.suggestion)).join(), /may follow/);
   assert.match(lines[(related[0]?.location.line ?? 0) - 1] ?? '', code);
+  for (const { location, message } of related)
+    if (lines[location.line - 1]!.startsWith('async function')) assert.doesNotMatch(translateText(message), /since this line/);
   assert.match(translateText(suggestion!), advice);
   for (const begin of commandsOf(trace).filter(({ role }) => role === 'begin'))
     assert.doesNotMatch(lines[trace.sources.line[sourceOfCommand(trace, begin)]! - 1]!, /allSettled/, 'the line of a caller');

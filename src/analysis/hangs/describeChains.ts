@@ -12,7 +12,9 @@ import { expectedSkips } from './describeSkips.ts';
 import { nameOfTask, placeOf } from './describeWaits.ts';
 import { type Chain, findChains } from './findChains.ts';
 import { describeEmission, eventOf, missedEventOf } from './missedEvents.ts';
+import { findDeadlocks, NodeSet, waitingBehind } from './reachable.ts';
 import { isBehind } from './skippedCallbacks.ts';
+import { waitGraphOf } from './waitGraph.ts';
 
 const maxRelated = 5;
 /** The number of milliseconds in which such chains were started. */
@@ -20,11 +22,20 @@ const minPileUp = 100;
 
 export function describeChains(trace: Trace): readonly Found[] {
   const skips = expectedSkips(trace).slice(0, 100);
-  const chains = Map.groupBy(findChains(trace), ({ sources }) => sources[0]).values();
+  const chains = Map.groupBy(withoutDeadlocked(trace, findChains(trace)), ({ sources }) => sources[0]).values();
   // A skipped callback has a finding of its own.
   return [...chains].flatMap((alike) =>
     pilesUp(alike) || skips.some((skip) => isBehind(trace, skip, alike[0].promise)) ? [] : [describe(trace, alike)],
   );
+}
+
+/** `deadlock` reports the cause of the others. */
+function withoutDeadlocked(trace: Trace, chains: readonly Chain[]): readonly Chain[] {
+  if (chains.length === 0) return chains;
+  const graph = waitGraphOf(trace);
+  const cycles = findDeadlocks(graph).flat();
+  const blocked = new Set(cycles.concat(waitingBehind(graph, cycles, new NodeSet(graph, cycles))));
+  return chains.filter(({ leaf }) => !blocked.has(graph.ofPromise(leaf)));
 }
 
 /** `pending-promises-grow` reports those. */

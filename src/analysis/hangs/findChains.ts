@@ -19,6 +19,8 @@ import { skipBehind } from './skippedCallbacks.ts';
 export interface Chain {
   /** The promise at its start, which only something outside of the chain can settle. */
   readonly promise: PendingPromise;
+  /** The promise at its end. */
+  readonly leaf: PendingPromiseIndex;
   /** The calls of `then` and `finally` whose callbacks have not run, the nearest first. */
   readonly sources: readonly SourceIndex[];
   /** Whether the wait could not have ended any more. */
@@ -49,7 +51,7 @@ export const findChains: (trace: Trace) => readonly Chain[] = oncePerTrace((trac
     const mayBeListener = (source === 0 || !isFinal || factsAt(trace, source).event !== undefined) && sources.length < 2;
     const isSpare = isReplaced || (mayBeListener && progress[thread] > createdNs);
     const hasCause = (!isReplaced && skipBehind(trace, promise) !== undefined) || missedEventOf(trace, promise, '') !== undefined;
-    return isSpare && !hasCause && activity === null ? [] : [{ promise, sources, isFinal }];
+    return isSpare && !hasCause && activity === null ? [] : [{ ...found, isFinal }];
   });
 });
 
@@ -73,7 +75,7 @@ function follow(trace: Trace, leaf: PendingPromiseIndex, seen: Set<PendingPromis
   for (let row = leaf; !seen.has(row) && owner[row] < 0; ) {
     seen.add(row);
     const [need] = needsOf(trace, row);
-    if (need === undefined) return { promise: pendingPromiseAt(trace.pendingPromises, row)!, sources: sources.reverse() };
+    if (need === undefined) return { promise: pendingPromiseAt(trace.pendingPromises, row)!, leaf, sources: sources.reverse() };
     const { builtin } = factsAt(trace, source[row]);
     if ((builtin === 'then' || builtin === 'finally') && isReaction(trace).has(row)) sources.push(source[row]);
     row = need;

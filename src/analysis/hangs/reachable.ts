@@ -43,6 +43,11 @@ export function waitingBehind({ neededBy }: WaitGraph, nodes: readonly WaitNode[
   return reachable(waiters, (node) => neededBy.of(node), seen);
 }
 
+/** The cycles in which a task waits, or something waits for a lock. O(graph). */
+export function findDeadlocks(graph: WaitGraph): readonly (readonly WaitNode[])[] {
+  return findCycles(graph).filter((cycle) => cycle.some((node) => graph.isTask(node) || graph.requests.has(node)));
+}
+
 /** One cycle for each group of stuck nodes that wait for each other, unless a leaked lock explains it. O(graph). */
 export function findCycles(graph: WaitGraph): readonly (readonly WaitNode[])[] {
   const { stuck, holds, needs } = graph;

@@ -15,6 +15,7 @@ import { nameOf, sentAt, serverOf } from './commandFacts.ts';
 import { describeVictims, explainedBy } from './describeVictims.ts';
 import { findStarvations, hasStarted, isAtServiceSite, type Starvation } from './starvedCalls.ts';
 import {
+  callbackIn,
   callerOf,
   callsUpTo,
   runningCommand,
@@ -81,7 +82,8 @@ function guiltyCall(trace: Trace, { transaction, calls, atNs }: Nesting): TaskIn
   const users = new Set(
     transaction.commands.filter((command) => sentAt(trace, command) <= atNs).map((command) => callerOf(trace, command)),
   );
-  const isCallback = (task: TaskIndex): boolean => factsAt(trace, trace.tasks.source[task]).passedTo !== undefined;
+  const callback = callbackIn(trace, transaction);
+  const isCallback = (task: TaskIndex): boolean => task === callback || factsAt(trace, trace.tasks.source[task]).passedTo !== undefined;
   return calls.find((task) => users.has(task) || isCallback(task) || task === transaction.holder)!;
 }
 
@@ -97,7 +99,9 @@ function describeNesting(trace: Trace, nestings: readonly Nesting[]) {
       relatedAt(
         trace,
         source,
-        translatableText('{0} has held its connection since this line', nameOfCall(own.isManaged ? own.holder : own.opener)),
+        source === trace.tasks.source[own.opener]
+          ? translatableText('{0} has begun the transaction', nameOfCall(own.opener))
+          : translatableText('{0} has held its connection since this line', nameOfCall(own.isManaged ? own.holder : own.opener)),
       ),
     ),
     ...(task === calls[0]

@@ -36,6 +36,7 @@ export interface Transaction {
 
 const maxAncestors = 200;
 const maxWrappers = 4;
+const maxSetupCommands = 3;
 
 /** Only of threads with all records. O(commands). */
 export const transactionsOf: (trace: Trace) => readonly Transaction[] = oncePerTrace((trace) => {
@@ -156,12 +157,19 @@ export function findInheritor(trace: Trace, { begin, commands, opener, holder }:
   return settledAt(trace, holder) <= sentAt(trace, next) || isAgain ? next : undefined;
 }
 
-/** The user's line at which it has begun; 0 if unknown. */
-export function sourceOfTransaction(trace: Trace, { begin, opener, holder, isManaged }: Transaction): SourceIndex {
+/** The function that a library runs in it, after commands of its own such as `SET TRANSACTION`; −1 if there is none. */
+export function callbackIn(trace: Trace, { begin, commands, opener }: Transaction): TaskIndex {
+  const setup = commands.slice(0, maxSetupCommands).filter((command) => callerOf(trace, command) === opener);
+  return [begin, ...setup].map((command) => callbackOf(trace, command, opener)).find((task) => task >= 0) ?? -1;
+}
+
+/** The user's line at which it has begun, or else the definition of its opener; 0 if unknown. */
+export function sourceOfTransaction(trace: Trace, transaction: Transaction): SourceIndex {
+  const { begin, holder, isManaged } = transaction;
   if (isManaged) return trace.tasks.source[holder];
   // `return db.transaction(…)` has no line of its own, but the callback is written there.
   const wait = callsOf(trace).byCommand.get(begin)?.wait ?? -1;
-  const callback = wait >= 0 && trace.waits.source[wait] === 0 ? callbackOf(trace, begin, opener) : -1;
+  const callback = wait >= 0 && trace.waits.source[wait] === 0 ? callbackIn(trace, transaction) : -1;
   const isPassed = callback >= 0 && factsAt(trace, trace.tasks.source[callback]).passedTo !== undefined;
   return isPassed ? trace.tasks.source[callback] : sourceOfCommand(trace, begin);
 }

@@ -21,7 +21,7 @@ import {
   tasksAmong,
 } from '../../hangs/describeWaits.ts';
 import type { LockUse } from '../../hangs/lock.ts';
-import { findCycles, NodeSet, waitingBehind } from '../../hangs/reachable.ts';
+import { findDeadlocks, NodeSet, waitingBehind } from '../../hangs/reachable.ts';
 import { waitGraphOf } from '../../hangs/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../../hangs/waitNode.ts';
 import { findNestedAcquisitions } from '../../services/nestedAcquisitions.ts';
@@ -50,7 +50,7 @@ export const deadlock: Rule = {
   suggestion: translatableText('Break the cycle: one side must finish or answer without waiting for the other.'),
   find(trace) {
     const graph = waitGraphOf(trace);
-    const cycles = findCycles(graph).filter((cycle) => cycle.some((node) => graph.isTask(node) || graph.requests.has(node)));
+    const cycles = findDeadlocks(graph);
     const listed = new NodeSet(graph, cycles.flat());
     return mergeAlike(cycles.map((cycle) => describeCycle(graph, cycle, listed)).concat(findNestedAcquisitions(trace)));
   },

@@ -5,7 +5,7 @@ import { unsettledExitCode } from '../../../model/contract/launch.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
-import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import { lastSliceBy, waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
@@ -22,7 +22,7 @@ import { reachesEnd } from '../../traceEnd.ts';
 const signal = /^(?:drain|readable|pause|resume|prefinish|pipe|unpipe|timeout|error)$/;
 /** Each of these has a content that comes only once. */
 const content = /^(?:line|data|message)$/;
-/** Between the creation of an emitter by a library and the call of the handler that gets it. */
+/** Between the creation of an emitter and the call of the handler that gets it, if nothing else links the two. */
 const maxHandOverNs = 20e6;
 const maxCallbacks = 20;
 
@@ -32,7 +32,7 @@ export const lateListener: Rule = {
   help: [
     'An event emitter does not keep its events. If a function creates or receives one, awaits something else, and only then adds a listener or starts a `for await` loop, the events in between are lost. The finding is at that `await`, and says how many they were. If a callback adds the listener of `line`, `data` or `message`, the finding is at its timer or `then`, or else at the listener. If the source has closed meanwhile, the loop never ends. The rule also reports a listener of an event that comes only once, such as `exit` or `end`, if that had passed.',
     'Add the listener or start the loop right after the emitter is created, or create the emitter after the `await`.',
-    'The rule sees every `EventEmitter`, but no `EventTarget`. It counts only listeners that your code adds itself. If a library overrides `on`, they count only if that method does nothing but call `super.on`, as on a socket of a Socket.IO server. The rule needs level `full` and no debugger. Of each class, the first 200 emitters are watched, and then 20 per second. A handler must get its emitter within 20 ms of the creation, which can fail on a very busy machine. Lost events other than `line`, `data` and `message` may be unwanted, and are information. An `await` that hangs because of a missed event is reported by [never-settled](never-settled.md).',
+    'The rule sees every `EventEmitter`, but no `EventTarget`. It counts only listeners that your code adds itself. If a library overrides `on`, they count only if that method does nothing but call `super.on`, as on a socket of a Socket.IO server. The rule needs level `full` and no debugger. Of each class, the first 200 emitters are watched, and then 20 per second. The call of a handler must follow from the callback that created its emitter, as for a new connection, or come within 20 ms of the creation. Lost events other than `line`, `data` and `message` may be unwanted, and are information. An `await` that hangs because of a missed event is reported by [never-settled](never-settled.md).',
   ].join('\n\n'),
   severity: 'error',
   needs: 'level full',
@@ -57,14 +57,14 @@ function describe(trace: Trace, group: readonly LateListener[]): readonly Found[
   const { tasks, waits, threads } = trace;
   const lost = group.filter(({ missed }) => missed > 0);
   const listener = lost.find(({ isFinal }) => !isFinal) ?? lost.at(0) ?? group[0];
-  const { task, source, timeNs, createdNs, event, isFinal } = listener;
+  const { task, source, timeNs, event, isFinal } = listener;
   const next: WaitIndex = waitsOf(trace, task).find((wait) => waits.startNs.at(wait) >= timeNs || !(waits.endNs.at(wait) <= timeNs)) ?? -1;
   const isHere = next >= 0 && placeOf(trace, waits.source[next]) === placeOf(trace, source);
   const isLoop = isHere && waits.reason[next] === reasonCode['for await'];
   const waited = waitDuring(trace, listener);
   const during = functionCodes.has(tasks.kind[task]) ? waited : -1;
   const callback = during < 0 && (waited >= 0 || content.test(event)) ? callbackDuring(trace, listener) : -1;
-  const isOwn = callback >= 0 || (during >= 0 && createdNs >= tasks.createdNs.at(task) - maxHandOverNs);
+  const isOwn = callback >= 0 || (during >= 0 && isHandedOver(trace, listener));
   // Code that awaits the next event does not want the earlier ones.
   const wantsNext = next >= 0 && !isLoop && (isHere || factsAt(trace, waits.source[next]).event === event);
   const hangs =
@@ -101,6 +101,20 @@ function describe(trace: Trace, group: readonly LateListener[]): readonly Found[
       ),
     },
   ];
+}
+
+/** Whether the emitter is new to the listening function, or the callback that has created it has also led to that call. */
+function isHandedOver(trace: Trace, { task, createdNs }: LateListener): boolean {
+  const { tasks, slices } = trace;
+  if (createdNs >= tasks.createdNs.at(task) - maxHandOverNs) return true;
+  for (let at = task, step = 0; step < maxCallbacks && tasks.parent[at] >= 0; step++, at = tasks.parent[at]) {
+    const parent = tasks.parent[at];
+    const slice = lastSliceBy(trace, parent, tasks.createdNs.at(at));
+    if (slice < 0 || slices.startNs.at(slice) > createdNs) continue;
+    // What top-level code or an async function creates is often shared by all later calls.
+    return tasks.createdNs.at(at) >= createdNs && !functionCodes.has(tasks.kind[parent]);
+  }
+  return false;
 }
 
 /** The callback that leads to the listener, if it was scheduled when the emitter was new, and before the first event; otherwise −1. */

@@ -30,6 +30,9 @@ function weight(item) {
 }
 
 for (const item of [1, 2]) {
-  limit(() => sleep(1, item).then(price));
+  // The callbacks that the deadlock blocks have no findings of their own.
+  limit(() => sleep(1, item).then(price).then(Number))
+    .then(String)
+    .then(Number);
   outerLimit(() => sleep(1, item).then(weight));
 }

@@ -45,4 +45,27 @@ async function catchUp() {
   socket.on('message', () => {});
 }
 
+/** Like a server with middleware. With `shared`, the socket was not made for this call. */
+function accept(handler, shared) {
+  setImmediate(() => {
+    const socket = shared ?? new Typed();
+    setTimeout(() => {
+      handler(socket);
+      socket.emit('message');
+    }, 40);
+  });
+}
+
+async function welcome(socket) {
+  await sleep(1); // finds: late-listener: Because of this await, the listener at … began too late, and missed the event "message".
+  socket.on('message', () => {});
+}
+
+async function join(socket) {
+  await sleep(1);
+  socket.on('message', () => {});
+}
+
 await Promise.all([greet(), greetOnce(), catchUp()]);
+accept(welcome);
+accept(join, new Typed());

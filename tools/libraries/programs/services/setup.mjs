@@ -44,6 +44,15 @@ export function stopSoon() {
   sleep(2000).then(() => process.kill(process.pid, 'SIGTERM'));
 }
 
+/** Counts from the moment at which the program hangs, because the rules ignore a wait of less than a second. */
+export function stopWhen(isStuck) {
+  const timer = setInterval(() => {
+    if (!isStuck()) return;
+    clearInterval(timer);
+    stopSoon();
+  }, 20);
+}
+
 export async function runCases(cases) {
   for (const name of process.argv.slice(2)) await cases[name]();
 }

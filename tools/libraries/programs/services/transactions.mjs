@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { runInThisContext } from 'node:vm';
-import { knexPool, mysqlPool, pgPool, postgresJs, runCases, stopSoon, times, unique } from './setup.mjs';
+import { knexPool, mysqlPool, pgPool, postgresJs, runCases, stopSoon, stopWhen, times, unique } from './setup.mjs';
 
 const accounts = unique('accounts');
 
@@ -53,9 +53,10 @@ function convertAtOnce(db) {
 /** Like an ORM: its async functions put the `await`s of their callers on the stack. */
 const ormOf = runInThisContext(
   `(pool) => ({
-    async transaction(work) {
+    async transaction(work, level) {
       const client = await pool.connect();
       await client.query('begin');
+      if (level) await client.query('set transaction isolation level ' + level);
       try {
         return await work(client);
       } finally {
@@ -72,6 +73,25 @@ async function convertReturned(db, pool) {
     await client.query('select pg_sleep(0.05)');
     await pool.query('select 2'); // nestedReturned: deadlock
   });
+}
+
+async function convertIsolated(db, pool) {
+  return db.transaction(async () => {
+    await pool.query('select 2'); // nestedIsolated: deadlock
+  }, 'serializable');
+}
+
+async function convertNamed(db, pool) {
+  async function lookUp() {
+    await pool.query('select 2'); // nestedNamed: deadlock
+  }
+  return db.transaction(lookUp);
+}
+
+async function nestInOrm(convert) {
+  const pool = await pgPool({ max: 2, connectionTimeoutMillis: 1000 });
+  await Promise.allSettled([1, 2].map(() => convert(ormOf(pool), pool)));
+  await pool.end();
 }
 
 async function charge(pool, seconds) {
@@ -132,13 +152,17 @@ await runCases({
   },
   async stoppedKnexThen() {
     const db = await knexPool(2);
-    stopSoon();
+    stopWhen(() => db.client.pool.numUsed() === 2 && db.client.pool.numPendingAcquires() === 2);
     Promise.all([convertAtOnce(db), convertAtOnce(db)]).then(() => db.destroy());
   },
   async nestedReturned() {
-    const pool = await pgPool({ max: 2, connectionTimeoutMillis: 1000 });
-    await Promise.allSettled([1, 2].map(() => convertReturned(ormOf(pool), pool)));
-    await pool.end();
+    await nestInOrm(convertReturned);
+  },
+  async nestedIsolated() {
+    await nestInOrm(convertIsolated);
+  },
+  async nestedNamed() {
+    await nestInOrm(convertNamed);
   },
   async endedClient() {
     const pool = await pgPool();
