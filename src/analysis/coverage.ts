@@ -3,7 +3,8 @@
 import { countBefore } from '../model/columns/binarySearch.ts';
 import { throttledName } from '../model/contract/levels.ts';
 import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
-import type { Trace } from '../model/trace/trace.ts';
+import { partOfRun, runOf } from '../model/trace/runs.ts';
+import type { ThreadGap, Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { activityOutcomes } from '../model/vocabulary.ts';
 import { spansByThread } from './time/spansByThread.ts';
@@ -17,14 +18,30 @@ import { spansByThread } from './time/spansByThread.ts';
 export type Coverage = 'level full' | 'no gaps' | 'all records' | 'whole life';
 
 /** O(1). */
-export function threadHas({ threads }: Pick<Trace, 'threads'>, thread: ThreadIndex, coverage: Coverage): boolean {
+export function threadHas({ header, threads }: Pick<Trace, 'header' | 'threads'>, thread: ThreadIndex, coverage: Coverage): boolean {
   const { level, gaps, complete } = threads[thread];
   if (coverage === 'whole life') return complete;
-  return (coverage === 'no gaps' || level === 'full') && (coverage === 'level full' || gaps.length === 0);
+  const hasNoGaps = gaps.length === 0 || isAfterSave(header, gaps[0]);
+  return (coverage === 'no gaps' || level === 'full') && (coverage === 'level full' || hasNoGaps);
 }
 
-/** Whether all threads have it, including those whose records have expired. */
-export function runHas({ header, threads }: Pick<Trace, 'header' | 'threads'>, coverage: Coverage): boolean {
+/** Those before its run was saved. */
+export function recordedGaps({ header, threads }: Trace, thread: ThreadIndex): readonly ThreadGap[] {
+  return threads[thread].gaps.filter((gap) => !isAfterSave(header, gap));
+}
+
+/** The time in which only other runs of a merged trace continue. */
+function isAfterSave({ merged }: Trace['header'], { reason, toNs }: ThreadGap): boolean {
+  return merged !== undefined && reason === 'notLoaded' && toNs === Infinity;
+}
+
+/** Like {@link traceHas}, for the run that a thread belongs to. */
+export function runHas(trace: Pick<Trace, 'header' | 'threads'>, thread: ThreadIndex, coverage: Coverage): boolean {
+  return traceHas(coverage === 'whole life' ? partOfRun(trace, thread) : { header: runOf(trace, thread), threads: [] }, coverage);
+}
+
+/** Whether all threads of all runs have it, including those whose records have expired. */
+export function traceHas({ header, threads }: Pick<Trace, 'header' | 'threads'>, coverage: Coverage): boolean {
   if (coverage === 'whole life') return threads.every(({ complete }) => complete);
   const hasNoGaps = header.dropped + header.lost === 0 && !header.hasUnreadRecords;
   return (coverage === 'no gaps' || header.level === 'full') && (coverage === 'level full' || hasNoGaps);

@@ -1,11 +1,12 @@
 // Relates the tests of a trace to what else happened on their threads.
 
 import { functionCodes, spanCode } from '../model/codes.ts';
-
-import type { SpanIndex } from '../model/trace/indexes.ts';
+import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { programThreadOf } from '../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { testAt } from './activities/taskActivities.ts';
+import { oncePerTrace } from './oncePerTrace.ts';
 
 export interface OpenWait {
   /** Of the function that waits. */
@@ -20,6 +21,16 @@ export function testsOf({ spans }: Trace): readonly SpanIndex[] {
   const tests: SpanIndex[] = [];
   for (let span = 0; span < spans.count; span++) if (spans.kind[span] === spanCode.test) tests.push(span);
   return tests.sort((a, b) => spans.startNs.at(a) - spans.startNs.at(b));
+}
+
+/** By the main thread of their run, then by start. */
+export const testsByRun: (trace: Trace) => ReadonlyMap<ThreadIndex, readonly SpanIndex[]> = oncePerTrace((trace) =>
+  Map.groupBy(testsOf(trace), (test) => programThreadOf(trace, trace.spans.thread[test])),
+);
+
+/** Whether the run of a thread has tests. */
+export function hasTests(trace: Trace, thread: ThreadIndex): boolean {
+  return testsByRun(trace).has(programThreadOf(trace, thread));
 }
 
 /**

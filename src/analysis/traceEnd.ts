@@ -1,14 +1,23 @@
 // What is known about the last moment of a trace: the program has ended there, or is still running.
 
 import type { EndlessStall } from '../model/contract/stackSamples.ts';
-import type { ThreadIndex } from '../model/trace/indexes.ts';
-import { runOf } from '../model/trace/runs.ts';
+import type { TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { isUpToEnd, runOf, runsOf } from '../model/trace/runs.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
-/** False for an earlier part of a run: what is open at its end says nothing about a hang. */
-export function reachesEnd({ ended, isRunning }: Trace['header']): boolean {
-  return ended !== null || isRunning === true;
+/** False if the trace has an earlier part of the thread's run: what is open at its end says nothing about a hang. */
+export function reachesEnd(trace: Trace, thread: ThreadIndex): boolean {
+  return isUpToEnd(runOf(trace, thread));
+}
+
+/** For leaving early. */
+export function anyRunReachesEnd(trace: Trace): boolean {
+  return runsOf(trace).some(({ header }) => isUpToEnd(header));
+}
+
+export function hasRunEnded(trace: Trace, task: TaskIndex): boolean {
+  return runOf(trace, trace.tasks.thread[task]).ended !== null;
 }
 
 export function isStillRunning(trace: Trace, thread: ThreadIndex): boolean {

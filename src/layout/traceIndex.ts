@@ -1,6 +1,7 @@
 // The index from which rows and tiles are built: the rows of a trace by lane, in the order in which they are drawn.
 
 import type { EventIndex, LaneIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { runOf } from '../model/trace/runs.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { isUserSource, topLevelName } from '../model/userCode.ts';
@@ -63,7 +64,7 @@ export class TraceIndex implements TaskIntervals {
     const openEnd = header.replayedNs ?? header.durationNs;
     this.trace = trace;
     this.slices = { start: slices.startNs, end: slices.endNs, weightFrom: slices.startNs, openEnd };
-    this.waits = { start: waits.startNs, end: waits.endNs, weightFrom: waits.readyNs, openEnd };
+    this.waits = { start: waits.startNs, end: endsOfWaits(trace), weightFrom: waits.readyNs, openEnd };
     this.children = childrenOf(trace);
     this.hueOfLane = base?.hueOfLane.length === trace.lanes.length ? base.hueOfLane : huesOf(trace);
     this.isUserLane = Uint8Array.from(trace.lanes, ({ source, name }) =>
@@ -153,4 +154,15 @@ function childrenOf({ lanes, laneOrder }: Trace): number[][] {
   const children: number[][] = lanes.map(() => []);
   for (const lane of laneOrder) if (lanes[lane].parent >= 0) children[lanes[lane].parent].push(lane);
   return children;
+}
+
+/** In a merged trace, nothing is known of an open wait after the end of its own run. */
+function endsOfWaits(trace: Trace): Intervals['end'] {
+  const { header, tasks, waits } = trace;
+  if (header.merged === undefined) return waits.endNs;
+  const endOfOpen = (wait: number): number => {
+    const { durationNs } = runOf(trace, tasks.thread[waits.task[wait]]);
+    return durationNs < header.durationNs ? durationNs : Number.NaN;
+  };
+  return { at: (wait) => (Number.isNaN(waits.endNs.at(wait)) ? endOfOpen(wait) : waits.endNs.at(wait)) };
 }

@@ -2,6 +2,7 @@
 
 import { eventCode } from '../model/codes.ts';
 import type { RunManifest } from '../model/contract/launch.ts';
+import { isUpToEnd, runsOf } from '../model/trace/runs.ts';
 import { eventAt } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { assembleMessages } from './assemble/assembleMessages.ts';
@@ -77,8 +78,8 @@ export class TraceBuilder {
     if (!mayReuse || threads.length !== this.#last?.threads.length) this.#derived = this.#derive(metadata, tables);
     const { order, gaps, ...derived } = this.#derived!;
     const laneOrder = metadata.lanes.order.concat(order);
-    let pending = header.ended === null && !header.isRunning ? noPendingPromises : undefined;
-    const findPending = (): Trace['pendingPromises'] => assemblePendingPromises(parts, tables, this.#waitingTasks());
+    let pending = runsOf({ header }).some((run) => isUpToEnd(run.header)) ? undefined : noPendingPromises;
+    const findPending = (): Trace['pendingPromises'] => assemblePendingPromises(header, parts, tables, this.#waitingTasks());
     this.#last = {
       header: { ...header, gaps: [...header.gaps, ...gaps] },
       strings: texts.strings,

@@ -1,6 +1,6 @@
 // Counts the tests and requests of a run.
 
-import { runHas, threadHas } from '../analysis/coverage.ts';
+import { runHas, threadHas, traceHas } from '../analysis/coverage.ts';
 import { omittedRequests } from '../analysis/requests/omittedRequests.ts';
 import { recordedTime } from '../analysis/time/recordedTime.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -32,7 +32,10 @@ export function describeCountedTime(trace: Trace, kind: SpanKind): CountedTime |
   const activities = Array.from({ length: spans.count }, (_, span) => span).filter((span) => spanKinds[spans.kind[span]] === kind);
   const own = [...new Set(activities.map((span) => spans.thread[span]))];
   // Dropped records can also be those of whole threads.
-  const isPartial = !runHas(trace, 'no gaps') || own.some((thread) => !threadHas(trace, thread, 'no gaps'));
+  const isPartial =
+    own.length === 0
+      ? !traceHas(trace, 'no gaps')
+      : own.some((thread) => !runHas(trace, thread, 'no gaps') || !threadHas(trace, thread, 'no gaps'));
   return isPartial ? { time: formatDuration(recordedTime(trace, own)), isExact: own.length === 1 } : null;
 }
 

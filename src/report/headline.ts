@@ -5,10 +5,12 @@ import type { Occasion } from '../analysis/findings/rule.ts';
 import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
 import { graphOf } from '../analysis/nodes/graphOf.ts';
 import { fateCode } from '../analysis/nodes/nodeGraph.ts';
+import { threadOfLastRun } from '../analysis/path/criticalPath.ts';
 import { isIdleServer } from '../analysis/path/endsArbitrarily.ts';
 import { totalTime } from '../analysis/path/pathParts.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
 import { isDetached, isStop, unsettledExitCode } from '../model/contract/launch.ts';
+import { runLengthOf, runOf, threadOfEnding } from '../model/trace/runs.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
@@ -29,7 +31,7 @@ const minFailedShare = 0.2;
 
 /** @param parts - of the critical path, the largest first */
 export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
-  const { durationNs, excerpt, ended, trigger } = trace.header;
+  const { excerpt, ended, trigger } = trace.header;
   if (trace.header.imported !== undefined) return describeMessages(trace) ?? t('Imported from {0}', trace.header.imported.file);
   const failure = describeFailure(trace, findings);
   if (failure !== null) return failure;
@@ -37,9 +39,14 @@ export function headlineOf(trace: Trace, findings: readonly Finding[], parts: re
   if (trigger !== undefined && findings.length === 0) return `${describeTrigger(trigger)}: ${describeEnd(trace)}`;
   if (ended === null && excerpt === null) return describeProgress(trace);
   if (excerpt !== null) return t('{0} of a run of {1}', formatDuration(excerpt.toNs - excerpt.fromNs), formatDuration(excerpt.runNs));
+  // The critical path is that of one run.
+  const last = threadOfLastRun(trace);
+  const durationNs = runLengthOf(trace, last);
   const duration = formatDuration(durationNs);
-  if (endingOf(ended) === 'stopped' || hasPassedOnStop(trace))
-    return describeStop(trace, findings) ?? explainDuration(t('Stopped after {0}', duration), durationNs, parts);
+  if (endingOf(ended) === 'stopped' || hasPassedOnStop(trace)) {
+    const lead = t('Stopped after {0}', formatDuration(timeUntilEnding(trace)));
+    return describeStop(trace, findings) ?? (runOf(trace, last).ended === ended ? explainDuration(lead, durationNs, parts) : lead);
+  }
   const passed = countActivities(trace, 'test', ['succeeded']);
   if (passed > 0) return describePassed(trace, translateCount(passed, 'test passed', 'tests passed'));
   const requests = wasInterrupted(trace) ? describeRequests(trace) : describeFailedRequests(trace, minFailedShare);
@@ -50,6 +57,10 @@ export function headlineOf(trace: Trace, findings: readonly Finding[], parts: re
     requests ??
     explainDuration(duration, durationNs, parts)
   );
+}
+
+function timeUntilEnding(trace: Trace): number {
+  return runLengthOf(trace, threadOfEnding(trace));
 }
 
 function describePassed(trace: Trace, tests: string): string {
@@ -82,7 +93,8 @@ export function gotStuck({ header }: Trace, findings: readonly Finding[]): boole
 }
 
 function describeFailure(trace: Trace, findings: readonly Finding[]): string | null {
-  const { durationNs, ended, excerpt } = trace.header;
+  const { ended, excerpt } = trace.header;
+  const durationNs = timeUntilEnding(trace);
   const failed = countActivities(trace, 'test', ['failed']);
   if (failed > 0 && ended !== null && excerpt === null) {
     const total = countActivities(trace, 'test', ['failed', 'succeeded', 'unfinished', 'unknown']);
@@ -111,7 +123,7 @@ function describeProgress(trace: Trace): string {
 
 /** The critical path of a server or a hang leads to an arbitrary moment. */
 function describeStop(trace: Trace, findings: readonly Finding[]): string | null {
-  const duration = formatDuration(trace.header.durationNs);
+  const duration = formatDuration(timeUntilEnding(trace));
   return (
     headlineFor('stop', trace, findings.filter(needsAction)) ??
     describeMessages(trace) ??
@@ -160,7 +172,7 @@ function hasPassedOnStop(trace: Trace): boolean {
 function wasInterrupted(trace: Trace): boolean {
   const { events, threads, header } = trace;
   const [mark, signal] = [codeOf(eventKinds, 'mark'), codeOf(markKinds, 'signal')];
-  for (const { first, end } of threads[0]?.eventRanges ?? [])
+  for (const { first, end } of threads[threadOfEnding(trace)]?.eventRanges ?? [])
     for (let event = first; event < end; event++) if (events.kind[event] === mark && events.detail[event] === signal) return true;
   return isDetached(header.ended);
 }

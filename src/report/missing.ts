@@ -1,6 +1,6 @@
 // Says what a trace lacks, and which threads were therefore not fully checked.
 
-import { runHas, threadHas } from '../analysis/coverage.ts';
+import { threadHas, traceHas } from '../analysis/coverage.ts';
 import { familyName, threadName } from '../analysis/threadNames.ts';
 import type { OlderLayout } from '../model/contract/launch.ts';
 import type { TraceLevel } from '../model/contract/levels.ts';
@@ -56,16 +56,16 @@ export function describeEmptyRun({ header, threads }: Run): string | null {
 /** Whether the lack of findings speaks for the whole run. A program that was stopped may have been hanging. */
 export function isWhole(trace: Trace): boolean {
   const { ended, excerpt, gaps } = trace.header;
-  return endingOf(ended) === 'succeeded' && excerpt === null && runHas(trace, 'all records') && gaps.length === 0;
+  return endingOf(ended) === 'succeeded' && excerpt === null && traceHas(trace, 'all records') && gaps.length === 0;
 }
 
 export function describeNoFindings(trace: Trace): string {
   const { header, tasks } = trace;
   if (header.imported !== undefined) return t('Not checked for problems, because the trace is imported');
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
-  if (!runHas(trace, 'level full'))
+  if (!traceHas(trace, 'level full'))
     return withThreadNames(t('No problems found. Some can be found only at the recording level "full".'), trace);
-  if (!runHas(trace, 'no gaps') || header.gaps.length > 0) return t('No problems found in what was recorded');
+  if (!traceHas(trace, 'no gaps') || header.gaps.length > 0) return t('No problems found in what was recorded');
   if (header.ended === null) return t('No problems found so far');
   return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
 }

@@ -2,7 +2,7 @@
 
 import { longestParts, type PathPart } from '../analysis/path/pathParts.ts';
 import type { Trigger } from '../model/contract/triggers.ts';
-import { endingsOfRuns, type RunEnding } from '../model/trace/runs.ts';
+import { endingsOfRuns, type RunEnding, startOfTriggeredRun } from '../model/trace/runs.ts';
 import { baseName, shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace, TraceHeader } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
@@ -17,7 +17,7 @@ const minPart = 1 / 10;
 /** `path`: the critical path, empty if unknown. */
 export function describeOutcome(header: TraceHeader, path: readonly PathPart[]): string {
   const { ended, durationNs, trigger } = header;
-  if (ended === null && trigger !== undefined) return `${describeSave(trigger)}.`;
+  if (ended === null && trigger !== undefined) return `${describeSave(trigger, startOfTriggeredRun(header))}.`;
   if (header.imported !== undefined) return `Imported from ${header.imported.file}.`;
   const runs = endingsOfRuns(header);
   if (runs.length > 1) return `${describeRuns(runs, durationNs)}.`;
@@ -49,8 +49,8 @@ function statusOfRun({ ended, isRunning, imported }: RunEnding): string {
 }
 
 /** `Saved because GET /cart took 812 ms, 41 s after the start of the run` */
-export function describeSave(trigger: Trigger): string {
-  return `${describeTrigger(trigger)}, ${formatDuration(trigger.atNs)} after the start of the run`;
+export function describeSave(trigger: Trigger, runStartNs: number): string {
+  return `${describeTrigger(trigger)}, ${formatDuration(trigger.atNs - runStartNs)} after the start of the run`;
 }
 
 /** `Exit code 1` */

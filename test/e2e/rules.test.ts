@@ -4,11 +4,13 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkProgram, corpus, findingsOf } from '../support/ruleCorpus.ts';
 import { isCausedBySlowMachine } from '../support/slowMachine.ts';
 import { byEffort, onlyThorough } from '../support/thorough.ts';
+import { changesByMerging, unrelatedKinds } from '../support/unrelatedRuns.ts';
 import { record } from './support/record.ts';
 import { programs } from './support/runs.ts';
 import { without } from './support/variants.ts';
@@ -126,9 +128,18 @@ const soakOnly = byEffort(
   [],
 );
 
+const others = byEffort(['with a gap, at level watch, without an end'] as const, unrelatedKinds);
+const maxMergedRecords = byEffort(10_000, 100_000);
+
 describe.each(nodes)('findings under Node $version', ({ path }) => {
   it.each(without(corpus, soakOnly))('%s has exactly the findings that its comments announce', async (program) => {
-    expect(await checkProgram(program, path, isCausedBySlowMachine)).toMatchObject({ missed: [], unexpected: [] });
+    const changes: string[] = [];
+    const verdict = await checkProgram(program, path, isCausedBySlowMachine, (file, trace) => {
+      if (trace.header.records > maxMergedRecords) return;
+      changes.push(...changesByMerging(readRecordedRun(file), trace, others, ['first', ...onlyThorough('last')]));
+    });
+    expect(verdict).toMatchObject({ missed: [], unexpected: [] });
+    expect(changes, 'after a merge with an unrelated run').toEqual([]);
   });
 
   it.each(['full', ...onlyThorough('watch')])(

@@ -10,6 +10,7 @@ import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { loadInvariants } from '../../src/host/traces/loadInvariants.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { LevelOption } from '../../src/model/contract/levels.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { record } from '../e2e/support/record.ts';
 import { commandLine, makeFolder, programs } from '../e2e/support/runs.ts';
@@ -32,6 +33,9 @@ const stopRequest = 'stop me';
 /** After a program has asked to be stopped. Rules ignore shorter waits when a program is stopped. */
 const stopDelayMs = 1300;
 
+/** Is called before the trace at `path` is deleted. */
+type Inspect = (path: string, trace: Trace) => void;
+
 export interface Verdict {
   /** Announced by a comment, and among the first three findings, or as many as are announced. */
   readonly found: readonly string[];
@@ -40,8 +44,13 @@ export interface Verdict {
 }
 
 /** Judges the findings of all rules. `isExcused` selects those to ignore; it is not asked about the rule that the program is written for. */
-export async function checkProgram(program: string, node = process.execPath, isExcused = (_: Finding) => false): Promise<Verdict> {
-  const all = await findingsOf(program, node);
+export async function checkProgram(
+  program: string,
+  node = process.execPath,
+  isExcused = (_: Finding) => false,
+  inspect?: Inspect,
+): Promise<Verdict> {
+  const all = await findingsOf(program, node, 'full', corpusFolder, inspect);
   const findings = all.filter((finding) => program.startsWith(`${finding.rule}/`) || !isExcused(finding));
   const actual = findings.map(({ location, rule, message }) => `${location?.line}: ${rule}: ${translateText(message)}`);
   const expected = announcedIn(program);
@@ -101,6 +110,7 @@ export async function findingsOf(
   node: string,
   level: LevelOption = 'full',
   folder = corpusFolder,
+  inspect?: Inspect,
 ): Promise<readonly Finding[]> {
   const [cwd, file] = [makeFolder(), join(folder, program)];
   const source = readFileSync(file, 'utf8');
@@ -112,7 +122,9 @@ export async function findingsOf(
     .exec(source)
     ?.slice(1)
     .flatMap((path) => loadInvariants(join(corpusFolder, dirname(program), path)));
-  const findings = collectFindings(Object.assign(loadTrace(trace).trace, { invariants }));
+  const loaded = Object.assign(loadTrace(trace).trace, { invariants });
+  const findings = collectFindings(loaded);
+  inspect?.(trace, loaded);
   for (const folder of [cwd, dirname(trace)]) rmSync(folder, { recursive: true, force: true });
   return findings;
 }

@@ -13,8 +13,12 @@ export interface SimulatedMachine {
   /** From the true time to that of its records. Default: the same. */
   readonly clock?: (trueNs: number) => number;
   readonly manifest?: Partial<RunManifest>;
+  /** Leaves `ended` out of the manifest. */
+  readonly hasNoEnd?: true;
   /** Calls of an async function after each write and read. */
   readonly calls?: number;
+  /** Writes further records at the end, instead of the one that says that the thread has ended. */
+  readonly finish?: (records: RecordWriter, endNs: number) => void;
 }
 
 export interface SimulatedConnection {
@@ -41,7 +45,7 @@ export function simulateMachines(
 }
 
 function runOf(machine: SimulatedMachine, index: number, connections: readonly SimulatedConnection[], endNs: number): RecordedRun {
-  const { name, clock = (trueNs) => trueNs, calls = 0 } = machine;
+  const { name, clock = (trueNs) => trueNs, calls = 0, finish = (records, atNs) => records.end(atNs, 0, 0) } = machine;
   const runId = `run of ${name} ${index}`;
   const sockets = connections.flatMap((connection, at) =>
     [true, false].flatMap((isClient) => ((isClient ? connection.client : connection.server) === index ? { connection, at, isClient } : [])),
@@ -67,8 +71,13 @@ function runOf(machine: SimulatedMachine, index: number, connections: readonly S
     }
   }
   const atNs = Math.round(clock(endNs));
-  writer.end(atNs, 0, 0);
-  const manifest = { ...testManifest, runId, machine: { ...testManifest.machine, hostname: name }, ended: { atNs, code: 0, signal: null } };
+  finish(writer, atNs);
+  const manifest = {
+    ...testManifest,
+    runId,
+    machine: { ...testManifest.machine, hostname: name },
+    ...(!machine.hasNoEnd && { ended: { atNs, code: 0, signal: null } }),
+  };
   const frame = { records: 3 + sockets.length + steps.length * (2 + 2 * calls), payload: writer.output.payload.slice() };
   return { manifest: { ...manifest, ...machine.manifest }, threads: [{ frames: [frame], cutBytes: 0, endNs: atNs }], damage: null };
 }

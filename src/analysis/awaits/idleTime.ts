@@ -2,6 +2,7 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
@@ -32,7 +33,10 @@ const intervalsOf = oncePerTrace(({ threads, slices, spans, tasks, header }) => 
   for (let span = 0; span < spans.count; span++) {
     const kind = spanKinds[spans.kind[span]];
     if (kind === 'paused' || kind === 'gap')
-      byThread[spans.thread[span]][kind].add(spans.startNs.at(span), spans.endNs.at(span) || header.durationNs);
+      byThread[spans.thread[span]][kind].add(
+        spans.startNs.at(span),
+        spans.endNs.at(span) || runOf({ header }, spans.thread[span]).durationNs,
+      );
   }
   return byThread;
 });

@@ -6,8 +6,9 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import type { ClockIndex } from '../clocks/clocks.ts';
 import { edgesUpTo } from '../clocks/crossThreadEdges.ts';
-import { runHas } from '../coverage.ts';
+import { traceHas } from '../coverage.ts';
 import { blocksOf, type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
+import { partWithContacts } from '../runContacts.ts';
 import { type Hop, hopsInto } from './hops.ts';
 import { arrivalStep, type ChainStep } from './step.ts';
 import { StepCollector } from './stepCollector.ts';
@@ -74,7 +75,8 @@ function searchPath(trace: Trace, from: Point, to: Point): Path | null | 'schedu
     expand({ block: hop.block, atNs }, path);
   }
   if (fromStart !== undefined) return fromStart;
-  return runHas(trace, 'level full') && runHas(trace, 'whole life') ? 'scheduled' : 'undecided';
+  const part = partWithContacts(trace, [threadOfSlice(trace, from.block), threadOfSlice(trace, to.block)]);
+  return traceHas(part, 'level full') && traceHas(part, 'whole life') ? 'scheduled' : 'undecided';
 }
 
 /** The top-level code of a thread runs before all its callbacks, even those whose creation was not recorded. */

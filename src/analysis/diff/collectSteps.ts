@@ -11,7 +11,7 @@ import { eventKinds, markKinds, outcomes, taskKinds, transports, waitReasons } f
 import { requestNameIn } from '../../model/wire/responses.ts';
 import { testAt } from '../activities/taskActivities.ts';
 import { actorOf } from '../causes/waits.ts';
-import { runHas } from '../coverage.ts';
+import { traceHas } from '../coverage.ts';
 import { statusOfEvent } from '../requests/statusOfEvent.ts';
 import type { ThreadIdentity } from './identifyThreads.ts';
 import { identifyThreads } from './identifyThreads.ts';
@@ -128,7 +128,7 @@ function namesByRead({ messages, strings }: Trace): ReadonlyMap<EventIndex, stri
 function positionIfMissed(trace: Trace, task: TaskIndex): EventIndex {
   const { tasks, waits, events } = trace;
   const wait = tasks.lastWait[task];
-  if (wait < 0 || !runHas(trace, 'no gaps')) return -1;
+  if (wait < 0 || !traceHas(trace, 'no gaps')) return -1;
   if (outcomes[tasks.outcome[task]] === 'cancelled') return tasks.settleEvent[task];
   return Number.isNaN(waits.endNs.at(wait)) ? events.count : -1;
 }

@@ -8,7 +8,7 @@ import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
-import { visitEvents } from '../../model/trace/threadEvents.ts';
+import { threadOfEvent, visitEvents } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { isAlarm, taskCodesOf } from '../../model/vocabulary.ts';
@@ -61,7 +61,7 @@ function findOccurrences(trace: Trace): readonly Occurrence[] {
     let rejectedTasks: number[] = [];
     let reported = 0;
     const add = (kind: FailureKind, event: EventIndex, failed: TaskIndex): void => {
-      const isExpected = workerErrors.isHandledByCreator(thread, event) || isProvokedByTest(trace, events.timeNs.at(event));
+      const isExpected = workerErrors.isHandledByCreator(thread, event) || isProvokedByTest(trace, thread, events.timeNs.at(event));
       found.push({ ...findOrigin(trace, failed, events.source[event]), kind, event, failed, isExpected });
     };
     visitEvents(threads[thread], (event) => {
@@ -103,7 +103,9 @@ function describeFailure(trace: Trace, id: string, alike: readonly Occurrence[])
       { kind: 'event', index: each.event },
     ])
     .filter(({ index }) => index >= 0);
-  const severity = alike.every(({ isExpected }) => isExpected) ? 'information' : hasSucceeded(trace) ? 'warning' : 'error';
+  const unexpected = alike.filter(({ isExpected }) => !isExpected);
+  const isSurvived = unexpected.every((each) => hasSucceeded(trace, threadOfEvent(trace, each.event)));
+  const severity = unexpected.length === 0 ? 'information' : isSurvived ? 'warning' : 'error';
   return { id, kind, name, location, severity, error: trace.strings[trace.events.name[event]], count: alike.length, evidence, related };
 }
 

@@ -10,7 +10,9 @@ export type Overfill = Observation<'bufferOverfilled'>;
 
 /** The largest of each thread and line, the last one first. O(observations). */
 export function findOverfills(trace: Trace): readonly Overfill[] {
-  const rows = observationsOf(trace, 'bufferOverfilled').filter(({ source, timeNs }) => source !== 0 && !isProvokedByTest(trace, timeNs));
+  const rows = observationsOf(trace, 'bufferOverfilled').filter(
+    ({ task, source, timeNs }) => source !== 0 && !isProvokedByTest(trace, trace.tasks.thread[task], timeNs),
+  );
   const groups = Map.groupBy(rows, ({ task, source }) => `${trace.tasks.thread[task]} ${source}`).values();
   return Array.from(groups, (alike) => alike.reduce((a, b) => (b.size > a.size ? b : a))).sort((a, b) => b.timeNs - a.timeNs);
 }

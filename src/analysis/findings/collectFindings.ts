@@ -2,15 +2,14 @@
 
 import { siteKinds } from '../../model/facts/sites.ts';
 import { createIgnoreCheck } from '../../model/source/ignoreComments.ts';
-import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
-import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
 import { rules } from '../rules/allRules.ts';
 import { withAdviceOfCause } from './consequences.ts';
 import { EvidenceMap } from './evidenceMap.ts';
+import { threadOfEvidence } from './evidenceTime.ts';
 import type { Evidence, Finding, Severity } from './finding.ts';
 import type { Found, Rule } from './rule.ts';
 import { atUserLine } from './userLine.ts';
@@ -52,11 +51,6 @@ function findInCoveredThreads(trace: Trace, { needs, find }: Rule): readonly Fou
   return find(trace)
     .map((found) => ({ ...found, evidence: found.evidence.filter((row) => isCovered[threadOfEvidence(trace, row)]) }))
     .filter(({ evidence }) => evidence.length > 0);
-}
-
-export function threadOfEvidence(trace: Trace, { kind, index }: Evidence): ThreadIndex {
-  if (kind === 'event') return threadOfEvent(trace, index);
-  return kind === 'span' ? trace.spans.thread[index] : trace.tasks.thread[kind === 'wait' ? trace.waits.task[index] : index];
 }
 
 type Ranked = Pick<Finding, 'severity' | 'rule'>;

@@ -3,13 +3,14 @@
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { runOf } from '../../model/trace/runs.ts';
+import { runOf, runsOf } from '../../model/trace/runs.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { ThreadGap, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
 import { tasksOfActivity } from '../activities/taskActivities.ts';
+import { recordedGaps } from '../coverage.ts';
 import { findingId, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
 import { endlessStallOf } from '../traceEnd.ts';
@@ -21,8 +22,8 @@ const maxChain = 8;
 
 /** One finding for each route, the oldest first. O(spans). */
 export function describeOpenRequests(trace: Trace): readonly Found[] {
-  const { header, spans } = trace;
-  if (header.ended === null && !(header.isRunning && header.trigger !== undefined)) return [];
+  const { spans } = trace;
+  if (!runsOf(trace).some(({ header }) => isEndedOrSaved(header))) return [];
   const open: SpanIndex[] = [];
   for (let span = 0; span < spans.count; span++) if (isLongOpen(trace, span)) open.push(span);
   open.sort((a, b) => spans.startNs.at(a) - spans.startNs.at(b));
@@ -30,11 +31,16 @@ export function describeOpenRequests(trace: Trace): readonly Found[] {
   return routes.slice(0, maxRoutes).map((alike) => describe(trace, alike));
 }
 
+function isEndedOrSaved({ ended, isRunning, trigger }: Trace['header']): boolean {
+  return ended !== null || (isRunning === true && trigger !== undefined);
+}
+
 /** The time in which the event loop was blocked does not count. */
 function isLongOpen(trace: Trace, span: SpanIndex): boolean {
   const { spans, threads } = trace;
   if (spanKinds[spans.kind[span]] !== 'request' || activityOutcomes[spans.outcome[span]] !== 'unfinished') return false;
   const [thread, header] = [threads[spans.thread[span]], runOf(trace, spans.thread[span])];
+  if (!isEndedOrSaved(header)) return false;
   const endNs = Math.min(endOf(trace, span), header.durationNs);
   const hasResponse = spans.status[span] !== 0;
   const isOpenAtEnd = endNs >= (header.ended === null ? header.durationNs : thread.endNs);
@@ -47,15 +53,15 @@ function hasGapSinceStart({ spans, threads }: Trace, span: SpanIndex): boolean {
 }
 
 function endOf({ header, spans }: Trace, span: SpanIndex): Nanoseconds {
-  return Number.isNaN(spans.endNs.at(span)) ? header.durationNs : spans.endNs.at(span);
+  return Number.isNaN(spans.endNs.at(span)) ? runOf({ header }, spans.thread[span]).durationNs : spans.endNs.at(span);
 }
 
 function describe(trace: Trace, alike: readonly SpanIndex[]): Found {
-  const { spans, strings, threads } = trace;
+  const { spans, strings } = trace;
   const [oldest] = alike;
   const route = strings[spans.name[oldest]];
   const [ns, count] = [endOf(trace, oldest) - spans.startNs.at(oldest), alike.length];
-  const gaps = threads[spans.thread[oldest]].gaps.filter(({ toNs }) => toNs > spans.startNs.at(oldest));
+  const gaps = recordedGaps(trace, spans.thread[oldest]).filter(({ toNs }) => toNs > spans.startNs.at(oldest));
   return {
     ...describeWaits(trace, oldest, gaps.length > 0 ? [] : chainOf(trace, waitOfHandler(trace, oldest))),
     id: findingId('openRequest', null, route),
@@ -97,7 +103,8 @@ function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitInd
 
 /** The long open wait of the first async function that was called for the request and has one; −1 if there is none. */
 export function waitOfHandler(trace: Trace, request: SpanIndex): WaitIndex {
-  const isLong = (wait: WaitIndex): boolean => trace.header.durationNs - trace.waits.startNs.at(wait) >= longWaitNs;
+  const { durationNs } = runOf(trace, trace.spans.thread[request]);
+  const isLong = (wait: WaitIndex): boolean => durationNs - trace.waits.startNs.at(wait) >= longWaitNs;
   const open = tasksOfActivity(trace, request).map(({ task }) => openWaitOf(trace, task));
   return open.find((wait) => isAwait(trace, wait) && isLong(wait)) ?? -1;
 }

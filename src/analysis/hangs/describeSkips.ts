@@ -8,7 +8,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { findingId, relatedAt } from '../findings/finding.ts';
 import { isProvokedByTest } from '../findings/provoked.ts';
 import type { Found } from '../findings/rule.ts';
-import { reachesEnd } from '../traceEnd.ts';
+import { anyRunReachesEnd, reachesEnd } from '../traceEnd.ts';
 import { describeWaiters, evidenceOf, tasksAmong } from './describeWaits.ts';
 import { findUnsettled } from './findUnsettled.ts';
 import { isOverdue } from './overdue.ts';
@@ -26,10 +26,11 @@ const texts: Readonly<Record<ExitKind, (who: TextValue, callback: string) => Tra
 };
 
 export function expectedSkips(trace: Trace): readonly Skip[] {
-  if (!reachesEnd(trace.header)) return [];
-  return findSkips(trace).filter(
-    ({ isExpected, task, timeNs }) => isExpected && isOverdue(trace, trace.tasks.thread[task], timeNs) && !isProvokedByTest(trace, timeNs),
-  );
+  if (!anyRunReachesEnd(trace)) return [];
+  return findSkips(trace).filter(({ isExpected, task, timeNs }) => {
+    const thread = trace.tasks.thread[task];
+    return isExpected && reachesEnd(trace, thread) && isOverdue(trace, thread, timeNs) && !isProvokedByTest(trace, thread, timeNs);
+  });
 }
 
 /** `exited-early` takes those that kept a top-level `await` from ending. */

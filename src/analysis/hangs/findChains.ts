@@ -44,7 +44,7 @@ export const findChains: (trace: Trace) => readonly Chain[] = oncePerTrace((trac
     const isFinal = trace.threads[thread].isFinished || activity === 'timedOut';
     const { ended } = runOf(trace, thread);
     const isStopped = ended !== null && isStop(ended);
-    if (!(isFinal || isStopped) || timerOfPromise(trace, promise) >= 0 || isProvokedByTest(trace, createdNs)) return [];
+    if (!(isFinal || isStopped) || timerOfPromise(trace, promise) >= 0 || isProvokedByTest(trace, thread, createdNs)) return [];
     // A later call got past the same callback, as after a newer search: the program went on without this one.
     const isReplaced = (lastRuns.get(`${thread} ${table.source[leaf]}`) ?? 0) > table.createdNs.at(leaf);
     // A single callback is often a listener, for something that need not happen.

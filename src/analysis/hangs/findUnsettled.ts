@@ -3,7 +3,7 @@
 import { unsettledExitCode } from '../../model/contract/launch.ts';
 import type { PendingPromiseIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type PendingPromise, pendingPromiseAt } from '../../model/trace/pendingPromise.ts';
-import { runOf } from '../../model/trace/runs.ts';
+import { runOf, runsOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -49,7 +49,7 @@ export const findWithIdle: (trace: Trace) => readonly Unsettled[] = oncePerTrace
   const graph = waitGraphOf(trace);
   if (graph.size === 0) return [];
   const needed = Map.groupBy(neededTasks(graph), (node) => endingOf(graph, node));
-  if (trace.header.isRunning)
+  if (runsOf(trace).some(({ header }) => header.isRunning))
     needed.set(
       'idle',
       outermostTasks(graph).filter((node) => isStillRunning(trace, graph.threadOf(node))),

@@ -45,7 +45,6 @@ export const openObstacles: (trace: Trace) => readonly ObstacleRows[] = oncePerT
 
 /** Empty for an earlier part of a run. O(observations). */
 export const lastingObstacles: (trace: Trace) => readonly Obstacle[] = oncePerTrace((trace) => {
-  if (!reachesEnd(trace.header)) return [];
   const lasting = openObstacles(trace).flatMap((rows) => obstacleOf(trace, rows) ?? []);
   const groups = Map.groupBy(lasting, ({ kind, thread, source }) => `${kind} ${thread} ${source}`);
   return Array.from(groups.values(), (alike) => ({ ...alike[0], count: alike.length })).slice(0, maxObstacles);
@@ -54,7 +53,8 @@ export const lastingObstacles: (trace: Trace) => readonly Obstacle[] = oncePerTr
 function obstacleOf(trace: Trace, [{ kind, source, task, timeNs: fromNs }, end]: ObstacleRows): Obstacle | null {
   const thread = trace.tasks.thread[task];
 
-  if (source === 0 || !threadHas(trace, thread, 'all records') || isProvokedByTest(trace, fromNs)) return null;
+  if (source === 0 || !reachesEnd(trace, thread) || !threadHas(trace, thread, 'all records') || isProvokedByTest(trace, thread, fromNs))
+    return null;
   const toNs = end === undefined ? seenUntil(trace, thread) : end.timeNs;
   const isLong = end === undefined ? isOverdue(trace, thread, fromNs) : idleTime(trace, thread, fromNs, toNs) >= minPatienceNs;
   return isLong ? { kind, thread, source, fromNs, toNs, count: 1 } : null;

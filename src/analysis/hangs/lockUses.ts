@@ -8,7 +8,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { reachesEnd } from '../traceEnd.ts';
+import { anyRunReachesEnd, reachesEnd } from '../traceEnd.ts';
 import type { LockObservation } from './lock.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
 
@@ -17,7 +17,7 @@ const maxCallbackDepth = 8;
 
 /** Empty for an earlier part of a run. Ignores threads in which a release may be missing. O(observations). */
 export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) => {
-  if (!reachesEnd(trace.header)) return [];
+  if (!anyRunReachesEnd(trace)) return [];
   const direct = observationsOf(trace, 'lockRequested', 'lockGranted', 'lockGrantedToCallback', 'lockReleased', 'poolUsed');
   const jobs = observationsOf(trace, 'jobQueued', 'jobStarted', 'jobReturned');
   if (direct.length + jobs.length === 0) return [];
@@ -25,7 +25,7 @@ export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) =
   const incomplete = incompleteThreads(trace);
   const [directOf, jobsOf] = [byThread(trace, direct), byThread(trace, jobs)];
   return trace.threads.flatMap((_, thread) => {
-    if (incomplete.has(thread)) return [];
+    if (incomplete.has(thread) || !reachesEnd(trace, thread)) return [];
     const acquired = replayAcquisitions(trace, thread, directOf.get(thread) ?? []);
     return [...new Set([...acquired.values(), ...replayJobs(trace, thread, jobsOf.get(thread) ?? [], acquired)])];
   });

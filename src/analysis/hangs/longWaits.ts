@@ -2,6 +2,7 @@
 
 import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { runsOf } from '../../model/trace/runs.ts';
 import { factsAt, nameOfSource, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -26,7 +27,7 @@ const maxListed = 20;
 
 /** Empty unless the program is running. The suspicious ones first, then the oldest. O(graph + waits + spans). */
 export const findLongWaits: (trace: Trace) => readonly LongWait[] = oncePerTrace((trace) => {
-  if (!trace.header.isRunning) return [];
+  if (!runsOf(trace).some(({ header }) => header.isRunning)) return [];
   const graph = waitGraphOf(trace);
   const outside = findWithIdle(trace).flatMap((each) =>
     each.ending === 'running' || each.ending === 'idle' ? describeOutside(graph, each) : [],

@@ -2,6 +2,7 @@
 
 import { testRunners } from '../../model/testRunners.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -25,7 +26,8 @@ const spansByThread = oncePerTrace((trace): readonly ThreadSpans[] => {
   for (let span = 0; span < spans.count; span++) {
     const own = found[spans.thread[span]];
     const kind = spanKinds[spans.kind[span]];
-    if (kind === 'paused' || kind === 'gap') own.resumedNs = Math.max(own.resumedNs, spans.endNs.at(span) || trace.header.durationNs);
+    if (kind === 'paused' || kind === 'gap')
+      own.resumedNs = Math.max(own.resumedNs, spans.endNs.at(span) || runOf(trace, spans.thread[span]).durationNs);
     if (hasTimedOut(trace, span)) own.timedOutNs = Math.max(own.timedOutNs, spans.endNs.at(span));
   }
   return found;

@@ -26,9 +26,8 @@ export interface StalledLease {
 
 /** O(observations + wait-for graph). */
 export function findStalledLeases(trace: Trace): readonly StalledLease[] {
-  const { header } = trace;
   const leases = observationsOf(trace, 'leaseRequested');
-  if (leases.length === 0 || !reachesEnd(header)) return [];
+  if (leases.length === 0) return [];
 
   const grants = byThread(trace, observationsOf(trace, 'leaseGranted'));
   const followed = byThread(trace, observationsOf(trace, 'lockRequested', 'jobQueued'));
@@ -38,7 +37,7 @@ export function findStalledLeases(trace: Trace): readonly StalledLease[] {
     findUnsettled(trace).flatMap(({ waiting, behind }) => waiting.concat(behind.filter((node) => graph.isTask(node)))),
   );
   return [...byThread(trace, leases)].flatMap(([thread, all]) => {
-    if (incomplete.has(thread) || !threadHas(trace, thread, 'level full')) return [];
+    if (!reachesEnd(trace, thread) || incomplete.has(thread) || !threadHas(trace, thread, 'level full')) return [];
     // The holder of such a lock need not be a lease.
     const mixed = new Set(followed.get(thread)?.map((row) => row.lock)).add(0);
     const unfinishedNs = unfinishedSince(trace, thread);

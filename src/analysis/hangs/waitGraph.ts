@@ -5,7 +5,7 @@ import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { reachesEnd } from '../traceEnd.ts';
+import { anyRunReachesEnd, reachesEnd } from '../traceEnd.ts';
 import { addLocks } from './addLocks.ts';
 import { addThreads } from './addThreads.ts';
 import { addUnreadPipes } from './addUnreadPipes.ts';
@@ -14,7 +14,7 @@ import { WaitGraph, type WaitNode } from './waitNode.ts';
 /** Empty for an earlier part of a run. O(tasks + pending promises + uses of locks). */
 export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => {
   const graph = new WaitGraph(trace);
-  if (!reachesEnd(trace.header)) return graph;
+  if (!anyRunReachesEnd(trace)) return graph;
   addTasks(trace, graph);
   // Jobs that use only `then` can wait for each other without a pending task.
   if (graph.size === 0 && (trace.pendingPromises.count === 0 || observationsOf(trace, 'jobReturned').length === 0)) return graph;
@@ -32,6 +32,7 @@ function addTasks(trace: Trace, graph: WaitGraph): void {
   const { tasks, waits } = trace;
   for (let task = 0; task < tasks.count; task++) {
     if (tasks.outcome[task] !== outcomeCode.pending && tasks.kind[task] !== taskCode.root) continue;
+    if (!reachesEnd(trace, tasks.thread[task])) continue;
     const wait = openWaitOf(trace, task);
     // The top-level code of a worker counts as finished before its module runs.
     if (tasks.outcome[task] !== outcomeCode.pending && wait < 0) continue;

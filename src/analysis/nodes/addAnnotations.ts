@@ -4,9 +4,11 @@ import { attempt } from '../../model/attempt.ts';
 import { parseCleanJson } from '../../model/texts/cleanText.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Annotation, NodeState } from '../../model/trace/nodes.ts';
+import { runsOf } from '../../model/trace/runs.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { runHas, threadHas } from '../coverage.ts';
+import { threadHas, traceHas } from '../coverage.ts';
+import { partWithNodes } from '../runContacts.ts';
 import type { GraphDraft } from './graphDraft.ts';
 import { fateCode, pointCode } from './nodeGraph.ts';
 
@@ -40,9 +42,12 @@ export function addAnnotations(trace: Trace, draft: GraphDraft, nodeOf: Int32Arr
     }
     if (isInOrder) draft.addLink(node, event, nowNs, own);
   }
-  const { header, threads } = trace;
+  const part = partWithNodes(trace);
+  const { threads } = part;
   const isWhole =
-    header.ended !== null && header.excerpt === null && runHas(trace, 'no gaps') && !threads.some(({ node }) => node?.hasMalformed);
+    runsOf(part).every(({ header }) => header.ended !== null && header.excerpt === null) &&
+    traceHas(part, 'no gaps') &&
+    !threads.some(({ node }) => node?.hasMalformed);
   declared.finish(
     draft.nodes.map(
       ({ threads: hosts }, node) =>

@@ -2,9 +2,11 @@
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Invariant } from '../../model/trace/nodes.ts';
+import { runsOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { runHas } from '../coverage.ts';
+import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { partWithNodes } from '../runContacts.ts';
 import { graphOf } from './graphOf.ts';
 import { type GlobalState, type Lattice, latticeOf, pointsOf, stateAt, visitCuts, visitRun } from './searchCuts.ts';
 
@@ -24,15 +26,17 @@ const maxCuts = { ended: 1_000_000, running: 20_000 };
 
 /** O(points × nodes), and at most a million cuts for each invariant. Once per trace. */
 export const checkInvariants: (trace: Trace) => readonly InvariantResult[] = oncePerTrace((trace) => {
-  const { invariants = [], header } = trace;
-  const hasGaps = !runHas(trace, 'no gaps') || header.excerpt !== null;
+  const { invariants = [] } = trace;
+  const part = partWithNodes(trace);
+  const { header } = part;
+  const hasGaps = !traceHas(part, 'no gaps') || runsOf(part).some((run) => run.header.excerpt !== null);
   const obstacle = findObstacle(trace);
   const lattice = invariants.length > 0 && obstacle === null ? latticeOf(graphOf(trace), hasGaps) : null;
   const why = obstacle ?? translatableText('there are too many nodes and states');
   const unchecked = (name: string): InvariantResult =>
     resultOf(name, 'unknown', 0, translatableText('{0} was not checked: {1}.', name, why));
   // Without all messages, a cut may only seem to be consistent.
-  const hasAllEdges = runHas(trace, 'all records') && !hasGaps && !header.hasUnseenProcesses;
+  const hasAllEdges = traceHas(part, 'all records') && !hasGaps && !header.hasUnseenProcesses;
   const budget = hasAllEdges ? maxCuts[header.isRunning ? 'running' : 'ended'] : 0;
   return invariants.map((invariant) => (lattice === null ? unchecked(invariant.name) : checkInvariant(lattice, invariant, budget)));
 });

@@ -2,7 +2,7 @@
 
 import { functionCodes, spanCode } from '../../model/codes.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { runOf } from '../../model/trace/runs.ts';
+import { loadedFrom, programThreadOf, runOf } from '../../model/trace/runs.ts';
 import { openWaitOf, resourceOf, taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -17,7 +17,8 @@ import type { StepList } from './stepList.ts';
 
 /** The path of a task or a span covers its lifetime. The others begin with the run. */
 export type PathEnd =
-  | { readonly kind: 'run' }
+  /** `of`: a thread of the run. By default, the run that worked last. */
+  | { readonly kind: 'run'; readonly of?: ThreadIndex }
   | { readonly kind: 'task'; readonly index: TaskIndex }
   | { readonly kind: 'span'; readonly index: SpanIndex }
   | { readonly kind: 'time'; readonly thread: ThreadIndex; readonly atNs: Nanoseconds };
@@ -48,21 +49,27 @@ export function* searchCriticalPath(trace: Trace, end: PathEnd, maxBlocks: numbe
   return search.steps;
 }
 
-/** The end of the last work on a thread that no other thread started. */
-export function lastPointOfRun(trace: Trace): Point | null {
+/** The end of the last work on a thread that no other thread started. `of`: a thread of the run; by default, all runs count. */
+export function lastPointOfRun(trace: Trace, of?: ThreadIndex): Point | null {
   let last: Point | null = null;
   for (const [thread, own] of blocksOf(trace).entries()) {
+    if (of !== undefined && programThreadOf(trace, thread) !== programThreadOf(trace, of)) continue;
     const point = trace.threads[thread].creator < 0 ? lastWorkUpTo(trace, own.at(-1) ?? -1) : null;
     if (point !== null && (last === null || point.atNs > last.atNs)) last = point;
   }
   return last;
 }
 
+/** A thread of the run that a critical path describes by default: the one that worked last. */
+export function threadOfLastRun(trace: Trace): ThreadIndex {
+  const last = trace.header.merged === undefined ? null : lastPointOfRun(trace);
+  return last === null ? 0 : threadOfSlice(trace, last.block);
+}
+
 function boundsOf(trace: Trace, end: PathEnd): Bounds {
   switch (end.kind) {
     case 'run':
-      // Before an excerpt, a lack of records does not mean that the code waited.
-      return { ...boundsOfRun(trace), fromNs: trace.header.excerpt?.fromNs ?? 0 };
+      return boundsOfRun(trace, lastPointOfRun(trace, end.of));
     case 'task':
       return boundsOfTask(trace, end.index);
     case 'span':
@@ -72,9 +79,13 @@ function boundsOf(trace: Trace, end: PathEnd): Bounds {
   }
 }
 
-function boundsOfRun(trace: Trace): Bounds {
-  const last = lastPointOfRun(trace);
-  if (last === null) return { fromNs: 0, toNs: 0, last, open: [] };
+function boundsOfRun(trace: Trace, last: Point | null): Bounds {
+  if (last === null) return { fromNs: trace.header.excerpt?.fromNs ?? 0, toNs: 0, last, open: [] };
+  // Before an excerpt, a lack of records does not mean that the code waited.
+  return { ...boundsUpTo(trace, last), fromNs: loadedFrom(trace, threadOfSlice(trace, last.block)) };
+}
+
+function boundsUpTo(trace: Trace, last: Point): Bounds {
   const first = threadOfSlice(trace, last.block);
   const { ended, durationNs } = runOf(trace, first);
   const signalNs = lastSignalOf(trace, first);

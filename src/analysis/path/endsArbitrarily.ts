@@ -2,33 +2,36 @@
 
 import { isStop } from '../../model/contract/launch.ts';
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
-import { hasImported } from '../../model/trace/runs.ts';
+import { hasImported, runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, spanKinds, transports } from '../../model/vocabulary.ts';
 import { wasAnyThreadThrottled } from '../coverage.ts';
 import { hasListeningThread } from '../handles/openHandles.ts';
-import { testsOf } from '../tests.ts';
+import { hasTests } from '../tests.ts';
+import { threadOfLastRun } from './criticalPath.ts';
 
 /**
  * Whether the trace is a part of a run that continued, its path is mostly a server's waits for clients, or it has only samples of a server's
  * work. O(spans + messages).
  */
 export function endsArbitrarily(trace: Trace): boolean {
-  const { header, spans, messages } = trace;
+  const { spans, messages } = trace;
+  const thread = threadOfLastRun(trace);
+  const header = runOf(trace, thread);
   const { trigger, ended, excerpt } = header;
   if ((trigger !== undefined && ended === null) || hasImported(trace)) return true;
   const hasRequests = (): boolean => [...spans.kind].includes(codeOf(spanKinds, 'request'));
   if (trigger !== undefined || excerpt !== null) return hasRequests();
   if (wasAnyThreadThrottled(trace) && hasRequests()) return true;
-  if (header.isRunning && hasListeningThread(trace)) return testsOf(trace).length === 0;
+  if (header.isRunning && hasListeningThread(trace)) return !hasTests(trace, thread);
   const isCutShort = ended !== null && ended.code !== 0;
-  if (!isCutShort || testsOf(trace).length > 0) return false;
-  return [...messages.serverPort].some((port) => port > 0) || isIdleServer(trace);
+  if (!isCutShort || hasTests(trace, thread)) return false;
+  return [...messages.serverPort].some((port) => port > 0) || isIdleServer(trace, header);
 }
 
 /** Whether the program was waiting for its first request when it was stopped. */
-export function isIdleServer(trace: Trace): boolean {
-  const { header, messages } = trace;
+export function isIdleServer(trace: Trace, header: Trace['header'] = trace.header): boolean {
+  const { messages } = trace;
   const hasTraffic = [...messages.transport].some((code) => !localMatchings.has(transportTraits[transports[code]]?.matching));
   return header.ended !== null && isStop(header.ended) && !hasTraffic && hasListeningThread(trace);
 }

@@ -1,9 +1,11 @@
 // Distinguishes a slow operation from one whose thread was unable to take its result.
 
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
+import { mayBeInContact } from '../runContacts.ts';
 import { findSeries, integralOf } from '../time/counterTimes.ts';
 import { busyTime } from './blocks.ts';
 
@@ -12,7 +14,10 @@ export function wasIdle(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, 
   const { spans, counters } = trace;
   for (let span = 0; span < spans.count; span++) {
     const kind = spanKinds[spans.kind[span]];
-    if ((kind === 'paused' || kind === 'gap') && spans.startNs.at(span) < toNs && spans.endNs.at(span) > fromNs) return false;
+    if (!((kind === 'paused' || kind === 'gap') && spans.startNs.at(span) < toNs && spans.endNs.at(span) > fromNs)) continue;
+    // A debugger that holds a peer makes the wait longer. A gap in the records of another run does not.
+    const other = spans.thread[span];
+    if (kind === 'paused' ? mayBeInContact(trace, thread, other) : runOf(trace, thread) === runOf(trace, other)) return false;
   }
   const runnable = findSeries(trace, [...counters.series.keys()], 'runnable', (_, own) => own === thread);
   const starvedNs = runnable.reduce((sum, series) => sum + integralOf(trace, series, fromNs, toNs), 0);

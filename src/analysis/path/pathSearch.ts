@@ -1,7 +1,7 @@
 // Searches a critical path backwards: from each block to its latest dependency.
 
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { programThreadOf, runStartOf } from '../../model/trace/runs.ts';
+import { loadedFrom, programThreadOf } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -85,8 +85,7 @@ export class PathSearch {
     if (latest === undefined) {
       // The run starts with its first process.
       const thread = threadOfSlice(trace, block);
-      if (block === blocksOf(trace)[programThreadOf(trace, thread)][0])
-        this.#addStart(block, -1, Math.max(runStartOf(trace, thread), trace.header.excerpt?.fromNs ?? 0));
+      if (block === blocksOf(trace)[programThreadOf(trace, thread)][0]) this.#addStart(block, -1, loadedFrom(trace, thread));
     } else if (waitReasons[waits.reason[wait]] === 'debugger') this.#nowNs = Math.min(this.#nowNs, latest.atNs);
     else if (latest.what === 'started') this.#addStart(block, latest.event, latest.atNs);
     else if (latest.event >= 0) this.#addArrival(latest.event, latest.atNs);

@@ -1,8 +1,10 @@
 // What halving the waits at a line would save, as reports show it.
 
+import { runLengthOf } from '../../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { threadOfLastRun } from './criticalPath.ts';
 import { longestParts, type PathPart } from './pathParts.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from './whatIf.ts';
 
@@ -26,7 +28,8 @@ export function predictLine(trace: Trace, line: Omit<SourceLocation, 'column'>):
 /** For the lines at which the run's critical path waited longest. Empty for a large trace. */
 export function predictLongestWaits(trace: Trace, path: readonly PathPart[]): readonly Prediction[] {
   if (!canPredictQuickly(trace)) return [];
-  const long = longestParts(path).filter(({ what, ns }) => what === 'waited' && ns >= trace.header.durationNs * minPartOfRun);
+  const minNs = runLengthOf(trace, threadOfLastRun(trace)) * minPartOfRun;
+  const long = longestParts(path).filter(({ what, ns }) => what === 'waited' && ns >= minNs);
   const lines = new Map(long.flatMap(({ location }) => (location === null ? [] : [[`${location.file}:${location.line}`, location]])));
   return [...lines.values()].slice(0, maxLines).flatMap((line) => predictLine(trace, line) ?? []);
 }

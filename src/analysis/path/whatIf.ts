@@ -1,17 +1,19 @@
 // Predicts how much earlier a run would end if some of its waits were half as long, by simulating its graph of waits.
 
-import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { SliceIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { runOf, runsOf } from '../../model/trace/runs.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { eventKinds, outcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
-import { runHas } from '../coverage.ts';
+import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { mayBeInContact, partWithContacts } from '../runContacts.ts';
 import { BlockQueue } from './blockQueue.ts';
 import { blockOf, blocksOf, type Point, pointOfTask, threadOfSlice } from './blocks.ts';
-import { lastPointOfRun } from './criticalPath.ts';
+import { lastPointOfRun, threadOfLastRun } from './criticalPath.ts';
 import { dependenciesOf } from './dependencies.ts';
 
 /** By block: from which recorded time on the delay before it, and its code, take half as long. */
@@ -29,25 +31,31 @@ interface BlockGraph {
   readonly dependents: readonly (readonly SliceIndex[] | undefined)[];
   /** From this time until its start, the block waited for something outside of the graph, such as a timer or the network. */
   readonly delayedFromNs: Float64Array;
-  /** The run ends when it has passed all of these. */
-  readonly ends: readonly Point[];
+  /** By thread: what it has to finish, apart from what a join already waits for. */
+  readonly required: readonly (readonly Point[])[];
 }
 
-/** Whether the run has exited, and the trace has all of its dependencies and undisturbed times. */
-export function canPredict(trace: Trace): boolean {
-  const { header, spans } = trace;
-  for (let span = 0; span < spans.count; span++) if (spanKinds[spans.kind[span]] === 'paused') return false;
-  return typeof header.ended?.code === 'number' && header.excerpt === null && runHas(trace, 'all records');
+/** Whether the run has exited, and the trace has all of its dependencies and undisturbed times. `of`: a thread of the run. */
+export function canPredict(trace: Trace, of: ThreadIndex = threadOfLastRun(trace)): boolean {
+  const { spans } = trace;
+  for (let span = 0; span < spans.count; span++)
+    if (spanKinds[spans.kind[span]] === 'paused' && mayBeInContact(trace, spans.thread[span], of)) return false;
+  const part = partWithContacts(trace, [of]);
+  const isWhole = runsOf(part).every(({ header }) => header.excerpt === null && header.imported === undefined);
+  return typeof runOf(trace, of).ended?.code === 'number' && isWhole && traceHas(part, 'all records');
 }
 
-export function canPredictQuickly(trace: Trace): boolean {
-  return trace.slices.count <= maxQuickSlices && canPredict(trace);
+export function canPredictQuickly(trace: Trace, of?: ThreadIndex): boolean {
+  return trace.slices.count <= maxQuickSlices && canPredict(trace, of);
 }
 
 /** Requires {@link canPredict}. Assumes that the program would do the same work on the same threads. O(slices × log slices). */
-export function savingIfHalved(trace: Trace, waits: readonly WaitIndex[]): Nanoseconds {
+export function savingIfHalved(trace: Trace, waits: readonly WaitIndex[], of?: ThreadIndex): Nanoseconds {
+  const last = lastPointOfRun(trace, of);
+  // The run ends when it has passed all of these.
+  const ends = last === null ? [] : [last, ...blockGraphOf(trace).required[threadOfSlice(trace, last.block)]];
   // Comparing two simulations cancels most of what the model gets wrong about the order of blocks.
-  return Math.max(0, unchanged(trace).endNs - simulate(trace, speedupOf(trace, waits))) || 0;
+  return Math.max(0, unchanged(trace)(ends) - simulate(trace, speedupOf(trace, waits))(ends)) || 0;
 }
 
 /** The waits at a line that have ended. O(waits). */
@@ -60,7 +68,7 @@ export function waitsAtLine({ waits, sources, strings }: Trace, { file, line }: 
   return found;
 }
 
-const unchanged = oncePerTrace((trace) => ({ endNs: simulate(trace, speedupOf(trace, [])) }));
+const unchanged = oncePerTrace((trace) => simulate(trace, speedupOf(trace, [])));
 
 /** A wait is half as long if everything that it depends on is twice as fast while it lasts. */
 function speedupOf(trace: Trace, halved: readonly WaitIndex[]): Speedup {
@@ -86,10 +94,10 @@ function speedupOf(trace: Trace, halved: readonly WaitIndex[]): Speedup {
   return speedup;
 }
 
-/** Each thread runs its blocks one at a time, in the order in which they become ready. Returns the end of the run; NaN if there is a cycle. */
-function simulate(trace: Trace, { delays, code }: Speedup): Nanoseconds {
+/** Each thread runs its blocks one at a time, in the order in which they become ready. The result says when all points have passed; NaN if there is a cycle. */
+function simulate(trace: Trace, { delays, code }: Speedup): (points: readonly Point[]) => Nanoseconds {
   const { slices, threads } = trace;
-  const { dependencies, dependents, delayedFromNs, ends } = blockGraphOf(trace);
+  const { dependencies, dependents, delayedFromNs } = blockGraphOf(trace);
   const readyNs = new Float64Array(slices.count);
   const startNs = new Float64Array(slices.count).fill(Number.NaN);
   const fulfilled = new Uint32Array(slices.count);
@@ -108,7 +116,7 @@ function simulate(trace: Trace, { delays, code }: Speedup): Nanoseconds {
     idleFromNs[thread] = timeOf({ block, atNs: slices.endNs.at(block) });
     for (const later of dependents[block] ?? []) if (++fulfilled[later] === dependencies[later].length) release(later);
   }
-  return latestOf(ends);
+  return latestOf;
 }
 
 function lengthOf(fromNs: Nanoseconds, toNs: Nanoseconds, halvedFromNs = toNs): Nanoseconds {
@@ -138,8 +146,7 @@ const blockGraphOf: (trace: Trace) => BlockGraph = oncePerTrace((trace) => {
       idleFromNs = slices.endNs.at(block);
     }
   }
-  const last = lastPointOfRun(trace);
-  return { dependencies, dependents, delayedFromNs, ends: last === null ? [] : [last, ...required[threadOfSlice(trace, last.block)]] };
+  return { dependencies, dependents, delayedFromNs, required };
 });
 
 /** By thread: the ends of the user's tasks, which kept it running even if nothing awaited them. None if it was ended by force. */

@@ -16,7 +16,7 @@ const maxBlocked = 100;
 export function blockedCommands(trace: Trace): readonly { readonly command: Command; readonly atNs: Nanoseconds }[] {
   const isStuck = (command: Command): boolean =>
     endedAt(trace, command) === Number.POSITIVE_INFINITY
-      ? reachesEnd(trace.header) && isOverdue(trace, threadOf(trace, command), sentAt(trace, command))
+      ? reachesEnd(trace, threadOf(trace, command)) && isOverdue(trace, threadOf(trace, command), sentAt(trace, command))
       : timeouts.has(trace.strings[trace.spans.detail[command.span]]);
   return commandsOf(trace)
     .filter((command) => command.behindNs !== Number.POSITIVE_INFINITY && isStuck(command))

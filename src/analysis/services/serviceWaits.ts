@@ -4,6 +4,7 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
@@ -31,7 +32,7 @@ export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null
   const command = answerThatEnded(trace, wait) ?? own.at(-1);
   if (command === undefined) return null;
   const fromNs = trace.waits.startNs.at(wait);
-  const lastNs = seenUntil(trace, threadOf(trace, command)) || trace.header.durationNs;
+  const lastNs = seenUntil(trace, threadOf(trace, command)) || runOf(trace, threadOf(trace, command)).durationNs;
   const toNs = Math.min(endOfWait(trace, wait), lastNs);
   const within = (atNs: Nanoseconds): Nanoseconds => Math.max(fromNs, Math.min(toNs, atNs));
   const endNs = within(endedAt(trace, command));

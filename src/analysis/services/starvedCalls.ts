@@ -39,7 +39,7 @@ export const findStarvations: (trace: Trace) => readonly Starvation[] = oncePerT
     const failed = own.filter((wait) => hasTimedOut(trace, wait)).sort((a, b) => waits.endNs.at(a) - waits.endNs.at(b));
     const firsts = [...Map.groupBy(failed, (wait) => waits.source[wait]).values()].slice(0, maxTimeouts).map(([first]) => first);
     const moments = firsts.map((wait) => ({ failed: wait, atNs: firedAt(trace, wait) }));
-    if (reachesEnd(trace.header)) moments.push({ failed: -1, atNs: seenUntil(trace, thread) });
+    if (reachesEnd(trace, thread)) moments.push({ failed: -1, atNs: seenUntil(trace, thread) });
     return moments.flatMap((moment) => starvationAt(trace, thread, own, moment));
   });
 });

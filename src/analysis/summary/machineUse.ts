@@ -63,7 +63,7 @@ export function machineUse(trace: Run): MachineUse | null {
   if (series.length === 0) return null;
   const byProcess = Map.groupBy(series.keys(), (index) => processOf(trace.lanes, series[index].lane));
   const processes = [...byProcess].filter(([process]) => process >= 0).sort(([a], [b]) => a - b);
-  const cpus = processorsOf(trace);
+  const cpus = processorsOf(trace.header);
   return {
     cpus,
     processes: processes.flatMap(([process, own]) => usageOfProcess(trace, process, own) ?? []),
@@ -75,7 +75,7 @@ export function machineUse(trace: Run): MachineUse | null {
 /** The lane of a process, and the indexes of its counter series. */
 type ProcessSeries = readonly [process: number, own: readonly number[]];
 
-export function processorsOf({ header }: Run): number {
+export function processorsOf(header: Run['header']): number {
   const { cpus, availableParallelism, controlGroup } = header.machine;
   return Math.min(cpus, availableParallelism ?? cpus, controlGroup?.cpus ?? cpus);
 }

@@ -4,7 +4,7 @@ import type { RunExcerpt } from '../../model/contract/launch.ts';
 import type { TraceLevel } from '../../model/contract/levels.ts';
 import type { Trigger } from '../../model/contract/triggers.ts';
 import type { ImportOrigin } from '../../model/stored/imported.ts';
-import { endingsOfRuns, type RunEnding, runsOf } from '../../model/trace/runs.ts';
+import { endingsOfRuns, type RunEnding, runOf, runsOf, startOfTriggeredRun } from '../../model/trace/runs.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Transport, transports, type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
@@ -28,6 +28,8 @@ export interface Summary {
   readonly ended: { readonly code: number | null; readonly signal: string | null } | null;
   /** Absent unless an event saved the trace. */
   readonly trigger?: Trigger;
+  /** In a merged trace, when the run of the trigger began. */
+  readonly triggeredRunStartNs?: Nanoseconds;
   readonly imported?: ImportOrigin;
   /** Only if several runs were merged. */
   readonly runs?: readonly RunEnding[];
@@ -102,6 +104,7 @@ export function summarize(totals: RunTotals): Summary {
     counts: countAll(totals),
     ended: header.ended,
     ...(header.trigger === undefined ? {} : { trigger: header.trigger }),
+    ...(header.trigger && header.merged && { triggeredRunStartNs: startOfTriggeredRun(header) }),
     ...(header.imported && { imported: header.imported }),
     ...(runsOf(totals).length > 1 && { runs: endingsOfRuns(header) }),
     threads: threadSummaries(totals),
@@ -138,10 +141,10 @@ function threadSummaries(totals: RunTotals): readonly ThreadSummary[] {
     name: threadName(totals, index),
     pid: thread.pid,
     threadId: thread.threadId,
-    runningNs: totals.runningNs[index] + unrecordedTime(thread, totals.header.excerpt?.fromNs ?? 0, Infinity),
+    runningNs: totals.runningNs[index] + unrecordedTime(thread, runOf(totals, index).excerpt?.fromNs ?? 0, Infinity),
     lifetimeNs:
-      (Number.isNaN(thread.endNs) ? totals.header.durationNs : thread.endNs) -
-      Math.max(thread.startNs, totals.header.excerpt?.fromNs ?? thread.startNs),
+      (Number.isNaN(thread.endNs) ? runOf(totals, index).durationNs : thread.endNs) -
+      Math.max(thread.startNs, runOf(totals, index).excerpt?.fromNs ?? thread.startNs),
     recordedNs: recordedTime(totals, [index]),
     exitCode: thread.exitCode,
   }));

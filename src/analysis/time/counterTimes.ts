@@ -9,25 +9,26 @@ const stepNs = 10e6;
 const maxSteps = 5_000;
 
 export interface TimeGrid {
+  readonly fromNs: Nanoseconds;
   readonly count: number;
   readonly stepNs: Nanoseconds;
 }
 
 /** Divides a run into steps of 10 ms, or into 5,000 longer steps if it is longer than 50 s. */
-export function timeGridFor(durationNs: Nanoseconds): TimeGrid {
+export function timeGridFor(durationNs: Nanoseconds, fromNs: Nanoseconds = 0): TimeGrid {
   const count = Math.max(1, Math.min(maxSteps, Math.ceil(durationNs / stepNs)));
-  return { count, stepNs: durationNs / count };
+  return { fromNs, count, stepNs: durationNs / count };
 }
 
 type Sampled = Pick<Trace, 'counters'>;
 
 /** The value of a series in the middle of each step; 0 where the series has no data. O(samples + steps). */
-function valuesAt({ counters }: Sampled, series: number, { count, stepNs: width }: TimeGrid): Float64Array {
+function valuesAt({ counters }: Sampled, series: number, { fromNs, count, stepNs: width }: TimeGrid): Float64Array {
   const { firstSample, endSample, endNs } = counters.series[series];
   const values = new Float64Array(count);
   let sample = firstSample - 1;
   for (let step = 0; step < count; step++) {
-    const at = (step + 0.5) * width;
+    const at = fromNs + (step + 0.5) * width;
     while (sample + 1 < endSample && counters.fromNs.at(sample + 1) <= at) sample++;
     if (sample >= firstSample && at < endNs) values[step] = counters.value[sample];
   }

@@ -2,6 +2,7 @@
 
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
@@ -21,7 +22,7 @@ export function recordedTime(run: Run, threads: readonly ThreadIndex[]): Nanosec
 
 function rangesBetweenGaps({ header, threads }: Run, thread: ThreadIndex): readonly TimeRange[] {
   const { startNs, endNs, gaps } = threads[thread];
-  const lastNs = Number.isNaN(endNs) ? header.durationNs : endNs;
+  const lastNs = Number.isNaN(endNs) ? runOf({ header }, thread).durationNs : endNs;
   const starts = [startNs, ...gaps.map(({ toNs }) => toNs)];
   return starts.map((fromNs, at) => ({ fromNs, toNs: gaps.at(at)?.fromNs ?? lastNs })).filter(({ fromNs, toNs }) => fromNs < toNs);
 }

@@ -1,7 +1,7 @@
 // The result of `check`: how the run went, its findings and its critical path. It is also the format of `check --json`.
 
-import { collectFindings, threadOfEvidence } from '../../analysis/findings/collectFindings.ts';
-import { timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
+import { collectFindings } from '../../analysis/findings/collectFindings.ts';
+import { threadOfEvidence, timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import type { LongWait } from '../../analysis/hangs/longWait.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';

@@ -45,7 +45,7 @@ function overviewLines(summary: Summary, { colors, width }: TextStyle): readonly
   const { ended, trigger } = summary;
   return [
     ...(ended === null && trigger !== undefined ? [] : [exitText(summary, colors)]),
-    ...(trigger === undefined ? [] : [printable(describeSave(trigger))]),
+    ...(trigger === undefined ? [] : [printable(describeSave(trigger, summary.triggeredRunStartNs ?? 0))]),
     ...excerptLines(summary),
     ...fillLines(counts, ' · ', width),
   ];

@@ -1,6 +1,6 @@
 // The counters of each lane as stacked layers, with the scale of the row.
 
-import { runHas } from '../../analysis/coverage.ts';
+import { traceHas } from '../../analysis/coverage.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex } from '../../model/trace/indexes.ts';
@@ -92,7 +92,7 @@ export class CounterTracks {
     const unit = unitOf(layers[0].kind, above === 'system');
     const isMachine = above === 'machine' && unit === 'cpus';
     const max = maxOf(layers);
-    const isPartial = !runHas(this.#trace, 'level full') && (unit === 'time' || unit === 'requests');
+    const isPartial = !traceHas(this.#trace, 'level full') && (unit === 'time' || unit === 'requests');
     const holes = isPartial ? holesBetween(byKind.get(layers[0].kind)!) : [];
     const top = isMachine ? runOfLane(this.#trace, lane).machine.cpus : topOf(unit, max);
     return { layers, unit, top, facts: factsOf(layers, unit, max, isPartial), isPartial, holes };

@@ -30,6 +30,11 @@ export function runOf({ header }: Headed, thread: ThreadIndex): TraceHeader {
   return header.merged === undefined ? header : findRun(header.merged, thread).header;
 }
 
+/** Whether the trace has the end of a run, or its present. */
+export function isUpToEnd({ ended, isRunning }: TraceHeader): boolean {
+  return ended !== null || isRunning === true;
+}
+
 /** The main thread of the program that the thread belongs to. */
 export function programThreadOf({ header }: Headed, thread: ThreadIndex): ThreadIndex {
   return header.merged === undefined ? 0 : findRun(header.merged, thread).firstThread;
@@ -40,8 +45,42 @@ export function runStartOf({ header }: Headed, thread: ThreadIndex): Nanoseconds
   return header.merged === undefined ? 0 : findRun(header.merged, thread).startNs;
 }
 
+/** The header and the threads of the run that a thread belongs to. O(threads of the run) in a merged trace. */
+export function partOfRun(trace: Pick<Trace, 'header' | 'threads'>, thread: ThreadIndex): Pick<Trace, 'header' | 'threads'> {
+  const { merged } = trace.header;
+  if (merged === undefined) return trace;
+  const run = findRun(merged, thread);
+  const next = merged.runs[countBefore(merged.runs.length, (at) => merged.runs[at]!.firstThread <= thread)];
+  return { header: run.header, threads: trace.threads.slice(run.firstThread, next?.firstThread) };
+}
+
+/** The main thread of each run that has threads. */
+export function programThreadsOf(trace: Pick<Trace, 'header' | 'threads'>): readonly ThreadIndex[] {
+  return [...new Set(runsOf(trace).map(({ firstThread }) => firstThread))].filter((thread) => thread < trace.threads.length);
+}
+
+/** The start of a thread's run, or of the part of it that the trace has. */
+export function loadedFrom(trace: Headed, thread: ThreadIndex): Nanoseconds {
+  return Math.max(runStartOf(trace, thread), runOf(trace, thread).excerpt?.fromNs ?? 0);
+}
+
+/** The time from the start of a thread's run to its end in this trace. */
+export function runLengthOf(trace: Headed, thread: ThreadIndex): Nanoseconds {
+  return runOf(trace, thread).durationNs - runStartOf(trace, thread);
+}
+
+/** The main thread of the run whose ending is that of the trace. */
+export function threadOfEnding({ header: { merged, ended } }: Headed): ThreadIndex {
+  return merged?.runs.find(({ header }) => header.ended === ended)?.firstThread ?? 0;
+}
+
+/** When the run began whose trigger is that of the trace. */
+export function startOfTriggeredRun({ merged, trigger }: TraceHeader): Nanoseconds {
+  return merged?.runs.find(({ header }) => header.trigger?.atNs === trigger?.atNs)?.startNs ?? 0;
+}
+
 /** The index of its machine in a merged trace; otherwise 0. */
-function machineOf({ header }: Headed, thread: ThreadIndex): number {
+export function machineOf({ header }: Headed, thread: ThreadIndex): number {
   return header.merged === undefined ? 0 : findRun(header.merged, thread).machine;
 }
 

@@ -2,6 +2,8 @@
 
 import { taskCode } from '../../model/codes.ts';
 import type { PendingPromiseTable } from '../../model/trace/pendingPromise.ts';
+import { isUpToEnd, runOf } from '../../model/trace/runs.ts';
+import type { TraceHeader } from '../../model/trace/trace.ts';
 import { aggregateModes } from '../../model/vocabulary.ts';
 import { PendingPromiseRows } from '../rows/pendingPromiseRows.ts';
 import type { RowTables } from '../rows/viewTables.ts';
@@ -9,7 +11,12 @@ import type { ThreadTasks } from '../thread/threadTasks.ts';
 import type { ThreadPart } from './assembleMetadata.ts';
 
 /** `waiting`: the tasks that await a promise. O(observations + promises). */
-export function assemblePendingPromises(parts: readonly ThreadPart[], tables: RowTables, waiting: readonly number[]): PendingPromiseTable {
+export function assemblePendingPromises(
+  header: TraceHeader,
+  parts: readonly ThreadPart[],
+  tables: RowTables,
+  waiting: readonly number[],
+): PendingPromiseTable {
   const { tasks, observations } = tables;
   const waitingByThread = Map.groupBy(waiting, (task) => tasks.thread[task]);
   const ofLocks = parts.map((): number[] => []);
@@ -18,6 +25,7 @@ export function assemblePendingPromises(parts: readonly ThreadPart[], tables: Ro
   const rows = new PendingPromiseRows();
   rows.reserve(waiting.length);
   parts.forEach(({ replay }, thread) => {
+    if (!isUpToEnd(runOf({ header }, thread))) return;
     const own = waitingByThread.get(thread) ?? [];
     const reactions = findReactions(replay);
     if (own.length + ofLocks[thread].length + reactions.length > 0) addPending(rows, replay, thread, own, ofLocks[thread], reactions);

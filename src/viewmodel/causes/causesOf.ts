@@ -4,7 +4,7 @@ import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
 import { type CauseChain, type ChainEnd, findCauses } from '../../analysis/causes/findCauses.ts';
 import { momentOfEvent } from '../../analysis/causes/step.ts';
 import type { ClockIndex } from '../../analysis/clocks/clocks.ts';
-import { runHas } from '../../analysis/coverage.ts';
+import { traceHas } from '../../analysis/coverage.ts';
 import { isUnanswered, lastHandlerOf, openWaitOfRequest } from '../../analysis/requests/unanswered.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
@@ -105,7 +105,7 @@ function endText({ trace, messages }: TraceIndex, { steps, end, block }: CauseCh
   const last = steps.at(-1);
   const message = last?.kind === 'arrived' ? messages.receivedBy(last.event)[0] : undefined;
   const more = omitted > 0 && end !== 'limit' ? `${translateCount(omitted, 'earlier step', 'earlier steps')}. ` : '';
-  const level = !runHas(trace, 'level full') ? ` ${t('What woke a task is recorded only at the full level.')}` : '';
+  const level = !traceHas(trace, 'level full') ? ` ${t('What woke a task is recorded only at the full level.')}` : '';
   const detail =
     end === 'sender' ? unmatchedText(trace, message ?? -1) : displayName(trace.strings[trace.tasks.name[trace.slices.task[block]]] ?? '');
   return more + t(endTexts[end], detail || t('unknown')) + level;

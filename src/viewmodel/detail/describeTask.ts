@@ -7,6 +7,7 @@ import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
 import type { EventIndex, MessageIndex, SliceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -130,7 +131,10 @@ function waitedText(index: TraceIndex, task: TaskIndex): string {
 
 function livedText(index: TraceIndex, task: TaskIndex): string {
   const start = index.trace.tasks.createdNs.at(task);
-  const end = index.trace.tasks.outcome[task] === pending ? index.trace.header.durationNs : taskEnd(index.trace, task);
+  const end =
+    index.trace.tasks.outcome[task] === pending
+      ? runOf(index.trace, index.trace.tasks.thread[task]).durationNs
+      : taskEnd(index.trace, task);
   const livedNs = unheldTime(index.trace, index.trace.tasks.thread[task], start, end);
   return t('{0}, starting at {1}', formatDuration(livedNs), formatInstant(start));
 }
@@ -166,11 +170,12 @@ const minNs = 1e6;
  */
 function whatIfFacts(trace: Trace, wait: WaitIndex): Detail['facts'] {
   const { waits } = trace;
-  if (!(waits.endNs.at(wait) - waits.startNs.at(wait) >= 2 * minNs) || !canPredictQuickly(trace)) return [];
+  const thread = trace.tasks.thread[waits.task[wait]];
+  if (!(waits.endNs.at(wait) - waits.startNs.at(wait) >= 2 * minNs) || !canPredictQuickly(trace, thread)) return [];
   const location = sourceLocation(trace, waits.source[wait]);
   const atLine = location === null ? [] : waitsAtLine(trace, location);
   const effectOf = (halved: readonly WaitIndex[]): string => {
-    const savedNs = savingIfHalved(trace, halved);
+    const savedNs = savingIfHalved(trace, halved, thread);
     return savedNs < minNs ? t('the run would end no earlier') : t('the run would end {0} earlier', formatDuration(savedNs));
   };
   const own = effectOf([wait]);

@@ -1,12 +1,13 @@
 // Builds the history of a task and the chain of causes of a wait, one line per step.
 
 import { type CauseHop, findWaitCauses } from '../../analysis/causes/waits.ts';
-import { runHas } from '../../analysis/coverage.ts';
+import { traceHas } from '../../analysis/coverage.ts';
 import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import { historyOf } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { type EventKind, eventKinds, outcomes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
@@ -76,7 +77,7 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
   const ready = readyLength(index.trace, wait);
   if (ready > 0) lines.push({ time: formatDuration(ready), text: [{ text: t('ready, but its thread was busy') }] });
   let thread = tasks.thread[waits.task[wait]];
-  const end = open ? index.trace.header.durationNs : waits.endNs.at(wait);
+  const end = open ? runOf(index.trace, thread).durationNs : waits.endNs.at(wait);
   const hops = findWaitCauses(index.trace, wait).filter((hop) => !isInternalStep(index, hop, waitLength(index.trace, wait)));
   for (const hop of hops) {
     const time =
@@ -94,7 +95,7 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
 }
 
 function unrecordedEnd({ trace }: TraceIndex): string {
-  return !runHas(trace, 'level full') ? t('the cause is recorded only at the full level') : t('the cause was not recorded');
+  return !traceHas(trace, 'level full') ? t('the cause is recorded only at the full level') : t('the cause was not recorded');
 }
 
 /** Waits of ticks and microtasks are listed only if they take at least this fraction of the whole wait. */

@@ -1,6 +1,6 @@
 // Computes the story of a run once, and that of any time range from it.
 
-import { runHas } from '../../analysis/coverage.ts';
+import { traceHas } from '../../analysis/coverage.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
@@ -82,7 +82,7 @@ function describeUnexplainedFailure(trace: Trace): string | null {
 }
 
 function noteOnTime(trace: Trace, path: readonly ActionStep[]): string | undefined {
-  const level = !runHas(trace, 'level full') && t('At the watch level, a wait includes the code that it waited for.');
+  const level = !traceHas(trace, 'level full') && t('At the watch level, a wait includes the code that it waited for.');
   const guess = path.findLast(({ presumesTimer }) => presumesTimer);
   const doubt = guess && t('What ended a wait at {0} was not recorded. The timer before it may be unrelated.', formatInstant(guess.toNs));
   const loadingNs = totalTime(totalsByAction(path, allTime, ({ action }) => action.state === 'loading'));

@@ -6,6 +6,7 @@ import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { rowKey } from '../../layout/rows/rowKey.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { Column, LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -53,7 +54,7 @@ function rangeOf(trace: Trace, row: Evidence): TimeRange {
 
 /** A thread that was killed, or still runs, may have lived long after its last record. */
 function endOfThread({ threads, header }: Trace, thread: ThreadIndex): Nanoseconds {
-  return threads[thread].exitCode === null ? header.durationNs : threads[thread].endNs;
+  return threads[thread].exitCode === null ? runOf({ header }, thread).durationNs : threads[thread].endNs;
 }
 
 function rowKeysOf(trace: Trace, row: Evidence): number[] {

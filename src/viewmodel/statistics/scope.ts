@@ -1,6 +1,6 @@
 // Resolves the rows of an area to the threads and functions that they show.
 
-import { runHas } from '../../analysis/coverage.ts';
+import { traceHas } from '../../analysis/coverage.ts';
 import { omittedRequests } from '../../analysis/requests/omittedRequests.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { RowLayout } from '../../layout/rows.ts';
@@ -59,8 +59,8 @@ export function caveatOf(trace: Trace): string | null {
 
 function caveatOnRecords(trace: Trace): string | null {
   if (trace.header.excerpt !== null) return t('These numbers cover only the loaded part of the run.');
-  if (!runHas(trace, 'no gaps')) return t('These numbers exclude the gaps in the recording.');
-  return !runHas(trace, 'level full')
+  if (!traceHas(trace, 'no gaps')) return t('These numbers exclude the gaps in the recording.');
+  return !traceHas(trace, 'level full')
     ? t('These numbers exclude short calls and promise callbacks, which are recorded only at the full level.')
     : null;
 }

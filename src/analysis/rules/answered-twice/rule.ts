@@ -36,7 +36,7 @@ interface Answers {
 function findAnswers(trace: Trace): readonly Answers[] {
   return observationsOf(trace, 'secondAnswer').flatMap(({ source, firstSource, task, timeNs }) => {
     const second = sourceLocation(trace, source);
-    if (second === null || isProvokedByTest(trace, timeNs)) return [];
+    if (second === null || isProvokedByTest(trace, trace.tasks.thread[task], timeNs)) return [];
     return [{ first: sourceLocation(trace, firstSource), second, name: trace.strings[trace.sources.name[source]], task }];
   });
 }

@@ -2,6 +2,7 @@
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Command } from '../../../model/trace/commands.ts';
+import { runOf } from '../../../model/trace/runs.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { relatedAt } from '../../findings/finding.ts';
@@ -39,7 +40,7 @@ function findDelayed(trace: Trace, blocking: Command, commands: readonly Command
   if (blocking.behindNs === Number.POSITIVE_INFINITY) return [];
   const { byCommand } = callsOf(trace);
   const [thread, own] = [threadOf(trace, blocking), byCommand.get(blocking)];
-  const untilNs = Math.min(endedAt(trace, blocking), seenUntil(trace, thread) || trace.header.durationNs);
+  const untilNs = Math.min(endedAt(trace, blocking), seenUntil(trace, thread) || runOf(trace, thread).durationNs);
   const delayOf = (command: Command): Nanoseconds =>
     untilNs - Math.max(sentAt(trace, command), sentAt(trace, blocking) + blocking.behindNs);
   const delayed: Command[] = [];
@@ -51,7 +52,7 @@ function findDelayed(trace: Trace, blocking: Command, commands: readonly Command
   }
   if (delayed.length === 0) return [];
   const isStuck = endedAt(trace, blocking) === Number.POSITIVE_INFINITY;
-  if (isStuck && !(reachesEnd(trace.header) && isOverdue(trace, thread, sentAt(trace, delayed[0])))) return [];
+  if (isStuck && !(reachesEnd(trace, thread) && isOverdue(trace, thread, sentAt(trace, delayed[0])))) return [];
   return [describe(trace, blocking, delayed, isStuck, delayOf(delayed[0]))];
 }
 

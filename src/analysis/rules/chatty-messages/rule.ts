@@ -2,6 +2,7 @@
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { MessageIndex } from '../../../model/trace/indexes.ts';
+import { runOf } from '../../../model/trace/runs.ts';
 import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, taskKinds, transports } from '../../../model/vocabulary.ts';
@@ -65,7 +66,7 @@ function conversationsOf(trace: Trace): readonly (readonly Direction[])[] {
 
 /** Medians, because a busy machine interrupts some of the messages for long. */
 function isChatty(trace: Trace, own: Direction): boolean {
-  const { messages, events, header } = trace;
+  const { messages, events } = trace;
   const receiver = threadOfEvent(trace, messages.receive[own[0]]);
   const sentNs = (at: number): number => events.timeNs.at(messages.send[own[at]]);
   const receivedNs = (at: number): number => events.timeNs.at(messages.receive[own[at]]);
@@ -76,7 +77,7 @@ function isChatty(trace: Trace, own: Direction): boolean {
     if (receivedNs(at) - receivedNs(at - 1) < maxBreakNs) activeNs += receivedNs(at) - receivedNs(at - 1);
   return (
     threadHas(trace, receiver, 'level full') &&
-    activeNs >= Math.max(minActiveNs, (header.durationNs - receivedNs(0)) * minPartOfRun) &&
+    activeNs >= Math.max(minActiveNs, (runOf(trace, receiver).durationNs - receivedNs(0)) * minPartOfRun) &&
     median((at) => sentNs(at + 1) - sentNs(at)) < maxIntervalNs &&
     median((at) => busyTime(trace, receiver, receivedNs(at), receivedNs(at + 1))) < maxWorkNs
   );

@@ -4,6 +4,7 @@ import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { Observation } from '../../../model/facts/observations.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
+import { runOf } from '../../../model/trace/runs.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -43,7 +44,7 @@ function requestHolding(trace: Trace, { task, timeNs, requestNs }: Observation<'
   const thread = tasks.thread[task];
   const own = activitiesOf(trace)[thread];
   // The tracer reads the clock again for the record of a request.
-  const request = own[countBefore(own.length, (at) => spans.startNs.at(own[at]) < requestNs - trace.header.clockErrorNs)] ?? -1;
+  const request = own[countBefore(own.length, (at) => spans.startNs.at(own[at]) < requestNs - runOf(trace, thread).clockErrorNs)] ?? -1;
   const isOpen = activityOutcomes[spans.outcome[request]] === 'unfinished' && !(spans.endNs.at(request) < seenUntil(trace, thread));
   return isOpen && !trace.threads[thread].isFinished && isOverdue(trace, thread, timeNs) ? request : -1;
 }

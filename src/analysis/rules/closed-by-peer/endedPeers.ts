@@ -30,7 +30,9 @@ const streamTexts: Readonly<Record<CutStream, TranslatableText>> = {
 
 /** O(observations + messages). */
 export function findEndedPeers(trace: Trace): readonly Found[] {
-  const cut = observationsOf(trace, 'writeCutOff').filter(({ source, timeNs }) => source !== 0 && !isProvokedByTest(trace, timeNs));
+  const cut = observationsOf(trace, 'writeCutOff').filter(
+    ({ source, task, timeNs }) => source !== 0 && !isProvokedByTest(trace, trace.tasks.thread[task], timeNs),
+  );
   const found = [...cut.map((row) => describeCut(trace, row)), ...findLostAnswers(trace)];
   return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
 }
@@ -73,7 +75,9 @@ function nameOfLost(trace: Trace, thread: ThreadIndex): string {
 /** The server is the thread that has received the client's last message to that port. */
 function findLostAnswers(trace: Trace): readonly Found[] {
   const { messages, threads, tasks } = trace;
-  const failures = observationsOf(trace, 'connectionFailed').filter(({ timeNs }) => !isProvokedByTest(trace, timeNs));
+  const failures = observationsOf(trace, 'connectionFailed').filter(
+    ({ task, timeNs }) => !isProvokedByTest(trace, tasks.thread[task], timeNs),
+  );
   const exits = failures.length === 0 ? [] : threads.map((_, thread) => exitCallOf(trace, thread));
   if (!exits.some((event) => event >= 0)) return [];
   const requests = new Map<string, MessageIndex>();
@@ -102,7 +106,7 @@ function describeLostAnswer(trace: Trace, exit: EventIndex, request: MessageInde
   const name = threadName(trace, server);
   return {
     id: findingId('endedPeer', location, ''),
-    severity: hasSucceeded(trace) ? 'information' : 'warning',
+    severity: hasSucceeded(trace, server) && hasSucceeded(trace, threadOfEvent(trace, send)) ? 'information' : 'warning',
     name: strings[trace.sources.name[events.source[exit]]],
     location,
     count: 1,

@@ -58,7 +58,8 @@ function findCuts(trace: Trace): readonly Cut[] {
     const closed = closes.get(portsOf(row));
     const isRecent = closed !== undefined && row.timeNs - closed.timeNs < maxDelayNs;
     if (row.kind === 'connectionClosed') closes.set(portsOf(row), isRecent ? closed : row);
-    else if (closes.delete(portsOf(row)) && isRecent && !isProvokedByTest(trace, row.timeNs)) cuts.push({ closed, failed: row });
+    else if (closes.delete(portsOf(row)) && isRecent && !isProvokedByTest(trace, trace.tasks.thread[row.task], row.timeNs))
+      cuts.push({ closed, failed: row });
   }
   // When many connections are closed at once, only the first ones have a stack.
   const located = cuts.filter(({ closed }) => closed.source !== 0);
@@ -77,7 +78,9 @@ function describeCuts(trace: Trace, id: string, alike: readonly Cut[]): Found {
   const server = sourceLocation(trace, closed.source) ?? onlyServer(trace, closed);
   return {
     id,
-    severity: hasSucceeded(trace) ? 'information' : 'warning',
+    severity: alike.every((cut) => [cut.closed, cut.failed].every(({ task }) => hasSucceeded(trace, trace.tasks.thread[task])))
+      ? 'information'
+      : 'warning',
     name: trace.strings[trace.sources.name[closed.source]],
     location: server ?? client,
     count: alike.length,

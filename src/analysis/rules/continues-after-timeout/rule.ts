@@ -6,6 +6,7 @@ import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { callerOf } from '../../calls/outgoingCalls.ts';
+import { threadOfEvidence } from '../../findings/evidenceTime.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
@@ -28,10 +29,12 @@ export const continuesAfterTimeout: Rule = {
   suggestion,
   find(trace) {
     const overlaps = findOverlaps(trace).filter(
-      ({ first, retry }) => first.caller.location !== null && !isProvokedByTest(trace, retry.startNs),
+      ({ first, retry }) => first.caller.location !== null && !isProvokedByTest(trace, threadOfEvidence(trace, retry.row), retry.startNs),
     );
     const groups = Map.groupBy(overlaps, ({ first, name }) => findingId('continuesAfterTimeout', first.caller.location, name));
-    const handlers = findContinuedHandlers(trace).filter(({ retry }) => !isProvokedByTest(trace, trace.spans.startNs.at(retry)));
+    const handlers = findContinuedHandlers(trace).filter(
+      ({ retry }) => !isProvokedByTest(trace, trace.spans.thread[retry], trace.spans.startNs.at(retry)),
+    );
     return [
       ...Array.from(groups, ([id, alike]) => describe(trace, id, alike)),
       ...Array.from(Map.groupBy(handlers, ({ handler }) => trace.tasks.source[handler]).values(), (alike) => describeHandler(trace, alike)),

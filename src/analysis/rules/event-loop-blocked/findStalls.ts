@@ -6,11 +6,11 @@ import { runsOf } from '../../../model/trace/runs.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { runHas, threadHas } from '../../coverage.ts';
+import { runHas, threadHas, traceHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
 import { createFrameFinder, packageOfStall, type StallFrame } from '../../stalls/stallFrames.ts';
-import { testsOf } from '../../tests.ts';
+import { hasTests } from '../../tests.ts';
 import { longCallbackIn } from '../../time/longCallbacks.ts';
 
 interface Stall {
@@ -70,9 +70,11 @@ function stallsOf(trace: Trace): readonly Stall[] {
       .map(({ startNs }) => startNs),
   );
   // The record that a server listens is among the first that expire.
-  const servers = runHas(trace, 'no gaps')
-    ? new Set()
-    : new Set([...spans.thread].filter((_, span) => spans.kind[span] === spanCode.request));
+  const servers = new Set(
+    traceHas(trace, 'no gaps')
+      ? []
+      : [...spans.thread].filter((thread, span) => spans.kind[span] === spanCode.request && !runHas(trace, thread, 'no gaps')),
+  );
   for (let span = 0; span < spans.count; span++) {
     if (spans.kind[span] !== spanCode.stall || endlessStarts.has(spans.startNs.at(span))) continue;
     const durationNs = spans.endNs.at(span) - spans.startNs.at(span);
@@ -92,14 +94,17 @@ function stallsOf(trace: Trace): readonly Stall[] {
  * server or a test run: that is how tools load their modules and do their work. O(spans).
  */
 export function findStalls(trace: Trace): readonly StallGroup[] {
-  const isTestRun = testsOf(trace).length > 0;
   const framesOf = createFrameFinder(trace);
   /** By the source of a task. A short stall may have no samples. */
   const knownFrames = new Map<SourceIndex, readonly StallFrame[]>();
   const blamed = stallsOf(trace).flatMap((stall) => {
     const source = stall.task < 0 ? 0 : trace.tasks.source[stall.task];
     const frames = framesOf(stall.span);
-    if (source === 0 && (!stall.delays || (frames.length === 0 && (isTestRun || isInDevServer(trace, stall))))) return [];
+    if (
+      source === 0 &&
+      (!stall.delays || (frames.length === 0 && (hasTests(trace, trace.spans.thread[stall.span]) || isInDevServer(trace, stall))))
+    )
+      return [];
     if (source !== 0 && frames.length > 0) knownFrames.set(source, frames);
     return [{ ...stall, culprit: culpritOf(trace, stall, knownFrames.get(source) ?? frames) }];
   });

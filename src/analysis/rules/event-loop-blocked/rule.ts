@@ -127,9 +127,9 @@ function findEndlessStalls(trace: Trace): readonly Found[] {
   const found = trace.threads.flatMap((own, index) => {
     const header = runOf(trace, index);
     const thread = Number.isNaN(own.endNs) ? { ...own, endNs: header.durationNs } : own;
-    const stall = reachesEnd(header) && thread.exitCode === null && thread.eventCount > 0 ? endlessStallOf(trace, index) : undefined;
+    const stall = reachesEnd(trace, index) && thread.exitCode === null && thread.eventCount > 0 ? endlessStallOf(trace, index) : undefined;
     const isLong = stall !== undefined && stall.startNs >= thread.startNs && thread.endNs - stall.startNs >= minDurationNs;
-    return isLong && !isProvokedByTest(trace, stall.startNs)
+    return isLong && !isProvokedByTest(trace, index, stall.startNs)
       ? [
           withStarvation(
             trace,

@@ -3,6 +3,7 @@
 import { functionCodes, spanCode, taskCode, timerCodes } from '../../../model/codes.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { programThreadsOf } from '../../../model/trace/runs.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
@@ -78,11 +79,22 @@ export function findStarvedStart(trace: Trace): readonly Found[] {
       limit(tasks.thread[task], slices.startNs.at(slice));
   }
   for (let span = 0; span < spans.count; span++) if (spans.kind[span] === spanCode.stall) limit(spans.thread[span], spans.startNs.at(span));
-  // Only the first thread: workers are meant to compute.
-  const [thread, rounds] = [0, [] as WaitIndex[]];
-  if (trace.threads[thread]?.exitCode == null || !threadHas(trace, thread, 'all records')) return [];
-  for (let wait = 0; wait < waits.count; wait++)
-    if (tasks.thread[waits.task[wait]] === thread && waits.endNs.at(wait) <= (untilNs.get(thread) ?? Infinity)) rounds.push(wait);
+  // Only the first thread of each run: workers are meant to compute.
+  const firsts = programThreadsOf(trace).filter(
+    (thread) => trace.threads[thread].exitCode !== null && threadHas(trace, thread, 'all records'),
+  );
+  if (firsts.length === 0) return [];
+  const roundsOf = new Map(firsts.map((thread) => [thread, [] as WaitIndex[]]));
+  for (let wait = 0; wait < waits.count; wait++) {
+    const thread = tasks.thread[waits.task[wait]];
+    if (waits.endNs.at(wait) <= (untilNs.get(thread) ?? Infinity)) roundsOf.get(thread)?.push(wait);
+  }
+  const found = [...roundsOf].flatMap(([thread, rounds]) => describeStart(trace, thread, rounds));
+  return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
+}
+
+function describeStart(trace: Trace, thread: ThreadIndex, rounds: readonly WaitIndex[]): readonly Found[] {
+  const { tasks, waits } = trace;
   if (rounds.length < minRounds) return [];
   const [fromNs, toNs] = [waits.startNs.at(rounds[0]), waits.endNs.at(rounds.at(-1)!)];
   const hasTimer = (): boolean => {

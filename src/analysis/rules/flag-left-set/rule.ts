@@ -30,7 +30,6 @@ export const flagLeftSet: Rule = {
   causes: 'hang',
   suggestion: translatableText('Reset it in a finally block, so that no path can skip that.'),
   find(trace) {
-    if (!reachesEnd(trace.header)) return [];
     const rows = observationsOf(trace, 'flagLeft', 'flagTested', 'flagChanged');
     const flags = Map.groupBy(rows, ({ task, flag }) => `${trace.tasks.thread[task]} ${flag}`).values();
     return mergeAlike([...flags].flatMap((history) => describe(trace, history)));
@@ -47,8 +46,9 @@ const texts: Readonly<Record<ExitKind, (place: string) => TranslatableText>> = {
 function describe(trace: Trace, history: readonly Row[]): readonly Found[] {
   const left = history.findLast((row) => row.kind === 'flagLeft');
   const last = history.at(-1)!;
-  if (left === undefined || last.kind !== 'flagTested' || isProvokedByTest(trace, left.timeNs)) return [];
+  if (left === undefined || last.kind !== 'flagTested') return [];
   const thread = trace.tasks.thread[left.task];
+  if (!reachesEnd(trace, thread) || isProvokedByTest(trace, thread, left.timeNs)) return [];
   const sinceNs = history.findLast(({ kind }) => kind !== 'flagTested')!.timeNs;
   const isError = left.exit === 'throw' || left.exit === 'caught';
   // Other code may be about to reset it, most likely after a `return`.

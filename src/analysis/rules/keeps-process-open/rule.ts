@@ -9,6 +9,7 @@ import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { aggregateModes, codeOf, eventKinds, outcomes, taskKinds } from '../../../model/vocabulary.ts';
+import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
 import { type Finding, findingId } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import type { OpenHandle } from '../../handles/openHandles.ts';
@@ -39,7 +40,7 @@ export const keepsProcessOpen: Rule = {
     'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server gets none, because it is meant to stay. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
   ].join('\n\n'),
   severity: 'warning',
-  headlines: { stop: (_, { header }) => translatableText('Did not exit, and was stopped after {0}', { ns: header.durationNs }) },
+  headlines: { stop: (finding, trace) => translatableText('Did not exit, and was stopped after {0}', runLengthOfFinding(trace, finding)) },
   needs: 'level full',
   suggestion,
   find(trace) {

@@ -39,7 +39,8 @@ export const lateListener: Rule = {
   suggestion: lateListenerAdvice,
   find(trace) {
     const late = observationsOf(trace, 'lateListener').filter(
-      ({ isDirect, event, source, timeNs }) => isDirect && source !== 0 && !signal.test(event) && !isProvokedByTest(trace, timeNs),
+      ({ isDirect, event, source, task, timeNs }) =>
+        isDirect && source !== 0 && !signal.test(event) && !isProvokedByTest(trace, trace.tasks.thread[task], timeNs),
     );
     if (late.length === 0) return [];
     const waits = [
@@ -69,7 +70,7 @@ function describe(trace: Trace, group: readonly LateListener[]): readonly Found[
   const wantsNext = next >= 0 && !isLoop && (isHere || factsAt(trace, waits.source[next]).event === event);
   const hangs =
     isLoop &&
-    reachesEnd(trace.header) &&
+    reachesEnd(trace, tasks.thread[task]) &&
     Number.isNaN(waits.endNs.at(next)) &&
     group.some((each) => each.isFinal || each.event === 'close');
   const isLost = lost.length > 0 && (isFinal || (isOwn && !wantsNext) || (isLoop && content.test(event)));

@@ -2,15 +2,17 @@
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { EventIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import { programThreadOf } from '../../../model/trace/runs.ts';
 import { nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import { countEventsBefore, eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { eventKinds } from '../../../model/vocabulary.ts';
 import { areConcurrent, indexClocks } from '../../clocks/clocks.ts';
-import { runHas } from '../../coverage.ts';
+import { traceHas } from '../../coverage.ts';
 import type { Rule } from '../../findings/rule.ts';
 import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 import { type Conflict, conflictsOf } from '../../races/accessPairs.ts';
+import { partWithContacts } from '../../runContacts.ts';
 
 export const messageRace: Rule = {
   name: 'message-race',
@@ -43,9 +45,13 @@ function staleResults(trace: Trace): readonly Occurrence[] {
 }
 
 function unorderedMessages(trace: Trace): readonly Occurrence[] {
-  const conflicts = conflictsOf(trace).filter(({ kind }) => kind === 'message');
-  // A gap, or level `watch`, can hide the message that orders two others.
-  if (conflicts.length === 0 || trace.threads.length < 2 || !runHas(trace, 'whole life') || !runHas(trace, 'level full')) return [];
+  const all = conflictsOf(trace).filter(({ kind }) => kind === 'message');
+  const conflicts = [...Map.groupBy(all, ({ thread }) => programThreadOf(trace, thread))].flatMap(([run, own]) => {
+    const part = partWithContacts(trace, [run]);
+    // A gap, or level `watch`, can hide the message that orders two others.
+    return part.threads.length > 1 && traceHas(part, 'whole life') && traceHas(part, 'level full') ? own : [];
+  });
+  if (conflicts.length === 0) return [];
   const clocks = indexClocks(trace);
   const isRace = ({ thread, second, other }: Conflict): boolean => {
     const [earlier, later] = [sendBefore(trace, thread, other.timeNs), sendBefore(trace, thread, second.timeNs)];

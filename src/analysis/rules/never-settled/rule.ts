@@ -2,8 +2,11 @@
 
 import { isDetached, isStop } from '../../../model/contract/launch.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { ThreadIndex } from '../../../model/trace/indexes.ts';
+import { programThreadOf, programThreadsOf, runOf } from '../../../model/trace/runs.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { runLengthOfFinding, threadOfEvidence } from '../../findings/evidenceTime.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { withCause } from '../../hangs/describeCause.ts';
 import { describeChains } from '../../hangs/describeChains.ts';
@@ -29,8 +32,10 @@ export const neverSettled: Rule = {
   ].join('\n\n'),
   severity: 'warning',
   headlines: {
-    wait: ({ name }, { header }) =>
-      name === '' ? null : translatableText('Stopped after {0}, while {1} was still waiting', { ns: header.durationNs }, name),
+    wait: (finding, trace) =>
+      finding.name === ''
+        ? null
+        : translatableText('Stopped after {0}, while {1} was still waiting', runLengthOfFinding(trace, finding), finding.name),
   },
   suggestion: translatableText('Make sure that the wait always ends, also after an error.'),
   find(trace) {
@@ -38,7 +43,11 @@ export const neverSettled: Rule = {
       each.ending === 'exitedEarly' || each.ending === 'running' ? [] : [withCause(trace, each, describe(trace, each))],
     );
     const causes = describeSkips(trace, 'never-settled').concat(describeObstacles(trace, 'never-settled'));
-    return mergeAlike(causes.concat(waits, causes.length > 0 ? [] : describeChains(trace))).concat(describeOpenRequests(trace));
+    const runOfFound = ({ evidence }: Found): ThreadIndex => programThreadOf(trace, threadOfEvidence(trace, evidence[0]));
+    const explained = new Set(causes.map(runOfFound));
+    const isAllExplained = explained.size === programThreadsOf(trace).length;
+    const chains = isAllExplained ? [] : describeChains(trace).filter((found) => !explained.has(runOfFound(found)));
+    return mergeAlike(causes.concat(waits, chains)).concat(describeOpenRequests(trace));
   },
 };
 
@@ -52,10 +61,14 @@ function describe(trace: Trace, unsettled: Unsettled): Found {
     (longest, node) => Math.max(longest, threads[graph.threadOf(node)].endNs - waits.startNs.at(graph.waitOf(node))),
     0,
   );
-  return { ...found, severity: 'information', message: stillWaitingText(found, awaited, ns, describeEnd(trace)) };
+  return {
+    ...found,
+    severity: 'information',
+    message: stillWaitingText(found, awaited, ns, describeEnd(runOf(trace, graph.threadOf(unsettled.waiting[0])))),
+  };
 }
 
-function describeEnd({ header: { ended } }: Trace): TranslatableText {
+function describeEnd({ ended }: Trace['header']): TranslatableText {
   const hasFailed = ended !== null && !isDetached(ended) && ended.code !== 0 && !isStop(ended);
   return hasFailed ? translatableText('when the program failed') : translatableText('when the program was stopped');
 }

@@ -3,13 +3,15 @@
 import { maxWaitsPerRound } from '../../../model/backgroundTask.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { lastName } from '../../../model/facts/sites.ts';
-import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
+import type { SourceIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import { programThreadOf } from '../../../model/trace/runs.ts';
 import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, outcomes, taskKinds, waitReasons } from '../../../model/vocabulary.ts';
 import { hasWord, type Purpose } from '../../../model/words.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
+import { hasRunEnded } from '../../traceEnd.ts';
 import { callersOf, isCutOff, marksOf, missedValueMeanwhile, printedMeanwhile, testOf } from './milestones.ts';
 import type { UnawaitedCall } from './unawaitedCalls.ts';
 
@@ -52,7 +54,8 @@ export function consequenceOf(trace: Trace, call: UnawaitedCall, purpose: Purpos
   const { use } = call;
   if (use === 'predicate') return 'predicate';
   if (use === 'listener') return outlivedInput(trace, call) ? 'listener' : null;
-  if (use === 'reducer') return trace.header.ended !== null && outcomes[trace.tasks.outcome[call.caller]] === 'fulfilled' ? 'value' : null;
+  if (use === 'reducer')
+    return hasRunEnded(trace, call.caller) && outcomes[trace.tasks.outcome[call.caller]] === 'fulfilled' ? 'value' : null;
   if (use === 'predicate result') return 'predicateResult';
   if (use === 'awaited callback API') return 'noPromise';
   if (use === 'returned before cleanup') return call.settledNs <= call.returnedNs ? null : 'cleanedUp';
@@ -77,16 +80,21 @@ function consequenceOfIgnoring(trace: Trace, call: UnawaitedCall, purpose: Purpo
 
 /** A test that passes shows that the error is meant to reach the caller. */
 function hasEscaped(trace: Trace, { task, caller, returnedNs }: UnawaitedCall): boolean {
-  return [task, caller].some((each) => outcomes[trace.tasks.outcome[each]] === 'rejected') && !isProvokedByTest(trace, returnedNs);
+  return (
+    [task, caller].some((each) => outcomes[trace.tasks.outcome[each]] === 'rejected') &&
+    !isProvokedByTest(trace, trace.tasks.thread[caller], returnedNs)
+  );
 }
 
 /** The promises from `map` are kept in an array. Their caller may be about to await them, or have failed before it got to that. */
 function mayBeAwaitedLater(trace: Trace, call: UnawaitedCall): boolean {
   const { passedTo = '', callback } = factsAt(trace, call.source);
   if (call.use !== 'iteration' || lastName(passedTo) === 'forEach' || callback !== undefined || isCutOff(trace, call)) return false;
-  const { tasks, header } = trace;
+  const { tasks } = trace;
   if (!endedFirst(trace, call) || callersOf(trace, call.caller).some((task) => iterating(trace).has(task))) return true;
-  return header.ended === null || outcomes[tasks.outcome[call.caller]] === 'rejected' || awaitedFunctions(trace)[call.source] === 1;
+  return (
+    !hasRunEnded(trace, call.caller) || outcomes[tasks.outcome[call.caller]] === 'rejected' || awaitedFunctions(trace)[call.source] === 1
+  );
 }
 
 /** Tests often leave calls pending on purpose. */
@@ -139,31 +147,39 @@ function isEndlessLoop({ tasks, waits }: Trace, { task, settledNs }: UnawaitedCa
   return waitReasons[waits.reason[last]] === 'for await';
 }
 
-/** By function. */
-const lastCalls = oncePerTrace(({ sources, tasks }) => {
-  const last = new Int32Array(sources.count);
-  for (let task = 0; task < tasks.count; task++) last[tasks.source[task]] = task;
+const runOfTask = (trace: Trace, task: TaskIndex): ThreadIndex => programThreadOf(trace, trace.tasks.thread[task]);
+const functionInRun = (trace: Trace, task: TaskIndex): number => runOfTask(trace, task) * trace.sources.count + trace.tasks.source[task];
+
+/** By {@link functionInRun}. */
+const lastCalls = oncePerTrace((trace) => {
+  const last = new Map<number, TaskIndex>();
+  for (let task = 0; task < trace.tasks.count; task++) last.set(functionInRun(trace, task), task);
   return last;
 });
 
-/** In order of time. A text that is repeated with other numbers reports progress. */
+/** By the main thread of their run. */
 const announcements = oncePerTrace((trace) => {
-  const { events, strings } = trace;
-  const byText = Map.groupBy([...marksOf(trace).prints.values()].flat(), (event) => strings[events.name[event]].replace(/\d+/g, ''));
+  const byRun = Map.groupBy([...marksOf(trace).prints.values()].flat(), (event) => runOfTask(trace, trace.events.task[event]));
+  return new Map(Array.from(byRun, ([run, prints]) => [run, announcementsAmong(trace, prints)]));
+});
+
+/** In order of time. A text that is repeated with other numbers reports progress. */
+function announcementsAmong({ events, strings }: Trace, all: readonly number[]): readonly number[] {
+  const byText = Map.groupBy(all, (event) => strings[events.name[event]].replace(/\d+/g, ''));
   return [...byText]
     .flatMap(([text, prints]) => (prints.length === 1 && hasWord(text, 'end') ? prints : []))
     .sort((a, b) => events.timeNs.at(a) - events.timeNs.at(b));
-});
+}
 
 /**
  * Decides whether a program took the end of its input for the end of its async listeners. Whether the process ended during a listener of
  * `exit`, or other code printed that it was done after the last event, but during this call.
  */
 function outlivedInput(trace: Trace, { source, task, settledNs }: UnawaitedCall): boolean {
-  const { tasks, events, header } = trace;
-  if (header.ended === null) return false;
+  const { tasks, events } = trace;
+  if (!hasRunEnded(trace, task)) return false;
   if (factsAt(trace, source).event === 'exit') return Number.isNaN(settledNs);
-  const [last, prints] = [lastCalls(trace)[source], announcements(trace)];
+  const [last, prints] = [lastCalls(trace).get(functionInRun(trace, task))!, announcements(trace).get(runOfTask(trace, task)) ?? []];
   const print = prints[countBefore(prints.length, (at) => events.timeNs.at(prints[at]) < tasks.createdNs.at(last))];
   if (print === undefined || task === last || settledNs <= events.timeNs.at(print)) return false;
   return tasks.thread[events.task[print]] === tasks.thread[task] && !descendsFrom(trace, events.task[print], source);

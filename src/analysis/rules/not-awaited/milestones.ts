@@ -2,8 +2,11 @@
 
 import { eventCode, markCode, taskCode } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
+import { entryOf } from '../../../model/entryOf.ts';
 import type { EventIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
 import type { IgnoredPromise } from '../../../model/trace/promiseFacts.ts';
+import { programThreadOf } from '../../../model/trace/runs.ts';
+import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
 import { testAt } from '../../activities/taskActivities.ts';
@@ -15,18 +18,20 @@ const maxCallers = 16;
 
 interface Marks {
   readonly exits: ReadonlyMap<ThreadIndex, TaskIndex>;
-  readonly missingValueNs: number;
+  /** By the main thread of a run. */
+  readonly missingValueNs: ReadonlyMap<ThreadIndex, number>;
   readonly prints: ReadonlyMap<TaskIndex, readonly EventIndex[]>;
 }
 
-export const marksOf: (trace: Trace) => Marks = oncePerTrace(({ events, tasks, strings }) => {
+export const marksOf: (trace: Trace) => Marks = oncePerTrace((trace) => {
+  const { events, tasks, strings } = trace;
   const exits = new Map<ThreadIndex, TaskIndex>();
   const prints: EventIndex[] = [];
-  let missingValueNs = Number.NaN;
+  const missingValueNs = new Map<ThreadIndex, number>();
   for (let event = 0; event < events.count; event++) {
     if (events.kind[event] !== eventCode.mark) continue;
     if (failureMarks.includes(events.detail[event]) && missingValue.test(strings[events.name[event]]))
-      missingValueNs ||= events.timeNs.at(event);
+      entryOf(missingValueNs, programThreadOf(trace, threadOfEvent(trace, event)), () => events.timeNs.at(event));
     if (events.task[event] < 0) continue;
     if (events.detail[event] === markCode['process.exit']) exits.set(tasks.thread[events.task[event]], events.task[event]);
     else if (events.detail[event] === markCode.console) prints.push(event);
@@ -43,8 +48,8 @@ export function printedMeanwhile(trace: Trace, { caller, returnedNs, settledNs }
 }
 
 /** Whether the program failed on an undefined value while the call was pending. */
-export function missedValueMeanwhile(trace: Trace, { returnedNs, settledNs }: IgnoredPromise): boolean {
-  const { missingValueNs } = marksOf(trace);
+export function missedValueMeanwhile(trace: Trace, { caller, returnedNs, settledNs }: IgnoredPromise): boolean {
+  const missingValueNs = marksOf(trace).missingValueNs.get(programThreadOf(trace, trace.tasks.thread[caller])) ?? Number.NaN;
   return returnedNs < missingValueNs && !(settledNs <= missingValueNs);
 }
 

@@ -4,6 +4,7 @@ import { type TranslatableText, translatableText } from '../../../model/texts/tr
 import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { purposeOf } from '../../../model/words.ts';
+import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { type Consequence, consequenceOf, consequences } from './consequence.ts';
@@ -20,7 +21,9 @@ export const notAwaited: Rule = {
     'The rule needs level `full` and a recording without gaps. It checks the first 1,000 calls at each location, and under a debugger only inline array callbacks and awaits without a promise. In synchronous functions other than request handlers, tests and those that call `process.exit`, it checks only calls of async functions from the same file. It sees a destructured promise if all variables are undefined, or if both functions are async functions of your own code.',
   ].join('\n\n'),
   severity: 'warning',
-  headlines: { result: (_, { header }) => translatableText('Ran for {0}, with a call that was not awaited', { ns: header.durationNs }) },
+  headlines: {
+    result: (finding, trace) => translatableText('Ran for {0}, with a call that was not awaited', runLengthOfFinding(trace, finding)),
+  },
   needs: 'level full',
   suggestion: translatableText('Add await, or void if the call is meant to run in the background.'),
   find: (trace) =>

@@ -9,6 +9,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { eventKinds } from '../../../model/vocabulary.ts';
 import { hasWord, purposeOf } from '../../../model/words.ts';
 import { threadHas } from '../../coverage.ts';
+import { hasRunEnded } from '../../traceEnd.ts';
 
 export interface UnawaitedCall extends IgnoredPromise {
   readonly name: string;
@@ -26,13 +27,13 @@ const maxEvents = 16;
 
 /** O(sources + tasks + waits). */
 export function unawaitedCalls(trace: Trace): readonly UnawaitedCall[] {
-  const { header, promises } = trace;
+  const { promises } = trace;
 
   const probed = new Set(promises.ignored.map(({ task }) => task));
   // In a live trace, the facts about promises can be older than the tasks.
   const known = promises.ignored
     .concat(destructuredCalls(trace).filter(({ task }) => !probed.has(task)))
-    .filter(({ settledNs }) => header.ended !== null || !Number.isNaN(settledNs));
+    .filter(({ caller, settledNs }) => hasRunEnded(trace, caller) || !Number.isNaN(settledNs));
   return unawaitedCallbacks(trace).concat(known.concat(awaitedCallbackApis(trace)).flatMap((call) => withUse(trace, call)));
 }
 

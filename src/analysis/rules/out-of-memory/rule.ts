@@ -3,7 +3,7 @@
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import { runDuration } from '../../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../../model/trace/indexes.ts';
-import { processLaneOf } from '../../../model/trace/runs.ts';
+import { processLaneOf, runOf, runStartOf } from '../../../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -11,6 +11,7 @@ import { isUserSource } from '../../../model/userCode.ts';
 import { threadHas } from '../../coverage.ts';
 import { type FullHeap, findFullHeaps, mayHaveAborted } from '../../failures/fullHeaps.ts';
 import { adviceForOverfill, amountOf, findOverfills } from '../../failures/overfilledBuffers.ts';
+import { threadOfEvidence } from '../../findings/evidenceTime.ts';
 import { findingId } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
@@ -32,12 +33,16 @@ export const outOfMemory: Rule = {
   ].join('\n\n'),
   severity: 'error',
   headlines: {
-    abort: (_, trace) =>
-      mayHaveAborted(trace) ? translatableText('Ended after {0} with its heap near the limit', { ns: runDuration(trace.header) }) : null,
+    abort: ({ evidence }, trace) => {
+      const thread = threadOfEvidence(trace, evidence[0]);
+      const header = runOf(trace, thread);
+      const ns = runDuration(header) - runStartOf(trace, thread);
+      return mayHaveAborted({ header }) ? translatableText('Ended after {0} with its heap near the limit', { ns }) : null;
+    },
   },
   suggestion: translatableText('Find what keeps the memory, for example with a heap snapshot, or raise --max-old-space-size.'),
   find(trace) {
-    const heaps = findFullHeaps(trace).filter(({ thread }) => !isProvokedByTest(trace, trace.threads[thread].endNs));
+    const heaps = findFullHeaps(trace).filter(({ thread }) => !isProvokedByTest(trace, thread, trace.threads[thread].endNs));
     const found = heaps.map((heap) => withWriter(trace, heap.thread, describe(trace, heap))).concat(describeWorkers(trace));
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => {
       const evidence = alike.flatMap((each) => each.evidence);
@@ -67,7 +72,7 @@ function describe(trace: Trace, heap: FullHeap): Found {
 function describeWorkers(trace: Trace): readonly Found[] {
   const { threads, tasks } = trace;
   return observationsOf(trace, 'workerOutOfMemory').flatMap(({ task, threadId, timeNs }) => {
-    if (isProvokedByTest(trace, timeNs)) return [];
+    if (isProvokedByTest(trace, tasks.thread[task], timeNs)) return [];
     const parent = tasks.thread[task];
     const worker = threads.findIndex(
       (each, at) => processLaneOf(trace, at) === processLaneOf(trace, parent) && each.threadId === threadId && each.eventCount > 0,

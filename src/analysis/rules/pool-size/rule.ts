@@ -2,6 +2,7 @@
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { ThreadIndex } from '../../../model/trace/indexes.ts';
+import { programThreadOf, runLengthOf, runOf, runStartOf } from '../../../model/trace/runs.ts';
 import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -45,7 +46,10 @@ function findFullPool(trace: Trace, queue: PoolQueue): readonly Found[] {
     const { task, createdNs, startNs } = own[0];
     const occupant = mainOccupant(trace, queue, own[0]);
     if (occupant === null || callerOf(trace, occupant).location === null) continue;
-    const needsMoreCpus = kind === kindOf(trace, occupant) && isComputation(trace, own) && processorsOf(trace) < 2 * queue.size;
+    const needsMoreCpus =
+      kind === kindOf(trace, occupant) &&
+      isComputation(trace, own) &&
+      processorsOf(runOf(trace, trace.tasks.thread[task])) < 2 * queue.size;
     if (!needsMoreCpus && wasIdle(trace, trace.tasks.thread[task], createdNs, startNs))
       return [describeFullPool(trace, queue, occupant, own)];
   }
@@ -88,10 +92,19 @@ function describeFullPool(trace: Trace, { size }: PoolQueue, occupant: PoolReque
   };
 }
 
+/** Each run is judged by the CPUs of its own machine. */
 function findTooManyWorkers(trace: Trace): readonly Found[] {
+  const { threads, counters } = trace;
+  const ofWorkers = [...counters.series.keys()].filter((series) => threads[counters.series[series].thread]?.threadId > 0);
+  const byRun = Map.groupBy(ofWorkers, (series) => programThreadOf(trace, counters.series[series].thread));
+  const found = [...byRun].flatMap(([run, series]) => findInRun(trace, run, series));
+  return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => first);
+}
+
+function findInRun(trace: Trace, run: ThreadIndex, series: readonly number[]): readonly Found[] {
   const { events, threads } = trace;
-  const cpus = Math.ceil(processorsOf(trace));
-  const busy = findBusyWorkers(trace, cpus);
+  const cpus = Math.ceil(processorsOf(runOf(trace, run)));
+  const busy = findBusyWorkers(trace, run, series, cpus);
   const start = busy === null ? -1 : eventAt(threads[busy.workers[0]], 1);
   if (busy === null || start < 0) return [];
   const spawn = events.cause[start] < 0 ? start : events.cause[start];
@@ -135,16 +148,13 @@ const minDurationNs = 500e6;
  * Finds worker threads that competed with each other for the CPUs.
  * Null if there were not too many, or threads were not sampled. O(samples + workers × 5,000).
  */
-function findBusyWorkers(trace: Trace, cpus: number): BusyWorkers | null {
-  const { threads, counters, header } = trace;
-  const all = [...counters.series.keys()];
-  const running = findSeries(trace, all, 'running', (_, thread) => thread >= 0 && threads[thread].threadId > 0).filter(
-    (series) => integralOf(trace, series) >= minRunningNs,
-  );
+function findBusyWorkers(trace: Trace, run: ThreadIndex, all: readonly number[], cpus: number): BusyWorkers | null {
+  const { counters } = trace;
+  const running = findSeries(trace, all, 'running').filter((series) => integralOf(trace, series) >= minRunningNs);
   const limit = Math.max(1, cpus) * minWorkersPerCpu;
   if (running.length < limit) return null;
   const workers = new Set(running.map((series) => counters.series[series].thread));
-  const times = timeGridFor(header.durationNs);
+  const times = timeGridFor(runLengthOf(trace, run), runStartOf(trace, run));
   const wanted = sumSeries(trace, [...running, ...findSeries(trace, all, 'runnable', (_, thread) => workers.has(thread))], times);
   const forNs = wanted.filter((count) => Math.round(count) >= limit).length * times.stepNs;
   return forNs < minDurationNs ? null : { workers: [...workers], forNs };

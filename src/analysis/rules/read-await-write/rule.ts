@@ -3,10 +3,12 @@
 import type { AccessKind } from '../../../model/kinds/accessKinds.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { StringIndex } from '../../../model/trace/indexes.ts';
+import { machineOf, runOf } from '../../../model/trace/runs.ts';
 import { baseName, nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import { countEventsBefore, eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { eventKinds, markKinds } from '../../../model/vocabulary.ts';
+import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
 import type { Rule } from '../../findings/rule.ts';
 import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 import { type AccessPair, accessPairsOf, type Conflict, conflictsOf } from '../../races/accessPairs.ts';
@@ -32,7 +34,7 @@ export const readAwaitWrite: Rule = {
     'Names matter in two cases. The methods of a store are recognized by their verbs, such as `find`, `save` and `insert`. And a call may continue with the value of another call if a name such as `lastError`, `nextId` or `update` says that the newest one counts.',
   ].join('\n\n'),
   severity: 'warning',
-  headlines: { result: (_, { header }) => translatableText('Ran for {0}, with a race condition', { ns: header.durationNs }) },
+  headlines: { result: (finding, trace) => translatableText('Ran for {0}, with a race condition', runLengthOfFinding(trace, finding)) },
   suggestion: translatableText('Read and write without waiting in between, or hold a lock around both.'),
   find: (trace) => accessFindings(trace, 'readAwaitWrite', [...betweenThreads(trace), ...withinThreads(trace)]),
 };
@@ -99,12 +101,15 @@ function findFileConflicts(trace: Trace): readonly (Conflict & Pick<FileUpdate, 
   if (pairs.every(({ thread }) => thread === pairs[0].thread)) return [];
   const earliest = pairs.sort((a, b) => a.second.timeNs - b.second.timeNs).slice(0, maxUpdates);
   const updates = earliest.flatMap((pair) => fileUpdateOf(trace, pair) ?? []).sort((a, b) => a.writtenNs - b.writtenNs);
-  const lastByFile = new Map<StringIndex, FileUpdate>();
+  const lastByFile = new Map<string, FileUpdate>();
   return updates.flatMap((update) => {
     const { pair, file, readNs } = update;
-    const last = lastByFile.get(file);
-    lastByFile.set(file, update);
-    const overlaps = last !== undefined && last.pair.thread !== pair.thread && last.writtenNs > readNs + trace.header.clockErrorNs;
+    // On another machine, the same path is usually another file.
+    const key = `${machineOf(trace, pair.thread)} ${file}`;
+    const last = lastByFile.get(key);
+    lastByFile.set(key, update);
+    const overlaps =
+      last !== undefined && last.pair.thread !== pair.thread && last.writtenNs > readNs + runOf(trace, pair.thread).clockErrorNs;
     return overlaps ? [{ ...pair, file, other: last.pair.second }] : [];
   });
 }

@@ -1,7 +1,8 @@
 // The rule `slow-await`: one `await` that accounts for most of the time of a request, a test or the run.
 
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
-import type { SpanIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import type { SpanIndex, ThreadIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { programThreadsOf, runLengthOf, runOf, runStartOf } from '../../../model/trace/runs.ts';
 import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
@@ -12,7 +13,7 @@ import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { criticalPath } from '../../path/criticalPath.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
-import { testsOf } from '../../tests.ts';
+import { hasTests } from '../../tests.ts';
 import { findLockQueues } from './lockQueues.ts';
 import { type SlowLine, slowestLine } from './slowestLine.ts';
 import { slowestWatchedLine } from './watchedLine.ts';
@@ -34,7 +35,10 @@ The rule checks the slowest answered requests of each route, and tests that pass
     const found = [
       ...findLockQueues(trace),
       ...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []),
-      ...(runHas(trace, 'level full') ? findInRun(trace) : []),
+      ...programThreadsOf(trace)
+        .flatMap((run) => slowLineOfRun(trace, run) ?? [])
+        .slice(0, maxActivities)
+        .flatMap(({ run, line }) => findInRun(trace, run, line)),
     ];
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => withService(trace, first)).slice(0, maxFindings);
   },
@@ -97,15 +101,21 @@ function findInWatchedRequest(trace: Trace, request: SpanIndex, ns: number): Fou
   };
 }
 
-function findInRun(trace: Trace): readonly Found[] {
-  if (trace.header.ended?.code !== 0 || trace.header.excerpt !== null || testsOf(trace).length > 0) return [];
-  const path = [...criticalPath(trace, { kind: 'run' }, maxBlocks.run)];
-  const startUpNs = path.at(0)?.what === 'started' ? (path.find(({ location }) => location !== null)?.startNs ?? 0) : 0;
+/** `run`: its main thread. */
+function slowLineOfRun(trace: Trace, run: ThreadIndex): { readonly run: ThreadIndex; readonly line: SlowLine } | null {
+  const { ended, excerpt } = runOf(trace, run);
+  if (ended?.code !== 0 || excerpt !== null || !runHas(trace, run, 'level full') || hasTests(trace, run)) return null;
+  const path = [...criticalPath(trace, { kind: 'run', of: run }, maxBlocks.run)];
+  const firstNs = path.at(0)?.what === 'started' ? path.find(({ location }) => location !== null)?.startNs : undefined;
+  const startUpNs = firstNs ?? runStartOf(trace, run);
   const line = slowestLine(trace, path, Math.max(minNs.run, ((path.at(-1)?.endNs ?? 0) - startUpNs) / 2));
-  if (line === null || isPlainSleep(trace, line)) return [];
-  const found = findingOf(trace, line, translatableText('The run'), trace.header.durationNs);
-  if (found.suggestion !== undefined || !canPredictQuickly(trace)) return [found];
-  const ns = savingIfHalved(trace, waitsAtLine(trace, found.location!));
+  return line === null || isPlainSleep(trace, line) ? null : { run, line };
+}
+
+function findInRun(trace: Trace, run: ThreadIndex, line: SlowLine): readonly Found[] {
+  const found = findingOf(trace, line, translatableText('The run'), runLengthOf(trace, run));
+  if (found.suggestion !== undefined || !canPredictQuickly(trace, run)) return [found];
+  const ns = savingIfHalved(trace, waitsAtLine(trace, found.location!), run);
   // Something else takes as long, so this line is not the reason.
   if (ns < line.ns / 10) return [];
   return [

@@ -1,13 +1,14 @@
 // The rule `test-failed`: tests that failed or never finished.
 
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
-import type { SpanIndex } from '../../../model/trace/indexes.ts';
+import type { SpanIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import { programThreadOf, runOf } from '../../../model/trace/runs.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
-import { type OpenWait, testsOf, waitsAtEndOf } from '../../tests.ts';
+import { type OpenWait, testsByRun, testsOf, waitsAtEndOf } from '../../tests.ts';
 
 /** After Ctrl+C. */
 const interruptedExitCode = 130;
@@ -22,9 +23,11 @@ export const testFailed: Rule = {
     const tests = testsOf(trace).filter((test) => isProblem(trace, test));
     const waits = waitsAtEndOf(trace, tests);
     const found = tests.map((test) => describeTest(trace, test, waits.get(test) ?? []));
-    const fixed = findFixed(trace);
+    const fixed = new Map(Array.from(testsByRun(trace), ([run, own]) => [run, findFixed(trace, run, own)]));
+    const isFixed = ({ name, evidence }: Found): boolean =>
+      fixed.get(programThreadOf(trace, trace.spans.thread[evidence[0].index]))!.has(name);
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({
-      ...(fixed.has(alike[0].name) ? asFixed(alike[0]) : alike[0]),
+      ...(alike.every(isFixed) ? asFixed(alike[0]) : alike[0]),
       count: alike.length,
       evidence: alike.flatMap(({ evidence }) => evidence),
     }));
@@ -32,12 +35,13 @@ export const testFailed: Rule = {
 };
 
 /** The names whose last test has passed, as in watch mode after a fix. None if the run has failed, because names need not be unique. */
-function findFixed(trace: Trace): ReadonlySet<string> {
-  const { header, spans, strings } = trace;
+function findFixed(trace: Trace, run: ThreadIndex, tests: readonly SpanIndex[]): ReadonlySet<string> {
+  const { spans, strings } = trace;
+  const header = runOf(trace, run);
   const fixed = new Set<string>();
   const exitCode = header.ended?.code ?? header.excerpt?.exitCode ?? 0;
   if (exitCode !== 0 && exitCode !== interruptedExitCode) return fixed;
-  for (const test of testsOf(trace)) {
+  for (const test of tests) {
     if (activityOutcomes[spans.outcome[test]] === 'succeeded') fixed.add(strings[spans.name[test]]);
     else if (isProblem(trace, test)) fixed.delete(strings[spans.name[test]]);
   }
@@ -54,7 +58,10 @@ function asFixed(found: Found): Found {
 
 function isProblem({ spans, header }: Trace, test: SpanIndex): boolean {
   const outcome = activityOutcomes[spans.outcome[test]];
-  return outcome === 'failed' || (outcome === 'unfinished' && header.ended !== null && !Number.isNaN(spans.endNs.at(test)));
+  return (
+    outcome === 'failed' ||
+    (outcome === 'unfinished' && runOf({ header }, spans.thread[test]).ended !== null && !Number.isNaN(spans.endNs.at(test)))
+  );
 }
 
 function describeTest(trace: Trace, test: SpanIndex, waits: readonly OpenWait[]): Found {

@@ -51,7 +51,7 @@ function isLeftOpen(trace: Trace, transaction: Transaction): boolean {
     const isUsedLater = commands.some((command) => callerOf(trace, command) >= 0 && sentAt(trace, command) > settledAt(trace, holder));
     return hasThrown ? isUsedLater || endNs - settledAt(trace, holder) > longWaitNs : settledAt(trace, holder) < Infinity;
   }
-  if (ending !== 'open' || !reachesEnd(trace.header)) return false;
+  if (ending !== 'open' || !reachesEnd(trace, thread)) return false;
   const isRepeated = commands.length === 0 && hasTwin(trace, transaction);
   const endedNs = settledAt(trace, isRepeated ? opener : holder);
   const isQuiet = isRepeated || users.every((task) => settledAt(trace, task) < Infinity || trace.tasks.createdNs.at(task) > endedNs);

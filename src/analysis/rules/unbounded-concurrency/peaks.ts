@@ -4,6 +4,7 @@ import { outcomeCode, taskCode } from '../../../model/codes.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import { runOf } from '../../../model/trace/runs.ts';
 import { resourceOf, slicesOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
@@ -76,6 +77,6 @@ function endOf(trace: Trace, task: TaskIndex): Nanoseconds {
   const thread = tasks.thread[task];
   return (
     tasks.settledNs.at(task) ||
-    (threadHas(trace, thread, 'all records') ? threads[thread].endNs || trace.header.durationNs : tasks.createdNs.at(task))
+    (threadHas(trace, thread, 'all records') ? threads[thread].endNs || runOf(trace, thread).durationNs : tasks.createdNs.at(task))
   );
 }

@@ -4,6 +4,7 @@ import { entryOf } from '../../../model/entryOf.ts';
 import type { Service } from '../../../model/kinds/serviceKinds.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { runOf } from '../../../model/trace/runs.ts';
 import { aggregateOfWait } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
@@ -77,12 +78,16 @@ function findCommandQueues(trace: Trace): readonly CommandQueue[] {
     if (service === undefined || service === 'Redis') continue;
     const { calls } = entryOf(queues, `${tasks.thread[waits.task[wait]]} ${service}`, () => ({ service, calls: [] }));
     const fromNs = waits.startNs.at(wait);
-    if (own === undefined) calls.push({ wait, fromNs, toNs: Math.min(endOfWait(trace, wait), trace.header.durationNs) });
+    if (own === undefined) calls.push({ wait, fromNs, toNs: Math.min(endOfWait(trace, wait), endOfRun(trace, wait)) });
     // A single call sends its commands one after another, so only its first one was queued. Some clients queue at the server instead.
     for (const command of own === undefined ? [] : aggregateOfWait(trace, wait) >= 0 ? own : own.slice(0, 1))
       calls.push({ wait, fromNs, toNs: Math.min(sentAt(trace, command) + command.behindNs, spans.endNs.at(command.span) || Infinity) });
   }
   return [...queues.values()].flatMap(({ service, calls }) => (calls.length < minCalls ? [] : describePeak(trace, service, calls)));
+}
+
+function endOfRun(trace: Trace, wait: WaitIndex): Nanoseconds {
+  return runOf(trace, trace.tasks.thread[trace.waits.task[wait]]).durationNs;
 }
 
 function describePeak(trace: Trace, service: Service, calls: readonly QueuedCall[]): CommandQueue[] {
@@ -102,7 +107,7 @@ function describePeak(trace: Trace, service: Service, calls: readonly QueuedCall
       service,
       waits,
       tasks: unique.map((wait) => trace.waits.task[wait]),
-      longestNs: queued.reduce((longest, { fromNs, toNs }) => Math.max(longest, Math.min(toNs, trace.header.durationNs) - fromNs), 0),
+      longestNs: queued.reduce((longest, { wait, fromNs, toNs }) => Math.max(longest, Math.min(toNs, endOfRun(trace, wait)) - fromNs), 0),
       timeouts: unique.filter((wait) => endingTimer(trace, wait) >= 0).length,
     },
   ];

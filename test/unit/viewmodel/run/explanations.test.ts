@@ -37,7 +37,8 @@ it.each([
   ['resource-exhausted', 'error', 13, 'Got stuck at an await, and exited after 2.00 s'],
   ['not-awaited', 'warning', 13, 'Failed after 2.00 s: exit code 13'],
 ])('the headline for %s (%s) and exit code %i is "%s"', (rule, severity, code, headline) => {
-  expect(headlineOf(traceFromText('A: a', exit(code)), [{ rule, severity } as Finding], [])).toBe(headline);
+  const evidence: Finding['evidence'] = [{ kind: 'task', index: 0 }];
+  expect(headlineOf(traceFromText('A: a', exit(code)), [{ rule, severity, evidence } as Finding], [])).toBe(headline);
 });
 
 it('a run without findings is not called free of problems if it or a request failed', () => {
