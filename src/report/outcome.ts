@@ -2,8 +2,9 @@
 
 import { longestParts, type PathPart } from '../analysis/path/pathParts.ts';
 import type { Trigger } from '../model/contract/triggers.ts';
-import { endingsOfRuns, type RunEnding, startOfTriggeredRun } from '../model/trace/runs.ts';
+import { endingsOfRuns, type RunEnding, runOf, startOfTriggeredRun, threadOfEnding } from '../model/trace/runs.ts';
 import { baseName, shortLocation } from '../model/trace/sourceLocation.ts';
+import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace, TraceHeader } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
 import { describeTrigger } from '../text/describeTrigger.ts';
@@ -69,15 +70,17 @@ export function describeEnd(trace: Trace): string {
   return error === null ? describeStatus(ended) : `${describeStatus(ended)}: ${error}`;
 }
 
-/** The last uncaught error or unhandled rejection in the trace; null if there is none. */
+/** The last uncaught error or unhandled rejection of the run whose ending is that of the trace; null if there is none. */
 export function uncaughtError(trace: Trace): string | null {
   const { events, strings } = trace;
   const mark = codeOf(eventKinds, 'mark');
   const uncaught = codeOf(markKinds, 'uncaughtException');
   const rejection = codeOf(markKinds, 'unhandledRejection');
+  const run = runOf(trace, threadOfEnding(trace));
   let last = -1;
   for (let event = 0; event < events.count; event++) {
     if (events.kind[event] !== mark || (events.detail[event] !== uncaught && events.detail[event] !== rejection)) continue;
+    if (runOf(trace, threadOfEvent(trace, event)) !== run) continue;
     if (last < 0 || events.timeNs.at(event) >= events.timeNs.at(last)) last = event;
   }
   return last < 0 ? null : strings[events.name[last]];

@@ -5,11 +5,12 @@ import { traceHas } from '../../../../src/analysis/coverage.ts';
 import { partWithContacts } from '../../../../src/analysis/runContacts.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
 import { endOf } from '../../../../src/layout/tracks/track.ts';
+import { markCode } from '../../../../src/model/codes.ts';
 import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { mergeRuns } from '../../../../src/replay/machines/mergeRuns.ts';
 import { replay } from '../../../../src/replay/replay.ts';
 import { headlineOf } from '../../../../src/report/headline.ts';
-import { describeOutcome } from '../../../../src/report/outcome.ts';
+import { describeEnd, describeOutcome } from '../../../../src/report/outcome.ts';
 import { exchangesEvery, type SimulatedConnection, type SimulatedMachine, simulateMachines } from '../../../support/simulatedMachines.ts';
 
 const second = 1e9;
@@ -34,6 +35,15 @@ it('counts the time of a trigger from the start of its own run', () => {
 it('says how long the run took that has failed', () => {
   const trace = merged({}, { manifest: { startedAt, ended: { atNs: 9 * second, code: 1, signal: null } } });
   expect(headlineOf(trace, [], [])).toBe('Failed after 9.00 s: exit code 1');
+});
+
+it('does not explain an exit code with the error of another run', () => {
+  const finish: SimulatedMachine['finish'] = (records, endNs) => {
+    records.mark(second, markCode.unhandledRejection, 'Error: survived');
+    records.end(endNs, 0, 0);
+  };
+  const trace = merged({ finish }, { manifest: { ended: { atNs: 9 * second, code: 1, signal: null } } });
+  expect(describeEnd(trace)).toBe('exit code 1');
 });
 
 it('ends an open wait with its run', () => {
