@@ -45,15 +45,15 @@ interface Channel {
   close(): void;
 }
 
-/** Opens a channel with its own timeline source in the extension. Resolves when the source is ready. */
-async function openChannel(): Promise<Channel> {
+/** Opens a channel with its own timeline source in the extension. */
+function openChannel(): Channel {
   const channel = ++lastChannel;
   const client = connect({
     post: (message) => post({ kind: 'request', channel, message }),
     listen: (listener) => channels.set(channel, listener),
   });
-  // `open` normally transfers the trace's bytes. Here the extension already has them.
-  await client.open(new ArrayBuffer(0));
+  // `open` normally transfers the trace's bytes. Here the extension already has them. Later requests wait for it, and share its error.
+  client.open(new ArrayBuffer(0)).catch(() => undefined);
   return {
     client,
     close() {
@@ -94,7 +94,7 @@ function createEditorHost(live: LiveSource | null, { notes: savedNotes, canStop 
 
 async function open(message: EditorMessage & { kind: 'opened' }): Promise<View> {
   current?.close();
-  current = await openChannel();
+  current = openChannel();
   const { client } = current;
   const parts = await startView(root, client, createEditorHost(message.live ? client : null, message));
   return { parts, showDebugState: addDebugView(parts, post) };
@@ -151,3 +151,4 @@ followAppearance(document.documentElement, () => undefined);
 showProgress();
 window.addEventListener('message', ({ data }: MessageEvent<EditorMessage>) => handleMessage(data));
 post({ kind: 'ready' });
+performance.mark('timeline script');

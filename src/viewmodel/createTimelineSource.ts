@@ -21,6 +21,7 @@ import { asyncStackOf, findTask, findThread, latestStepOf } from './debugTasks.t
 import { describe } from './detail/describe.ts';
 import { createDiagramSource } from './diagram/diagramSource.ts';
 import { findBySource } from './findBySource.ts';
+import type { Findings } from './findings.ts';
 import { locateSelection } from './locate.ts';
 import { minimapOf } from './minimap.ts';
 import { neighborOf } from './neighbor.ts';
@@ -31,9 +32,21 @@ import { summarizeLane } from './statistics/laneSummary.ts';
 import { statisticsScopeOf, wholeScope } from './statistics/scope.ts';
 import { siteTimings } from './statistics/siteTimings.ts';
 import { statisticsOf } from './statistics/statisticsOf.ts';
+import type { AnalysisPart, TraceAnalysis } from './traceAnalysis.ts';
+
+/** Where a source gets findings and the story. */
+export interface Analyst {
+  /** Resolves when `part` of the result is complete, or may be computed at once. */
+  analyze(part: AnalysisPart): Promise<TraceAnalysis>;
+  /** The findings for the details of an item; null if there are none yet. */
+  known(): Findings | null;
+}
 
 /** @param current - returns the trace to answer from. The view's row list stays as it is while the trace grows. */
-export function createTimelineSource(current: () => OpenTrace): TimelineSource {
+export function createTimelineSource(
+  current: () => OpenTrace,
+  analyst: Analyst = { analyze: async () => current().analysis, known: () => current().analysis.findings },
+): TimelineSource {
   let shown: { readonly numbering: string; readonly layout: RowLayout } | undefined;
   let generation = 0;
   const showRows = (options: RowOptions): RowLayout => {
@@ -56,7 +69,7 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     rows: async (options) => ({ rows: withKnownFacts(current().origin, showRows(options)), generation: ++generation }),
     tile: async (request) => layoutTile(current().index, layout(), request, matches()),
     minimap: async (columns) => minimapOf(current().index, columns),
-    detail: async (selection) => describe(current(), checked(selection)),
+    detail: async (selection) => describe(current(), checked(selection), analyst.known()),
     causes: async (selection) => causesOf(current(), checked(selection)),
     order: async (a, b) => orderOfPair(current(), checked(a), checked(b)),
     outline: async (parent, fromNs, skipped) => outlineOf(current().index, parent && checked(parent), fromNs, skipped),
@@ -72,13 +85,16 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     findTask: async (position) => findTask(current().index.trace, position),
     findThread: async (address) => findThread(current().index.trace, address),
     asyncStack: async (selection) => asyncStackOf(current().index.trace, checked(selection)),
-    findings: async () => current().findings.list(),
-    runStory: async () => current().story.ofRun,
+    findings: async () => (await analyst.analyze('findings')).findings.list(),
+    runStory: async () => (await analyst.analyze('story')).story.ofRun,
     findBySource: async (range, limit) => findBySource(current().index.trace, range, limit),
     latestStep: async (selection) => latestStepOf(current().index.trace, checked(selection)),
     breakpoints: async (selection) => breakpointOffers(current().index, checked(selection)),
     laneSummary: async (lane) => summarizeLane(current().index, current().laneTimes, lane),
-    areaSummary: async (area) => summarizeArea(current(), scope(area)),
+    async areaSummary(area) {
+      const { story } = await analyst.analyze('story');
+      return summarizeArea(current().index, story, scope(area));
+    },
     statistics: async (area) => statisticsOf(current().index, scope(area)),
   };
 }

@@ -1,5 +1,6 @@
 // Computes the first answers of a run in advance, for windows of any size.
 
+import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
 import type { ViewHeight } from '../layout/rows/rowLayout.ts';
 import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
 import { layoutTile } from '../layout/tile.ts';
@@ -10,7 +11,7 @@ import { divideRun, maxLoadedRecords } from '../model/trace/excerpt.ts';
 import { type FirstAnswers, firstWindow, minimapColumns } from '../protocol/firstAnswers.ts';
 import { maxRecordsAtOnce, recordsPerThread, replayFirstPart } from './firstPart.ts';
 import { minimapOf } from './minimap.ts';
-import { overviewOf, withKnownFacts } from './overview.ts';
+import { overviewOf, type TraceOrigin, withKnownFacts } from './overview.ts';
 
 /** In CSS pixels: a usual width of the lanes, and the greatest height of the window. */
 const tileSizes: Readonly<Record<ViewHeight, { readonly width: number; readonly height: number }>> = {
@@ -24,20 +25,20 @@ const tileSizes: Readonly<Record<ViewHeight, { readonly width: number; readonly 
  * does not start with the timeline.
  */
 export function computeFirstAnswers(run: RecordedRun): ReadonlyMap<ViewHeight, FirstAnswers> {
-  const answers = new Map<ViewHeight, FirstAnswers>();
-  if (run.threads.length * recordsPerThread > maxRecordsAtOnce) return answers;
+  if (run.threads.length * recordsPerThread > maxRecordsAtOnce) return new Map();
   const { trace, origin } = replayFirstPart(run, divideRun(run, maxLoadedRecords).at(-1)!);
-  const overview = overviewOf(trace, origin);
-  if (overview.isAboutMessages) return answers;
+  if (isAboutMessages(trace)) return new Map();
   const index = new TraceIndex(trace);
+  return new Map((Object.keys(tileSizes) as ViewHeight[]).map((height) => [height, firstAnswersOf(index, origin, height)]));
+}
+
+export function firstAnswersOf(index: TraceIndex, origin: TraceOrigin, viewHeight: ViewHeight): FirstAnswers {
+  const { width, height } = tileSizes[viewHeight];
+  const overview = overviewOf(index.trace, origin);
   const minimap = minimapOf(index, minimapColumns);
   const window = firstWindow(overview, minimap);
-  for (const viewHeight of Object.keys(tileSizes) as ViewHeight[]) {
-    const { width, height } = tileSizes[viewHeight];
-    const layout = layoutRows(index, { ...defaultRowOptions, viewHeight });
-    const endRow = layout.rows.findLastIndex(({ y }) => y <= height) + 1;
-    const tile = layoutTile(index, layout, { ...window, firstRow: 0, endRow, nsPerPixel: spanOf(window) / width });
-    answers.set(viewHeight, { overview, minimap, list: { rows: withKnownFacts(origin, layout), generation: 1 }, tile, maxHeight: height });
-  }
-  return answers;
+  const layout = layoutRows(index, { ...defaultRowOptions, viewHeight });
+  const endRow = layout.rows.findLastIndex(({ y }) => y <= height) + 1;
+  const tile = layoutTile(index, layout, { ...window, firstRow: 0, endRow, nsPerPixel: spanOf(window) / width });
+  return { overview, minimap, list: { rows: withKnownFacts(origin, layout), generation: 1 }, tile, maxHeight: height };
 }

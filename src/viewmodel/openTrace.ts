@@ -2,20 +2,18 @@
 
 import type { ClockIndex } from '../analysis/clocks/clocks.ts';
 import { indexClocks } from '../analysis/clocks/clocks.ts';
-import { Computation } from '../analysis/pausable.ts';
 import { TraceIndex } from '../layout/traceIndex.ts';
 import type { Invariant } from '../model/trace/nodes.ts';
 import type { Trace } from '../model/trace/trace.ts';
-import type { Findings } from './findings.ts';
-import { createFindings } from './findings.ts';
+import { compactTrace } from '../replay/rows/compactTrace.ts';
 import type { TraceOrigin } from './overview.ts';
-import { createStory, type Story } from './run/createStory.ts';
+import { storyInputOf } from './run/createStory.ts';
 import { Search } from './search/search.ts';
 import { allTime, type LaneTimes, laneTimes } from './statistics/laneTimes.ts';
+import { TraceAnalysis } from './traceAnalysis.ts';
 
 interface Analyses {
-  findings?: Computation<Findings>;
-  story?: Computation<Story>;
+  analysis?: TraceAnalysis;
   clocks?: ClockIndex;
   searches?: readonly Search[];
 }
@@ -41,27 +39,14 @@ export class OpenTrace {
     this.#analyses = earlier?.index.trace.messages === trace.messages ? earlier.#analyses : {};
   }
 
-  get findings(): Findings {
-    return this.#findings.finish();
-  }
-
-  get story(): Story {
-    return this.#story.finish();
-  }
-
-  /** Computes a small part of the findings or the story, and returns whether there is more to do. Not for live traces. */
-  advanceAnalysis(): boolean {
-    return this.#findings.advance() || this.#story.advance();
-  }
-
-  get #findings(): Computation<Findings> {
-    this.#analyses.findings ??= new Computation(() => createFindings(this.index.trace));
-    return this.#analyses.findings;
-  }
-
-  get #story(): Computation<Story> {
-    this.#analyses.story ??= new Computation(() => createStory(this.index, this.findings.list()));
-    return this.#analyses.story;
+  /** Of a growing trace, the first use takes O(rows): it copies them, because later records complete them in place. */
+  get analysis(): TraceAnalysis {
+    const { index, origin } = this;
+    this.#analyses.analysis ??= new TraceAnalysis({
+      ...storyInputOf(index),
+      trace: origin.isGrowing ? compactTrace(index.trace) : index.trace,
+    });
+    return this.#analyses.analysis;
   }
 
   get clocks(): ClockIndex {

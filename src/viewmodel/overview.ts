@@ -13,6 +13,8 @@ import { t } from '../text/translate.ts';
 export interface TraceOrigin extends Pick<Overview, 'numbering' | 'isPartial'> {
   /** What is wrong with the trace file; null if it is intact. */
   readonly damage: string | null;
+  /** Set for a snapshot of a run in progress. */
+  readonly isGrowing?: true;
 }
 
 export function overviewOf(trace: Trace, { numbering, damage, isPartial }: TraceOrigin): Overview {

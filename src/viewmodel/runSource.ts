@@ -7,6 +7,7 @@ import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { bookmarkRows, findRows } from './bookmarks.ts';
 import { createTimelineSource } from './createTimelineSource.ts';
 import type { OpenTrace } from './openTrace.ts';
+import type { AnalysisPart, TraceAnalysis } from './traceAnalysis.ts';
 
 /** Resolves after pending work, such as requests, has run. */
 export type Pause = () => Promise<void>;
@@ -24,7 +25,7 @@ export interface LoadedTrace {
 export function createRunSource(ranges: readonly TimeRange[], load: (part: number) => LoadedTrace, pause: Pause): TimelineSource {
   let rowOptions = defaultRowOptions;
   let shown = show(ranges.length - 1);
-  const source = createTimelineSource(() => shown.loaded.trace);
+  const source = createTimelineSource(() => shown.loaded.trace, { analyze, known: () => shown.loaded.trace.analysis.findings });
 
   function show(part: number): { readonly part: number; readonly loaded: LoadedTrace; readonly complete: Promise<boolean> } {
     const loaded = load(part);
@@ -37,8 +38,9 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
   }
 
   /** Waits for the whole trace, which findings need. A trace that was loaded with pauses is analyzed with pauses, so that tiles don't wait. */
-  async function analyze(): Promise<void> {
-    while ((await shown.complete) && shown.loaded.trace.advanceAnalysis()) await pause();
+  async function analyze(part: AnalysisPart): Promise<TraceAnalysis> {
+    while ((await shown.complete) && shown.loaded.trace.analysis.advance(part)) await pause();
+    return shown.loaded.trace.analysis;
   }
 
   return {
@@ -60,19 +62,6 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
     async findBookmark(bookmark) {
       await shown.complete;
       return source.findBookmark(bookmark);
-    },
-
-    async runStory() {
-      await analyze();
-      return source.runStory();
-    },
-    async areaSummary(area) {
-      await analyze();
-      return source.areaSummary(area);
-    },
-    async findings() {
-      await analyze();
-      return source.findings();
     },
   };
 }

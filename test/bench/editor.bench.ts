@@ -1,17 +1,20 @@
-// Cost of the extension in VS Code: package size, activation time, and memory of the extension host with a large trace open.
+// Cost of the extension in VS Code: package size, activation time, the first frame of a large trace, and the memory of the extension host.
 //
 // BENCH_EVENTS: approximate number of records in the trace, 1,000,000 by default. BENCH_TRACE: path of an existing trace to use instead.
+// BENCH_ONLY: `opening` or `memory`. BENCH_VSIX: the package of another build.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Locator } from 'playwright-core';
 import { descendantsOf } from '../../src/host/system/processes.ts';
 import { packExtension } from '../support/vscode/packedExtension.ts';
 import { waitFor } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
 import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
-import { findChromium } from './timelinePage.ts';
+import { rounds, selected } from './pairs.ts';
+import { provideWorkbench } from './timelinePage.ts';
 import { makeMix } from './workloads/makeMix.ts';
 
 const commandLine = join(import.meta.dirname, '../../dist/cli.cjs');
@@ -19,34 +22,87 @@ const events = Number(process.env.BENCH_EVENTS ?? 1e6);
 const megabyte = 1e6;
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
-  process.env.CHROMIUM_PATH = await findChromium();
+  await provideWorkbench();
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
-  const extension = packExtension();
+  const extension = process.env.BENCH_VSIX ?? packExtension();
   recordTraces(folder);
   const workbench = await openWorkbench(folder, { extension }, 'default');
   try {
     await showTrace(workbench, 'small.ctrace');
-    const host = extensionHost(workbench);
-    await workbench.command('View: Close All Editors');
-    const before = residentBytes(host);
-    await showTrace(workbench, 'large.ctrace');
-    // Opening the statistics indexes the whole trace.
-    await (await workbench.timeline()).locator('[data-page=run] .statistics summary').click();
-    await (await workbench.timeline()).locator('.statistics table').first().waitFor();
-    const during = residentBytes(host);
-    await workbench.command('View: Close All Editors');
-    await waitFor(() => residentBytes(host) < during, 'the worker to exit', 20_000).catch(() => null);
-    const activationMs = await readActivation(workbench);
-    const note = `${(before / megabyte).toFixed(0)} MB before, ${(during / megabyte).toFixed(0)} MB during, ${(residentBytes(host) / megabyte).toFixed(0)} MB after closing`;
+    const parts = selected(['opening', 'memory']);
     return [
-      createResult('editor: package', 'MB', [statSync(extension).size / megabyte], { target: 3 * 1.048576 }),
-      createResult('editor: activation', 'ms', [activationMs], { target: 50, note: 'as reported by VS Code' }),
-      createResult(`editor: extension host memory, ${events / 1e6} M events`, 'MB', [(during - before) / megabyte], { note }),
+      createResult('editor: package', 'MB', [statSync(extension).size / megabyte], { target: 5 }),
+      // Memory comes first, because the host keeps some of what earlier workers have used.
+      ...(parts.includes('memory') ? [await measureMemory(workbench)] : []),
+      ...(parts.includes('opening') ? await measureOpening(workbench) : []),
+      createResult('editor: activation', 'ms', [await readActivation(workbench)], { target: 50, note: 'as reported by VS Code' }),
     ];
   } finally {
     await workbench.stop();
     rmSync(folder, { recursive: true });
   }
+}
+
+async function measureMemory(workbench: Workbench): Promise<BenchmarkResult> {
+  const host = extensionHost(workbench);
+  await workbench.command('View: Close All Editors');
+  const before = residentBytes(host);
+  await showTrace(workbench, 'large.ctrace');
+  // Opening the statistics indexes the whole trace.
+  await (await workbench.timeline()).locator('[data-page=run] .statistics summary').click();
+  await (await workbench.timeline()).locator('.statistics table').first().waitFor();
+  const during = residentBytes(host);
+  await workbench.command('View: Close All Editors');
+  await waitFor(() => residentBytes(host) < during, 'the worker to exit', 20_000).catch(() => null);
+  const note = `${(before / megabyte).toFixed(0)} MB before, ${(during / megabyte).toFixed(0)} MB during, ${(residentBytes(host) / megabyte).toFixed(0)} MB after closing`;
+  return createResult(`editor: extension host memory, ${events / 1e6} M events`, 'MB', [(during - before) / megabyte], { note });
+}
+
+/** Wall-clock times in milliseconds. */
+interface Opening {
+  readonly page: number;
+  readonly script: number;
+  readonly firstFrame: number;
+  readonly indexed: number;
+}
+
+/** From the click on the file in the Explorer. Nothing polls the window meanwhile, which would slow it down. */
+async function measureOpening(workbench: Workbench): Promise<readonly BenchmarkResult[]> {
+  const { page } = workbench;
+  const openings: (Opening & { readonly click: number })[] = [];
+  for (let round = 0; round < rounds; round++) {
+    await workbench.command('View: Close All Editors');
+    await fileInExplorer(workbench, 'large.ctrace').hover();
+    await page.waitForTimeout(1000);
+    await page.mouse.down();
+    const click = Date.now();
+    await page.mouse.up();
+    await page.waitForTimeout(3000);
+    const timeline = await workbench.timeline();
+    openings.push({ click, ...(await waitFor(() => timeline.evaluate(readOpening), 'the whole trace')) });
+  }
+  const between = (what: string, from: keyof Opening | 'click', to: keyof Opening, note = ''): BenchmarkResult =>
+    createResult(
+      `editor: ${what}`,
+      'ms',
+      openings.map((each) => each[to] - each[from]),
+      { note },
+    );
+  return [
+    between('first frame', 'click', 'firstFrame', `${events / 1e6} M records; the sum of the next three`),
+    between('until the page starts', 'click', 'page', 'VS Code creates the webview'),
+    between('until its script has run', 'page', 'script'),
+    between('from then to the first frame', 'script', 'firstFrame'),
+    between('indexed', 'click', 'indexed'),
+  ];
+}
+
+/** Runs in the page. Null until the whole trace has been read. */
+function readOpening(): Opening | null {
+  const [script, firstFrame, indexed] = ['timeline script', 'timeline first frame', 'timeline indexed'].map(
+    (name) => performance.timeOrigin + performance.getEntriesByName(name)[0]?.startTime,
+  );
+  return Number.isNaN(firstFrame + indexed) ? null : { page: performance.timeOrigin, script, firstFrame, indexed };
 }
 
 function recordTraces(folder: string): void {
@@ -67,8 +123,18 @@ function recordTraces(folder: string): void {
   ]);
 }
 
+function fileInExplorer({ page }: Workbench, name: string): Locator {
+  return page.locator('.explorer-folders-view .monaco-list-row', { hasText: name });
+}
+
 async function showTrace(workbench: Workbench, name: string): Promise<void> {
-  await workbench.open(name);
+  // In its first seconds, VS Code opens a trace as text.
+  await waitFor(async () => {
+    await workbench.command('View: Close All Editors');
+    await fileInExplorer(workbench, name).click();
+    await workbench.page.locator('iframe.webview').waitFor({ timeout: 3000 });
+    return true;
+  }, 'a webview');
   await (await workbench.timeline()).locator('.labels .row').first().waitFor();
 }
 

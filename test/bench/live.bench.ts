@@ -1,4 +1,6 @@
 // Latency of live timelines in VS Code: until the first lanes appear, and until each event is painted at 100,000 events per second.
+//
+// BENCH_ONLY: `start` or `sustained`. BENCH_SECONDS: the duration of a sustained run. BENCH_VSIX: the package of another build.
 
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,10 +10,10 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { packExtension } from '../support/vscode/packedExtension.ts';
 import { waitFor } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
-import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
-import { findChromium } from './timelinePage.ts';
+import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
+import { rounds, selected } from './pairs.ts';
+import { provideWorkbench } from './timelinePage.ts';
 
-const rounds = Number(process.env.BENCH_ROUNDS ?? 5);
 const seconds = Number(process.env.BENCH_SECONDS ?? 10);
 
 /** Calls an async function for four seconds. */
@@ -36,34 +38,56 @@ for (let done = 0; Date.now() < start + ${seconds * 1000}; await sleep(5)) {
 const callsPerSecond = 14_000;
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
-  process.env.CHROMIUM_PATH = await findChromium();
+  await provideWorkbench();
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
   writeFileSync(join(folder, 'small.mjs'), shortProgram);
   writeFileSync(join(folder, 'busy.mjs'), busyProgram);
   const workbench = await openWorkbench(
     folder,
     {
-      extension: packExtension(),
+      extension: process.env.BENCH_VSIX ?? packExtension(),
       settings: { 'traceConcurrency.arguments': [String(callsPerSecond)], 'traceConcurrency.node': process.execPath },
     },
     'default',
   );
   try {
-    const firstLanes: number[] = [];
-    for (let round = 0; round <= rounds; round++) firstLanes.push(await measureFirstLanes(workbench, folder));
-    const sustained = await measureSustained(workbench, folder);
-    return [
-      // Ignore the first round, which also creates the first webview of the window.
-      createResult('live: first record to lanes', 'ms', firstLanes.slice(1), {
-        target: 300,
-        note: `first of the window ${firstLanes[0].toFixed(0)}`,
-      }),
-      createResult('live: event to pixel, p95', 'ms', [sustained.p95Ms], { target: 100, note: sustained.note }),
-    ];
+    const parts = selected(['start', 'sustained']);
+    // The first webview of a window takes longer.
+    const firstMs = await measureFirstLanes(workbench, folder);
+    const results: BenchmarkResult[] = [];
+    if (parts.includes('start')) {
+      const note = `first of the window ${firstMs.toFixed(0)}`;
+      results.push(
+        createResult('live: first record to lanes', 'ms', await repeat(() => measureFirstLanes(workbench, folder)), { target: 300, note }),
+      );
+    }
+    if (parts.includes('sustained')) results.push(...sustainedResults(await repeat(() => measureSustained(workbench, folder))));
+    return results;
   } finally {
     await workbench.stop();
     rmSync(folder, { recursive: true });
   }
+}
+
+async function repeat<Result>(measure: () => Promise<Result>): Promise<readonly Result[]> {
+  const results: Result[] = [];
+  for (let round = 0; round < rounds; round++) results.push(await measure());
+  return results;
+}
+
+interface Sustained {
+  /** In ascending order. */
+  readonly latencies: readonly number[];
+  readonly note: string;
+}
+
+function sustainedResults(runs: readonly Sustained[]): readonly BenchmarkResult[] {
+  const at = (part: number): number[] => runs.map(({ latencies }) => percentile(latencies, part) ?? Number.NaN);
+  return [
+    createResult('live: event to pixel, p50', 'ms', at(0.5)),
+    createResult('live: event to pixel, p95', 'ms', at(0.95), { target: 100, note: runs[0].note }),
+    createResult('live: event to pixel, maximum', 'ms', at(1)),
+  ];
 }
 
 async function run(workbench: Workbench, program: string): Promise<void> {
@@ -116,7 +140,7 @@ function firstFrameAt(): number | null {
 /** Duration of the run on screen, and the wall-clock time of the paint. */
 type Paint = readonly [durationNs: number, atMs: number];
 
-async function measureSustained(workbench: Workbench, folder: string): Promise<{ readonly p95Ms: number; readonly note: string }> {
+async function measureSustained(workbench: Workbench, folder: string): Promise<Sustained> {
   const traces = join(folder, '.trace-concurrency');
   const known = new Set(namesIn(traces));
   await run(workbench, 'busy.mjs');
@@ -132,11 +156,7 @@ async function measureSustained(workbench: Workbench, folder: string): Promise<{
   const paints = await readPaints(timeline);
   const latencies = latenciesOf(paints.map(([durationNs, atMs]) => [durationNs / 1e6, atMs - startMs]));
   const rate = trace.events.count / (trace.header.durationNs / 1e9);
-  const at = (part: number): number => latencies[Math.floor(latencies.length * part)] ?? Number.NaN;
-  return {
-    p95Ms: at(0.95),
-    note: `p50 ${at(0.5).toFixed(0)} ms at ${rate.toFixed(0)} events per second for ${seconds} s, ${paints.length} paints`,
-  };
+  return { latencies, note: `${rate.toFixed(0)} events per second for ${seconds} s, ${paints.length} paints` };
 }
 
 /** Runs in the page. Logs each update when it has been painted at full resolution. */

@@ -1,57 +1,83 @@
 // Loading time, memory, frame times and query times of the page that `run --html` writes, in a browser.
 //
 // BENCH_EVENTS: approximate number of records in the trace, 1,000,000 by default. BENCH_TRACE: path of an existing trace to use instead.
+// BENCH_ONLY: `loading` or `using`. BENCH_BASE: a commit or a built checkout, which records its own trace and loads it in the same rounds.
 
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Browser } from 'playwright-core';
 import { clockOf, indexClocks } from '../../src/analysis/clocks/clocks.ts';
 import { readRun } from '../../src/model/stored/recordedRun.ts';
 import { replay } from '../../src/replay/replay.ts';
 import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
+import { rounds, selected } from './pairs.ts';
+import { referenceBuild, root } from './reference.ts';
 import { launchBrowser, openTimeline, pageSize, type TimelinePage } from './timelinePage.ts';
 import { makeMix } from './workloads/makeMix.ts';
 
-const commandLine = join(import.meta.dirname, '../../dist/cli.cjs');
-const rounds = Number(process.env.BENCH_ROUNDS ?? 5);
 const events = Number(process.env.BENCH_EVENTS ?? 1e6);
 const isLarge = events >= 5e6;
 const name = (what: string): string => `opening/${what} ${isLarge ? '10 M' : '1 M'}`;
 const targets = isLarge
-  ? { firstFrameMs: 1_000, indexedMs: 5_000, workerMb: 400, scriptMs: 8, sharpMs: 100, searchMs: 50, clockMs: 1 }
-  : { firstFrameMs: 300, indexedMs: 800, workerMb: 40, scriptMs: 4, sharpMs: 50, searchMs: 10, clockMs: 0.2 };
+  ? { firstFrameMs: 500, indexedMs: 6_000, workerMb: 400, scriptMs: 8, sharpMs: 100, searchMs: 50, clockMs: 1 }
+  : { firstFrameMs: 250, indexedMs: 1_000, workerMb: 45, scriptMs: 4, sharpMs: 50, searchMs: 10, clockMs: 0.2 };
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
   const browser = await launchBrowser();
   try {
-    const trace = process.env.BENCH_TRACE ?? recordMix(folder);
-    const file = join(folder, 'mix.html');
-    execFileSync(process.execPath, [commandLine, 'export', trace, '--format', 'html', '-o', file]);
-    const opened: Opened[] = [];
-    for (let round = 0; round < rounds; round++) opened.push(await measureOpening(await openTimeline(browser, file)));
-    const moving = await openTimeline(browser, file);
-    return [
-      ...openingResults(opened, statSync(file).size),
-      ...(await measureMoving(moving)),
-      ...(await measureQueries(moving)),
-      measureClock(trace),
-    ];
+    const parts = selected(['loading', 'using']);
+    const own = exportMix(root, join(folder, 'own'));
+    const results: BenchmarkResult[] = [];
+    if (parts.includes('loading')) {
+      const base = process.env.BENCH_BASE === undefined ? [] : [exportMix(referenceBuild(), join(folder, 'base'))];
+      results.push(...(await measureLoading(browser, [own, ...base])));
+    }
+    if (parts.includes('using')) {
+      const moving = await openTimeline(browser, own.page);
+      results.push(...(await measureMoving(moving)), ...(await measureQueries(moving)), measureClock(own.trace));
+    }
+    return results;
   } finally {
     await browser.close();
     rmSync(folder, { recursive: true });
   }
 }
 
-function recordMix(folder: string): string {
-  const trace = join(folder, 'mix.ctrace');
-  execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--level', 'full', '--out', trace, makeMix(folder), String(events)]);
-  return trace;
+interface Exported {
+  readonly trace: string;
+  readonly page: string;
+  readonly exportMs: number;
+}
+
+/** Each build records its own trace, because an earlier one may not read that of a later one. */
+function exportMix(build: string, folder: string): Exported {
+  const cli = (...args: readonly string[]): unknown => execFileSync(process.execPath, [join(build, 'dist/cli.cjs'), ...args]);
+  const { BENCH_TRACE: given } = process.env;
+  const [trace, page] = [given ?? join(folder, 'mix.ctrace'), join(folder, 'mix.html')];
+  mkdirSync(folder);
+  if (given === undefined) cli('run', '--quiet', '--level', 'full', '--out', trace, makeMix(folder), String(events));
+  const startMs = performance.now();
+  cli('export', trace, '--format', 'html', '-o', page);
+  return { trace, page, exportMs: performance.now() - startMs };
+}
+
+/** @param pages - that of this build, then that of the base. They take turns to go first. */
+async function measureLoading(browser: Browser, pages: readonly Exported[]): Promise<readonly BenchmarkResult[]> {
+  const builds = pages.map((exported) => ({ exported, opened: [] as Opened[] }));
+  for (let round = 0; round < rounds; round++)
+    for (const { exported, opened } of round % 2 === 0 ? builds : builds.toReversed())
+      opened.push(await measureOpening(await openTimeline(browser, exported.page)));
+  const [own, base = []] = builds.map(({ exported, opened }) => openingResults(opened, exported));
+  const ofBase = base.map(({ target: _target, ...result }) => ({ ...result, name: `${result.name}, base` }));
+  return own.flatMap((result, at) => [result, ...ofBase.slice(at, at + 1)]);
 }
 
 interface Opened {
   readonly firstFrameMs: number;
+  readonly sharpMs: number;
   readonly indexedMs: number;
   readonly storyMs: number;
   readonly workerMb: number;
@@ -65,18 +91,27 @@ async function measureOpening(timeline: TimelinePage): Promise<Opened> {
   const storyMs = (await timeline.ask('runStory')).sinceOpeningMs;
   const { page, worker } = await timeline.memory();
   await timeline.close();
-  return { firstFrameMs: timeline.firstFrameMs, indexedMs: sinceOpeningMs, storyMs, workerMb: worker / 1e6, pageMb: page / 1e6 };
+  return {
+    firstFrameMs: timeline.firstFrameMs,
+    sharpMs: timeline.firstSharpMs,
+    indexedMs: sinceOpeningMs,
+    storyMs,
+    workerMb: worker / 1e6,
+    pageMb: page / 1e6,
+  };
 }
 
-function openingResults(opened: readonly Opened[], bytes: number): readonly BenchmarkResult[] {
+function openingResults(opened: readonly Opened[], { page, exportMs }: Exported): readonly BenchmarkResult[] {
   const of = (part: keyof Opened): number[] => opened.map((each) => each[part]);
-  const note = `a page of ${(bytes / 1e6).toFixed(1)} MB`;
+  const note = `a page of ${(statSync(page).size / 1e6).toFixed(1)} MB`;
   return [
     createResult(name('first frame'), 'ms', of('firstFrameMs'), { target: targets.firstFrameMs, note }),
+    createResult(name('first sharp frame'), 'ms', of('sharpMs'), { note: 'with a tile from the worker' }),
     createResult(name('indexed'), 'ms', of('indexedMs'), { target: targets.indexedMs, note: 'until search and statistics have responded' }),
     createResult(name('findings and story'), 'ms', of('storyMs')),
     createResult(name('memory of the worker'), 'MB', of('workerMb'), { target: targets.workerMb }),
     createResult(name('memory of the page'), 'MB', of('pageMb'), { target: 150 }),
+    createResult(name('export'), 'ms', [exportMs]),
   ];
 }
 

@@ -17,6 +17,8 @@ export interface TimelinePage {
   readonly page: Page;
   /** From the start of the navigation until slices are on screen. */
   readonly firstFrameMs: number;
+  /** The same until they have their full resolution. */
+  readonly firstSharpMs: number;
   /** Calls a method of the timeline source in the worker. `sinceOpeningMs`: from the start of the navigation until the response. */
   ask(method: string, ...parameters: readonly unknown[]): Promise<{ readonly tookMs: number; readonly sinceOpeningMs: number }>;
   /** Measures frames while `work` runs. */
@@ -30,9 +32,16 @@ interface Finder {
   ensureChromium(): string;
 }
 
-export async function findChromium(): Promise<string> {
+async function findChromium(): Promise<string> {
   const { ensureChromium } = (await import(new URL('../../scripts/ensureChromium.mjs', import.meta.url).href)) as Finder;
   return ensureChromium();
+}
+
+/** Installs what `openWorkbench` needs, if it is missing. */
+export async function provideWorkbench(): Promise<void> {
+  process.env.CHROMIUM_PATH = await findChromium();
+  const { ensureVscode } = (await import(new URL('../../scripts/ensureVscode.mjs', import.meta.url).href)) as { ensureVscode(): string };
+  ensureVscode();
 }
 
 export async function launchBrowser(): Promise<Browser> {
@@ -63,11 +72,14 @@ export async function openTimeline(browser: Browser, file: string): Promise<Time
 
   await page.goto(pathToFileURL(file).href);
   const firstFrameMs = await page.evaluate(waitForFirstFrame);
+  // Only then does the worker have the trace.
+  const firstSharpMs = await page.evaluate(waitForFirstSharp);
   const openedAtMs = await page.evaluate(() => performance.timeOrigin);
   const worker = page.workers()[0];
   return {
     page,
     firstFrameMs,
+    firstSharpMs,
     async ask(method, ...parameters) {
       const { fromMs, toMs } = await worker.evaluate(askWorker, { method, parameters });
       return { tookMs: toMs - fromMs, sinceOpeningMs: toMs - openedAtMs };
@@ -99,6 +111,15 @@ async function waitForFirstFrame(): Promise<number> {
     if (mark !== undefined) return mark.startTime;
     const failure = document.querySelector('.unreadable')?.textContent;
     if (failure != null) throw new Error(failure);
+    await new Promise((later) => setTimeout(later, 5));
+  }
+}
+
+/** Runs in the page, after {@link watchFrames}. */
+async function waitForFirstSharp(): Promise<number> {
+  for (;;) {
+    const [mark] = performance.getEntriesByName('bench sharp');
+    if (mark !== undefined) return mark.startTime;
     await new Promise((later) => setTimeout(later, 5));
   }
 }
@@ -158,7 +179,10 @@ function watchFrames(): void {
     request(eachFrame);
   };
   new PerformanceObserver((list) => {
-    for (const { name, duration } of list.getEntries()) if (name === 'timeline sharp') log?.sharp.push(duration);
+    for (const { startTime, duration } of list.getEntriesByName('timeline sharp')) {
+      log?.sharp.push(duration);
+      if (performance.getEntriesByName('bench sharp').length === 0) performance.mark('bench sharp', { startTime: startTime + duration });
+    }
   }).observe({ entryTypes: ['measure'] });
   window.addEventListener('bench-start', () => {
     log = { frames: [], scripts: [], sharp: [] };

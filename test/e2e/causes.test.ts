@@ -9,7 +9,7 @@ import { functionsOfThread } from '../../src/layout/rows/threadFunctions.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { describeStep } from '../../src/viewmodel/causes/describeStep.ts';
-import { createStory } from '../../src/viewmodel/run/createStory.ts';
+import { createStory, storyInputOf } from '../../src/viewmodel/run/createStory.ts';
 import { criticalSteps } from '../../src/viewmodel/run/criticalSteps.ts';
 import { nodes } from '../support/nodes.ts';
 import { onlyThorough } from '../support/thorough.ts';
@@ -54,7 +54,7 @@ describe('a timer before a callback with an unknown cause', () => {
     const steps = withoutPauses(criticalSteps(trace));
     const guesses = steps.filter(({ presumesTimer }) => presumesTimer).map(({ action }) => action.label);
     expect(guesses).toEqual(['unrelatedTimer.mjs waited for an unknown cause']);
-    const { timeSpent } = withoutPauses(createStory(new TraceIndex(trace), [])).ofRun;
+    const { timeSpent } = withoutPauses(createStory(storyInputOf(new TraceIndex(trace)), [])).ofRun;
     expect(timeSpent.note).toContain('The timer before it may be unrelated.');
   });
 });

@@ -74,13 +74,13 @@ it('a forgotten response is listed, and consumers and long polls are not accused
   };
   expect(explain('GET /forgotten')).toEqual(['The last handler of GET /forgotten sent no response', 12]);
   expect(explain('GET /event')).toEqual(['route did not get past this wait', 14]);
-  expect(stopped.findings.list().map(({ rule }) => rule)).not.toContain('keeps-process-open');
+  expect(stopped.analysis.findings.list().map(({ rule }) => rule)).not.toContain('keeps-process-open');
 });
 
 it('the headline of a server without clients is not about the wait of its launcher', async () => {
   const { folder, stop } = startRunning('launcher.mjs');
   await vi.waitFor(() => expect(hasListeningThread(replayRun(folder, readRunUntilNow(folder)))).toBe(true), patiently);
-  expect((await stop()).story.ofRun.headline).toMatch(/^Listened without a request, and was stopped after/);
+  expect((await stop()).analysis.story.ofRun.headline).toMatch(/^Listened without a request, and was stopped after/);
 });
 
 it('calls that wait for a library are listed by line', async () => {

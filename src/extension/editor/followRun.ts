@@ -21,6 +21,7 @@ export interface RunListener {
 const timing: Timing = {
   nowMs: () => performance.now(),
   later: (delayMs, work) => void setTimeout(work, delayMs),
+  pause: () => new Promise((resume) => setImmediate(resume)),
 };
 
 const filePollMs = 250;

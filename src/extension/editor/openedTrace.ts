@@ -17,7 +17,7 @@ export type FindStartedRun = (
   trace: vscode.Uri,
 ) => { readonly visible: Promise<unknown>; readonly ended: Promise<{ readonly trace: boolean }> } | undefined;
 
-/** A trace, shared by its tabs and the Problems panel. Its worker runs from the first view until all references are released. */
+/** A trace, shared by its tabs and the Problems panel. Its worker runs from the first tab or reader until all references are released. */
 export class OpenedTrace implements vscode.CustomDocument {
   readonly uri: vscode.Uri;
   readonly #script: string;
@@ -49,6 +49,11 @@ export class OpenedTrace implements vscode.CustomDocument {
   acquire(): this {
     this.#references++;
     return this;
+  }
+
+  /** Starts reading for a view that will be added soon. */
+  prepare(): void {
+    if (this.#state === null) this.#start();
   }
 
   /** Adds a view, and notifies its listener of the current state. Returns the view's id. */

@@ -180,5 +180,7 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
       if (view !== null) trace.removeView(view);
     });
     webview.html = timelinePage(webview, extensionUri);
+    // The worker needs about as long as the webview to start.
+    trace.prepare();
   }
 }

@@ -9,6 +9,7 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Detail, Selection } from '../../protocol/timelineSource.ts';
 import { t, translateText } from '../../text/translate.ts';
 import { eventOfItem } from '../causes/eventOfItem.ts';
+import type { Findings } from '../findings.ts';
 import { plainText } from '../labels.ts';
 import type { OpenTrace } from '../openTrace.ts';
 import { describeCounter } from './describeCounter.ts';
@@ -21,9 +22,9 @@ import type { Description } from './description.ts';
 import { fact } from './description.ts';
 import { waitSentence } from './waitTarget.ts';
 
-export function describe(context: OpenTrace, selection: Selection): Detail {
+export function describe(context: OpenTrace, selection: Selection, findings: Findings | null): Detail {
   const { facts, ...rest } = descriptionOf(context.index, selection);
-  const finding = context.findings.of(selection);
+  const finding = findings?.of(selection) ?? null;
   const findingFacts = finding === null ? [] : [fact(t('finding'), translateText(finding.message))];
   const description = { ...rest, facts: [...findingFacts, ...facts] };
   const clockEvent = eventOfItem(context.index, selection);

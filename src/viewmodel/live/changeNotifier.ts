@@ -11,6 +11,8 @@ export interface Timing {
   nowMs(): number;
   /** Calls `work` once, after the delay. */
   later(delayMs: number, work: () => void): void;
+  /** Resolves after pending requests and timers have run. */
+  pause(): Promise<void>;
 }
 
 /** Minimum interval between notifications. Half of the 100 ms in which an event should appear on screen. */

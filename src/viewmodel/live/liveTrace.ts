@@ -9,12 +9,13 @@ import type { LiveSource, TraceChange } from '../../protocol/liveSource.ts';
 import { latestTime } from '../../replay/assemble/assembleMetadata.ts';
 import { countEvents } from '../../replay/rows/eventRows.ts';
 import { TraceBuilder } from '../../replay/traceBuilder.ts';
-import { createTimelineSource } from '../createTimelineSource.ts';
+import { type Analyst, createTimelineSource } from '../createTimelineSource.ts';
 import { OpenTrace } from '../openTrace.ts';
 import type { TraceOrigin } from '../overview.ts';
 import type { Timing } from './changeNotifier.ts';
 import { ChangeNotifier } from './changeNotifier.ts';
 import type { LastSections } from './lastSections.ts';
+import { createLiveAnalyst } from './liveAnalyst.ts';
 import { LiveSegments } from './liveSegments.ts';
 
 /** Maximum share of time for the tables that are built from all records, such as messages. Until then, snapshots reuse the last ones. */
@@ -28,6 +29,7 @@ export class LiveTrace {
   readonly #notifier: ChangeNotifier;
   readonly #builder: TraceBuilder;
   readonly #segments: LiveSegments;
+  readonly #analyst: Analyst;
   /** Indexes depend on the order in which frames arrive, so no other reader of the run has the same. */
   #origin: TraceOrigin = { numbering: `live ${Math.random()}`, isPartial: false, damage: null };
   #manifest: RunManifest;
@@ -44,6 +46,7 @@ export class LiveTrace {
     this.fromNs = start?.fromNs ?? 0;
     this.#timing = timing;
     this.#notifier = new ChangeNotifier(timing, () => this.#replay());
+    this.#analyst = createLiveAnalyst(() => this.#current(), timing.pause);
     this.#builder = new TraceBuilder(this.#describeRun(this.fromNs));
     this.#segments = new LiveSegments(this.#builder);
     for (const [segment, frames] of start?.frames ?? []) this.#segments.push(segment, frames);
@@ -98,7 +101,7 @@ export class LiveTrace {
 
   /** Creates a source for one view. */
   open(): LiveSource {
-    const source = createTimelineSource(() => this.#current());
+    const source = createTimelineSource(() => this.#current(), this.#analyst);
     let shown: TraceChange | undefined;
     const measured = forwardSource((call) =>
       this.#notifier.measureUpdate(() => {
@@ -139,7 +142,8 @@ export class LiveTrace {
     if (!this.#live) return new OpenTrace(this.#builder.snapshot('ended', manifest), this.#origin);
     const startMs = this.#timing.nowMs();
     const mayReuse = startMs < this.#reuseUntilMs;
-    const trace = new OpenTrace(this.#builder.snapshot('growing', manifest, mayReuse), this.#origin, this.#snapshot?.trace);
+    const origin: TraceOrigin = { ...this.#origin, isGrowing: true };
+    const trace = new OpenTrace(this.#builder.snapshot('growing', manifest, mayReuse), origin, this.#snapshot?.trace);
     // Views need the new tables even if no further records arrive.
     if (mayReuse) this.#notifier.notifyAfter(this.#reuseUntilMs - startMs, () => this.#registerChange());
     else this.#reuseUntilMs = startMs + this.#costOf(this.#timing.nowMs() - startMs) / maxShare;

@@ -12,6 +12,7 @@ import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { runDuration, type TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { markKinds } from '../../model/vocabulary.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
 import { countActivities, describeFailedRequests } from '../../report/activityCounts.ts';
@@ -39,10 +40,23 @@ const maxMissing = 3;
 const minPartShare = 0.01;
 const minLoadingShare = 0.25;
 
-/** O(size of the trace). The result stays usable when `index` has been replaced by that of a later snapshot. */
-export function* createStory(index: TraceIndex, findings: readonly Finding[]): Pausable<Story> {
-  const { trace } = index;
+/** A trace with the few facts of its index that a story needs. The index of a live trace changes while the story is computed. */
+export interface StoryInput {
+  readonly trace: Trace;
+  /** By thread. See `UserSlices.loadedNs`. */
+  readonly loadedNs: readonly Nanoseconds[];
+  readonly lastOutput: RunStory['lastOutput'];
+}
+
+export function storyInputOf(index: TraceIndex): StoryInput {
+  const { trace, threads } = index;
+  return { trace, loadedNs: threads.map(({ user }) => user.loadedNs(trace)), lastOutput: lastOutputOf(index) };
+}
+
+/** O(size of the trace). */
+export function* createStory({ trace, loadedNs, lastOutput }: StoryInput, findings: readonly Finding[]): Pausable<Story> {
   const path = endsArbitrarily(trace) ? [] : yield* criticalSteps(trace);
+  yield;
   const trafficIn = createTraffic(trace);
   yield;
   const ofRange: Story['ofRange'] = (range, lanes) => {
@@ -55,21 +69,26 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
   };
   const binNs = runDuration(trace.header) / binsPerBand;
   const whole = ofRange(allTime);
+  yield;
+  const headline = headlineOf(trace, findings, totalsByAction(path, allTime));
+  yield;
+  const program = binSteps(programSteps(trace, loadedNs), binNs);
+  yield;
   const failure = describeUnexplainedFailure(trace);
   // The last line of an error report is a fragment of it, and the findings say more.
   const endsWithReport = gotStuck(trace, findings) || countActivities(trace, 'test', ['failed']) > 0;
   const ofRun = {
     ...whole,
     timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, path) },
-    headline: headlineOf(trace, findings, totalsByAction(path, allTime)),
-    lastOutput: endsWithReport ? null : lastOutputOf(index),
+    headline,
+    lastOutput: endsWithReport ? null : lastOutput,
     noFindings: failure ?? describeNoFindings(trace),
     // An empty trace has a page of its own, which says why.
     missing: trace.threads.length === 0 ? [] : trace.header.gaps.slice(0, maxMissing),
     isAllClear: failure === null && isWhole(trace),
     isFinal: !trace.header.isRunning || trace.header.trigger !== undefined,
     waiting: findLongWaits(trace),
-    program: binSteps(programSteps(index), binNs),
+    program,
     path: binSteps(path, binNs),
   };
   return { ofRun, ofRange };

@@ -21,7 +21,7 @@ import { type ActionKind, type ActionOf, createActions } from './actions.ts';
 import { actionOfTopLevel } from './programSteps.ts';
 import type { ActionStep } from './steps.ts';
 
-/** The steps stay in memory, and live updates wait while they are computed. */
+/** The steps stay in memory, and a live trace computes them again and again. */
 const [maxBlocks, maxLiveBlocks] = [80_000, 10_000];
 const stepsBetweenPauses = 10_000;
 const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', interval: 'timer', io: 'io' };

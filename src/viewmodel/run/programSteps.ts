@@ -6,7 +6,6 @@ import { threadName } from '../../analysis/threadNames.ts';
 import { awaitedCall } from '../../layout/calls/labelWaits.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { lifeOf } from '../../layout/threads/threadLives.ts';
-import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { historyOf, slicesOf, taskEnd } from '../../model/trace/taskHistory.ts';
@@ -23,13 +22,13 @@ const maxSlices = 20_000;
 const minShareOfMain = 0.8;
 
 /** In order of time. O(tasks + steps). */
-export function* programSteps({ trace, threads }: TraceIndex): Generator<ActionStep> {
+export function* programSteps(trace: Trace, loadedNsOfThread: readonly number[]): Generator<ActionStep> {
   const { tasks, slices } = trace;
   const first = blocksOf(trace)[programThread(trace)]?.[0];
   if (first === undefined || taskKinds[tasks.kind[slices.task[first]]] !== 'root') return;
   const root = slices.task[first];
   const main = findMain(trace, first);
-  const loadedNs = Math.max(0, threads[tasks.thread[root]].user.loadedNs(trace));
+  const loadedNs = Math.max(0, loadedNsOfThread[tasks.thread[root]]);
   yield* stepsOf(trace, root, 0, main < 0 ? loadedNs : Math.min(loadedNs, tasks.createdNs.at(main)));
   if (main < 0) return yield* stepsOf(trace, root, loadedNs, Infinity);
   const [fromNs, toNs] = [tasks.createdNs.at(main), taskEnd(trace, main)];

@@ -15,6 +15,7 @@ interface Builder {
 export const timing: Timing = {
   nowMs: () => performance.now(),
   later: (delayMs, work) => void setTimeout(work, delayMs),
+  pause: () => new Promise((resume) => setImmediate(resume)),
 };
 
 export interface OpenLivePage {

@@ -165,7 +165,7 @@ it('property: no time of a trace is later than its end by the same clock', () =>
 
 it('a view of a live trace moves what it has shown when the records of an earlier stop arrive late', async () => {
   const marked = worker((records) => records.mark(1044, 0, 'mark'));
-  const live = new LiveTrace(testManifest, { nowMs: () => 0, later: () => undefined });
+  const live = new LiveTrace(testManifest, { nowMs: () => 0, later: () => undefined, pause: async () => undefined });
   const view = live.open();
   const markTimes = async (): Promise<number[]> => {
     await view.advance();

@@ -56,6 +56,25 @@ describe('openRun', () => {
     expect([...waits.to].map((ns) => ns < 1e5)).toEqual([true]);
   });
 
+  it('reads the first part while a view is on its way, and the rest only when it has come', async () => {
+    const run = longRun(101);
+    let reads = 0;
+    const frames = run.threads[0].frames.map(({ records, payload }) => ({
+      records,
+      get payload() {
+        reads++;
+        return payload;
+      },
+    }));
+    const open = openRun({ ...run, threads: [{ frames, cutBytes: 0 }] }, pause);
+    for (let turn = 0; turn < 3; turn++) await pause();
+    const readsBefore = reads;
+    const source = open();
+    expect([(await source.overview()).isPartial, readsBefore, reads]).toEqual([true, 8, 8]);
+    await source.whenComplete();
+    expect((await source.overview()).counts.tasks).toBe(101_001);
+  });
+
   it('opens a small recording in one step', async () => {
     const source = openRun(longRun(3), pause)();
     expect(await source.whenComplete()).toBe(false);

@@ -36,6 +36,7 @@ function newTrace(): LiveTrace {
   let nowMs = 0;
   return new LiveTrace(testManifest, {
     nowMs: () => nowMs,
+    pause: async () => undefined,
     later(delayMs, work) {
       nowMs += delayMs;
       work();

@@ -20,6 +20,7 @@ class ManualClock {
 
   nowMs = (): number => this.#nowMs;
   later = (delayMs: number, work: () => void): void => void this.#work.push({ atMs: this.#nowMs + delayMs, work });
+  pause = (): Promise<void> => new Promise((resume) => setImmediate(resume));
   /** Advances the time without running timers, like a long computation. */
   pass(ms: number): void {
     this.#nowMs += ms;
@@ -128,7 +129,7 @@ describe('LiveTrace', () => {
     let readings = 0;
     // The clock advances a little with each reading.
     const nowMs = (): number => clock.nowMs() + readings++ / 100;
-    const live = new LiveTrace(testManifest, { later: clock.later, nowMs });
+    const live = new LiveTrace(testManifest, { ...clock, nowMs });
     const source = live.open();
     const generations: number[] = [];
     source.onChange(({ generation }) => generations.push(generation));
@@ -217,7 +218,7 @@ describe('LiveTrace, for change notifications', () => {
       if (taking) clock.pass(100);
       return clock.nowMs();
     };
-    const slow = new LiveTrace(testManifest, { later: clock.later, nowMs: readClock });
+    const slow = new LiveTrace(testManifest, { ...clock, nowMs: readClock });
     const source = slow.open();
     let taken = 0;
     source.onChange(() => {

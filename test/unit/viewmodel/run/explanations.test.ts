@@ -13,11 +13,11 @@ import { activityOutcomes, codeOf, counterKinds, markKinds, spanKinds } from '..
 import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../../src/replay/replay.ts';
 import { headlineOf } from '../../../../src/report/headline.ts';
-import { createStory } from '../../../../src/viewmodel/run/createStory.ts';
+import { createStory, storyInputOf } from '../../../../src/viewmodel/run/createStory.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
 
-const storyOf = (trace: Trace) => withoutPauses(createStory(new TraceIndex(trace), [])).ofRun;
+const storyOf = (trace: Trace) => withoutPauses(createStory(storyInputOf(new TraceIndex(trace)), [])).ofRun;
 const exit = (code: number) => ({ atNs: 2e9, code, signal: null });
 const runOf = (write: (records: RecordWriter) => void): Trace => replay({ ...testManifest, ended: exit(0) }, [segmentOf({}, write)]);
 const long = ' '.repeat(300);

@@ -21,11 +21,11 @@ import { replay } from '../../../../src/replay/replay.ts';
 import { headlineOf } from '../../../../src/report/headline.ts';
 import { workStartOf } from '../../../../src/viewmodel/minimap.ts';
 import { createActions } from '../../../../src/viewmodel/run/actions.ts';
-import { createStory, type Story } from '../../../../src/viewmodel/run/createStory.ts';
+import { createStory, type Story, storyInputOf } from '../../../../src/viewmodel/run/createStory.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 import { segmentsFromText, traceFromText } from '../../../support/traceFromText.ts';
 
-const storyOf = (trace: Trace): Story => withoutPauses(createStory(new TraceIndex(trace), collectFindings(trace)));
+const storyOf = (trace: Trace): Story => withoutPauses(createStory(storyInputOf(new TraceIndex(trace)), collectFindings(trace)));
 const exit = (code: number) => ({ ended: { atNs: 2e9, code, signal: null } });
 const signal = (name: string) => ({ ended: { atNs: 2e9, code: null, signal: name } });
 const onExit = { kind: 'exit', atNs: 2e9, durationNs: 0, detail: '' } as const;
