@@ -18,9 +18,12 @@ const minPart = 1 / 10;
 /** `path`: the critical path, empty if unknown. */
 export function describeOutcome(header: TraceHeader, path: readonly PathPart[]): string {
   const { ended, durationNs, trigger } = header;
-  if (ended === null && trigger !== undefined) return `${describeSave(trigger, startOfTriggeredRun(header))}.`;
-  if (header.imported !== undefined) return `Imported from ${header.imported.file}.`;
   const runs = endingsOfRuns(header);
+  if (ended === null && trigger !== undefined) {
+    const hasFailure = runs.some((run) => run.ended !== null && run.ended.code !== 0);
+    return `${describeSave(trigger, startOfTriggeredRun(header))}${hasFailure ? `; ${describeRuns(runs, durationNs)}` : ''}.`;
+  }
+  if (header.imported !== undefined) return `Imported from ${header.imported.file}.`;
   if (runs.length > 1) return `${describeRuns(runs, durationNs)}.`;
   if (header.isRunning) return `Still running after ${formatDuration(durationNs)}.`;
   const part = longestParts(path).at(0);

@@ -28,15 +28,18 @@ export interface FoundBundle extends BundleName {
 /** A key has the minute in which its bundle ends. One that is longer than this may not be found by its start. */
 const maxBundleMs = 60 * 60_000;
 const readsAtOnce = 16;
+const maxNamed = 20;
 
 /** Those that the query names come first. They may have more records than a trace can; peers are added only up to that limit. */
 export async function findBundles(store: ObjectStore, query: PullQuery, listener: PullListener): Promise<readonly FoundBundle[]> {
   const listed = await listBundles(store, query.range);
   const read = createReader(store, listed.size, listener);
   const machines = query.machines.map(keyPart);
-  const candidates = [...listed].filter(
-    ([, name]) => (query.range === undefined || overlap(name, query.range)) && (machines.length === 0 || machines.includes(name.machine)),
-  );
+  const inRange = [...listed].filter(([, name]) => query.range === undefined || overlap(name, query.range));
+  const present = new Set(inRange.map(([, { machine }]) => machine));
+  const absent = machines.filter((machine) => !present.has(machine));
+  if (absent.length > 0 && present.size > 0) listener.onWarning(`found no upload of ${listOf(absent)}, only of ${listOf([...present])}`);
+  const candidates = inRange.filter(([, name]) => machines.length === 0 || machines.includes(name.machine));
   const found = query.traceId === undefined ? await read(candidates) : await findTraceId(candidates, query.traceId, read);
   if (found.length === 0) return [];
   const range = query.range ?? { fromMs: Math.min(...found.map(({ fromMs }) => fromMs)), toMs: Math.max(...found.map(({ toMs }) => toMs)) };
@@ -44,6 +47,10 @@ export async function findBundles(store: ObjectStore, query: PullQuery, listener
   const slackMs = found.some(({ index }) => index.requests.size > 0) ? maxSkewMs : 0;
   const near = await read([...listed].filter(([, name]) => overlap(name, range, slackMs)));
   return withPeers(found, near, range, listener);
+}
+
+function listOf(machines: readonly string[]): string {
+  return machines.slice(0, maxNamed).join(', ') + (machines.length > maxNamed ? ', …' : '');
 }
 
 function overlap(a: NonNullable<PullQuery['range']>, b: NonNullable<PullQuery['range']>, slackMs = 0): boolean {
@@ -117,8 +124,6 @@ function withPeers(
       }
     }
   if (leftOut.size > 0)
-    listener.onWarning(
-      `one trace has at most ${maxLoadedRecords} records, so those of these peers are left out: ${[...leftOut].slice(0, 20).join(', ')}${leftOut.size > 20 ? ', …' : ''}`,
-    );
+    listener.onWarning(`one trace has at most ${maxLoadedRecords} records, so those of these peers are left out: ${listOf([...leftOut])}`);
   return [...chosen];
 }

@@ -47,13 +47,13 @@ async function pullFrom(store: ObjectStore, query: PullQuery, outer: PullListene
   let done = 0;
   for (const own of Map.groupBy(found, ({ runId }) => runId).values()) {
     const { machine, index } = own.sort((a, b) => a.toMs - b.toMs).at(-1)!;
-    if (index.lost > 0) listener.onWarning(`${machine} could not upload ${index.lost} of its earlier bundles`);
+    if (index.lost > 0) listener.onWarning(`${machine} has lost ${index.lost} of its earlier uploads`);
     const bundles = await Promise.all(
       own.map((bundle) => download(store, bundle, listener).finally(() => listener.onProgress('downloading', ++done, found.length))),
     );
     if (bundles.flat().length > 0) runs.push(joinBundles(bundles.flat()));
   }
-  if (runs.length === 0 && found.length > 0) return { problem: 'none of the matching bundles can be read' };
+  if (runs.length === 0 && found.length > 0) return { problem: 'none of the matching uploads can be read' };
   return { runs: runs.map((run, at) => withProblems(run, problems.slice(0, at === 0 ? maxStoredProblems : 0))) };
 }
 

@@ -23,7 +23,7 @@ export interface Delivered {
   readonly problems: Set<string>;
 }
 
-type Answer = { readonly body: Uint8Array } | { readonly problem: string; readonly isTransient: boolean; readonly afterMs?: number };
+type Answer = { readonly partialSuccess: unknown } | { readonly problem: string; readonly isTransient: boolean; readonly afterMs?: number };
 
 const transientStatuses: readonly number[] = [429, 502, 503, 504];
 const maxAttempts = 5;
@@ -44,8 +44,8 @@ export async function sendOtlp(batches: Iterable<OtlpBatch>, receiver: Receiver)
       continue;
     }
     // A partial success must not be retried. Without rejected spans, its message is a warning.
-    const { rejectedSpans = 0, errorMessage } = objectIn(attempt(() => decodeProtobuf(answer.body, otlpMessages.response).partialSuccess));
-    const rejected = Math.min(spans, Number(rejectedSpans));
+    const { rejectedSpans = 0, errorMessage } = objectIn(answer.partialSuccess);
+    const rejected = Math.min(spans, Math.max(0, Number(rejectedSpans) || 0));
     result.rejected += rejected;
     result.accepted += spans - rejected;
     if (errorMessage && result.problems.size < 5) result.problems.add(textIn(errorMessage).slice(0, 200));
@@ -75,9 +75,9 @@ async function post(body: Uint8Array<ArrayBuffer>, { url, headers }: Receiver): 
       signal: AbortSignal.timeout(timeoutMs),
     });
     const bytes = await readLimited(response);
-    if (response.ok && response.headers.get('content-type')?.startsWith('text/html'))
-      return { problem: 'expected an answer of OTLP, found a web page', isTransient: false };
-    if (response.ok) return { body: bytes };
+    const type = response.headers.get('content-type') ?? '';
+    if (response.ok && type.startsWith('text/html')) return { problem: 'expected an answer of OTLP, found a web page', isTransient: false };
+    if (response.ok) return { partialSuccess: objectIn(attempt(() => decodeSuccess(bytes, type))).partialSuccess };
     const message = textIn(attempt(() => decodeProtobuf(bytes, otlpMessages.status).message)).slice(0, 200);
     const after = response.headers.get('retry-after') ?? '';
     const afterMs = /^\d+$/.test(after) ? Number(after) * 1000 : Math.max(0, Date.parse(after) - Date.now());
@@ -90,6 +90,11 @@ async function post(body: Uint8Array<ArrayBuffer>, { url, headers }: Receiver): 
       name === 'TimeoutError' ? `no answer within ${timeoutMs / 1000} s` : textIn(code ?? message) || 'the request has failed';
     return { problem, isTransient: true };
   }
+}
+
+/** A receiver should answer in the encoding of the request, but a rejection must not pass for a success if it does not. */
+function decodeSuccess(bytes: Uint8Array, type: string): unknown {
+  return type.startsWith('application/json') ? JSON.parse(new TextDecoder().decode(bytes)) : decodeProtobuf(bytes, otlpMessages.response);
 }
 
 async function readLimited({ body }: Response): Promise<Uint8Array> {

@@ -43,3 +43,9 @@ it('reports a partial success, and does not repeat its batch', async () => {
   const body = Buffer.concat([Buffer.of(0x0a, 7, 0x08, 3, 0x12, 3), Buffer.from('old')]);
   expect(await sendTo([200, {}, body])).toMatchObject({ accepted: 17, rejected: 3, requests: 2, problems: ['old'] });
 });
+
+it('reads a partial success from a receiver that answers in JSON', async () => {
+  const body = Buffer.from('{"partialSuccess":{"rejectedSpans":"3","errorMessage":"old"}}');
+  const result = await sendTo([200, { 'content-type': 'application/json; charset=utf-8' }, body]);
+  expect(result).toMatchObject({ accepted: 17, rejected: 3, problems: ['old'] });
+});

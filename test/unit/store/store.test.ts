@@ -122,6 +122,12 @@ describe('pull chooses', () => {
     return { machines: found.map(({ machine }) => machine).sort(), warnings };
   }
 
+  it('says which of the given machines has no upload, and which have some', async () => {
+    const { machines, warnings } = await choose({ machines: ['stranger', 'shpo'] });
+    expect(machines).toEqual(['stranger']);
+    expect(warnings).toContainEqual(expect.stringMatching(/^found no upload of shpo, only of .*\bshop\b/));
+  });
+
   it('the peers of a trace id, also through a NAT or with a wrong clock, and says what it leaves out', async () => {
     expect(await choose({ traceId: 'id' })).toEqual({
       machines: ['behind-nat', 'its-peer', 'late-clock', 'shop'],

@@ -203,6 +203,16 @@ describe('runs', () => {
     expect(describeOutcome(header, [])).toMatch(/^3 runs within .*: exit code 1 \(.* on b\); exit code 0 \(2 runs\)\.$/);
   });
 
+  it('are also named if one was saved at a trigger and another has failed', () => {
+    const trigger = { kind: 'slow-request', atNs: 8 * second, durationNs: second, detail: 'GET /' } as const;
+    const machines = [
+      { name: 'a', hasNoEnd: true, manifest: { trigger } },
+      { name: 'b', manifest: crashed },
+    ];
+    const { header } = traceOf(stored(simulateMachines(machines, [], 9 * second)));
+    expect(describeOutcome(header, [])).toMatch(/^Saved because .*; 2 runs within .*exit code 1 \(.* on b\)/);
+  });
+
   it('keep their records, and merging in two steps gives the same trace', () => {
     const whole = stored(inputs);
     const payloads = ({ threads }: RecordedRun) => threads.map(({ frames }) => Buffer.from(frames[0].payload).toString('hex'));
