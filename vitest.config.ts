@@ -7,6 +7,7 @@ export default defineConfig({
     include: ['**/*.test.ts'],
     exclude: [
       '**/node_modules/**',
+      'build/**',
       'test/programs/**',
       'test/fixtures/**',
       ...(process.env.TEST_THOROUGH === 'true' ? [] : ['**/*.slow.test.ts']),

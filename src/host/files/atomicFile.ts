@@ -8,7 +8,7 @@ import { replaceFile } from '../system/fileEntries.ts';
 export interface AtomicFile {
   /** @throws Error if the bytes can't be written, or are not in the file afterwards */
   write(bytes: Uint8Array): void;
-  /** Renames the temporary file, replacing any existing file. `to`: another path in the same folder. */
+  /** Renames the temporary file, replacing any existing file. `to`: another path on the same file system. */
   finish(to?: string): void;
   /** Deletes the temporary file. Has no effect after {@link finish}. */
   discard(): void;

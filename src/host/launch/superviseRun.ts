@@ -15,6 +15,7 @@ import { type RunPaths, removeRunFolder, runTimeNs, writeManifest } from '../run
 import { awaitWriters } from '../runFolder/writers.ts';
 import { type Sampling, startSampling } from '../sampling/sampler.ts';
 import { writeLifetimes } from '../sampling/writeLifetimes.ts';
+import { EarlyPacker } from '../traces/earlyPacker.ts';
 import { packRun } from '../traces/packRun.ts';
 import { readRecordedRun, readRunFolder } from '../traces/readRecordedRun.ts';
 import { chooseTracePath, fileVersion } from '../traces/tracePath.ts';
@@ -67,6 +68,9 @@ export function superviseRun(
   const sampler = isSampled ? startSampling(samplingOf(paths, manifest, limits), limits.saveOn === undefined ? null : pace) : null;
   const monitor = new RunMonitor(paths.folder, limits, manifest, program, pace);
   const recorder = new FlightRecorder(paths.folder, limits, saving, pace);
+  const packer = new EarlyPacker(paths.folder, manifest);
+  // A ring would soon drop what has been packed.
+  const stopPacking = limits.keepNs === null && saving.needsTrigger !== true ? keepPacking(packer, pace) : undefined;
   valueOrNull(() => pruneCache(cacheFolder(process.env, process.platform)));
   let stoppedNs: number | undefined;
   const noteStop = (): void => {
@@ -75,6 +79,7 @@ export function superviseRun(
   };
   const finish = async ({ interruptedNs = null, ...exit }: RunExit): Promise<PackedRun> => {
     sampler?.stop();
+    stopPacking?.();
     const seenNs = [...monitor.seenNs.values()].reduce((latest, timeNs) => Math.max(latest, timeNs), 0);
     const atNs = interruptedNs === null ? runTimeNs(manifest) : Math.max(interruptedNs, seenNs);
     const ended = { atNs, ...exit, ...(stoppedNs !== undefined && { stoppedNs }) };
@@ -87,7 +92,7 @@ export function superviseRun(
       if (packed.trace !== null) await recorder.uploads?.finish((use) => use(readRecordedRun(packed.trace!)), packed.trace);
       return packed;
     };
-    if (saving.needsTrigger !== true) return upload(pack(paths, previousTrace, last, monitor, stillRunning, saving));
+    if (saving.needsTrigger !== true) return upload(pack(paths, previousTrace, last, monitor, packer, stillRunning, saving));
     if (trigger === null) {
       await recorder.uploads?.finish((use) => withSnapshot(paths.folder, last, use));
       removeRunFolder(paths.folder);
@@ -97,11 +102,24 @@ export function superviseRun(
       savedTracePath(paths.folder, trigger.kind, new Date(Date.parse(manifest.startedAt) + ended.atNs / 1e6)),
       null,
     );
-    const packed = pack({ ...paths, file }, null, last, monitor, stillRunning, saving);
+    const packed = pack({ ...paths, file }, null, last, monitor, packer, stillRunning, saving);
     valueOrNull(() => limitSavedTraces(file, limits));
     return upload(packed);
   };
   return { noteStop, finish };
+}
+
+const packingIntervalMs = 500;
+/** Samples and signals wait meanwhile. */
+const maxPackingMs = 20;
+
+/** Returns a function that stops it. */
+function keepPacking(packer: EarlyPacker, pace: Pace): () => void {
+  const pass = (): void => {
+    cancel = pace.after(packer.advance(maxPackingMs) ? maxPackingMs : packingIntervalMs, pass);
+  };
+  let cancel = pace.after(packingIntervalMs, pass);
+  return () => cancel();
 }
 
 function samplingOf({ folder }: RunPaths, { runId, origin, machine }: RunManifest, limits: RecordingLimits): Sampling {
@@ -114,6 +132,7 @@ function pack(
   previousTrace: string | null,
   manifest: RunManifest,
   monitor: RunMonitor,
+  packer: EarlyPacker,
   stillRunning: readonly number[],
   { onProgress }: SaveListener,
 ): PackedRun {
@@ -122,11 +141,13 @@ function pack(
     writeManifest(paths.folder, { ...manifest, ...(endlessStalls.length === 0 ? {} : { endlessStalls }) });
     const run = readRunFolder(paths.folder, (thread) => monitor.endOf(thread));
     if (run.damage !== null) throw new Error(run.damage);
-    const trace = writePrivateFile(paths.file, packRun(run, onProgress), () => chooseTracePath(paths.file, previousTrace));
+    const choosePath = (): string => chooseTracePath(paths.file, previousTrace);
+    const trace = packer.finish(run, choosePath, onProgress) ?? writePrivateFile(paths.file, packRun(run, onProgress), choosePath);
     removeRunFolder(paths.folder);
     const failure = trace === paths.file ? null : `${paths.file}: was written by another run at the same time; this trace is ${trace}`;
     return { trace, failure, stillRunning };
   } catch (error) {
+    packer.discard();
     const trace = existsSync(paths.folder) ? paths.folder : null;
     const failure =
       trace === null

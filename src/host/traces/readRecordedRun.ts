@@ -33,18 +33,24 @@ export function readRecordedRun(path: string): RecordedRun {
  * @param endOf - returns the end of a thread that has not recorded it; undefined if unknown
  * @throws TraceFormatError if it is not the folder of a run; the Node.js system error if it can't be read
  */
-export function readRunFolder(folder: string, endOf?: EndOf): RecordedRun {
+export function readRunFolder(folder: string, endOf?: EndOf): RunInFolder {
   return readThreads(readManifest(folder), listThreads(folder), endOf);
+}
+
+export interface RunInFolder extends RecordedRun {
+  /** `firstFile`: the path of its oldest segment. */
+  readonly threads: readonly (RecordedThread & { readonly firstFile: string })[];
 }
 
 type EndOf = (thread: SegmentName) => number | undefined;
 
 /** @param listed - the segments of each thread */
-export function readThreads(manifest: RunManifest, listed: readonly (readonly ListedSegment[])[], endOf?: EndOf): RecordedRun {
+export function readThreads(manifest: RunManifest, listed: readonly (readonly ListedSegment[])[], endOf?: EndOf): RunInFolder {
   const damage: string[] = [];
   const threads = listed.map((segments) => {
     const thread = joinSegments(segments.map((segment) => tryReadSegment(segment, damage)));
-    return { ...thread, frames: convertFrames(manifest, thread.frames), endNs: thread.endNs ?? endOf?.(segments[0]!) };
+    const first = segments[0]!;
+    return { ...thread, frames: convertFrames(manifest, thread.frames), endNs: thread.endNs ?? endOf?.(first), firstFile: first.path };
   });
   return { manifest, threads: threads.filter(({ frames }) => frames.length > 0), damage: damage.length === 0 ? null : damage.join('; ') };
 }

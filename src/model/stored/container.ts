@@ -5,7 +5,7 @@
 // Kinds: 1 manifest (JSON of a RunManifest), 2 records of `thread`, 3 end of file (JSON of a FileEnd).
 // Numbers are little-endian. The checksums are the CRC-32 of the payload and of the header before its own checksum. Because the header has
 // its own, a reader finds all chunks without reading their payloads. A file with a damaged header is readable up to it. Threads are
-// numbered from 0 by first appearance; the chunks of a thread are in writing order.
+// numbered from 0 by first appearance; the chunks of a thread are in writing order. The last manifest counts.
 
 import type { Frame } from './segment.ts';
 
@@ -28,6 +28,8 @@ export interface FileEnd {
   readonly cut: readonly { readonly thread: number; readonly bytes: number }[];
   /** The end times of threads that closed their segments. */
   readonly ended?: readonly { readonly thread: number; readonly atNs: number }[];
+  /** The numbers of the threads in the order of their start, if it is not that of their appearance. */
+  readonly order?: readonly number[];
   /** What was wrong with the recording when this file was made from it. */
   readonly damage?: string | undefined;
 }

@@ -1,5 +1,6 @@
 // The recorded data of a run before replay: the manifest and the frames of each thread.
 
+import { attempt } from '../attempt.ts';
 import type { RunManifest } from '../contract/launch.ts';
 import { TraceFormatError } from '../errors.ts';
 import { convertFrames, decodeAnyContainer } from '../olderLayouts/convert.ts';
@@ -49,16 +50,17 @@ export function readRunFrom(file: ByteSource, checksum: Checksum = crc32): Recor
   if (first?.kind !== chunkKinds.manifest) {
     throw new TraceFormatError('TRACE_DAMAGED', container.damage ?? 'byte 12: expected the manifest, found another chunk');
   }
-  const { cutBytes, endNs, damage } = readEnd(chunks.at(-1));
+  const { cutBytes, endNs, order, damage } = readEnd(chunks.at(-1));
   const frames: Frame[][] = [];
   for (const chunk of chunks) {
     if (chunk.kind === chunkKinds.frame) frames[checkedThread(chunk, frames, file.size)]!.push(chunk);
   }
-  const manifest = parseManifest(decodeUtf8(first.payload));
+  const last = chunks.findLast(({ kind }) => kind === chunkKinds.manifest)!;
+  const manifest = parseManifest(decodeUtf8(attempt(() => last.payload) ?? first.payload));
   return {
     manifest,
-    threads: frames.map((own, thread) => ({
-      frames: convertFrames(manifest, own),
+    threads: checkedOrder(order, frames.length).map((thread) => ({
+      frames: convertFrames(manifest, frames[thread]!),
       cutBytes: cutBytes.get(thread) ?? 0,
       endNs: endNs.get(thread),
     })),
@@ -104,22 +106,30 @@ function checkedThread(chunk: Chunk, frames: Frame[][], fileBytes: number): numb
   return thread;
 }
 
+/** Threads that `order` does not list follow in the order of their appearance. */
+function checkedOrder(order: readonly number[], threads: number): readonly number[] {
+  const listed = order.filter((thread) => Number.isInteger(thread) && thread >= 0 && thread < threads);
+  return [...new Set([...listed, ...Array.from({ length: threads }, (_, thread) => thread)])];
+}
+
 /** The content of a {@link FileEnd}, by thread. */
 interface EndFacts {
   readonly cutBytes: ReadonlyMap<number, number>;
   readonly endNs: ReadonlyMap<number, number>;
+  readonly order: readonly number[];
   readonly damage: string | null;
 }
 
-const noEnd: EndFacts = { cutBytes: new Map(), endNs: new Map(), damage: null };
+const noEnd: EndFacts = { cutBytes: new Map(), endNs: new Map(), order: [], damage: null };
 
 function readEnd(last: Chunk | undefined): EndFacts {
   if (last?.kind !== chunkKinds.end) return noEnd;
   try {
-    const { cut = [], ended = [], damage = null } = JSON.parse(decodeUtf8(last.payload)) as Partial<FileEnd>;
+    const { cut = [], ended = [], order = [], damage = null } = JSON.parse(decodeUtf8(last.payload)) as Partial<FileEnd>;
     return {
       cutBytes: new Map(cut.filter(({ bytes }) => isPlausible(bytes)).map(({ thread, bytes }) => [thread, bytes])),
       endNs: new Map(ended.filter(({ atNs }) => isPlausible(atNs)).map(({ thread, atNs }) => [thread, atNs])),
+      order: [...order],
       damage: damage === null ? null : String(damage),
     };
   } catch (cause) {
