@@ -17,8 +17,8 @@ export interface PullQuery {
 
 export interface PullListener {
   onProgress(step: 'searching' | 'downloading', done: number, total: number): void;
-  /** `text`: one line about something that the result lacks. */
-  onWarning(text: string): void;
+  /** `text`: one line about something that the result lacks. `machine`: as in keys, if it is about one. */
+  onWarning(text: string, machine?: string): void;
 }
 
 export interface FoundBundle extends BundleName {
@@ -78,7 +78,7 @@ function createReader(store: ObjectStore, total: number, listener: PullListener)
   const readOne = async ([key, name]: Listed[number]): Promise<void> => {
     const bytes = await store.get(key, maxIndexBytes);
     const index = await decodeIndex(bytes).catch(() => null);
-    if (index === null) listener.onWarning(`${key}: expected an index in Parquet, found something else; it is skipped`);
+    if (index === null) listener.onWarning(`${key}: expected an index in Parquet, found something else; it is skipped`, name.machine);
     known.set(key, index ? { ...name, index } : null);
   };
   return async (listed) => {

@@ -7,7 +7,7 @@ import { maxLoadedRecords } from '../model/trace/excerpt.ts';
 import { decodeBundle, maxBundleBytes } from './bundles.ts';
 import { type FoundBundle, findBundles, type PullListener, type PullQuery } from './findBundles.ts';
 import { joinBundles } from './joinBundles.ts';
-import { sectionsKey } from './keys.ts';
+import { keyPart, sectionsKey } from './keys.ts';
 import type { ObjectStore } from './objectStore.ts';
 import { openStore } from './openStore.ts';
 
@@ -29,11 +29,11 @@ export async function pull(location: string, query: PullQuery, listener: PullLis
 
 async function pullFrom(store: ObjectStore, query: PullQuery, outer: PullListener): Promise<Pulled> {
   // Whoever gets the trace has not seen the warnings.
-  const problems: string[] = [];
+  const problems: { readonly text: string; readonly machine: string | undefined }[] = [];
   const listener: PullListener = {
     onProgress: (...progress) => outer.onProgress(...progress),
-    onWarning(text) {
-      problems.push(text);
+    onWarning(text, machine) {
+      problems.push({ text, machine });
       outer.onWarning(text);
     },
   };
@@ -47,14 +47,16 @@ async function pullFrom(store: ObjectStore, query: PullQuery, outer: PullListene
   let done = 0;
   for (const own of Map.groupBy(found, ({ runId }) => runId).values()) {
     const { machine, index } = own.sort((a, b) => a.toMs - b.toMs).at(-1)!;
-    if (index.lost > 0) listener.onWarning(`${machine} has lost ${index.lost} of its earlier uploads`);
+    if (index.lost > 0) listener.onWarning(`${machine} has lost ${index.lost} of its earlier uploads`, machine);
     const bundles = await Promise.all(
       own.map((bundle) => download(store, bundle, listener).finally(() => listener.onProgress('downloading', ++done, found.length))),
     );
     if (bundles.flat().length > 0) runs.push(joinBundles(bundles.flat()));
   }
   if (runs.length === 0 && found.length > 0) return { problem: 'none of the matching uploads can be read' };
-  return { runs: runs.map((run, at) => withProblems(run, problems.slice(0, at === 0 ? maxStoredProblems : 0))) };
+  const machines = runs.map(({ manifest }) => keyPart(manifest.machine.hostname));
+  const byRun = Map.groupBy(problems.slice(0, maxStoredProblems), ({ machine = '' }) => Math.max(0, machines.indexOf(machine)));
+  return { runs: runs.map((run, at) => withProblems(run, byRun.get(at)?.map(({ text }) => text) ?? [])) };
 }
 
 const maxStoredProblems = 50;
@@ -73,7 +75,7 @@ function withProblems(run: RecordedRun, pullProblems: readonly string[]): Record
 async function download(store: ObjectStore, bundle: FoundBundle, listener: PullListener): Promise<readonly RecordedRun[]> {
   const key = sectionsKey(bundle);
   const skip = (error: unknown): readonly RecordedRun[] => {
-    listener.onWarning(`${key} is left out: ${describeSystemError(error)}`);
+    listener.onWarning(`${key} is left out: ${describeSystemError(error)}`, bundle.machine);
     return [];
   };
   const isMissing = (error: NodeJS.ErrnoException): boolean => error.code === 'ENOENT' || error.name === 'NoSuchKey';

@@ -1,5 +1,6 @@
 // Searches a critical path backwards: from each block to its latest dependency.
 
+import { functionCodes } from '../../model/codes.ts';
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { loadedFrom, programThreadOf } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -153,6 +154,11 @@ export class PathSearch {
 
   #addWait(what: PathStep['what'], task: TaskIndex, wait: WaitIndex, sinceNs: Nanoseconds): void {
     const row = wait < 0 ? null : ({ kind: 'wait', index: wait } as const);
+    // A callback may have run many times in a gap. The path is known only from its end on.
+    if (wait < 0 || !functionCodes.has(this.#trace.tasks.kind[task])) {
+      const gap = this.#trace.threads[this.#trace.tasks.thread[task]].gaps.findLast(({ toNs }) => toNs <= this.#nowNs);
+      if (gap !== undefined && gap.toNs > sinceNs) this.#fromNs = Math.max(this.#fromNs, gap.toNs);
+    }
     const add = (fromNs: Nanoseconds): void =>
       this.#add(what, labelOfWait(this.#trace, task, this.#chain), this.#trace.tasks.thread[task], row, fromNs);
     const awaitedNs = this.#chain === null || this.#chain.wait === wait ? sinceNs : this.#trace.waits.startNs.at(this.#chain.wait);

@@ -92,7 +92,8 @@ export class EarlyPacker {
    * @returns that path; null if the run has to be packed as a whole
    */
   finish(run: RunInFolder, choosePath: () => string, onFrame?: () => void): string | null {
-    const path = this.#file === undefined || !this.#startsWithPacked(run) ? null : valueOrNull(() => this.#finish(run, choosePath, onFrame));
+    const path =
+      this.#file === undefined || !this.#startsWithPacked(run) ? null : valueOrNull(() => this.#finish(run, choosePath, onFrame));
     this.discard();
     return path;
   }

@@ -48,7 +48,13 @@ it('leaves only the open files to the end, and keeps the order of the threads an
   writeManifest(folder, { ...manifest, ended });
   let late = 0;
   const [run, path] = [readRunFolder(folder), `${folder}.ctrace`];
-  expect(packer.finish(run, () => path, () => late++)).toBe(path);
+  expect(
+    packer.finish(
+      run,
+      () => path,
+      () => late++,
+    ),
+  ).toBe(path);
   expect(contentOf(readRun(readFileSync(path)))).toEqual(contentOf(run));
   // One for the last file of each long thread, and the two first frames of the short one.
   expect(late).toBe(4);

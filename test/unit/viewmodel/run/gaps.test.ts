@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../../../src/analysis/findings/collectFindings.ts';
+import { criticalPath } from '../../../../src/analysis/path/criticalPath.ts';
 import { summarize } from '../../../../src/analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../../../src/analysis/summary/totalsOfTrace.ts';
 import { summaryLines } from '../../../../src/cli/summary/summaryText.ts';
@@ -41,6 +42,22 @@ function addActivity(records: RecordWriter, kind: SpanKind, atSecond: number): v
   records.activityStart(atSecond * second, 1, codeOf(spanKinds, kind), 'a');
   records.activityEnd(atSecond * second + 1, 1, codeOf(spanKinds, kind), 'a', 0, codeOf(activityOutcomes, 'succeeded'), '', 0);
 }
+
+it('the critical path does not call the gap between two runs of an interval a wait', () => {
+  const trace = traceOf((records) => {
+    const tick = (atSecond: number): void => {
+      records.asyncBefore(atSecond * second, 5);
+      records.asyncAfter(atSecond * second + 1000, 5);
+    };
+    records.string('Timeout');
+    records.asyncInit(1000, 5, 1, 1);
+    records.turnEnd(2000);
+    tick(1);
+    addGap(records, 2, 7);
+    for (const atSecond of [8, 9]) tick(atSecond);
+  }, exited);
+  expect([...criticalPath(trace)][0].startNs).toBe(7 * second);
+});
 
 describe('the headline', () => {
   it.each<[string, SpanKind, Partial<RunManifest>]>([
