@@ -46,6 +46,6 @@ export function workStartOf(trace: Trace): Nanoseconds {
   const { durationNs } = trace.header;
   let startNs = Infinity;
   for (let task = 0; task < Math.min(trace.tasks.count, maxTasks); task++)
-    if (isUserCall(trace, task)) startNs = Math.min(startNs, trace.tasks.createdNs.at(task));
+    if (trace.tasks.createdNs.at(task) < startNs && isUserCall(trace, task)) startNs = trace.tasks.createdNs.at(task);
   return startNs >= durationNs * minLoading && startNs <= durationNs * maxLoading ? startNs : 0;
 }

@@ -9,7 +9,7 @@ import { maxRecordsAtOnce } from '../../viewmodel/firstPart.ts';
 /** Of each of the three elements. The browser reads all of them before it draws. */
 const maxElementBytes = 500_000;
 /** A run that is replayed at once has a few bytes for each record. More would take long, or mean that its counts are wrong. */
-const maxBytesAtOnce = 40 * maxRecordsAtOnce;
+const maxBytesAtOnce = 15 * maxRecordsAtOnce;
 
 /** Empty if the answers can't be computed. The page then waits for its worker, which also reports what is wrong. */
 export function firstFrameElements(run: RecordedRun): string {

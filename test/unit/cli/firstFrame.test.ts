@@ -83,6 +83,8 @@ describe('the first answers of an exported page', () => {
   it('are left out if they would take long, or be large', () => {
     expect(firstFrameElements(runOfWorkers(1001))).toBe('');
     const run = runOfWorkers(1);
+    const understated = { records: 1, payload: new Uint8Array(3_100_000) };
+    expect(firstFrameElements({ ...run, threads: [{ frames: [...run.threads[0].frames, understated], cutBytes: 0 }] })).toBe('');
     expect(firstFrameElements({ ...run, manifest: { ...run.manifest, command: ['x'.repeat(500_000)] } })).toBe('');
   });
 });
