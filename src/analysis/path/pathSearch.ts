@@ -94,7 +94,7 @@ export class PathSearch {
       const since = startOfWaitForTick(trace, block, this.#chain, latest.atNs) ?? latest;
       if (latest.what === 'waited') this.#addStall(block, wait, since.atNs);
       const count = this.steps.length;
-      this.#addWait(latest.what, slices.task[block], wait, since.atNs);
+      this.#addWait(latest.what, slices.task[block], wait, since.atNs, slices.endNs.at(since.block));
       if (latest.isGuess && this.steps.length > count) this.steps.markGuess();
       return since;
     }
@@ -152,7 +152,8 @@ export class PathSearch {
     }
   }
 
-  #addWait(what: PathStep['what'], task: TaskIndex, wait: WaitIndex, sinceNs: Nanoseconds): void {
+  /** `blockEndNs`: the end of the block that started the work. An `await` in that block has given it no head start, however slow the block was. */
+  #addWait(what: PathStep['what'], task: TaskIndex, wait: WaitIndex, sinceNs: Nanoseconds, blockEndNs: Nanoseconds = sinceNs): void {
     const row = wait < 0 ? null : ({ kind: 'wait', index: wait } as const);
     // A callback may have run many times in a gap. The path is known only from its end on.
     if (wait < 0 || !functionCodes.has(this.#trace.tasks.kind[task])) {
@@ -162,7 +163,7 @@ export class PathSearch {
     const add = (fromNs: Nanoseconds): void =>
       this.#add(what, labelOfWait(this.#trace, task, this.#chain), this.#trace.tasks.thread[task], row, fromNs);
     const awaitedNs = this.#chain === null || this.#chain.wait === wait ? sinceNs : this.#trace.waits.startNs.at(this.#chain.wait);
-    if (what === 'waited' && awaitedNs - sinceNs > Math.max(minHeadStartNs, (this.#nowNs - sinceNs) * minHeadStart)) {
+    if (what === 'waited' && awaitedNs - blockEndNs > Math.max(minHeadStartNs, (this.#nowNs - sinceNs) * minHeadStart)) {
       // The time before the `await` began belongs to the timer or socket alone.
       add(awaitedNs);
       const chain = this.#chain;

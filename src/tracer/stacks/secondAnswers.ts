@@ -3,12 +3,12 @@
 import type { Frame } from '../loading/stackCorrector.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import { guarded, type RegisterPatch, wrapMethod } from '../patching/patchMethod.ts';
-import { withRaisedStackTraceLimit } from '../patching/stackTraceLimit.ts';
+import { lowerLimit, raiseLimit } from '../patching/stackTraceLimit.ts';
 import type { Recorder } from '../recorder.ts';
 import type { CaptureStack, UserStacks } from './userStacks.ts';
 
-/** The wrapper, {@link withRaisedStackTraceLimit} and the function that it calls. */
-const tracerFrames = 3;
+// Captured at startup, because the program may replace it.
+const { apply } = Reflect;
 /** How often the budget for stacks is renewed because a first answer had none. */
 const maxRenewals = 20;
 
@@ -44,11 +44,17 @@ export function watchAnswers(recorder: Recorder, stacks: UserStacks, registerPat
 function patchAnswer(owner: object, name: string, answers: Answers, registerPatch: RegisterPatch): () => void {
   const original = dataProperty(owner, name);
   const isEnd = name === 'end';
+  const isWrite = name === 'write';
   const patch = wrapMethod(owner, name, registerPatch, (method) => {
     return function (this: { readonly finished: boolean } | undefined, ...args: never[]) {
-      if (name === 'write') guarded(() => answers.onWrite(this!));
+      if (isWrite) guarded(() => answers.onWrite(this!));
       else if (isEnd || this?.finished === true) guarded(() => answers.onAnswer(this!, args[0]));
-      return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(method, this, args));
+      const limit = raiseLimit();
+      try {
+        return apply(method, this, args);
+      } finally {
+        lowerLimit(limit);
+      }
     };
   });
   // `writeHeader` is an alias of `writeHead`. If it were another function, stacks would have its name.

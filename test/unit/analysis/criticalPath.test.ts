@@ -98,6 +98,11 @@ describe('criticalPath', () => {
     expect([...criticalPath(trace)].map(({ name }) => name)).toContain('f');
   });
 
+  it('sees no head start if a slow block both starts a timer and awaits it', () => {
+    const trace = traceFromText(`A: enter(f) promise(p) init(t,Timeout) ${idle(30)} await(f,p) ${idle(20)} ${wakes} exit`, normalExit);
+    expect([...criticalPath(trace)].filter(({ what }) => what === 'waited').map(({ name }) => name)).toEqual(['f']);
+  });
+
   it('does not give an await the time before it began', () => {
     const awaitsLater = `before(u) enter(f) await(f,p) after(u) ${idle(20)} ${wakes}`;
     const trace = traceFromText(`A: promise(p) init(t,Timeout) init(u,Timeout) ${idle(30)} ${awaitsLater} exit`, normalExit);
