@@ -18,13 +18,19 @@ export interface SegmentInput {
 export interface ReplayOptions {
   /** Whether the program still runs. Threads that have not closed their segments then don't count as having lost records. */
   readonly live?: boolean;
+  /** Whether to pack the columns to half their size. That takes time, and does not lower the peak of the replay itself. */
+  readonly compacts?: boolean;
 }
 
 /**
  * Replays all segments of a run. Does not throw on damaged or unknown records: keeps the records before them and describes the damage in
  * `header.gaps`. O(records).
  */
-export function replay(manifest: RunManifest, segments: readonly SegmentInput[], { live = false }: ReplayOptions = {}): Trace {
+export function replay(
+  manifest: RunManifest,
+  segments: readonly SegmentInput[],
+  { live = false, compacts = false }: ReplayOptions = {},
+): Trace {
   const builder = new TraceBuilder(manifest, new RowBudget(segments));
   builder.reserve(segments.flatMap(({ frames }) => frames).reduce((sum, { records = 0 }) => sum + records, 0));
   for (const { frames, cutBytes } of segments) {
@@ -39,5 +45,6 @@ export function replay(manifest: RunManifest, segments: readonly SegmentInput[],
     segment.damage ??= damage;
     segment.cutBytes = cutBytes;
   }
-  return builder.snapshot(live ? 'running' : 'ended');
+  const state = live ? 'running' : 'ended';
+  return compacts ? builder.finish(state) : builder.snapshot(state);
 }

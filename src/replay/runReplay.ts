@@ -45,7 +45,7 @@ export class RunReplay {
   finish(): Trace {
     this.reserve();
     this.replayTo(1);
-    return compactTrace(this.#builder.snapshot('ended'));
+    return this.#builder.finish('ended');
   }
 }
 

@@ -15,6 +15,7 @@ import type { AssembledCounters } from './counters/assembleCounters.ts';
 import { assembleCounters } from './counters/assembleCounters.ts';
 import { activityOf } from './counters/derivedCounters.ts';
 import { assembleAllRuns } from './machines/assembleMerged.ts';
+import { compactTrace } from './rows/compactTrace.ts';
 import type { EventRows } from './rows/eventRows.ts';
 import { noPendingPromises } from './rows/pendingPromiseRows.ts';
 import { RowBudget } from './rows/rowBudget.ts';
@@ -96,6 +97,14 @@ export class TraceBuilder {
       },
     };
     return this.#clock.convert(this.#last, parts);
+  }
+
+  /** The compacted snapshot of the run. Frees the rows meanwhile, so this must be the last call. */
+  finish(state: RunState): Trace {
+    return compactTrace(this.snapshot(state), (table) => {
+      this.#rows[table].release();
+      if (table === 'tasks') this.#groupColumns.release();
+    });
   }
 
   #waitingTasks(): readonly number[] {

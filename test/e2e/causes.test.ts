@@ -25,7 +25,7 @@ async function traceOf(...args: readonly string[]): Promise<Trace> {
   return trace;
 }
 
-const pathOf = (trace: Trace): readonly string[] => withoutPauses(criticalSteps(trace)).map(({ action }) => action.label);
+const pathOf = (trace: Trace): readonly string[] => [...withoutPauses(criticalSteps(trace))].map(({ action }) => action.label);
 
 describe('an accepted connection', () => {
   it.each(['tcp', 'http', ...onlyThorough('unix', 'http2')])('over %s leads back to the client that connected', async (transport) => {
@@ -51,7 +51,7 @@ describe('a timer before a callback with an unknown cause', () => {
 
   it('is marked as a guess if it did I/O, which may have been the cause', async () => {
     const trace = await traceOf('unrelatedTimer.mjs', 'io');
-    const steps = withoutPauses(criticalSteps(trace));
+    const steps = [...withoutPauses(criticalSteps(trace))];
     const guesses = steps.filter(({ presumesTimer }) => presumesTimer).map(({ action }) => action.label);
     expect(guesses).toEqual(['unrelatedTimer.mjs waited for an unknown cause']);
     const { timeSpent } = withoutPauses(createStory(storyInputOf(new TraceIndex(trace)), [])).ofRun;

@@ -48,7 +48,7 @@ it('calls have a lane for each route, and the timers between their attempts are 
     'GET HOST/stock 200 #2',
     'GET HOST/users/:id 200 #1',
   ]);
-  const labels = withoutPauses(criticalSteps(trace)).map(({ action }) => withoutPort(action.label));
+  const labels = [...withoutPauses(criticalSteps(trace))].map(({ action }) => withoutPort(action.label));
   expect([...new Set(labels.filter((label) => /^retry .*(?:timer|backed)/.test(label)))]).toEqual([
     'retry backed off after HTTP 429 from GET HOST/users/:id',
     'retry backed off after HTTP 503 from GET HOST/stock',

@@ -1,23 +1,26 @@
 // Reads valid traces that are packed with the cheapest records, with each reader in its own process, and checks time and memory.
 // `info` and the timeline read all files. The timeline does most of the work of the other readers, so these read only its worst files.
-// `SOAK_MB` sets the size of the files. `SOAK_ONLY` is a regular expression that selects files, which all readers then read.
+// `SOAK_MB` sets the size of the files. `SOAK_ONLY` is a regular expression that selects files, which all readers then read;
+// `SOAK_ONLY=worst` selects the files that need most memory. `SOAK_READERS` lists the readers to run, separated by commas.
 
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { withCompileCache } from '../support/compileCache.ts';
 import { denseKinds } from '../support/dense/denseKinds.ts';
 import { type DenseKind, denseTrace } from '../support/dense/denseTrace.ts';
 import { commandLine, type SoakResult, workloads } from './soak.ts';
+import { type Usage, usageOf } from './usage.ts';
 
 const fileMb = Number(process.env.SOAK_MB ?? 10);
-const only = process.env.SOAK_ONLY === undefined ? null : new RegExp(process.env.SOAK_ONLY);
+const worst = /: (calls that settle|a chain of waiting calls|workers with calls|timers|failed tests)$/;
+const { SOAK_ONLY, SOAK_READERS } = process.env;
+const only = SOAK_ONLY === undefined ? null : SOAK_ONLY === 'worst' ? worst : new RegExp(SOAK_ONLY);
+const isChosen = (reader: Reader): boolean => SOAK_READERS?.split(',').includes(reader) ?? true;
 
 /** The limits of docs/decisions/0017-private-and-untrusted-traces.md. CPU time includes the threads of the garbage collector. */
 const maxSeconds = 10;
-/** What readers need now. The aim is 600. */
-const maxMb = 1400;
+/** For each trace, of which `diff` reads two. */
+const maxMb = 500;
 /** By time, and as many by memory. */
 const worstCount = 6;
 
@@ -33,11 +36,6 @@ const readers = {
 
 type Reader = keyof typeof readers;
 
-interface Usage {
-  readonly seconds: number;
-  readonly mb: number;
-}
-
 interface DenseFile {
   readonly title: string;
   readonly kind: DenseKind;
@@ -49,18 +47,10 @@ const files: readonly DenseFile[] = Object.entries(denseKinds)
 
 /** A reader that fails counts as the worst. */
 function measure(reader: Reader, trace: string): SoakResult & Usage {
-  const args = readers[reader](trace);
-  const { output, stderr, signal } = spawnSync(process.execPath, ['--require', join(workloads, 'printUsage.cjs'), ...args], {
-    stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
-    env: withCompileCache,
-    encoding: 'utf8',
-    timeout: 6 * maxSeconds * 1000,
-    killSignal: 'SIGKILL',
-  });
-  if (signal !== null || /^\s+at /m.test(stderr))
-    return { text: `${reader} ${signal ?? stderr}`, hasPassed: false, seconds: Number.MAX_VALUE, mb: Number.MAX_VALUE };
-  const { seconds, mb } = JSON.parse(output[3]!) as Usage;
-  const hasPassed = seconds <= maxSeconds && mb <= maxMb;
+  const usage = usageOf(readers[reader](trace), 6 * maxSeconds);
+  if (typeof usage === 'string') return { text: `${reader} ${usage}`, hasPassed: false, seconds: Number.MAX_VALUE, mb: Number.MAX_VALUE };
+  const { seconds, mb } = usage;
+  const hasPassed = seconds <= maxSeconds && mb <= maxMb * (reader === 'diff' ? 2 : 1);
   return { text: `${reader} ${seconds.toFixed(1).padStart(4)} s ${mb.toFixed(0).padStart(4)} MB`, hasPassed, seconds, mb };
 }
 
@@ -81,13 +71,19 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
     return names.map((reader) => measure(reader, trace));
   };
   try {
+    if (only !== null || SOAK_READERS !== undefined) {
+      const chosen = (Object.keys(readers) as Reader[]).filter(isChosen);
+      if (chosen.length === 0 || files.length === 0) throw new Error('SOAK_ONLY and SOAK_READERS select nothing.');
+      for (const file of files) yield lineOf(file, read(file, ...chosen));
+      return;
+    }
     const ofTimeline = new Map<DenseFile, Usage>();
     for (const file of files) {
       const results = read(file, 'timeline', 'info');
       ofTimeline.set(file, results[0]!);
       yield lineOf(file, results);
     }
-    for (const file of only === null ? worstOf(ofTimeline) : files) yield lineOf(file, read(file, 'check', 'ndjson', 'svg', 'diff'));
+    for (const file of worstOf(ofTimeline)) yield lineOf(file, read(file, 'check', 'ndjson', 'svg', 'diff'));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -27,6 +27,26 @@ export function threadOfSlice({ tasks, slices }: Trace, slice: SliceIndex): Thre
   return tasks.thread[slices.task[slice]];
 }
 
+/** By a slice that is followed by one of another thread: the next one of its own thread. */
+const continuations = oncePerTrace((trace) => {
+  const next = new Map<SliceIndex, SliceIndex>();
+  const last = new Int32Array(trace.threads.length).fill(-1);
+  for (let slice = 0; slice < trace.slices.count; slice++) {
+    const thread = threadOfSlice(trace, slice);
+    if (last[thread] >= 0 && last[thread] !== slice - 1) next.set(last[thread], slice);
+    last[thread] = slice;
+  }
+  return next;
+});
+
+/** The slice that starts next in the same block; −1 if there is none. O(1), however many slices of other threads are between them. */
+export function nextInBlock(trace: Trace, slice: SliceIndex): SliceIndex {
+  const { count, depth } = trace.slices;
+  if (slice + 1 === count) return -1;
+  const next = threadOfSlice(trace, slice + 1) === threadOfSlice(trace, slice) ? slice + 1 : continuations(trace).get(slice);
+  return next === undefined || depth[next] === 0 ? -1 : next;
+}
+
 /** The block that contains a slice, or the one `offset` places later on its thread; −1 if there is none. */
 export function blockOf(trace: Trace, slice: SliceIndex, offset = 0): SliceIndex {
   const own = blocksOf(trace)[threadOfSlice(trace, slice)];

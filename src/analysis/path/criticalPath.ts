@@ -36,7 +36,7 @@ const maxOpenWaits = 64;
 
 /**
  * In order of time. Each step starts where the previous one ends, except at a pause in a debugger. The start is missing if the path has
- * more than about `maxBlocks` blocks, or ten times as many steps. O(slices + events) once per trace, then O(steps × log slices).
+ * more than about `maxBlocks` blocks, or four times as many steps. O(slices + events) once per trace, then O(steps × log slices).
  */
 export function criticalPath(trace: Trace, end: PathEnd = { kind: 'run' }, maxBlocks = 200_000): StepList {
   return withoutPauses(searchCriticalPath(trace, end, maxBlocks));

@@ -1,6 +1,7 @@
 // Searches a critical path backwards: from each block to its latest dependency.
 
 import { functionCodes } from '../../model/codes.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { loadedFrom, programThreadOf } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -11,7 +12,7 @@ import type { Pausable } from '../pausable.ts';
 import { threadName } from '../threadNames.ts';
 import { lastHoldBefore } from '../time/heldTime.ts';
 import { arrivalsIn, isAccept } from './arrivals.ts';
-import { blockOf, blocksOf, type Point, pointOfEvent, threadOfSlice, waitBefore } from './blocks.ts';
+import { blocksOf, nextInBlock, type Point, pointOfEvent, threadOfSlice, waitBefore } from './blocks.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { stallBefore } from './lastWork.ts';
 import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, type WaitChain } from './pathSteps.ts';
@@ -23,8 +24,10 @@ const costOfStep = 1 / 10;
 const costOfRow = 1 / 1000;
 /** A few milliseconds. */
 const costBetweenPauses = 1_000;
-/** A block with up to this many steps is always complete. */
-const minStepsOfBlock = 100_000;
+/** A path with up to this many steps is never cut because of their number. */
+const minSteps = 100_000;
+/** Most blocks have two or three. */
+const maxStepsPerBlock = 4;
 /** Work always starts a little before its `await`. A head start is a step of its own from this time and this part of the wait on. */
 const minHeadStartNs = 5e6;
 const minHeadStart = 1 / 20;
@@ -33,6 +36,7 @@ export class PathSearch {
   readonly steps: StepList;
   readonly #trace: Trace;
   readonly #maxBlocks: number;
+  readonly #maxSteps: number;
   #fromNs: Nanoseconds;
   /** The path is known from this time on. */
   #nowNs: Nanoseconds;
@@ -43,6 +47,7 @@ export class PathSearch {
     this.steps = new StepList(trace);
     this.#trace = trace;
     this.#maxBlocks = maxBlocks;
+    this.#maxSteps = Math.max(minSteps, maxBlocks * maxStepsPerBlock);
     this.#fromNs = fromNs;
     this.#nowNs = toNs;
   }
@@ -56,12 +61,16 @@ export class PathSearch {
     if (innermost === undefined) this.#add('waited', { name: threadName(trace, thread), source: 0 }, thread, null, last.atNs);
     else this.#addWait('waited', trace.waits.task[innermost], innermost, last.atNs);
     let pausedAtCost = 0;
-    for (let point: Point | null = last; point !== null && this.#nowNs > this.#fromNs && this.#cost < this.#maxBlocks; this.#cost++) {
+    for (let point: Point | null = last; point !== null && this.#mayContinue(); this.#cost++) {
       point = this.#stepToSender(point.block) ?? this.#stepToDependency(point.block);
       if (this.#cost < pausedAtCost + costBetweenPauses) continue;
       pausedAtCost = this.#cost;
       yield;
     }
+  }
+
+  #mayContinue(): boolean {
+    return this.#nowNs > this.#fromNs && this.#cost < this.#maxBlocks && this.steps.length < this.#maxSteps;
   }
 
   /** Synchronous calls, such as `spawnSync`, receive in the middle of a block what was sent after its start. */
@@ -117,38 +126,20 @@ export class PathSearch {
     const trace = this.#trace;
     const { slices } = trace;
     const thread = threadOfSlice(trace, block);
-    const next = blockOf(trace, block, 1);
-    const parts: SliceIndex[] = [];
-    const startsNs: Nanoseconds[] = [];
-    const addPart = (slice: SliceIndex, startNs: Nanoseconds): void => {
-      parts.push(slice);
-      startsNs.push(startNs);
+    const parts = partsOf(trace, block, this.#nowNs);
+    const count = parts.length / 2;
+    const startOf = (at: number): Nanoseconds => {
+      const [slice, after] = [parts.at(2 * at), parts.at(2 * at + 1)];
+      return after < 0 ? slices.startNs.at(slice) : slices.endNs.at(after);
     };
-    const stack: SliceIndex[] = [];
-    const returnTo = (depth: number): void => {
-      for (; stack.length > Math.max(1, depth); stack.pop()) addPart(stack.at(-2)!, slices.endNs.at(stack.at(-1)!));
-    };
-    for (let slice = block; slice < (next < 0 ? slices.count : next); slice++, this.#cost += costOfRow) {
-      if (threadOfSlice(trace, slice) !== thread) continue;
-      if (slices.startNs.at(slice) >= this.#nowNs) break;
-      returnTo(slices.depth[slice]);
-      stack.push(slice);
-      addPart(slice, slices.startNs.at(slice));
-    }
-    returnTo(1);
     // One block can contain millions of calls. The path then starts inside of it.
-    const first = Math.max(0, parts.length - Math.max(minStepsOfBlock, Math.ceil(this.#maxBlocks / costOfStep)));
-    if (first > 0) this.#fromNs = Math.max(this.#fromNs, startsNs[first]);
-    this.#cost += parts.length * costOfStep;
-    for (let at = parts.length - 1; at >= first; at--) {
-      const index = parts[at];
-      this.#add(
-        'ran',
-        labelOfCode(trace, slices.task[index], this.#chain),
-        thread,
-        { kind: 'slice', index },
-        Math.max(sinceNs, startsNs[at]),
-      );
+    const first = Math.max(0, count - Math.max(1, this.#maxSteps - this.steps.length));
+    if (first > 0) this.#fromNs = Math.max(this.#fromNs, startOf(first));
+    this.#cost += count * costOfStep + Math.ceil(count / 2) * costOfRow;
+    for (let at = count - 1; at >= first; at--) {
+      const index = parts.at(2 * at);
+      const label = labelOfCode(trace, slices.task[index], this.#chain);
+      this.#add('ran', label, thread, { kind: 'slice', index }, Math.max(sinceNs, startOf(at)));
     }
   }
 
@@ -206,4 +197,25 @@ export class PathSearch {
   #dropLaterWaits(): void {
     while (this.#chain !== null && this.#trace.waits.startNs.at(this.#chain.wait) >= this.#nowNs) this.#chain = this.#chain.outer;
   }
+}
+
+/** For each part of a block that starts before `toNs`: the slice on top of the stack, and the one whose end starts the part, or else −1. */
+function partsOf(trace: Trace, block: SliceIndex, toNs: Nanoseconds): IntegerColumn {
+  const { startNs, depth } = trace.slices;
+  const parts = new IntegerColumn();
+  const stack: SliceIndex[] = [];
+  const returnTo = (length: number): void => {
+    while (stack.length > Math.max(1, length)) {
+      parts.push(stack.at(-2)!);
+      parts.push(stack.pop()!);
+    }
+  };
+  for (let slice = block; slice >= 0 && startNs.at(slice) < toNs; slice = nextInBlock(trace, slice)) {
+    returnTo(depth[slice]);
+    stack.push(slice);
+    parts.push(slice);
+    parts.push(-1);
+  }
+  returnTo(1);
+  return parts;
 }

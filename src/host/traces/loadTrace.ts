@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { readVersion } from '../../model/stored/decodeContainer.ts';
-import type { RecordedRun } from '../../model/stored/recordedRun.ts';
+import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { divideRun, excerptOf, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -34,16 +34,30 @@ export function loadTrace(path: string, choosePart: ChoosePart = (run) => run): 
 
 /** Like {@link loadTrace}, but leaves memory for a second trace. Of a long run, loads the first part, because runs are aligned from their start. */
 export function loadForComparison(path: string): OpenedTrace {
-  return loadTrace(path, (run) => excerptOf(run, divideRun(run, maxLoadedRecords / 2)[0]!));
+  const whole = readRecordedRun(path);
+  const run = excerptOf(whole, divideRun(whole, maxLoadedRecords / 2)[0]!);
+  return { trace: replayRun(path, run, true), damage: run.damage };
 }
 
-/** `run`: the run at `path`, or an excerpt of it. */
-export function replayRun(path: string, run: RecordedRun): Trace {
-  return replay(run.manifest, run.threads, { live: isLive(path, run.manifest) });
+/** `run`: the run at `path`, or an excerpt of it. `compacts`: see `ReplayOptions`. */
+export function replayRun(path: string, run: RecordedRun, compacts = false): Trace {
+  if (countRecords(run) > maxRecordsInUsualHeap) keepHeapSmall(run);
+  return replay(run.manifest, run.threads, { live: isLive(path, run.manifest), compacts });
 }
 
+/** Up to this size, time matters more than memory. */
+const maxRecordsInUsualHeap = 1_000_000;
 /** With more threads, most new objects stay alive, so that frequent garbage collections cost time and save no memory. */
 const maxThreadsInSmallHeap = 1000;
+
+/**
+ * For the rest of the process, which makes other work a little slower. V8 would reserve more than 100 MB for new objects, and let the other
+ * ones grow to four times their size before it collects them.
+ */
+function keepHeapSmall({ threads }: RecordedRun): void {
+  setFlagsFromString('--heap-growing-percent=30');
+  if (threads.length <= maxThreadsInSmallHeap) setFlagsFromString('--semi-space-growth-factor=1');
+}
 
 interface OpenedTotals {
   readonly totals: RunTotals;
@@ -54,13 +68,12 @@ interface OpenedTotals {
 }
 
 /**
- * Like {@link loadTrace}, but only computes totals, in less than half of the time and a fraction of the memory. Also keeps V8 from reserving
- * more than 100 MB for new objects, for the rest of the process, which makes other work a little slower.
+ * Like {@link loadTrace}, but only computes totals, in less than half of the time and a fraction of the memory. Also calls {@link keepHeapSmall}.
  * @param ofTrace - for a run that a debugger has stopped, which is loaded as a trace
  */
 export function loadTotals(path: string, ofTrace: (trace: Trace) => RunTotals): OpenedTotals {
   const run = readRecordedRun(path);
-  if (run.threads.length <= maxThreadsInSmallHeap) setFlagsFromString('--semi-space-growth-factor=1');
+  keepHeapSmall(run);
   const totals = totalsOf(run.manifest, run.threads, { live: isLive(path, run.manifest) });
   // A file that was packed from the folder of an earlier release has a later version than its manifest.
   const format = statSync(path).isDirectory() ? run.manifest.version : readVersion(openSource(path));

@@ -1,5 +1,7 @@
 // A growable list of 32-bit integers. It needs half the memory of an array, and the garbage collector does not visit its items.
 
+import { freeColumn } from './freeColumn.ts';
+
 /** The largest typed array that V8 allocates without a buffer. */
 const firstCapacity = 16;
 const empty = new Int32Array(0);
@@ -22,6 +24,7 @@ export class IntegerColumn {
     if (this.#length === this.#values.length) {
       const larger = new Int32Array(Math.max(firstCapacity, this.#length * 2));
       larger.set(this.#values);
+      freeColumn(this.#values);
       this.#values = larger;
     }
     this.#values[this.#length++] = value;

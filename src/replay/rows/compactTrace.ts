@@ -4,19 +4,28 @@ import { Times } from '../../model/trace/times.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { TypedArray } from './growableColumns.ts';
 
-/** Keeps all indexes. The result stays valid when more records are replayed. O(rows). */
-export function compactTrace(trace: Trace): Trace {
-  const { tasks, slices, waits, events } = trace;
-  const ranges = events.ranges.map((range) => ({ ...range }));
+export type CompactedTable = 'tasks' | 'slices' | 'waits' | 'events';
+
+/**
+ * Keeps all indexes. The result stays valid when more records are replayed. O(rows).
+ * @param onCopied - may free the columns of that table in `trace`
+ */
+export function compactTrace(trace: Trace, onCopied?: (table: CompactedTable) => void): Trace {
+  const compact = <Name extends CompactedTable>(name: Name): Trace[Name] => {
+    const table = compactTable(trace[name]);
+    onCopied?.(name);
+    return table;
+  };
+  const ranges = trace.events.ranges.map((range) => ({ ...range }));
   const byThread = Map.groupBy(ranges, ({ thread }) => thread);
   return {
     ...trace,
     strings: [...trace.strings],
     threads: trace.threads.map((thread, at) => ({ ...thread, eventRanges: byThread.get(at) ?? [] })),
-    tasks: compactTable(tasks),
-    slices: compactTable(slices),
-    waits: compactTable(waits),
-    events: { ...compactTable(events), ranges },
+    tasks: compact('tasks'),
+    slices: compact('slices'),
+    waits: compact('waits'),
+    events: { ...compact('events'), ranges },
   };
 }
 

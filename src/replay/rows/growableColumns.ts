@@ -1,8 +1,12 @@
 // The base class of tables whose columns are typed arrays that grow together.
 
+import { freeColumn } from '../../model/columns/freeColumn.ts';
+
 export abstract class GrowableColumns {
   length = 0;
   #capacity: number;
+  /** Whether other objects refer to the current columns. */
+  #isViewed = false;
 
   /** @param capacity - length of the initial columns */
   constructor(capacity: number = 0) {
@@ -12,6 +16,17 @@ export abstract class GrowableColumns {
   /** Reserves memory for `capacity` rows, to avoid repeated reallocation. */
   reserve(capacity: number): void {
     if (capacity > this.#capacity) this.#resize(capacity);
+  }
+
+  /** The used part of a column. It keeps its content when the table grows. */
+  view<Column extends TypedArray>(column: Column): Column {
+    this.#isViewed = true;
+    return column.subarray(0, this.length) as Column;
+  }
+
+  /** Frees the memory of the columns. Neither the table nor its views may be used afterwards. */
+  release(): void {
+    for (const column of Object.values(this)) if (ArrayBuffer.isView(column)) freeColumn(column as TypedArray);
   }
 
   /** Removes all other rows. `rows`: ascending. O(capacity). */
@@ -30,8 +45,12 @@ export abstract class GrowableColumns {
   /** Each public field with a typed array is a column. */
   #resize(capacity: number): void {
     this.#capacity = capacity;
-    for (const [name, column] of Object.entries(this))
-      if (ArrayBuffer.isView(column)) Reflect.set(this, name, grown(column as TypedArray, capacity));
+    for (const [name, column] of Object.entries(this)) {
+      if (!ArrayBuffer.isView(column)) continue;
+      Reflect.set(this, name, grown(column as TypedArray, capacity));
+      if (!this.#isViewed) freeColumn(column as TypedArray);
+    }
+    this.#isViewed = false;
   }
 }
 

@@ -3,33 +3,39 @@
 import { TraceFormatError } from '../../model/errors.ts';
 import type { Frame } from '../../model/stored/segment.ts';
 
-/**
- * The time and memory that readers need for one row, in bytes of a trace of nothing but the shortest calls. Calls, awaits, callbacks and
- * messages cost no more than the bytes that the tracer writes for them. `npm run soak -- dense` checks the costs.
- */
+/** About the bytes of memory that a reader needs for one row, or their equivalent in time. `npm run soak -- dense` checks the costs. */
 const rowCosts = {
-  /** Rows of columns that are only read in order: events and promises. */
-  points: 1,
-  /** Rows of columns that are also indexed and drawn: tasks, slices and waits. */
-  intervals: 2,
+  events: 26,
+  slices: 30,
+  waits: 45,
+  promises: 56,
+  tasks: 85,
+  /** In addition to their tasks. Each is a node of the wait-for graph. */
+  unfinishedCalls: 100,
+  /** Timers, handles and requests, in addition to their tasks. */
+  resources: 130,
+  /** Such as `Promise.all`, in addition to their promises. */
+  combinators: 180,
   /** Rows that are looked up or matched: strings and messages. */
-  entries: 5,
+  entries: 180,
   /** Rows that replay keeps as objects, such as sites, spans and endpoints. */
-  objects: 15,
+  objects: 540,
   /** Rows that can get their own lane or finding, with its texts: functions, processes without records, errors and tests. */
-  subjects: 80,
+  subjects: 2900,
   /** Each has several lanes, and its own state during replay. */
-  threads: 400,
+  threads: 14_500,
 } as const;
 
 type RowKind = keyof typeof rowCosts;
 const rowKinds = Object.keys(rowCosts) as readonly RowKind[];
 
-/** Up to this size, all traces have the same budget. See docs/decisions/0017-private-and-untrusted-traces.md. */
-const boundedBytes = 10e6;
-const baseBudget = 1.1 * boundedBytes;
-/** Generous, so that long runs of unusual programs stay readable. */
-const budgetPerFurtherByte = 4;
+/** See docs/decisions/0017-private-and-untrusted-traces.md. Further bytes count more, so that long runs of unusual programs stay readable. */
+export const rowLimits: Readonly<Record<'boundedBytes' | 'base' | 'perFurtherByte', number>> = {
+  /** Up to this size, all traces have the same budget. */
+  boundedBytes: 10e6,
+  base: 400e6,
+  perFurtherByte: 150,
+};
 
 /** The damage of a thread whose records were not all read because the budget was spent. */
 export const tooManyRows = 'too many rows for the size of the trace';
@@ -53,7 +59,8 @@ export class RowBudget {
 
   /** @throws TraceFormatError with the message {@link tooManyRows} if nothing is left */
   check(): void {
-    const budget = baseBudget + budgetPerFurtherByte * (Math.max(boundedBytes, this.bytes, this.totalBytes) - boundedBytes);
+    const { boundedBytes, base, perFurtherByte } = rowLimits;
+    const budget = base + perFurtherByte * (Math.max(boundedBytes, this.bytes, this.totalBytes) - boundedBytes);
     if (this.spent > budget) throw new TraceFormatError('TRACE_DAMAGED', tooManyRows);
   }
 

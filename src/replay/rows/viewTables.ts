@@ -34,7 +34,7 @@ export function viewColumns<Name extends string, Rows extends GrowableColumns & 
   ...names: Name[]
 ): View<Rows, Name> {
   const columns = names.map((name) => {
-    const used = rows[name].subarray(0, rows.length);
+    const used = rows.view<TypedArray>(rows[name]);
     return [name, used instanceof Float64Array ? Times.view(used) : used];
   });
   return { count: rows.length, ...Object.fromEntries(columns) };

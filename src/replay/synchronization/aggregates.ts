@@ -29,6 +29,8 @@ export class Aggregates {
   readonly waits: Map<number, Aggregate> = new Map();
   /** Total number of members in {@link waits}. */
   #awaitedMembers = 0;
+  /** Including those that were forgotten. */
+  addedCount = 0;
 
   constructor(promises: PromiseRows) {
     this.#promises = promises;
@@ -50,7 +52,9 @@ export class Aggregates {
       if (aggregateModes[mode] === 'race') this.#promises.isOptional[parent[derived]] = 1;
     }
     this.#seen = length;
-    this.#byPromise.set(promise, { mode, members });
+    this.addedCount++;
+    // A copy has no room for further members.
+    this.#byPromise.set(promise, { mode, members: members.slice() });
   }
 
   /** Forgets all aggregates, after only `rows` of the promises were kept. */

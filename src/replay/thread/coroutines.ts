@@ -36,6 +36,8 @@ export class Coroutines {
   #firstFullRow = 1;
   /** At level `watch`: when the last turn of the event loop ended. */
   turnEndNs = -1;
+  /** The calls whose body has not ended. */
+  unfinishedCount = 0;
 
   constructor(thread: ThreadTasks, settling: Settling) {
     this.#thread = thread;
@@ -110,6 +112,7 @@ export class Coroutines {
       const kind = taskCode['async function'];
       task = this.#thread.createLate(kind, this.#thread.groups.groupOf(kind, 'async function', 0), -1, this.#thread.nowNs);
       this.#enteredInGap.set(id, task);
+      this.unfinishedCount++;
       this.#thread.tasks.id[task] = id;
     }
     return task;
@@ -131,6 +134,7 @@ export class Coroutines {
     const kind = thread.texts.sites[site]?.kind === siteCode['async generator'] ? taskCode['async generator'] : taskCode['async function'];
     const task = thread.create(kind, thread.groups.groupOf(kind, 'async function', site), thread.stack.task);
     this.#taskOf[this.#ids.allocate()] = task;
+    this.unfinishedCount++;
     thread.tasks.id[task] = this.#ids.lastId;
     if (this.#claimPromise(task)) thread.tasks.promise[task] = this.lastPromise;
     thread.push(task, thread.tasks.createEvent[task]);
@@ -250,6 +254,7 @@ export class Coroutines {
     thread.nowNs = time;
     const task = this.#bringToTop(id);
     if (task < 0) return;
+    if (id !== rootId && !thread.hasFlag(task, taskFlags.exited)) this.unfinishedCount--;
     thread.setFlag(task, taskFlags.exited);
     thread.pop();
     const promise = tasks.promise[task];

@@ -27,6 +27,8 @@ const connectTypes: ReadonlySet<ResourceType> = new Set(['TCPCONNECTWRAP', 'PIPE
 export class Resources {
   /** Whether closing a server has a record. Otherwise servers are like other handles, so that closed ones don't seem to listen. */
   knowsServerEnds = true;
+  /** Including those that were forgotten. */
+  createdCount = 0;
   readonly #thread: ThreadTasks;
   readonly #settling: Settling;
   readonly #stalls: Stalls;
@@ -93,6 +95,7 @@ export class Resources {
     const running = thread.stack.task;
     const parent = running >= 0 ? running : (creator?.task ?? -1);
     const resource = createResource(type, time, parent, site, creator?.server ?? null);
+    this.createdCount++;
     if (type.life === 'listener') resource.server = resource;
     this.#resources.set(asyncId, resource);
     if (isAccepted) this.#accepted = resource;
@@ -157,6 +160,7 @@ export class Resources {
       this.#thread.promises.needsRemoved = true;
     }
     const resource = createResource(unknownType, createdNs, -1, 0, null);
+    this.createdCount++;
     resource.isOpen = false;
     this.#resources.set(asyncId, resource);
     return resource;

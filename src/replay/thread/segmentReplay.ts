@@ -2,7 +2,6 @@
 
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { TraceFormatError } from '../../model/errors.ts';
-import type { Frame } from '../../model/stored/segment.ts';
 import { op } from '../../model/wire/opcodes.ts';
 import type { ThreadInput } from '../assemble/assembleMetadata.ts';
 import { runOfSegment } from '../machines/runOfSegment.ts';
@@ -29,13 +28,6 @@ export class SegmentReplay implements ThreadInput {
     });
     return next;
   }
-}
-
-/** Replays frames until the first unreadable record. @returns a description of the damage; null if all records were read */
-export function replayFrames(thread: ThreadReplay, frames: Iterable<Pick<Frame, 'payload'>>): string | null {
-  return replayUntilDamage(() => {
-    for (const { payload } of frames) thread.push(payload);
-  });
 }
 
 /** Calls `push`, and converts a TraceFormatError to its message. @returns null if there was no error */

@@ -192,13 +192,19 @@ export class ThreadReplay implements Records {
 
   /** Only the changes during a replay have a meaning, because some tables are shared with other threads. */
   #costOfRows(): number {
-    const { events, promises, tasks, slices, waits, texts, groups } = this.state;
+    const { events, promises, tasks, slices, waits, texts, groups, aggregates } = this.state;
     const definitions = texts.sites.length + texts.fileCount + this.messages.endpointCount + this.counters.series.length;
     // An activity also becomes a span.
     const spans = this.spans.length + 2 * this.activities.list.length;
     return costOfRows({
-      points: events.length + promises.length,
-      intervals: tasks.length + slices.added + waits.added,
+      events: events.length,
+      slices: slices.added,
+      waits: waits.added,
+      promises: promises.length,
+      tasks: tasks.length,
+      unfinishedCalls: this.#coroutines.unfinishedCount,
+      resources: this.#resources.createdCount,
+      combinators: aggregates.addedCount,
       entries: (this.#observations?.length ?? 0) + texts.strings.length + this.messages.size + this.sharing.notifies.length,
       objects: definitions + spans + this.ignoredCalls.length + this.childExits.length + this.node.size,
       subjects: groups.own.length + this.spawns.length + this.#alarms + this.activities.testCount,

@@ -24,7 +24,7 @@ import { groupTotals, pendingTotals } from './groupTotals.ts';
 import type { RowLimit } from './settledRows.ts';
 import { replayTotals, type ThreadTotals } from './threadTotals.ts';
 
-interface TotalsOptions extends ReplayOptions {
+interface TotalsOptions extends Pick<ReplayOptions, 'live'> {
   readonly limitFor?: RowLimit;
   readonly onProgress?: ((share: number) => void) | undefined;
 }

@@ -3,7 +3,6 @@
 import { attempt } from '../../model/attempt.ts';
 import { spanCode } from '../../model/codes.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
-import type { Frame } from '../../model/stored/segment.ts';
 import { httpMarks } from '../../model/vocabulary.ts';
 import type { ThreadInput } from '../assemble/assembleMetadata.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
@@ -14,7 +13,7 @@ import { MessageOperationsBuilder } from '../matching/messageOperationsBuilder.t
 import type { SegmentInput } from '../replay.ts';
 import { EventRows } from '../rows/eventRows.ts';
 import type { RowBudget } from '../rows/rowBudget.ts';
-import { replayFrames } from '../thread/segmentReplay.ts';
+import { replayUntilDamage } from '../thread/segmentReplay.ts';
 import { ThreadReplay } from '../thread/threadReplay.ts';
 import { PendingTimers } from './pendingTimers.ts';
 import { RemovedTasks } from './removedTasks.ts';
@@ -65,6 +64,8 @@ interface TotalsRun {
 }
 
 const maxAttempts = 3;
+/** More than a frame of the tracer. Other writers can put all records into one frame. */
+const bytesBetweenRemovals = 256 * 1024;
 
 /**
  * Replays a thread with stalls twice, because the slices in a stall can be selected only after all stalls are known.
@@ -107,13 +108,12 @@ function replayOnce({ frames, cutBytes }: SegmentInput, run: TotalsRun, windows:
   const replay = new ThreadReplay(run.manifest, rows, new CountedMessages(), placed);
   const removed = new RemovedTasks();
   const thread = { replay, tasks, removed, slices, waits, timers: new PendingTimers(replay.state, waits, removed) };
-  const damage = replayFrames(replay, removeAfterEach(frames, new SettledRows(thread, run.limitFor, repeating)));
+  const damage = replayUntilDamage(() => replayAndRemove(replay, frames, new SettledRows(thread, run.limitFor, repeating)));
   return { cutBytes, damage, ...thread };
 }
 
-function* removeAfterEach(frames: SegmentInput['frames'], settled: SettledRows): Generator<Pick<Frame, 'payload'>> {
-  for (const frame of frames) {
-    yield frame;
-    settled.remove();
-  }
+function replayAndRemove(replay: ThreadReplay, frames: SegmentInput['frames'], settled: SettledRows): void {
+  for (const { payload } of frames)
+    for (let at = 0; at < payload.length; settled.remove())
+      at = replay.push(payload, at, Math.min(payload.length, at + bytesBetweenRemovals));
 }

@@ -21,10 +21,11 @@ import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { allTime } from '../statistics/laneTimes.ts';
+import { ActionSteps } from './actionSteps.ts';
 import { criticalSteps } from './criticalSteps.ts';
 import { isOnLanes, numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
-import { type ActionStep, binSteps, totalsByAction } from './steps.ts';
+import { binSteps, totalsByAction } from './steps.ts';
 import { createTraffic } from './traffic.ts';
 
 export interface Story {
@@ -55,7 +56,7 @@ export function storyInputOf(index: TraceIndex): StoryInput {
 
 /** O(size of the trace). */
 export function* createStory({ trace, loadedNs, lastOutput }: StoryInput, findings: readonly Finding[]): Pausable<Story> {
-  const path = endsArbitrarily(trace) ? [] : yield* criticalSteps(trace);
+  const path = endsArbitrarily(trace) ? new ActionSteps() : yield* criticalSteps(trace);
   yield;
   const trafficIn = createTraffic(trace);
   yield;
@@ -63,8 +64,8 @@ export function* createStory({ trace, loadedNs, lastOutput }: StoryInput, findin
     const totals = totalsByAction(path, range, ({ select, waiter = -1 }) => lanes?.has(waiter) || isOnLanes(trace, select, lanes));
     const totalNs = totalTime(totals);
     const parts = totals.slice(0, maxParts).filter(({ ns }, at) => at === 0 || ns >= totalNs * minPartShare);
-    const isCut = path.length > 0 && path[0].fromNs > Math.max(range.fromNs, trace.header.excerpt?.fromNs ?? 0);
-    const timeSpent = { totalNs, parts, knownFromNs: isCut ? path[0].fromNs : null };
+    const isCut = path.length > 0 && path.at(0).fromNs > Math.max(range.fromNs, trace.header.excerpt?.fromNs ?? 0);
+    const timeSpent = { totalNs, parts, knownFromNs: isCut ? path.at(0).fromNs : null };
     return { ...numberFindings(trace, findings, range, lanes), timeSpent, traffic: trafficIn(range, lanes) };
   };
   const binNs = runDuration(trace.header) / binsPerBand;
@@ -100,9 +101,9 @@ function describeUnexplainedFailure(trace: Trace): string | null {
   return requests === null ? null : t('{0}. No other problems found.', requests);
 }
 
-function noteOnTime(trace: Trace, path: readonly ActionStep[]): string | undefined {
+function noteOnTime(trace: Trace, path: ActionSteps): string | undefined {
   const level = !traceHas(trace, 'level full') && t('At the watch level, a wait includes the code that it waited for.');
-  const guess = path.findLast(({ presumesTimer }) => presumesTimer);
+  const guess = path.lastPresuming;
   const doubt = guess && t('What ended a wait at {0} was not recorded. The timer before it may be unrelated.', formatInstant(guess.toNs));
   const loadingNs = totalTime(totalsByAction(path, allTime, ({ action }) => action.state === 'loading'));
   const loading = loadingNs > trace.header.durationNs * minLoadingShare && t('Recording makes imports slower.');

@@ -17,9 +17,9 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
 import type { Action } from '../../protocol/runStory.ts';
 import { translateText } from '../../text/translate.ts';
+import { ActionSteps } from './actionSteps.ts';
 import { type ActionKind, type ActionOf, createActions } from './actions.ts';
 import { actionOfTopLevel } from './programSteps.ts';
-import type { ActionStep } from './steps.ts';
 
 /** The steps stay in memory, and a live trace computes them again and again. */
 const [maxBlocks, maxLiveBlocks] = [80_000, 10_000];
@@ -28,10 +28,10 @@ const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', inter
 /** Callbacks without a name are named after the function that they were passed to. */
 const anonymous = /^(?:then|catch|finally|set(?:Timeout|Interval|Immediate)|top-level code|)$/;
 
-export function* criticalSteps(trace: Trace): Pausable<readonly ActionStep[]> {
+export function* criticalSteps(trace: Trace): Pausable<ActionSteps> {
   const isLive = trace.header.ended === null && trace.header.excerpt === null;
   const actionOf = createActions();
-  const steps: ActionStep[] = [];
+  const steps = new ActionSteps();
   /** The end of the last wait for a timer, unless a message has followed it. */
   let timerEndNs = -1;
   for (const step of yield* searchCriticalPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks)) {

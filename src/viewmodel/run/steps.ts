@@ -19,38 +19,46 @@ export interface ActionStep extends TimeRange {
 
 /** The largest first. `steps` are in order of time. O(steps in the range). */
 export function totalsByAction(
-  steps: readonly ActionStep[],
+  steps: Pick<readonly ActionStep[], 'length' | 'at'>,
   { fromNs, toNs }: TimeRange,
   counts?: (step: ActionStep) => boolean,
 ): ActionTotal[] {
   const sums = new PartSums<ActionTotal>();
-  for (let at = countBefore(steps.length, (each) => steps[each].toNs <= fromNs); at < steps.length && steps[at].fromNs < toNs; at++) {
-    const step = steps[at];
-    if (counts?.(step) === false) continue;
-    const { action, hue, select } = step;
-    sums.add(action.id, { action, ns: Math.min(toNs, step.toNs) - Math.max(fromNs, step.fromNs), hue, select });
+  for (let at = countBefore(steps.length, (each) => steps.at(each)!.toNs <= fromNs); at < steps.length; at++) {
+    const step = steps.at(at)!;
+    if (step.fromNs >= toNs) break;
+    if (counts?.(step) !== false) addStep(sums, step, Math.min(toNs, step.toNs) - Math.max(fromNs, step.fromNs));
   }
   return sums.longestFirst();
 }
 
-/** Combines the steps that fit into `binNs` together, so there are at most two segments per `binNs`. Steps must have a length. */
-export function binSteps(steps: Iterable<ActionStep>, binNs: Nanoseconds): BandSegment[] {
-  const segments: BandSegment[] = [];
-  let bin: ActionStep[] = [];
-  for (const step of steps) {
-    if (bin.length > 0 && step.toNs - bin[0].fromNs > binNs) {
-      segments.push(segmentOf(bin));
-      bin = [];
-    }
-    bin.push(step);
-  }
-  if (bin.length > 0) segments.push(segmentOf(bin));
-  return segments;
+function addStep(sums: PartSums<ActionTotal>, { action, hue, select }: ActionStep, ns: Nanoseconds): void {
+  sums.add(action.id, { action, ns, hue, select });
 }
 
-function segmentOf(steps: readonly ActionStep[]): BandSegment {
-  const range = { fromNs: steps[0].fromNs, toNs: steps.at(-1)!.toNs };
-  const totals = totalsByAction(steps, range);
+interface Bin {
+  readonly fromNs: Nanoseconds;
+  toNs: Nanoseconds;
+  steps: number;
+  readonly sums: PartSums<ActionTotal>;
+}
+
+/** Combines the steps that fit into `binNs` together, so there are at most two segments per `binNs`. Steps must have a length. */
+export function binSteps(steps: Iterable<ActionStep>, binNs: Nanoseconds): BandSegment[] {
+  const bins: Bin[] = [];
+  for (const step of steps) {
+    const { fromNs, toNs } = step;
+    if (bins.length === 0 || toNs - bins.at(-1)!.fromNs > binNs) bins.push({ fromNs, toNs, steps: 0, sums: new PartSums() });
+    const bin = bins.at(-1)!;
+    bin.toNs = toNs;
+    bin.steps++;
+    addStep(bin.sums, step, toNs - fromNs);
+  }
+  return bins.map(segmentOf);
+}
+
+function segmentOf({ sums, ...bin }: Bin): BandSegment {
+  const totals = sums.longestFirst();
   const running = totals.filter(({ action }) => action.state === 'running' || action.state === 'loading');
-  return { ...range, steps: steps.length, runningNs: totalTime(running), largest: totals[0] };
+  return { ...bin, runningNs: totalTime(running), largest: totals[0] };
 }

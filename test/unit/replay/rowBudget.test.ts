@@ -1,18 +1,25 @@
 // The budget of rows: it ends the replay of a dense trace with a notice, and never that of an ordinary one.
 
-import { describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type RecordedRun, readRun } from '../../../src/model/stored/recordedRun.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { rowLimits } from '../../../src/replay/rows/rowBudget.ts';
 import { RunReplay } from '../../../src/replay/runReplay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
+import { describeNoFindings, isWhole } from '../../../src/report/missing.ts';
 import { denseKinds } from '../../support/dense/denseKinds.ts';
 import { type DenseKind, denseTrace } from '../../support/dense/denseTrace.ts';
 import type { RawRecord } from '../../support/fuzz/recordFormat.ts';
 
+/** The limits and the traces are smaller by this factor. `npm run soak -- dense` reads them at full size. */
+const scale = 50;
+const fullLimits = { ...rowLimits };
+beforeAll(() => void Object.assign(rowLimits, { boundedBytes: fullLimits.boundedBytes / scale, base: fullLimits.base / scale }));
+afterAll(() => void Object.assign(rowLimits, fullLimits));
+
 const notice = /^Only a part of the trace was read/;
 const spawn: RawRecord = ['spawnThread', 1, 9, ''];
-const calls = denseKinds.exitSettle['calls that settle']!;
 
 const readers = {
   'at once': replay,
@@ -21,7 +28,7 @@ const readers = {
 };
 
 function runOf(kind: DenseKind, bytes: number): RecordedRun {
-  return readRun(denseTrace(kind, bytes));
+  return readRun(denseTrace(kind, bytes / scale));
 }
 
 function traceOf(kind: DenseKind, bytes: number): Trace {
@@ -30,31 +37,41 @@ function traceOf(kind: DenseKind, bytes: number): Trace {
 }
 
 describe('threads that each fit into the budget, but not together, are read in part and with one notice', () => {
-  const { manifest, threads } = runOf({ threads: 4, repeat: () => [spawn] }, 1_000_000);
+  // The budget is checked every few kilobytes, so longer records stop nearer to it.
+  const { manifest, threads } = runOf({ threads: 4, repeat: () => [['spawnThread', 1, 9, 'w'.repeat(30)]] }, 8.5e6);
 
   it.each(Object.entries(readers))('%s', (_, read) => {
     const { header, threads: known } = read(manifest, threads);
-    expect(header.records).toBeGreaterThan(130_000);
-    expect(header.records).toBeLessThan(145_000);
+    expect(header.records * scale).toBeGreaterThan(130_000);
+    expect(header.records * scale).toBeLessThan(145_000);
     expect(known.map(({ complete }) => complete)).toEqual([true, true, false]);
     expect(header.gaps).toEqual([expect.stringMatching(notice), expect.stringMatching(/^Thread 2 .*: records after .* were not read\.$/)]);
   });
 });
 
 it('a trace of 10 MB of nothing but the shortest calls is read completely', () => {
-  const { header, tasks } = traceOf(calls, 10e6);
+  const { header, tasks } = traceOf(denseKinds.exitSettle['calls that settle']!, 10e6);
   expect(header.gaps).toEqual([]);
-  expect(tasks.count).toBeGreaterThan(1_400_000);
+  expect(tasks.count * scale).toBeGreaterThan(1_400_000);
+});
+
+it.each([
+  ['timers', denseKinds.asyncInit.timers!],
+  ['calls that never end', denseKinds.suspend['calls that never end']!],
+])('%s count with the memory that they keep beside their rows, and a trace that is cut gets no all-clear', (_, kind) => {
+  const trace = traceOf(kind, 10e6);
+  expect(trace.header.gaps[0]).toMatch(notice);
+  expect([isWhole(trace), describeNoFindings(trace)]).toEqual([false, 'No problems found in what was recorded']);
 });
 
 describe('a trace of more than 10 MB has a larger budget, also for its first part', () => {
-  const text: RawRecord = ['string', 'a'.repeat(12e6)];
-  const start = (thread: number): RawRecord[] => (thread === 0 ? Array<RawRecord>(175_000).fill(spawn) : [text]);
+  const text: RawRecord = ['string', 'a'.repeat(12e6 / scale)];
+  const start = (thread: number): RawRecord[] => (thread === 0 ? Array<RawRecord>(175_000 / scale).fill(spawn) : [text]);
   const { manifest, threads } = runOf({ threads: 2, start, repeat: () => [] }, 0);
 
   it.each(Object.entries(readers))('%s', (_, read) => {
     const { header } = read(manifest, threads);
     expect(header.gaps).toEqual([]);
-    expect(header.records).toBeGreaterThan(175_000);
+    expect(header.records * scale).toBeGreaterThan(175_000);
   });
 });

@@ -1,9 +1,12 @@
 // The rule `not-awaited`: promises that nothing waited for, although it mattered.
 
+import { IntegerColumn } from '../../../model/columns/integerColumn.ts';
+import { entryOf } from '../../../model/entryOf.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { SourceIndex } from '../../../model/trace/indexes.ts';
 import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { purposeOf } from '../../../model/words.ts';
+import { type Purpose, purposeOf } from '../../../model/words.ts';
 import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { type Found, functionName, type Rule } from '../../findings/rule.ts';
@@ -27,16 +30,40 @@ export const notAwaited: Rule = {
   needs: 'level full',
   suggestion: translatableText('Add await, or void if the call is meant to run in the background.'),
   find: (trace) =>
-    [...Map.groupBy(unawaitedCalls(trace), ({ source }) => source).values()]
-      .flatMap((calls) => {
-        const purpose = purposeOf(calls[0].name);
-        const byConsequence = Map.groupBy(calls, (call) => consequenceOf(trace, call, purpose));
-        const rank = consequences.findIndex((each) => byConsequence.has(each));
-        return rank < 0 ? [] : [{ rank, calls: byConsequence.get(consequences[rank])! }];
-      })
+    [...worstCallsBySource(trace)]
+      .filter(({ tasks }) => tasks.length > 0)
       .sort((a, b) => a.rank - b.rank)
-      .map(({ rank, calls }) => findingOf(trace, consequences[rank], calls)),
+      .map((calls) => findingOf(trace, calls)),
 };
+
+/** The calls at one location that have its most certain consequence. */
+interface WorstCalls {
+  readonly purpose: Purpose;
+  /** Index into `consequences`. */
+  rank: number;
+  first: UnawaitedCall;
+  /** For each call: its task, or else its caller. */
+  tasks: IntegerColumn;
+}
+
+function worstCallsBySource(trace: Trace): Iterable<WorstCalls> {
+  const bySource = new Map<SourceIndex, WorstCalls>();
+  for (const call of unawaitedCalls(trace)) {
+    const create = (): WorstCalls => ({
+      purpose: purposeOf(call.name),
+      rank: consequences.length,
+      first: call,
+      tasks: new IntegerColumn(),
+    });
+    const worst = entryOf(bySource, call.source, create);
+    const consequence = consequenceOf(trace, call, worst.purpose);
+    if (consequence === null) continue;
+    const rank = consequences.indexOf(consequence);
+    if (rank < worst.rank) Object.assign(worst, { rank, first: call, tasks: new IntegerColumn() });
+    if (rank === worst.rank) worst.tasks.push(call.task < 0 ? call.caller : call.task);
+  }
+  return bySource.values();
+}
 
 const messages: Record<Consequence, (name: string, caller: TranslatableText | string) => TranslatableText> = {
   predicate: (name) => translatableText('{0} does not await its callback: it tests the promise instead of the result.', name),
@@ -74,9 +101,10 @@ const suggestions: Record<UnawaitedCall['use'], Rule['suggestion']> = {
   ),
 };
 
-function findingOf(trace: Trace, consequence: Consequence, calls: readonly UnawaitedCall[]): Found {
+function findingOf(trace: Trace, { rank, first, tasks: calls }: WorstCalls): Found {
   const { tasks, strings } = trace;
-  const [{ source, name, caller, task, use }] = calls;
+  const { source, name, caller, task, use } = first;
+  const consequence = consequences[rank];
   const location = sourceLocation(trace, source);
   const isCallback = factsAt(trace, source).passedTo !== undefined;
   return {
@@ -87,7 +115,7 @@ function findingOf(trace: Trace, consequence: Consequence, calls: readonly Unawa
     count: calls.length,
     message: messages[consequence](isCallback ? name : `${name}()`, functionName(strings[tasks.name[caller]])),
     suggestion: suggestions[use],
-    evidence: calls.map((call) => ({ kind: 'task', index: call.task < 0 ? call.caller : call.task })),
+    evidence: Array.from({ length: calls.length }, (_, at) => ({ kind: 'task', index: calls.at(at) })),
     related: isCallback || task < 0 ? [] : relatedAt(trace, tasks.source[task], translatableText('The promise comes from here')),
   };
 }

@@ -1,13 +1,14 @@
 // Lists the calls whose promise nothing has observed, with what happened to it, and the awaits that did not wait.
 
 import { taskCode } from '../../../model/codes.ts';
+import { entryOf } from '../../../model/entryOf.ts';
 import type { SiteFacts, SiteUse } from '../../../model/facts/sites.ts';
 import { lastName, siteKinds } from '../../../model/facts/sites.ts';
 import type { SourceIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import type { IgnoredPromise } from '../../../model/trace/promiseFacts.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { eventKinds } from '../../../model/vocabulary.ts';
-import { hasWord, purposeOf } from '../../../model/words.ts';
+import { hasWord, type Purpose, purposeOf } from '../../../model/words.ts';
 import { threadHas } from '../../coverage.ts';
 import { hasRunEnded } from '../../traceEnd.ts';
 
@@ -25,53 +26,52 @@ const isConnection = (name: string): boolean => hasWord(name, 'connection') || /
 /** Between the start of the work and the await. */
 const maxEvents = 16;
 
-/** O(sources + tasks + waits). */
-export function unawaitedCalls(trace: Trace): readonly UnawaitedCall[] {
-  const { promises } = trace;
-
-  const probed = new Set(promises.ignored.map(({ task }) => task));
+/** One by one, because there can be millions. O(sources + tasks + waits). */
+export function* unawaitedCalls(trace: Trace): Generator<UnawaitedCall> {
+  const { ignored } = trace.promises;
+  const probed = new Set(ignored.map(({ task }) => task));
+  const nameOf = createCallNames(trace);
   // In a live trace, the facts about promises can be older than the tasks.
-  const known = promises.ignored
-    .concat(destructuredCalls(trace).filter(({ task }) => !probed.has(task)))
-    .filter(({ caller, settledNs }) => hasRunEnded(trace, caller) || !Number.isNaN(settledNs));
-  return unawaitedCallbacks(trace).concat(known.concat(awaitedCallbackApis(trace)).flatMap((call) => withUse(trace, call)));
+  const isKnown = ({ caller, settledNs }: IgnoredPromise): boolean => hasRunEnded(trace, caller) || !Number.isNaN(settledNs);
+  yield* unawaitedCallbacks(trace);
+  for (const call of ignored) if (isKnown(call)) yield* withUse(trace, call, nameOf(call));
+  for (const call of destructuredCalls(trace)) if (!probed.has(call.task) && isKnown(call)) yield* withUse(trace, call, nameOf(call));
+  for (const call of awaitedCallbackApis(trace)) yield* withUse(trace, call, nameOf(call));
 }
 
 /** The name in the call, unless the function's own name says more. Compiled to CommonJS, a default import is named after its module. */
-function nameOfCall({ sources, strings, tasks }: Trace, { source, task }: IgnoredPromise): string {
-  const [written, own] = [
-    sources.facts[source].callee ?? strings[sources.name[source]],
-    tasks.kind[task] === taskCode['async function'] ? strings[tasks.name[task]] : '',
-  ];
-  const isPlain = (name: string): boolean => /^[\w$]+$/.test(name);
-  return isPlain(written) && isPlain(own) && purposeOf(written) === 'unknown' && purposeOf(own) !== 'unknown' ? own : written;
+function createCallNames({ sources, strings, tasks }: Trace): (call: IgnoredPromise) => string {
+  const purposes = new Map<string, Purpose | null>();
+  const purposeIfPlain = (name: string): Purpose | null => entryOf(purposes, name, () => (/^[\w$]+$/.test(name) ? purposeOf(name) : null));
+  return ({ source, task }) => {
+    const written = sources.facts[source].callee ?? strings[sources.name[source]];
+    const own = tasks.kind[task] === taskCode['async function'] ? strings[tasks.name[task]] : '';
+    return purposeIfPlain(written) === 'unknown' && (purposeIfPlain(own) ?? 'unknown') !== 'unknown' ? own : written;
+  };
 }
 
-function withUse(trace: Trace, call: IgnoredPromise): UnawaitedCall[] {
-  const { sources, strings, tasks } = trace;
-  const [{ use = 'dropped', passedTo = '', callback = '' }, name] = [sources.facts[call.source], nameOfCall(trace, call)];
-  if (use === 'destructured') return [{ ...call, name, use: 'used as value' }];
-  if (use !== 'named callback') return [{ ...call, name, use }];
+function withUse({ sources, strings, tasks }: Trace, call: IgnoredPromise, name: string): UnawaitedCall[] {
+  const { source, caller, task, returnedNs, settledNs } = call;
+  const { use = 'dropped', passedTo = '', callback = '' } = sources.facts[source];
+  const usedAs = (known: UnawaitedCall['use']): UnawaitedCall[] => [{ source, caller, task, use: known, name, returnedNs, settledNs }];
+  if (use === 'destructured') return usedAs('used as value');
+  if (use !== 'named callback') return usedAs(use);
   // A synchronous callback may start other functions in the background.
-  const isCallback =
-    tasks.kind[call.task] === taskCode['async function'] && lastName(strings[tasks.name[call.task]]) === lastName(callback);
-  return isCallback ? [{ ...call, name, use: iterations.includes(lastName(passedTo)) ? 'iteration' : 'predicate' }] : [];
+  const isCallback = tasks.kind[task] === taskCode['async function'] && lastName(strings[tasks.name[task]]) === lastName(callback);
+  return isCallback ? usedAs(iterations.includes(lastName(passedTo)) ? 'iteration' : 'predicate') : [];
 }
 
-function unawaitedCallbacks(trace: Trace): UnawaitedCall[] {
+function* unawaitedCallbacks(trace: Trace): Generator<UnawaitedCall> {
   const { sources, strings, tasks } = trace;
   const uses = sources.facts.map(useOfCallback);
-  const calls: UnawaitedCall[] = [];
   for (let task: TaskIndex = 0; task < tasks.count; task++) {
     if (tasks.isObserved[task] === 1 || tasks.kind[task] !== taskCode['async function']) continue;
     const [source, caller] = [tasks.source[task], tasks.parent[task]];
     const use = uses[source];
     if (use === null || caller < 0 || !threadHas(trace, tasks.thread[task], 'all records')) continue;
     const times = { returnedNs: tasks.createdNs.at(task), settledNs: tasks.settledNs.at(task) };
-    if (use === 'predicate' || tasks.lastWait[task] >= 0)
-      calls.push({ source, caller, task, use, name: strings[tasks.name[task]], ...times });
+    if (use === 'predicate' || tasks.lastWait[task] >= 0) yield { source, caller, task, use, name: strings[tasks.name[task]], ...times };
   }
-  return calls;
 }
 
 function useOfCallback({ passedTo = '', event }: SiteFacts): UnawaitedCall['use'] | null {
@@ -86,15 +86,13 @@ function useOfCallback({ passedTo = '', event }: SiteFacts): UnawaitedCall['use'
 }
 
 /** Finds the awaits that did not wait, because the call reports its end by a callback or an event. O(waits). */
-function awaitedCallbackApis(trace: Trace): readonly IgnoredPromise[] {
+function* awaitedCallbackApis(trace: Trace): Generator<IgnoredPromise> {
   const { sources, waits } = trace;
-  const calls: IgnoredPromise[] = [];
   for (let wait = 0; wait < waits.count; wait++) {
     const source = waits.source[wait];
     if (sources.facts[source].use === 'awaited callback API' && waits.awaited[wait] < 0 && hasLeftWork(trace, wait))
-      calls.push({ source, caller: waits.task[wait], task: -1, returnedNs: waits.startNs.at(wait), settledNs: Number.NaN });
+      yield { source, caller: waits.task[wait], task: -1, returnedNs: waits.startNs.at(wait), settledNs: Number.NaN };
   }
-  return calls;
 }
 
 /** Whether the wait was ready at once, although the task had just started something. */
@@ -113,10 +111,9 @@ function hasLeftWork({ waits, events }: Trace, wait: WaitIndex): boolean {
  * Finds the promises that were destructured or iterated, as in `const { rows } = query()`, by the names of the caller and the callee.
  * O(sources + tasks).
  */
-function destructuredCalls(trace: Trace): readonly IgnoredPromise[] {
+function* destructuredCalls(trace: Trace): Generator<IgnoredPromise> {
   const { sources, strings, tasks } = trace;
   const sites = sitesByCaller(trace);
-  const calls: IgnoredPromise[] = [];
   for (let task: TaskIndex = 0; sites.size > 0 && task < tasks.count; task++) {
     if (
       tasks.isObserved[task] === 1 ||
@@ -125,11 +122,10 @@ function destructuredCalls(trace: Trace): readonly IgnoredPromise[] {
     )
       continue;
     const [caller, name] = [tasks.parent[task], strings[tasks.name[task]]];
-    const source = sites.get(tasks.source[caller])?.get(name.split('.').at(-1)!);
+    const source = sites.get(tasks.source[caller])?.get(name.slice(name.lastIndexOf('.') + 1));
     if (source === undefined || !isSameOwner(strings[sources.name[source]], name, strings[tasks.name[caller]])) continue;
-    calls.push({ source, caller, task, returnedNs: tasks.createdNs.at(task), settledNs: tasks.settledNs.at(task) });
+    yield { source, caller, task, returnedNs: tasks.createdNs.at(task), settledNs: tasks.settledNs.at(task) };
   }
-  return calls;
 }
 
 /** By the site of an async function, and the last name of what it calls. */
@@ -148,6 +144,7 @@ function sitesByCaller({ sources, strings }: Trace): ReadonlyMap<SourceIndex, Re
 
 /** A synchronous `queue.run()` may start `Job.run` in the background. */
 function isSameOwner(call: string, callee: string, caller: string): boolean {
+  if (!callee.includes('.')) return true;
   const [receiver, owner, own] = [call, callee, caller].map((name) => name.toLowerCase().split('.').at(-2));
-  return owner === undefined || (receiver === undefined || receiver === 'this' ? owner === own : owner.includes(receiver));
+  return receiver === undefined || receiver === 'this' ? owner === own : owner!.includes(receiver);
 }
