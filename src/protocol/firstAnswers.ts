@@ -3,7 +3,7 @@
 import type { Tile } from '../layout/geometry.ts';
 import { fitInterval, type TimeWindow, wholeRun, windowFrom } from '../layout/timeWindow.ts';
 import { runDuration } from '../model/trace/excerpt.ts';
-import type { CssPixels } from '../model/units.ts';
+import type { CssPixels, Nanoseconds } from '../model/units.ts';
 import type { Minimap, Overview, RowList } from './timelineSource.ts';
 
 export const minimapColumns = 1200;
@@ -23,7 +23,7 @@ export interface FirstAnswers {
 const beforeTriggerNs = 5e9;
 
 /** The time range of a new view. A saved trace may have the last seconds of a day. */
-export function firstWindow(overview: Overview, { workStartNs }: Minimap): TimeWindow {
+export function firstWindow(overview: Overview, workStartNs: Nanoseconds): TimeWindow {
   const { excerpt, trigger } = overview;
   const all = wholeRun(runDuration(overview));
   if (excerpt !== null) return fitInterval(excerpt, all);

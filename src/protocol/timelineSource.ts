@@ -53,6 +53,8 @@ export interface TimelineSource {
   /** The row list. Row indexes in tiles and timeline positions refer to the last returned `generation`. */
   rows(rowOptions: RowOptions): Promise<RowList>;
   tile(request: TileRequest): Promise<Tile>;
+  /** The tile of a new view, at a fixed resolution. The view can request it with its rows, before it knows its time range. */
+  firstTile(): Promise<Tile>;
   minimap(columns: number): Promise<Minimap>;
   detail(selection: Selection): Promise<Detail>;
   /** Null for items without causes, such as lanes. The first call for a trace or a snapshot reads all its rows. */
@@ -123,6 +125,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   overview: [],
   rows: [isRowOptions],
   tile: [shape({ fromNs: isNumber, toNs: isNumber, firstRow: isNumber, endRow: isNumber, nsPerPixel: isPositive })],
+  firstTile: [],
   minimap: [integer(1, 100_000)],
   detail: [isSelection],
   causes: [isSelection],

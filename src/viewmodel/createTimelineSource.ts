@@ -22,6 +22,7 @@ import { describe } from './detail/describe.ts';
 import { createDiagramSource } from './diagram/diagramSource.ts';
 import { findBySource } from './findBySource.ts';
 import type { Findings } from './findings.ts';
+import { firstTileOf } from './firstAnswers.ts';
 import { locateSelection } from './locate.ts';
 import { minimapOf } from './minimap.ts';
 import { neighborOf } from './neighbor.ts';
@@ -68,6 +69,7 @@ export function createTimelineSource(
     overview: async () => overviewOf(current().index.trace, current().origin),
     rows: async (options) => ({ rows: withKnownFacts(current().origin, showRows(options)), generation: ++generation }),
     tile: async (request) => layoutTile(current().index, layout(), request, matches()),
+    firstTile: async () => firstTileOf(current().index, current().origin, layout()),
     minimap: async (columns) => minimapOf(current().index, columns),
     detail: async (selection) => describe(current(), checked(selection), analyst.known()),
     causes: async (selection) => causesOf(current(), checked(selection)),

@@ -1,7 +1,8 @@
 // Computes the first answers of a run in advance, for windows of any size.
 
 import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
-import type { ViewHeight } from '../layout/rows/rowLayout.ts';
+import type { Tile } from '../layout/geometry.ts';
+import type { RowLayout, ViewHeight } from '../layout/rows/rowLayout.ts';
 import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
 import { layoutTile } from '../layout/tile.ts';
 import { spanOf } from '../layout/timeWindow.ts';
@@ -10,7 +11,7 @@ import type { RecordedRun } from '../model/stored/recordedRun.ts';
 import { divideRun, maxLoadedRecords } from '../model/trace/excerpt.ts';
 import { type FirstAnswers, firstWindow, minimapColumns } from '../protocol/firstAnswers.ts';
 import { maxRecordsAtOnce, recordsPerThread, replayFirstPart } from './firstPart.ts';
-import { minimapOf } from './minimap.ts';
+import { minimapOf, workStartOf } from './minimap.ts';
 import { overviewOf, type TraceOrigin, withKnownFacts } from './overview.ts';
 
 /** In CSS pixels: a usual width of the lanes, and the greatest height of the window. */
@@ -33,12 +34,20 @@ export function computeFirstAnswers(run: RecordedRun): ReadonlyMap<ViewHeight, F
 }
 
 export function firstAnswersOf(index: TraceIndex, origin: TraceOrigin, viewHeight: ViewHeight): FirstAnswers {
-  const { width, height } = tileSizes[viewHeight];
-  const overview = overviewOf(index.trace, origin);
-  const minimap = minimapOf(index, minimapColumns);
-  const window = firstWindow(overview, minimap);
   const layout = layoutRows(index, { ...defaultRowOptions, viewHeight });
+  return {
+    overview: overviewOf(index.trace, origin),
+    minimap: minimapOf(index, minimapColumns),
+    list: { rows: withKnownFacts(origin, layout), generation: 1 },
+    tile: firstTileOf(index, origin, layout),
+    maxHeight: tileSizes[viewHeight].height,
+  };
+}
+
+export function firstTileOf(index: TraceIndex, origin: TraceOrigin, layout: RowLayout): Tile {
+  const { viewHeight } = layout.options;
+  const { width, height } = tileSizes[viewHeight ?? 'normal'];
+  const window = firstWindow(overviewOf(index.trace, origin), workStartOf(index.trace));
   const endRow = layout.rows.findLastIndex(({ y }) => y <= height) + 1;
-  const tile = layoutTile(index, layout, { ...window, firstRow: 0, endRow, nsPerPixel: spanOf(window) / width });
-  return { overview, minimap, list: { rows: withKnownFacts(origin, layout), generation: 1 }, tile, maxHeight: height };
+  return layoutTile(index, layout, { ...window, firstRow: 0, endRow, nsPerPixel: spanOf(window) / width });
 }

@@ -52,7 +52,7 @@ export function serve(transport: MessageTransport, open: (bytes: ArrayBuffer) =>
 }
 
 /** Methods whose result the server doesn't keep. Its buffers are transferred instead of copied. */
-const transferredMethods: ReadonlySet<ServiceMethod> = new Set(['tile', 'minimap']);
+const transferredMethods: ReadonlySet<ServiceMethod> = new Set(['tile', 'firstTile', 'minimap']);
 
 function callSource(source: TimelineSource | LiveSource, request: Exclude<ServiceRequest, { method: 'open' }>): Promise<unknown> {
   const methods: Partial<LiveSource> = source;

@@ -14,7 +14,7 @@ export interface OpenedView {
   readonly overview: Overview;
   readonly minimap: Minimap;
   readonly list: RowList;
-  /** Drawn until the source has sent a tile. */
+  /** Drawn until the source has sent a tile for the size of the view. */
   readonly tile?: Tile;
   readonly rowOptions: RowOptions;
   /** The state to restore; null for a new view. */
@@ -53,8 +53,12 @@ export async function openView(source: TimelineSource, host: ViewHost): Promise<
   if (host.savedView === null) {
     const rowOptions = { ...defaultRowOptions, viewHeight: currentViewHeight() };
     // Sent together, because each round trip may have to wait for a busy source.
-    const [generation, all] = await Promise.all([live?.advance() ?? 0, fetchInitialData(source, rowOptions)]);
-    return { ...all, rowOptions, savedView: null, generation };
+    const [generation, all, tile] = await Promise.all([
+      live?.advance() ?? 0,
+      fetchInitialData(source, rowOptions),
+      live === null && source.firstTile(),
+    ]);
+    return { ...all, ...(tile && { tile }), rowOptions, savedView: null, generation };
   }
   const generation = live === null ? 0 : await live.advance();
   // The saved indexes are those of the complete trace, or of an excerpt.
@@ -85,7 +89,7 @@ export async function fetchInitialData(
 
 export function initialState({ overview, minimap, list, savedView, rowOptions }: OpenedView): ViewState {
   return {
-    window: savedView?.window ?? firstWindow(overview, minimap),
+    window: savedView?.window ?? firstWindow(overview, minimap.workStartNs),
     scrollTop: savedView?.scrollTop ?? 0,
     rowOptions,
     rows: list.rows,

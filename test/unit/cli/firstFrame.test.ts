@@ -60,7 +60,7 @@ describe('the first answers of an exported page', () => {
         overview: await source.overview(),
         minimap: await source.minimap(minimapColumns),
         list: await source.rows({ ...defaultRowOptions, viewHeight }),
-        tile: await source.tile(answers.tile.request),
+        tile: await source.firstTile(),
       });
     }
   });
