@@ -2,6 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
+import { isMainThread } from 'node:worker_threads';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { readVersion } from '../../model/stored/decodeContainer.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
@@ -41,7 +42,7 @@ export function loadForComparison(path: string): OpenedTrace {
 
 /** `run`: the run at `path`, or an excerpt of it. `compacts`: see `ReplayOptions`. */
 export function replayRun(path: string, run: RecordedRun, compacts = false): Trace {
-  if (countRecords(run) > maxRecordsInUsualHeap) keepHeapSmall(run);
+  keepHeapSmall(run);
   return replay(run.manifest, run.threads, { live: isLive(path, run.manifest), compacts });
 }
 
@@ -55,6 +56,8 @@ const maxThreadsInSmallHeap = 1000;
  * ones grow to four times their size before it collects them.
  */
 function keepHeapSmall({ threads }: RecordedRun): void {
+  // A worker shares the flags with the process of the editor.
+  if (!isMainThread || countRecords({ threads }) <= maxRecordsInUsualHeap) return;
   setFlagsFromString('--heap-growing-percent=30');
   if (threads.length <= maxThreadsInSmallHeap) setFlagsFromString('--semi-space-growth-factor=1');
 }

@@ -33,7 +33,8 @@ export function loadCachedBundle(path: string, filename: string, folder: string,
   return {
     exports: runBundle(script.runInThisContext() as BundleBody),
     save: () => {
-      if (cachedData === undefined || script.cachedDataRejected === true)
+      // V8 would reject code that was saved after a change of its flags.
+      if ((cachedData === undefined || script.cachedDataRejected === true) && cachedDataVersionTag() === version)
         writeCacheFile(file, (temporary) => writeEntry(temporary, source, createCode()));
     },
   };
