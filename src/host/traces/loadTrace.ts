@@ -30,7 +30,10 @@ type ChoosePart = (run: RecordedRun) => RecordedRun;
  */
 export function loadTrace(path: string, choosePart: ChoosePart = (run) => run): OpenedTrace {
   const run = choosePart(readRecordedRun(path));
-  return { trace: replayRun(path, run), damage: run.damage };
+  const trace = replay(run.manifest, run.threads, { live: isLive(path, run.manifest) });
+  // Only now, because an export creates so much garbage that it needs the room for new objects that the replay has reserved.
+  if (countRecords(run) > maxRecordsInUsualHeap) keepHeapSmall(run);
+  return { trace, damage: run.damage };
 }
 
 /** Like {@link loadTrace}, but leaves memory for a second trace. Of a long run, loads the first part, because runs are aligned from their start. */
