@@ -113,7 +113,8 @@ async function checkReceiver(trace: string, folder: string): Promise<void> {
       assert.ok(names.length >= 10);
       assert.deepEqual(shown.sort(), names.sort());
     } finally {
-      screen('kill-server');
+      // The receiver would outlive its terminal. The server of tmux ends with it.
+      process.kill(Number(screen('display-message', '-p', '#{pane_pid}')), 'SIGKILL');
     }
   }
 }
