@@ -17,8 +17,8 @@ const rows = [['e2e'], ['architecture', 'unit', 'templates', 'ui'], ['vscode']];
 const suites = rows.flat();
 /** Options of vitest, by suite. */
 const optionsOf = {
-  // The longest suite. Its tests often wait, so it takes four workers to keep both cores busy when the other rows have ended.
-  e2e: ['--maxWorkers=4'],
+  // The longest suite. A third worker keeps both cores busy when the other rows have ended.
+  e2e: ['--maxWorkers=3'],
   // The files share one window. A failed test runs once more, because VS Code can lose a key or a click when it moves the focus by itself.
   vscode: ['--no-file-parallelism', '--retry=1'],
 };

@@ -27,7 +27,9 @@ function variantsFor(count: number, folder: string, tools: NodeJS.ProcessEnv) {
     again: node(),
     full: traced(root, folder, ['--quiet'], node()),
     oldFull: traced(referenceBuild(), folder, ['--quiet'], node()),
+    besideOpenTelemetry: traced(root, folder, ['--quiet'], node()),
     OpenTelemetry: node('--require', join(peerFolder, 'openTelemetry.cjs')),
+    besideDatadog: traced(root, folder, ['--quiet'], node()),
     'dd-trace': node('--require', join(peerFolder, 'datadog.cjs')),
     watch: traced(root, folder, ['--quiet', '--level', 'watch'], node()),
     '--cpu-prof': node('--cpu-prof', `--cpu-prof-dir=${folder}`),
@@ -49,14 +51,15 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
     const many = await measurePairs(variantsFor(requests + minRequests, folder, tools));
     const few = await measurePairs(variantsFor(minRequests, folder, tools));
     const cost = (name: keyof typeof many): readonly number[] => many[name].map((seconds, round) => seconds - few[name][round]);
-    const cheapest = cost('OpenTelemetry').map((seconds, round) => Math.min(seconds, cost('dd-trace')[round]));
     return [
       control('peers', { alone: cost('alone'), again: cost('again') }),
       ...compareBuilds('peers: full', [cost('alone'), cost('full'), cost('oldFull')]),
       ...(['watch', '--cpu-prof', 'OpenTelemetry', 'dd-trace'] as const).map((name) =>
         createResult(`peers: ${name} ÷ alone`, '×', ratios(cost(name), cost('alone'))),
       ),
-      createResult('peers: full ÷ the cheaper of the two tracers', '×', ratios(cost('full'), cheapest), { target: 0.7 }),
+      createResult('peers: full ÷ OpenTelemetry', '×', ratios(cost('besideOpenTelemetry'), cost('OpenTelemetry')), { target: 0.7 }),
+      createResult('peers: full ÷ dd-trace', '×', ratios(cost('besideDatadog'), cost('dd-trace')), { target: 0.7 }),
+      createResult('peers: watch ÷ --cpu-prof', '×', ratios(cost('watch'), cost('--cpu-prof'))),
     ];
   } finally {
     agent.stdin.end();

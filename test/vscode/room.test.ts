@@ -51,9 +51,10 @@ async function messageOf(name: string): Promise<string> {
 }
 
 async function expectRoom(): Promise<void> {
+  // The view gets its size some time after the panel has opened.
+  await poll(() => timeline.evaluate(() => innerWidth < 700 && innerHeight < 560)).toBe(true);
   await poll(() => measureRoom(timeline)).toMatchObject({ functions, findingLine: 'shop.mjs:16' });
   expect((await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
-  expect(await timeline.evaluate(() => innerWidth < 700 && innerHeight < 560)).toBe(true);
 }
 
 /** The position of the line "now" in the lanes, from 0 to 1; −1 if it is out of view. */

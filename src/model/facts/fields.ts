@@ -30,6 +30,8 @@ export type Ids = Readonly<Record<'site' | 'promise', (id: number) => number>>;
 
 /** So that every record fits into the buffer. */
 const maxTextUnits = 4096;
+// Captured at startup, because the traced program may replace it.
+const OriginalArray = Array;
 
 /** Uses no iterator and no method of arrays while it encodes, because the traced program may have replaced them. */
 export class Fields {
@@ -43,17 +45,17 @@ export class Fields {
 
   /** Omits the values after the last one that is set. */
   encode(values: object): readonly StoredValue[] {
-    const stored: StoredValue[] = [];
-    let length = 0;
-    for (let at = 0; at < this.names.length; at++) {
+    let stored: StoredValue[] | undefined;
+    // From the end, because growing and shortening an array take longer than all the rest.
+    for (let at = this.names.length - 1; at >= 0; at--) {
       const type = this.types[at]!;
-      const value = (values as Readonly<Record<string, unknown>>)[this.names[at]!];
-      stored[at] =
-        typeof type !== 'string' ? codeIn(type, value) : typeof value === 'string' ? value.slice(0, maxTextUnits) : Number(value ?? 0);
-      if (stored[at]) length = at + 1;
+      const given = (values as Readonly<Record<string, unknown>>)[this.names[at]!];
+      const value =
+        typeof type !== 'string' ? codeIn(type, given) : typeof given === 'string' ? given.slice(0, maxTextUnits) : Number(given ?? 0);
+      if (value) stored ??= new OriginalArray<StoredValue>(at + 1);
+      if (stored !== undefined) stored[at] = value;
     }
-    stored.length = length;
-    return stored;
+    return stored ?? [];
   }
 
   /** Adds all fields to `into`. A name that this release does not know is undefined. */

@@ -28,6 +28,8 @@ export interface Address {
   readonly id: number;
   readonly service: Service;
   readonly peer: string;
+  /** The id of that string; 0 until a command has a record. */
+  peerId: number;
 }
 
 export class CommandRecorder {
@@ -79,9 +81,11 @@ export class CommandRecorder {
     return true;
   }
 
-  #write({ id, service, peer }: Address, command: SentCommand, step: CommandStep, site: number, position = 0, answers = 0): void {
+  #write(address: Address, command: SentCommand, step: CommandStep, site: number, position = 0, answers = 0): void {
     const recorder = this.#recorder;
     const { statement, sentNs, ahead, firstNs, isInTransaction, rows, error } = command;
+    const { id, service } = address;
+    address.peerId ||= recorder.intern(address.peer);
     command.id ||= ++this.#commands;
     command.checkpoints = recorder.checkpoints;
     const fields = {
@@ -89,7 +93,7 @@ export class CommandRecorder {
       command: command.id,
       connection: id,
       service,
-      peer: recorder.intern(peer),
+      peer: address.peerId,
       name: this.#nameOf(service, statement!),
       role: statement!.role,
       ageNs: recorder.clock.time - sentNs,

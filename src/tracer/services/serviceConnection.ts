@@ -30,7 +30,7 @@ export class ServiceConnection implements Conversation {
 
   constructor(parts: ConnectionDependencies, protocol: Protocol, id: number, peer: string) {
     this.#parts = parts;
-    this.#address = { id, service: protocol.service, peer };
+    this.#address = { id, service: protocol.service, peer, peerId: 0 };
     this.#decoder = new protocol.Decoder(this);
   }
 
