@@ -52,7 +52,8 @@ async function messageOf(name: string): Promise<string> {
 
 async function expectRoom(): Promise<void> {
   // The view gets its size some time after the panel has opened.
-  await poll(() => timeline.evaluate(() => innerWidth < 700 && innerHeight < 560)).toBe(true);
+  await poll(() => timeline.evaluate(() => innerWidth)).toBeLessThan(700);
+  await poll(() => timeline.evaluate(() => innerHeight)).toBeLessThan(560);
   await poll(() => measureRoom(timeline)).toMatchObject({ functions, findingLine: 'shop.mjs:16' });
   expect((await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
 }
@@ -65,7 +66,8 @@ function placeOfNow(): Promise<number> {
 it('shows the first finding with its line and six functions while the program runs, and offers to stop it', async () => {
   await workbench.command('Run Current File with Timeline');
   timeline = await workbench.timeline('.recording');
-  if (await workbench.page.locator('.part.panel').isHidden()) await workbench.command('View: Toggle Panel Visibility');
+  // The extension shows the terminal when the program has printed, which can be after the first frame.
+  await workbench.page.locator('.part.panel').waitFor();
   await expectRoom();
   expect(await buttons()).toEqual(['Stop', 'Maximize or Restore']);
   expect(await messageOf('Stop')).toBe('stop');
