@@ -79,15 +79,16 @@ describe('attach', () => {
     expect(await ask(program)).toContain('inspector false');
   });
 
-  it('leaves an open inspector open, and ends with the program', async () => {
-    const { server, port } = await listen();
-    server.close();
-    const program = await startProgram([`--inspect=${port}`]);
-    const cli = await attach(program);
-    expect(await ask(program)).toContain('inspector true');
-    program.child.stdin!.end();
-    expect((await cli.ended).stderr).toContain('Exit code 0');
-  });
+  if (isThorough)
+    it('leaves an open inspector open, and ends with the program', async () => {
+      const { server, port } = await listen();
+      server.close();
+      const program = await startProgram([`--inspect=${port}`]);
+      const cli = await attach(program);
+      expect(await ask(program)).toContain('inspector true');
+      program.child.stdin!.end();
+      expect((await cli.ended).stderr).toContain('Exit code 0');
+    });
 
   it('leaves the inspector of a blocked process closed if it is cancelled', async () => {
     const folder = makeFolder();

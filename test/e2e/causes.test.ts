@@ -28,7 +28,7 @@ async function traceOf(...args: readonly string[]): Promise<Trace> {
 const pathOf = (trace: Trace): readonly string[] => [...withoutPauses(criticalSteps(trace))].map(({ action }) => action.label);
 
 describe('an accepted connection', () => {
-  it.each(['tcp', 'http', ...onlyThorough('unix', 'http2')])('over %s leads back to the client that connected', async (transport) => {
+  it.each(['http', ...onlyThorough('tcp', 'unix', 'http2')])('over %s leads back to the client that connected', async (transport) => {
     const trace = await traceOf('lateClient.mjs', transport);
     expect(pathOf(trace).filter((label) => label.endsWith('timer'))).toEqual(['connectLate waited for a timer', 'work waited for a timer']);
     const index = new TraceIndex(trace);

@@ -7,9 +7,11 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { RecordCount } from '../../src/host/runFolder/countRecords.ts';
 import { nodes } from '../support/nodes.ts';
-import { onlyThorough } from '../support/thorough.ts';
+import { byEffort, onlyThorough } from '../support/thorough.ts';
 import { record } from './support/record.ts';
 import { commandLine, exportLinesOf, type Line, makeFolder, run } from './support/runs.ts';
+
+const rounds = byEffort(300, 1600);
 
 /**
  * The main thread and a worker exchange messages and call async functions. One burst exceeds the rate limit however slow messages are.
@@ -26,7 +28,7 @@ async function ask(worker, n) {
 if (isMainThread) {
   const worker = new Worker(new URL(import.meta.url));
   let sum = 0;
-  for (let n = 0; n < 1600; n++) {
+  for (let n = 0; n < ${rounds}; n++) {
     sum += await ask(worker, n);
     for (let i = 0; i < (n === 100 ? 20_000 : 40); i++) await think(i);
   }
@@ -41,7 +43,7 @@ if (isMainThread) {
   parentPort.on('message', async (n) => parentPort.postMessage(await think(n * 2)));
 }
 `;
-const expectedOutput = 'sum 2558400\n';
+const expectedOutput = `sum ${rounds * (rounds - 1)}\n`;
 
 function createFolder(source: string): string {
   const folder = makeFolder();

@@ -15,9 +15,15 @@ describe('live trace', () => {
   // With buffered recording, the records arrive in more and smaller frames.
   it.each<readonly [string, string]>([
     ['tree', 'mapped'],
-    ['ports', 'mapped'],
-    ['http', 'buffered'],
-    ...onlyThorough(['tree', 'buffered'], ['ports', 'buffered'], ['http', 'mapped'], ['workers', 'mapped'], ['workers', 'buffered']),
+    ['ports', 'buffered'],
+    ...onlyThorough(
+      ['tree', 'buffered'],
+      ['ports', 'mapped'],
+      ['http', 'mapped'],
+      ['http', 'buffered'],
+      ['workers', 'mapped'],
+      ['workers', 'buffered'],
+    ),
   ])('selections and index of %s stay correct while the trace grows, with %s recording', async (name, writeMode) => {
     const programArguments = ['--write-mode', writeMode, join(programs, `transports/${name}.mjs`)];
     const { trace } = await record(programArguments, { node: process.execPath });

@@ -21,7 +21,22 @@ const withCommandLine = ['processItself.mjs', 'standardStreams.cjs', 'abortOnUnc
 
 /** Areas that start many processes, and that other tests touch as well. */
 const soakOnly = byEffort(
-  ['optionsInFile.cjs', 'coverage.mjs', 'worker.mjs', 'childProcess.mjs', 'optionsBehindShell.cjs', 'transformedTypes.cjs', 'rethrown.mjs'],
+  [
+    'optionsInFile.cjs',
+    'coverage.mjs',
+    'worker.mjs',
+    'childProcess.mjs',
+    'optionsBehindShell.cjs',
+    'transformedTypes.cjs',
+    'rethrown.mjs',
+    'abortOnUncaught.cjs',
+    'evaluatedWithPermission.mjs',
+    'failingImport.mjs',
+    'nextPreload.cjs',
+    'noSharedMemory.cjs',
+    'refused.mjs',
+    'watchedFile.mjs',
+  ],
   [],
 );
 

@@ -4,6 +4,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodeBuild } from '../../src/host/nodes/nodeBuilds.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { type Machine, makeMachine, startInTerminal, startSession } from './support/oldNode.ts';
 import { commandLine, type Ending, root, run } from './support/runs.ts';
 
@@ -94,17 +95,16 @@ describe('under a Node.js that is too old', () => {
 });
 
 describe('--node with a command', () => {
-  it.each([
-    ['node', 'first/node'],
-    ['node24', 'bin/node24'],
-    ['./node24', 'node24'],
-  ])('%s is the node of the command, and the current folder is not put on the PATH', async (option, file) => {
-    const { cwd, env, addSupportedNode } = makeMachine();
-    addSupportedNode(file);
-    env.PATH = `${cwd}/first:${env.PATH}`;
-    const args = [commandLine, 'run', '--quiet', '--node', option, '--', 'node', '-p', 'process.version + ":" + process.env.PATH'];
-    const [version, ...folders] = (await run(process.execPath, args, { cwd, env })).stdout.trim().split(':');
-    expect(version).toBe(process.version);
-    expect(folders).not.toContain(cwd);
-  });
+  it.each([['node', 'first/node'], ...onlyThorough(['node24', 'bin/node24'], ['./node24', 'node24'])])(
+    '%s is the node of the command, and the current folder is not put on the PATH',
+    async (option, file) => {
+      const { cwd, env, addSupportedNode } = makeMachine();
+      addSupportedNode(file);
+      env.PATH = `${cwd}/first:${env.PATH}`;
+      const args = [commandLine, 'run', '--quiet', '--node', option, '--', 'node', '-p', 'process.version + ":" + process.env.PATH'];
+      const [version, ...folders] = (await run(process.execPath, args, { cwd, env })).stdout.trim().split(':');
+      expect(version).toBe(process.version);
+      expect(folders).not.toContain(cwd);
+    },
+  );
 });

@@ -9,28 +9,36 @@ import { translateText } from '../../src/text/translate.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkProgram, corpus, findingsOf } from '../support/ruleCorpus.ts';
 import { isCausedBySlowMachine } from '../support/slowMachine.ts';
-import { byEffort, onlyThorough } from '../support/thorough.ts';
+import { byEffort, isThorough, onlyThorough } from '../support/thorough.ts';
 import { changesByMerging, unrelatedKinds } from '../support/unrelatedRuns.ts';
 import { record } from './support/record.ts';
 import { programs } from './support/runs.ts';
 import { without } from './support/variants.ts';
 
-/** `npm test` keeps the example of each rule, another cause and a silence. `npm run soak -- rules` runs them as well. */
+/** `npm test` keeps the example of each rule and a silence. `npm run soak -- rules` runs them as well. */
 const soakOnly = byEffort(
   [
+    'answered-twice/missingReturn.ts',
     'answered-twice/streamed.ts',
     'chatty-messages/childProcess.ts',
     'chatty-messages/realWork.ts',
     'closed-by-peer/endOfBody.ts',
+    'closed-by-peer/exit.ts',
+    'closed-by-peer/serverTimeout.ts',
+    'context-lost/listenerAndBatch.ts',
     'context-lost/onPurpose.ts',
-    'continues-after-timeout/request.ts',
     'context-lost/otherFile.mjs',
+    'context-lost/queues.ts',
+    'continues-after-timeout/handler.ts',
+    'continues-after-timeout/request.ts',
     'deadlock/contended.ts',
     'deadlock/namedJob.ts',
     'deadlock/namedJobWithRoom.ts',
     'deadlock/nestedLimit.ts',
+    'deadlock/nestedThen.cjs',
     'deadlock/ownQueue.ts',
     'deadlock/ownQueueWithRoom.ts',
+    'deadlock/promises.ts',
     'deadlock/reentry.ts',
     'deadlock/sleepingThread.ts',
     'deadlock/unreadPipe.ts',
@@ -44,10 +52,11 @@ const soakOnly = byEffort(
     'exited-early/forgottenReject.ts',
     'exited-early/lateListeners.ts',
     'exited-early/skippedCallback.ts',
+    'exited-early/topLevel.mts',
     'exited-early/unreadTransform.ts',
     'flag-left-set/shapes.mjs',
-    'never-settled/lateAnswer.ts',
     'ignored-backpressure/sources.mjs',
+    'keeps-process-open/afterTests.ts',
     'keeps-process-open/delayedTimeout.ts',
     'keeps-process-open/firedTimeout.ts',
     'keeps-process-open/libraryWatcher.ts',
@@ -55,6 +64,10 @@ const soakOnly = byEffort(
     'keeps-process-open/stopped.ts',
     'late-listener/listeners.mjs',
     'message-race/ordered.ts',
+    'message-race/workers.ts',
+    'never-settled/chains.cjs',
+    'never-settled/exitCode.ts',
+    'never-settled/lateAnswer.ts',
     'never-settled/loopHangs.cjs',
     'never-settled/missedEvent.cjs',
     'never-settled/openInput.ts',
@@ -66,6 +79,7 @@ const soakOnly = byEffort(
     'never-settled/terminatedWorker.ts',
     'never-settled/unansweredRequest.ts',
     'never-settled/unrelatedWorker.ts',
+    'not-awaited/anyName.mjs',
     'not-awaited/awaitedLater.ts',
     'not-awaited/background.ts',
     'not-awaited/callbacks.mjs',
@@ -77,10 +91,12 @@ const soakOnly = byEffort(
     'not-awaited/returned.mjs',
     'not-awaited/tooEarly.ts',
     'not-awaited/values.ts',
+    'out-of-memory/abort.ts',
     'out-of-memory/child.ts',
     'out-of-memory/worker.mjs',
     'pending-promises-grow/batch.ts',
     'pending-promises-grow/producer.ts',
+    'pending-promises-grow/race.ts',
     'pool-size/freeThread.ts',
     'pool-size/lookup.ts',
     'possible-deadlock/keyedLocks.ts',
@@ -89,6 +105,7 @@ const soakOnly = byEffort(
     'read-await-write/checks.ts',
     'read-await-write/duplicates.ts',
     'read-await-write/harmless.ts',
+    'read-await-write/hooks.mjs',
     'read-await-write/indirect.mjs',
     'read-await-write/initialized.mjs',
     'read-await-write/limits.ts',
@@ -98,6 +115,7 @@ const soakOnly = byEffort(
     'read-await-write/synchronized.ts',
     'resource-exhausted/chained.ts',
     'resource-exhausted/disposableGuard.ts',
+    'resource-exhausted/drainedPool.ts',
     'resource-exhausted/handedOver.ts',
     'resource-exhausted/leakedPermit.ts',
     'resource-exhausted/middleware.ts',
@@ -109,12 +127,15 @@ const soakOnly = byEffort(
     'sequential-awaits/anyName.mjs',
     'sequential-awaits/computing.ts',
     'sequential-awaits/inOrder.mjs',
+    'sequential-awaits/neighbors.ts',
     'sequential-awaits/requests.mjs',
     'sequential-awaits/wrapped.ts',
     'slow-await/background.ts',
+    'slow-await/heldLock.mjs',
     'slow-await/request.ts',
     'unbounded-concurrency/limited.ts',
     'unbounded-concurrency/overload.ts',
+    'unbounded-concurrency/queuedCalls.ts',
     'unbounded-concurrency/queuedInPool.mjs',
     'unbounded-concurrency/rateLimit.ts',
     'unbounded-concurrency/synchronousHashes.ts',
@@ -135,7 +156,7 @@ describe.each(nodes)('findings under Node $version', ({ path }) => {
   it.each(without(corpus, soakOnly))('%s has exactly the findings that its comments announce', async (program) => {
     const changes: string[] = [];
     const verdict = await checkProgram(program, path, isCausedBySlowMachine, (file, trace) => {
-      if (trace.header.records > maxMergedRecords) return;
+      if (trace.header.records > maxMergedRecords || !(isThorough || program.includes('/example.'))) return;
       changes.push(...changesByMerging(readRecordedRun(file), trace, others, ['first', ...onlyThorough('last')]));
     });
     expect(verdict).toMatchObject({ missed: [], unexpected: [] });

@@ -105,7 +105,7 @@ it.runIf(existsSync(join(root, 'dist/native')))('an endless loop is reported at 
 });
 
 const hangRules = ['deadlock', 'resource-exhausted', 'never-settled'];
-const sample = ['deadlock/sleepingThread.ts', 'resource-exhausted/unreadOutput.ts'];
+const sample = ['resource-exhausted/unreadOutput.ts'];
 
 // As the editor follows a run.
 it.each(byEffort(sample, corpus))('%s has no hang while it runs that it does not have at its end', async (program) => {

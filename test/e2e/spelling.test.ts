@@ -32,10 +32,7 @@ const exceptions: Readonly<Record<string, Exception>> = {
 };
 
 const usual = [
-  'context-lost/otherFile.mjs',
-  'deadlock/nestedLimit.ts',
   'not-awaited/background.ts',
-  'not-awaited/exit.ts',
   'read-await-write/hooks.mjs',
   'resource-exhausted/leakedPermit.ts',
   'sequential-awaits/anyName.mjs',

@@ -34,7 +34,10 @@ function hasTimerDifference({ untraced, traced }: Pair): boolean {
 }
 
 /** Further examples of what the other cases check. */
-const soakOnly = byEffort(['fileErrors.cjs', 'workerStreams.mjs', 'children.mjs', 'process.mjs'], []);
+const soakOnly = byEffort(
+  ['fileErrors.cjs', 'workerStreams.mjs', 'children.mjs', 'process.mjs', 'aborts.cjs', 'files.mjs', 'threads.mjs'],
+  [],
+);
 
 describe.each(nodes)('stack traces under Node $version', ({ path }) => {
   it.each(without(readdirSync(folder), soakOnly))('the stack traces of %s are the same when traced', async (name) => {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
-import { byEffort, onlyThorough } from '../support/thorough.ts';
+import { byEffort, isThorough, onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { record } from './support/record.ts';
 import { exportLinesOf, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
@@ -101,30 +101,42 @@ describe.each(allNodes)('real programs under Node $version', ({ path }) => {
 });
 
 /** tracer/loading/transparency.test.ts has these failures too. */
-const soakOnly = byEffort(['throws in an async function', 'throws a string', 'has a syntax error', 'imports a missing module'], []);
+const soakOnly = byEffort(
+  [
+    'throws in an async function',
+    'throws a string',
+    'has a syntax error',
+    'imports a missing module',
+    'has an unhandled rejection',
+    'never settles',
+  ],
+  [],
+);
 
 describe.each(nodes)('programs under Node $version', ({ path }) => {
-  it('a program with enums, decorators and path aliases behaves as with tsx', async () => {
-    const folder = join(programs, 'decorated');
-    const untraced = await run(path, [join(root, 'node_modules/tsx/dist/cli.mjs'), 'src/main.ts'], { cwd: folder });
-    const traced = await record(['src/main.ts'], { node: path, cwd: folder });
-    expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
-    expect(untraced.stdout).toContain('total 15');
-    expect([...namesOf(exportLinesOf(traced.trace, 'task'), 'task', 'name')]).toEqual(
-      expect.arrayContaining(['Runner.run', 'Queue.drain']),
-    );
-  });
+  if (isThorough)
+    it('a program with enums, decorators and path aliases behaves as with tsx', async () => {
+      const folder = join(programs, 'decorated');
+      const untraced = await run(path, [join(root, 'node_modules/tsx/dist/cli.mjs'), 'src/main.ts'], { cwd: folder });
+      const traced = await record(['src/main.ts'], { node: path, cwd: folder });
+      expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
+      expect(untraced.stdout).toContain('total 15');
+      expect([...namesOf(exportLinesOf(traced.trace, 'task'), 'task', 'name')]).toEqual(
+        expect.arrayContaining(['Runner.run', 'Queue.drain']),
+      );
+    });
 
-  it('tsx can be the traced command', async () => {
-    const folder = join(programs, 'decorated');
-    const programArguments = [path, join(root, 'node_modules/tsx/dist/cli.mjs'), 'src/main.ts'];
-    const untraced = await run(programArguments[0], programArguments.slice(1), { cwd: folder });
-    const traced = await record(['--', ...programArguments], { node: path, cwd: folder });
-    expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
-    expect([...namesOf(exportLinesOf(traced.trace, 'task'), 'task', 'name')]).toEqual(
-      expect.arrayContaining(['Runner.run', 'Queue.drain']),
-    );
-  });
+  if (isThorough)
+    it('tsx can be the traced command', async () => {
+      const folder = join(programs, 'decorated');
+      const programArguments = [path, join(root, 'node_modules/tsx/dist/cli.mjs'), 'src/main.ts'];
+      const untraced = await run(programArguments[0], programArguments.slice(1), { cwd: folder });
+      const traced = await record(['--', ...programArguments], { node: path, cwd: folder });
+      expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
+      expect([...namesOf(exportLinesOf(traced.trace, 'task'), 'task', 'name')]).toEqual(
+        expect.arrayContaining(['Runner.run', 'Queue.drain']),
+      );
+    });
 
   const failing: readonly (readonly [string, string, string])[] = [
     [

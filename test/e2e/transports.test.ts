@@ -23,6 +23,11 @@ const soakOnly = byEffort(
     'sharedServers.mjs',
     'loader.mjs',
     'clusterHttp.mjs',
+    'transferredPorts.mjs',
+    'unix.mjs',
+    'handles.mjs',
+    'tree.mjs',
+    'workerMessages.mjs',
   ],
   [],
 );

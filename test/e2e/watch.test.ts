@@ -26,8 +26,13 @@ const realPrograms: readonly (readonly [programArguments: readonly string[], tas
 
 const endings: readonly (readonly [how: string, source: string])[] = [
   ['an error of an async function', 'async function f(): Promise<void> {\n  await null;\n  throw new Error("late");\n}\nawait f();\n'],
-  ['a printed stack trace', 'async function f(): Promise<void> {\n  await null;\n  console.log(new Error("here").stack);\n}\nawait f();\n'],
-  ['a promise that never settles', 'console.log(1);\nawait new Promise(() => {});\n'],
+  ...onlyThorough(
+    [
+      'a printed stack trace',
+      'async function f(): Promise<void> {\n  await null;\n  console.log(new Error("here").stack);\n}\nawait f();\n',
+    ],
+    ['a promise that never settles', 'console.log(1);\nawait new Promise(() => {});\n'],
+  ),
   ['process.exit during a wait', 'setTimeout(() => process.exit(7), 5);\nawait new Promise(() => {});\n'],
 ];
 

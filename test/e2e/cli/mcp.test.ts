@@ -7,7 +7,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { toolNames } from '../../../src/protocol/agentTools.ts';
-import { byEffort, isThorough } from '../../support/thorough.ts';
+import { byEffort, isThorough, onlyThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, startCli, traces } from '../../unit/cli/commandLine.ts';
 
 const timeout = 120_000;
@@ -83,17 +83,20 @@ it('compares two runs that were recorded at the same time, with the options of t
   expect(await call('compare', { traceA, traceB })).toContain('`app.mjs:2`');
 });
 
-it.each(['the call is canceled', 'the server is killed'])('stops the program and keeps its trace when %s', async (reason) => {
-  const { folder, transport, call } = await connect(hanging);
-  const controller = new AbortController();
-  const answer = call('record', { command: ['app.mjs'], timeoutSeconds: 600 }, controller.signal);
-  const pid = await vi.waitFor(() => Number(readFileSync(join(folder, 'pid'), 'utf8')), timeout);
-  if (reason === 'the call is canceled') controller.abort();
-  else process.kill(transport.pid!, 'SIGKILL');
-  await expect(answer).rejects.toThrow();
-  await vi.waitFor(() => expect(traces(folder)).toEqual([expect.stringMatching(/\.ctrace$/)]), timeout);
-  expect(isRunning(pid)).toBe(false);
-});
+it.each(['the call is canceled', ...onlyThorough('the server is killed')])(
+  'stops the program and keeps its trace when %s',
+  async (reason) => {
+    const { folder, transport, call } = await connect(hanging);
+    const controller = new AbortController();
+    const answer = call('record', { command: ['app.mjs'], timeoutSeconds: 600 }, controller.signal);
+    const pid = await vi.waitFor(() => Number(readFileSync(join(folder, 'pid'), 'utf8')), timeout);
+    if (reason === 'the call is canceled') controller.abort();
+    else process.kill(transport.pid!, 'SIGKILL');
+    await expect(answer).rejects.toThrow();
+    await vi.waitFor(() => expect(traces(folder)).toEqual([expect.stringMatching(/\.ctrace$/)]), timeout);
+    expect(isRunning(pid)).toBe(false);
+  },
+);
 
 if (isThorough)
   it('explores a program until it fails, and finds no failure after the fix', async () => {
@@ -111,7 +114,7 @@ it('stops an exploration at the time limit, and says so', async () => {
   expect(await call('explore', { command: ['app.mjs'], timeoutSeconds: 1 })).toMatch(/stopped at the time limit.*increase timeoutSeconds/);
 });
 
-it.each(['2025-11-25', '2026-07-28'])('reports the progress of a long call, in the revision %s', async (revision) => {
+it.each(['2025-11-25', ...onlyThorough('2026-07-28')])('reports the progress of a long call, in the revision %s', async (revision) => {
   const client = new Client(
     { name: 'test', version: '1' },
     revision === '2026-07-28' ? { versionNegotiation: { mode: { pin: revision } } } : {},

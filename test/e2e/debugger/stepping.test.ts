@@ -69,6 +69,13 @@ const soakOnly = byEffort(
     'an uncaught exception in for await',
     'an uncaught exception in top-level code',
     'an uncaught exception in a listener',
+    'stepping through handlers and events',
+    'stepping into a generator',
+    'stepping in a worker',
+    'breakpoints on lines with only braces or a header',
+    'an uncaught exception in a timer',
+    'a caught exception',
+    'a fatal exception, if all stop',
   ],
   [],
 );

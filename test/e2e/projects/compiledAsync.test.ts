@@ -87,7 +87,10 @@ const compilers: Readonly<Record<string, readonly [(text: string) => string, rea
 };
 
 /** Further settings of compilers that have another case. */
-const soakOnly = byEffort(['TypeScript for ES2022', 'esbuild, minified', 'swc with @swc/helpers', 'swc for ES5', 'Babel for ES5'], []);
+const soakOnly = byEffort(
+  ['TypeScript for ES2022', 'esbuild, minified', 'swc with @swc/helpers', 'swc for ES5', 'Babel for ES5', 'TypeScript with tslib', 'Babel'],
+  [],
+);
 
 it.each(without(Object.entries(compilers), soakOnly))(
   'the async functions from %s are tasks with their names and lines',

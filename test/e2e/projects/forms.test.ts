@@ -30,7 +30,7 @@ async function runOwnTool({ tool, entry = 'app.ts', files }: Form, node: string)
   return run(node, ['--enable-source-maps', join('dist', basename(entry).replace(/ts$/, 'js'))], { cwd });
 }
 
-/** Forms that differ from another one only in the kind of module, or in the target. */
+/** `npm test` keeps a form for each way to choose the kind of module, and for each kind of decorators. */
 const soakOnly = byEffort(
   [
     'a child process',
@@ -40,6 +40,12 @@ const soakOnly = byEffort(
     'class fields of an old target, in a referenced project',
     'no "type", written for Node.js',
     'ES modules that export the types of other files, with imports of the output folder',
+    'no "type", with enums and parameter properties',
+    'no "type", with a top-level await in an imported file',
+    'no "type", with a package whose names Node.js does not see, a cycle and import()',
+    'outdated output beside its source, JavaScript with exports, hoisted imports and the aliases of the entry point',
+    'constant enums of declaration files, in a strict script',
+    'classes for the target ES5, in a sloppy script',
   ],
   [],
 );

@@ -19,7 +19,7 @@ await Promise.all([step(1), step(2), new Promise((resolve) => setTimeout(resolve
 worker.postMessage('hello');
 await new Promise((resolve) => worker.once('message', resolve));
 `;
-const seeds = Array.from({ length: byEffort(5, 36) }, (_, index) => runSeed + index);
+const seeds = Array.from({ length: byEffort(2, 36) }, (_, index) => runSeed + index);
 const reader = new LimitedReader({ cpuMs: 10_000, mb: 1500 });
 let recorded: Uint8Array;
 

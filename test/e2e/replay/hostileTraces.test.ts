@@ -13,8 +13,19 @@ import { without } from '../support/variants.ts';
 /** `npm test` reads smaller traces, in less time. */
 const scaled = (count: number): number => count / byEffort(10, 1);
 
+const soakOnly = byEffort(
+  [
+    'thousands of sleeps with thousands of tasks on the stack',
+    'ports that are transferred in a circle',
+    'thousands of waits for a Promise.all of thousands of promises',
+    'a function that is searched among all source locations again and again',
+    'thousands of threads that one thread has started and joined',
+    'notifies that overlap all sleeps',
+    'thousands of versions of a file that differ only in a name',
+  ],
+  [],
+);
 /** At least four times the CPU time that any of these traces needs. */
-const soakOnly = byEffort(['thousands of sleeps with thousands of tasks on the stack', 'ports that are transferred in a circle'], []);
 const reader = new LimitedReader({ cpuMs: byEffort(3000, 10_000), mb: 1500 });
 afterAll(() => reader.close());
 

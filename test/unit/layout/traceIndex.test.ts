@@ -11,6 +11,7 @@ import { LiveRun } from '../../support/liveRun.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
 import { recordedBytes, site, testManifest } from '../../support/recordStream.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
+import { byEffort } from '../../support/thorough.ts';
 
 it.each(['full', 'watch'] as const)('property: an index that has grown equals a new one after every update, at the %s level', (level) => {
   fc.assert(
@@ -24,7 +25,7 @@ it.each(['full', 'watch'] as const)('property: an index that has grown equals a 
         expect(compareLiveIndex(run.grow(at % 3 === 1))).toEqual([]);
       }
     }),
-    { numRuns: 20 },
+    { numRuns: byEffort(8, 20) },
   );
 });
 

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { replay } from '../../../src/replay/replay.ts';
 import { randomRecords, writeRandomRecords } from '../../support/randomRecords.ts';
 import { recordedBytes, segmentOf, testManifest } from '../../support/recordStream.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
 
 describe('replay', () => {
@@ -14,7 +15,7 @@ describe('replay', () => {
         const trace = replay({ ...testManifest, level }, [segmentOf({}, (records) => writeRandomRecords(records, random))]);
         expect(checkTrace(trace)).toEqual([]);
       }),
-      { numRuns: 300 },
+      { numRuns: byEffort(100, 300) },
     );
   });
 

@@ -10,6 +10,7 @@ import { LiveRun } from '../../support/liveRun.ts';
 import { withoutStops } from '../../support/randomRecords.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
 import { recordedBytes, segmentOf, testManifest } from '../../support/recordStream.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { traceToText } from '../../support/traceToText.ts';
 
 const broadcastChannel = codeOf(transports, 'broadcastChannel');
@@ -65,6 +66,6 @@ it('property: every item keeps its index, and the last snapshot equals the trace
       expect(check(before, last)).toEqual([]);
       expect(traceToText(last)).toBe(traceToText(replay(manifest, segments)));
     }),
-    { numRuns: 200 },
+    { numRuns: byEffort(60, 200) },
   );
 });

@@ -60,6 +60,12 @@ const soakOnly = byEffort(
     'a rejection with undefined',
     'a .js file that begins with an await',
     'a .ts file that only awaits',
+    'a syntax error in an imported file',
+    'a fatal import of a missing module',
+    'an error handled by a listener',
+    'a failing assertion',
+    'an error in a required file while it loads',
+    'a .ts file that awaits before it exports',
   ],
   [],
 );
