@@ -17,9 +17,9 @@ function isSecret(name: string): boolean {
   return secretName.test(words) && !tokenCount.test(words);
 }
 
-/** Tokens of well-known services, and JSON Web Tokens. */
+/** Tokens of well-known services, JSON Web Tokens, and a long word after `Bearer`. */
 const token =
-  /\b(?:gh[opsru]_|github_pat_|glpat-|npm_|sk_live_|sk_test_|sk-proj-|sk-ant-|AKIA|AIza|xox[abprs]-|eyJ[\w-]{10,400}\.eyJ)[\w.-]{10,4000}/g;
+  /\b(?:gh[opsru]_|github_pat_|glpat-|npm_|sk_live_|sk_test_|sk-proj-|sk-ant-|AKIA|AIza|xox[abprs]-|eyJ[\w-]{10,400}\.eyJ)[\w.-]{10,4000}|(?<=\b[Bb]earer )[\w.~+/-]{16,4000}=*/g;
 
 interface Client {
   /** Of the program, or of its subcommand. */

@@ -193,6 +193,7 @@ describe('maskCommand', () => {
 describe('maskUrls', () => {
   it('masks tokens of well-known services', () => {
     for (const start of ['AKIA', 'AIza', 'sk-proj-', 'sk-ant-']) expect(maskUrls(`of ${start}0123456789ABCDEF`)).toBe('of ***');
+    expect(maskUrls('sent Bearer 0123456789abcdef+/0== to the bearer of news')).toBe('sent Bearer *** to the bearer of news');
     expect(maskUrls('of ghp_0123456789abcdef in eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.x_y-z')).toBe('of *** in ***');
   });
 

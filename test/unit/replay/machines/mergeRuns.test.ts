@@ -206,7 +206,7 @@ describe('runs', () => {
   it('are also named if one was saved at a trigger and another has failed', () => {
     const trigger = { kind: 'slow-request', atNs: 8 * second, durationNs: second, detail: 'GET /' } as const;
     const machines = [
-      { name: 'a', hasNoEnd: true, manifest: { trigger } },
+      { name: 'a', hasNoEnd: true as const, manifest: { trigger } },
       { name: 'b', manifest: crashed },
     ];
     const { header } = traceOf(stored(simulateMachines(machines, [], 9 * second)));

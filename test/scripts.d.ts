@@ -1,0 +1,3 @@
+// The files in scripts/ are JavaScript without types.
+
+declare module '*.mjs';
