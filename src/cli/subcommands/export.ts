@@ -7,9 +7,10 @@ import type { ExportFormatName } from '../../interchange/exportFormats.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { exportNdjson } from '../../interchange/ndjson.ts';
 import { countRecords } from '../../model/stored/recordedRun.ts';
-import { divideRun, excerptOf, maxLoadedRecords, type TimeRange } from '../../model/trace/excerpt.ts';
+import { divideRun, maxLoadedRecords, type TimeRange } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatCount } from '../../text/format.ts';
+import { choosePart } from '../arguments/choosePart.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { readOtlpUrl } from '../arguments/otlpReceiver.ts';
 import { suggest } from '../arguments/suggest.ts';
@@ -97,7 +98,7 @@ function* convertedParts(
 function loadPart(path: string, range: TimeRange, prefersWhole: boolean): Trace {
   const { trace, damage } = loadTrace(path, (run) => {
     if (prefersWhole && countRecords(run) <= maxLoadedRecords) return run;
-    const part = excerptOf(run, range);
+    const part = choosePart(run, range);
     const records = countRecords(part);
     // The first layout has sections only with `--keep`, so a time range may not help, and its release exported runs of any size.
     if (records <= maxLoadedRecords || run.manifest.convertedFrom === 'first') return part;
@@ -112,6 +113,6 @@ function loadPart(path: string, range: TimeRange, prefersWhole: boolean): Trace 
 
 async function* pageParts(path: string, range: TimeRange, installation: Installation): AsyncGenerator<Uint8Array, void> {
   const run = readRecordedRun(path);
-  yield* standalonePage(installation.timelinePage, excerptOf(run, range));
+  yield* standalonePage(installation.timelinePage, choosePart(run, range));
   warnOfDamage(path, run.damage);
 }

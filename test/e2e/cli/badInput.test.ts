@@ -160,6 +160,15 @@ describe('export', () => {
     expect(readdirSync(folder)).toEqual(['x.ctrace']);
   });
 
+  it('says that a part is after the end of the run', async () => {
+    const folder = makeFolder({ 'a.ctrace': validTrace });
+    const { stderr, code } = await runCli(folder, 'export', 'a.ctrace', '--format', 'ndjson', '-o', 'out', '--from', '60m');
+    expect([code, stderr]).toEqual([
+      0,
+      expect.stringMatching(/^trace-concurrency: --from is after the end of the trace at [\d.]+\sm?s\n$/),
+    ]);
+  });
+
   it('reads the folder of a run that could not be packed', async () => {
     const folder = makeFolder({ 'app.mjs': `${work}; (await import("node:fs")).mkdirSync("b.ctrace")` });
     await runCli(folder, 'run', '--quiet', '--out', 'b.ctrace', 'app.mjs');
