@@ -139,7 +139,7 @@ function pack(
   try {
     const endlessStalls = readEndlessStalls(paths.folder, stillRunning);
     writeManifest(paths.folder, { ...manifest, ...(endlessStalls.length === 0 ? {} : { endlessStalls }) });
-    const run = readRunFolder(paths.folder, (thread) => monitor.endOf(thread));
+    const run = readRunFolder(paths.folder, (thread) => monitor.endOf(thread), packer.finalSegments);
     if (run.damage !== null) throw new Error(run.damage);
     const choosePath = (): string => chooseTracePath(paths.file, previousTrace);
     const trace = packer.finish(run, choosePath, onProgress) ?? writePrivateFile(paths.file, packRun(run, onProgress), choosePath);

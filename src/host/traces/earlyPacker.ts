@@ -6,6 +6,7 @@ import { statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { manifestChunk } from '../../model/stored/encodeContainer.ts';
+import type { RecordedThread } from '../../model/stored/recordedRun.ts';
 import type { Frame } from '../../model/stored/segment.ts';
 import { type AtomicFile, openAtomicFile } from '../files/atomicFile.ts';
 import { belongsToOtherUser, type ListedSegment, listThreads } from '../runFolder/runFolder.ts';
@@ -24,12 +25,16 @@ interface PackedThread {
   files: number;
   /** Of each frame: see {@link describeFrame}. */
   readonly frames: string[];
+  /** The last packed file. */
+  last?: ListedSegment;
 }
 
 const describeFrame = ({ records, payloadBytes, startNs }: Frame): string => `${records} ${payloadBytes} ${startNs}`;
 
 /** No method throws. */
 export class EarlyPacker {
+  /** The segments that can no longer change, by path. At the end of a long run, reading them again would wait for the disk. */
+  readonly finalSegments: Map<string, RecordedThread> = new Map();
   readonly #folder: string;
   readonly #manifest: RunManifest;
   /** By the path of the first file. */
@@ -77,6 +82,9 @@ export class EarlyPacker {
     if (frames.length === 0) throw new Error('The segment is empty.');
     this.#threads.set(firstFile, thread);
     thread.files++;
+    // A thread creates its next file before it closes one, so only the file before this one is certainly final.
+    if (thread.last !== undefined) this.finalSegments.set(thread.last.path, readSegment(thread.last));
+    thread.last = segment;
     for (const frame of frames) {
       this.#write(packFrame(thread.number, frame));
       thread.frames.push(describeFrame(frame));
@@ -123,6 +131,7 @@ export class EarlyPacker {
   discard(): void {
     valueOrNull(() => this.#file?.discard());
     this.#file = undefined;
+    this.finalSegments.clear();
     this.#hasEnded = true;
   }
 }

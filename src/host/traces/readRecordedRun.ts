@@ -31,10 +31,11 @@ export function readRecordedRun(path: string): RecordedRun {
 
 /**
  * @param endOf - returns the end of a thread that has not recorded it; undefined if unknown
+ * @param known - segments that can no longer change, by path; they are not read again
  * @throws TraceFormatError if it is not the folder of a run; the Node.js system error if it can't be read
  */
-export function readRunFolder(folder: string, endOf?: EndOf): RunInFolder {
-  return readThreads(readManifest(folder), listThreads(folder), endOf);
+export function readRunFolder(folder: string, endOf?: EndOf, known?: KnownSegments): RunInFolder {
+  return readThreads(readManifest(folder), listThreads(folder), endOf, known);
 }
 
 export interface RunInFolder extends RecordedRun {
@@ -43,12 +44,18 @@ export interface RunInFolder extends RecordedRun {
 }
 
 type EndOf = (thread: SegmentName) => number | undefined;
+type KnownSegments = ReadonlyMap<string, RecordedThread>;
 
 /** @param listed - the segments of each thread */
-export function readThreads(manifest: RunManifest, listed: readonly (readonly ListedSegment[])[], endOf?: EndOf): RunInFolder {
+export function readThreads(
+  manifest: RunManifest,
+  listed: readonly (readonly ListedSegment[])[],
+  endOf?: EndOf,
+  known?: KnownSegments,
+): RunInFolder {
   const damage: string[] = [];
   const threads = listed.map((segments) => {
-    const thread = joinSegments(segments.map((segment) => tryReadSegment(segment, damage)));
+    const thread = joinSegments(segments.map((segment) => known?.get(segment.path) ?? tryReadSegment(segment, damage)));
     const first = segments[0]!;
     return { ...thread, frames: convertFrames(manifest, thread.frames), endNs: thread.endNs ?? endOf?.(first), firstFile: first.path };
   });

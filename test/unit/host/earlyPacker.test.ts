@@ -47,7 +47,8 @@ it('leaves only the open files to the end, and keeps the order of the threads an
   packer.advance(Infinity);
   writeManifest(folder, { ...manifest, ended });
   let late = 0;
-  const [run, path] = [readRunFolder(folder), `${folder}.ctrace`];
+  const [run, path] = [readRunFolder(folder, undefined, packer.finalSegments), `${folder}.ctrace`];
+  expect(packer.finalSegments.size).toBe(11);
   expect(
     packer.finish(
       run,
@@ -55,7 +56,7 @@ it('leaves only the open files to the end, and keeps the order of the threads an
       () => late++,
     ),
   ).toBe(path);
-  expect(contentOf(readRun(readFileSync(path)))).toEqual(contentOf(run));
+  expect(contentOf(readRun(readFileSync(path)))).toEqual(contentOf(readRunFolder(folder)));
   // One for the last file of each long thread, and the two first frames of the short one.
   expect(late).toBe(4);
 });
@@ -75,6 +76,6 @@ it.each([
   const { folder, packer } = startRun();
   expect(partsIn(folder)).toHaveLength(1);
   change(folder);
-  expect(packer.finish(readRunFolder(folder), () => `${folder}.ctrace`)).toBeNull();
+  expect(packer.finish(readRunFolder(folder, undefined, packer.finalSegments), () => `${folder}.ctrace`)).toBeNull();
   expect([partsIn(folder), existsSync(`${folder}.ctrace`)]).toEqual([[], false]);
 });
