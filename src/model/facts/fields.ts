@@ -66,7 +66,7 @@ export class Fields {
 }
 
 /** From 1, because 0 means that the field is not set. */
-function codeIn(names: readonly string[], name: unknown): number {
+export function codeIn(names: readonly string[], name: unknown): number {
   for (let at = 0; at < names.length; at++) if (names[at] === name) return at + 1;
   return 0;
 }

@@ -4,12 +4,15 @@ import { assertUnreachable } from '../assertUnreachable.ts';
 import type { StoredValue } from '../facts/fields.ts';
 import type { Site } from '../facts/sites.ts';
 import { siteFields } from '../facts/sites.ts';
+import { putUnsigned } from './byteWriter.ts';
 import { CustomRecordWriter } from './customRecordWriter.ts';
 import { type FieldType, type PlainRecordName, plainRecords, type RecordLayout } from './opcodes.ts';
 import type { Records } from './records.ts';
 
 /** Maximum size of a record without its texts. Each text adds up to three bytes per UTF-16 code unit. */
 export const maxFixedRecordBytes = 64;
+
+const observationOpcode = plainRecords.observation.opcode;
 
 export interface RecordWriter extends Records {}
 
@@ -18,10 +21,19 @@ export interface RecordWriter extends Records {}
 export class RecordWriter extends CustomRecordWriter {
   static {
     for (const [name, layout] of Object.entries(plainRecords)) {
-      RecordWriter.prototype[name as PlainRecordName] = function (this: RecordWriter, ...values: readonly unknown[]): void {
+      RecordWriter.prototype[name as PlainRecordName] ??= function (this: RecordWriter, ...values: readonly unknown[]): void {
         this.#writeRecord(layout, values);
       };
     }
+  }
+
+  /** Not from the table, because it is frequent. Writes the first `count` values. */
+  observation(time: number, kind: number, site: number, values: readonly StoredValue[], count: number = values.length): void {
+    const { output } = this;
+    this.advanceTo(time);
+    output.length = putUnsigned(output.bytes, putUnsigned(output.bytes, this.start(observationOpcode), kind), site);
+    this.#writeValues(values, count);
+    output.endRecord();
   }
 
   /** Appends an encoded record. It must not contain times or other fields that are encoded as differences. */
@@ -78,13 +90,18 @@ export class RecordWriter extends CustomRecordWriter {
   }
 
   /** A number is doubled. A 1 announces a text. */
-  #writeValues(values: readonly StoredValue[]): void {
+  #writeValues(values: readonly StoredValue[], count: number = values.length): void {
     const { output } = this;
-    output.unsigned(values.length);
-    for (let index = 0; index < values.length; index++) {
+    const { bytes } = output;
+    let at = putUnsigned(bytes, output.length, count);
+    for (let index = 0; index < count; index++) {
       const value = values[index]!;
-      output.unsigned(typeof value === 'string' ? 1 : value > 0 ? 2 * Math.round(value) : 0);
-      if (typeof value === 'string') output.text(value);
+      at = putUnsigned(bytes, at, typeof value === 'string' ? 1 : value > 0 ? 2 * Math.round(value) : 0);
+      if (typeof value !== 'string') continue;
+      output.length = at;
+      output.text(value);
+      at = output.length;
     }
+    output.length = at;
   }
 }

@@ -78,7 +78,8 @@ export class WatchedStreams {
           lowerLimit(limit);
         }
         try {
-          if (hasRoom === false) onFull(this);
+          // `push(null)` adds nothing, and ends each request of a server.
+          if (hasRoom === false && args[0] !== null) onFull(this);
         } catch {
           // It only resembles a stream.
         }

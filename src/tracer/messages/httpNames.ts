@@ -27,6 +27,14 @@ interface OutgoingMessage {
 }
 
 /** The fields used of undici's sockets. */
+interface Answered {
+  readonly method: string | undefined;
+  readonly url: string | undefined;
+  readonly status: number;
+  readonly request: string;
+  readonly response: ResponseFacts;
+}
+
 interface Socket {
   readonly _handle?: object;
   readonly bytesWritten: number;
@@ -52,6 +60,8 @@ export interface HttpListener {
 export class HttpNames implements StreamListener {
   readonly #recorder: MessageRecorder;
   readonly #proxies: HttpListener;
+  /** The last exchange of a server, because building and flattening its two names takes longer than recording them. */
+  #last: Answered | undefined;
 
   constructor(recorder: MessageRecorder, proxies: HttpListener) {
     this.#proxies = proxies;
@@ -65,16 +75,24 @@ export class HttpNames implements StreamListener {
     stream.httpMessage = message;
     stream.isResponseNamed = false;
     if (message.statusCode !== undefined) {
-      const request = `${message.req?.method} ${withoutSecrets(urlOf(message.req))}`;
+      const { request, response } = this.#answered(message.req?.method, urlOf(message.req), message.statusCode);
       // Pipelined requests arrive together, and only the offset of the first one is known.
       if (stream.read > stream.responseStart) this.#name(stream, timeNs, 'requestReceived', stream.responseStart, request);
-      this.#name(stream, timeNs, 'responseSent', start, responseTo(request, message.statusCode));
+      this.#name(stream, timeNs, 'responseSent', start, response);
       this.#proxies.responseSent(message.req!, message.statusCode, stream, start);
     } else {
       this.#name(stream, timeNs, 'requestSent', start, `${message.method} ${withoutSecrets(message.path)}`);
       this.#proxies.requestSent(message, message._header, stream, start);
     }
     stream.responseStart = stream.read;
+  }
+
+  #answered(method: string | undefined, url: string | undefined, status: number): Answered {
+    const last = this.#last;
+    if (last !== undefined && last.url === url && last.method === method && last.status === status) return last;
+    const request = `${method} ${withoutSecrets(url)}`;
+    this.#last = { method, url, status, request, response: responseTo(request, status) };
+    return this.#last;
   }
 
   /** Called at every activity on the stream. Names the response to the last request, if its header has arrived. */

@@ -2,6 +2,7 @@
 
 import type { IncomingMessage } from 'node:http';
 import { guarded, type RegisterPatch, replaceFunction, wrapMethod } from '../patching/patchMethod.ts';
+import { failedCalls, OriginalRangeError } from '../patching/stackOverflow.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { watchBlockingWrites } from './blockingPipes.ts';
 import { HttpNames } from './httpNames.ts';
@@ -17,14 +18,15 @@ import { tcpIdentity } from './socketIdentity.ts';
 import { type Identity, type Stream, type StreamHandle, Streams } from './streams.ts';
 import { WatchedHttp } from './watchedHttp.ts';
 
-// Captured at startup, because the program may replace it.
+// Captured at startup, because the program may replace them.
 const { apply } = Reflect;
+const { byteLength } = Buffer;
 
 /** For each write method, the number of bytes that a call writes, from its second and third argument. */
 const writtenBytes: Readonly<Record<string, (data: unknown, areBuffers: unknown) => number>> = {
   writeBuffer: (data) => (data as Uint8Array).byteLength,
   writev: (data, areBuffers) => chunksByteLength(data as readonly unknown[], areBuffers === true),
-  writeUtf8String: (data) => Buffer.byteLength(data as string),
+  writeUtf8String: (data) => byteLength(data as string),
   writeAsciiString: (data) => (data as string).length,
   writeLatin1String: (data) => (data as string).length,
   writeUcs2String: (data) => (data as string).length * 2,
@@ -36,7 +38,7 @@ function chunksByteLength(chunks: readonly unknown[], areBuffers: boolean): numb
   let bytes = 0;
   for (let index = 0; index < chunks.length; index += areBuffers ? 1 : 2) {
     const chunk = chunks[index] as string | Uint8Array;
-    bytes += typeof chunk === 'string' ? Buffer.byteLength(chunk, chunks[index + 1] as BufferEncoding) : chunk.byteLength;
+    bytes += typeof chunk === 'string' ? byteLength(chunk, chunks[index + 1] as BufferEncoding) : chunk.byteLength;
   }
   return bytes;
 }
@@ -189,8 +191,8 @@ function createWriteRecorder(
   { streams, recordedStream, recorder, names }: PatchDependencies,
 ): (handle: object, data: unknown, areBuffers?: unknown) => void {
   const measure = writtenBytes[name]!;
-  return (handle, data, areBuffers) =>
-    guarded(() => {
+  return (handle, data, areBuffers) => {
+    try {
       const stream = recordedStream(handle);
       if (stream === undefined) return;
       const bytes = measure(data, areBuffers);
@@ -198,7 +200,10 @@ function createWriteRecorder(
       const start = streams.writing(stream, recorder.now(), bytes, isInternal);
       if (names !== undefined && start >= 0 && !isInternal && stream.identity?.transport !== 'http2')
         nameWrite(names, stream, data, areBuffers === true, start, bytes);
-    });
+    } catch (error) {
+      if (error instanceof OriginalRangeError) failedCalls.count++;
+    }
+  };
 }
 
 function patchWrite(owner: object, name: string, dependencies: PatchDependencies): void {

@@ -1,7 +1,7 @@
 // Records the bytes that sockets and pipes of this thread write and read, by offset in the stream.
 
 import type { Transport } from '../../model/vocabulary.ts';
-import { guarded } from '../patching/patchMethod.ts';
+import { failedCalls, OriginalRangeError } from '../patching/stackOverflow.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
 import type { Framing } from './names/framings.ts';
@@ -194,7 +194,7 @@ export class Streams {
 
   /** Node calls back after each read, but also for other reasons, so `bytesRead` shows whether something was read. */
   #onCallback(stream: Stream, timeNs: number): void {
-    guarded(() => {
+    try {
       this.#skipUnobserved(stream);
       const { bytesRead } = stream.handle;
       const start = stream.read;
@@ -203,7 +203,9 @@ export class Streams {
       stream.read = bytesRead;
       this.#userListeners.beforeData(stream.handle);
       this.#recorder.begin().read(timeNs, stream.endpoint, start, bytesRead - start);
-    });
+    } catch (error) {
+      if (error instanceof OriginalRangeError) failedCalls.count++;
+    }
   }
 
   /** Identifies the stream and defines its endpoint, if that has not happened yet. Returns false if it can't be identified. */

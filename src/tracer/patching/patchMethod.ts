@@ -1,9 +1,6 @@
 // Patches functions in a way that the program can't detect: replaces them by proxies or wrappers, and keeps their property descriptors.
 
-import { failedCalls } from './stackOverflow.ts';
-
-// Captured at startup, because the program may replace it.
-const OriginalRangeError = RangeError;
+import { failedCalls, OriginalRangeError } from './stackOverflow.ts';
 
 export type Method = (...args: never[]) => unknown;
 
@@ -61,7 +58,10 @@ export function mimicOriginal(original: object, replacement: object, registerPat
   if (property?.value === original) Reflect.defineProperty(prototype, 'constructor', { ...property, value: replacement });
 }
 
-/** Runs code of the tracer and ignores its errors: they may cost a record, but must never reach the program. */
+/**
+ * Runs code of the tracer and ignores its errors: they may cost a record, but must never reach the program.
+ * Code that runs for each request has its own `try`, which saves a closure.
+ */
 export function guarded(action: () => void): void {
   try {
     action();

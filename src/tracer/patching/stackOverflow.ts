@@ -16,3 +16,6 @@ const doNothing = (): void => {};
 export function requireStack(): void {
   apply(doNothing, undefined, padding);
 }
+
+/** The class of a stack overflow. Captured at startup, because the program may replace it. */
+export const OriginalRangeError: RangeErrorConstructor = RangeError;

@@ -22,16 +22,20 @@ const toolFolder = /^\/(?:@(?:vite|fs|id)|_next|_nuxt|node_modules)\//;
 const assetExtension = /\.(?:[cm]?[jt]sx?|vue|svelte|s?css|map|png|jpe?g|gif|svg|webp|avif|ico|woff2?)$/;
 
 export class FrameworkRoutes {
-  readonly #fastifyByListener = new WeakMap<object, Fastify>();
+  /** Created for the first instance, which saves lookups in other programs. */
+  #fastifyByListener: WeakMap<object, Fastify> | undefined;
 
   constructor() {
     // Fastify's channel for requests has the pattern, but a subscriber would add frames to the stacks of all handlers.
-    subscribe('fastify.initialization', ({ fastify }) => this.#fastifyByListener.set((fastify as Fastify).routing, fastify as Fastify));
+    subscribe('fastify.initialization', ({ fastify }) => {
+      this.#fastifyByListener ??= new WeakMap();
+      this.#fastifyByListener.set((fastify as Fastify).routing, fastify as Fastify);
+    });
   }
 
   /** Returns undefined if no route is known. Never throws. */
   find(request: IncomingMessage, path: string, server: object): string | undefined {
-    const fastify = this.#fastifyByListener.get(dataProperty(dataProperty(server, '_events'), 'request') as object);
+    const fastify = this.#fastifyByListener?.get(dataProperty(dataProperty(server, '_events'), 'request') as object);
     return (
       readText(request, nextPattern) ?? findExpressRoute(request, path) ?? (fastify && findFastifyRoute(fastify, request.method, path))
     );
@@ -39,7 +43,8 @@ export class FrameworkRoutes {
 }
 
 function readText(owner: object, keys: readonly PropertyKey[]): string | undefined {
-  const value = keys.reduce<unknown>(dataProperty, owner);
+  let value: unknown = owner;
+  for (let at = 0; at < keys.length && value !== undefined; at++) value = dataProperty(value, keys[at]!);
   return typeof value === 'string' ? value : undefined;
 }
 
@@ -74,7 +79,9 @@ function findFastifyRoute(fastify: Fastify, method: unknown, path: string): stri
 
 /** The path of a request target. A request to a proxy has a complete URL, which can contain a password. */
 export function urlPathOf(target: string): string {
-  return /^(?:\w+:\/\/[^/?#]*)?([^?#;]*)/.exec(target)![1] || '/';
+  if (target[0] !== '/') return /^(?:\w+:\/\/[^/?#]*)?([^?#;]*)/.exec(target)![1] || '/';
+  for (let at = 1; at < target.length; at++) if (target[at] === '?' || target[at] === '#' || target[at] === ';') return target.slice(0, at);
+  return target;
 }
 
 /** `/users/:id` for `/users/17`, `*.css` for `/styles/page.css`. */
@@ -107,10 +114,15 @@ function normalizeSegment(segment: string): string {
 
 /** Returns a function that gives `GET /users` for the first {@link maxNames} routes, and `GET (other)` for further ones. */
 export function createNameLimit(): (method: string, route: string) => string {
-  const names = new Set<string>();
+  // By method and route, because a name that is built again must also be flattened and hashed again.
+  const names = new Map<string, Map<string, string>>();
+  let count = 0;
   return (method, route) => {
+    const known = names.get(method)?.get(route);
+    if (known !== undefined || count === maxNames) return known ?? `${method} (other)`;
     const name = `${method} ${route}`;
-    if (names.size < maxNames) names.add(name);
-    return names.has(name) ? name : `${method} (other)`;
+    names.set(method, (names.get(method) ?? new Map<string, string>()).set(route, name));
+    count++;
+    return name;
   };
 }

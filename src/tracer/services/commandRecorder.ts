@@ -1,12 +1,18 @@
 // Decides which commands of services are recorded, and writes their records.
 
-import type { CommandStep, Service } from '../../model/kinds/serviceKinds.ts';
+import { codeIn } from '../../model/facts/fields.ts';
+import { observationTypes } from '../../model/facts/observations.ts';
+import { type CommandStep, commandRoles, commandSteps, type Service, services } from '../../model/kinds/serviceKinds.ts';
 import type { Recorder } from '../recorder.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
 import { type Statement, unnamed } from './decoder.ts';
 
 /** A command that takes longer, or fails, is recorded at every level and under load. */
 export const slowNs = 50e6;
+
+// Captured at startup, because the program may replace it.
+const { round } = Math;
+const { code } = observationTypes.command;
 
 export interface SentCommand {
   readonly statement: Statement | null;
@@ -88,31 +94,39 @@ export class CommandRecorder {
     address.peerId ||= recorder.intern(address.peer);
     command.id ||= ++this.#commands;
     command.checkpoints = recorder.checkpoints;
-    const fields = {
-      step,
-      command: command.id,
-      connection: id,
-      service,
-      peer: address.peerId,
-      name: this.#nameOf(service, statement!),
-      role: statement!.role,
-      ageNs: recorder.clock.time - sentNs,
+    const { time } = recorder.clock;
+    // The fields of the observation `command`, in their order. `Recorder.observe` would look up each of them by its name.
+    const values = [
+      codeIn(commandSteps, step),
+      command.id,
+      id,
+      codeIn(services, service),
+      address.peerId,
+      this.#nameOf(service, statement!),
+      codeIn(commandRoles, statement!.role),
+      round(time - sentNs),
       answers,
       position,
       rows,
-      isInTransaction,
-      ahead: ahead === undefined ? 0 : this.#nameOf(service, ahead),
-      behindNs: firstNs === Number.POSITIVE_INFINITY ? 0 : firstNs - sentNs,
+      isInTransaction ? 1 : 0,
+      ahead === undefined ? 0 : this.#nameOf(service, ahead),
+      firstNs === Number.POSITIVE_INFINITY ? 0 : round(firstNs - sentNs),
       error,
-    };
-    recorder.observe('command', site, fields, true);
+    ];
+    let count = values.length;
+    while (!values[count - 1]) count--;
+    recorder.begin(3 * count + error.length).observation(time, code, site, values, count);
     recorder.requestFlush();
   }
 
   #nameOf(service: Service, statement: Statement): number {
     const { name } = this.#recordsNames || statement.role === 'connect' ? statement : unnamed;
     const names = this.#names[service];
-    if (!names.has(name)) names.set(name, this.#recorder.intern(`${service} ${name}`));
-    return names.get(name)!;
+    let id = names.get(name);
+    if (id === undefined) {
+      id = this.#recorder.intern(`${service} ${name}`);
+      names.set(name, id);
+    }
+    return id;
   }
 }

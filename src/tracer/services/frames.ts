@@ -3,7 +3,7 @@
 import { expect } from './decoder.ts';
 
 /** Enough for the columns that a generated query lists before its table. */
-const maxKeptBytes = 8192;
+export const maxKeptBytes = 8192;
 // Captured at startup, because the program may replace it.
 const { alloc } = Buffer;
 
@@ -28,9 +28,13 @@ export class Frames {
     this.#framing = framing;
   }
 
-  push(bytes: Buffer, end: number): void {
+  get isBetweenMessages(): boolean {
+    return this.#seen === 0;
+  }
+
+  push(bytes: Buffer, end: number, start = 0): void {
     const framing = this.#framing;
-    let at = 0;
+    let at = start;
     while (at < end) {
       const length = this.#seen === 0 && end - at >= framing.headerBytes ? this.#lengthAt(bytes, at) : Number.POSITIVE_INFINITY;
       if (length > end - at) at = this.#continue(bytes, at, end);

@@ -57,13 +57,19 @@ export class Services {
   constructor(parts: ServiceDependencies) {
     this.#parts = parts;
     this.#commands = new CommandRecorder(parts.recorder, parts.recordsNames, (key) => parts.currentSite(key, 0));
-    const onWrite = this.#onWrite.bind(this);
+    const { clock } = parts.recorder;
+    const onFirstWrite = this.#onFirstWrite.bind(this);
     wrapMethod(process.getBuiltinModule('node:net').Socket.prototype, '_writeGeneric', parts.registerPatch, (original) => {
       const methods = {
         write(this: NodeSocket, isList: boolean, data: unknown, encoding: unknown, callback: unknown): unknown {
           try {
+            const known = HandleStamp.of(this._handle);
             // Node.js repeats the call when the socket has connected.
-            if (HandleStamp.of(this._handle) !== null && !this.connecting) onWrite(this, isList, data, encoding);
+            if (known === undefined && !this.connecting) onFirstWrite(this, isList, data, encoding);
+            else if (known?.isDecoding) {
+              clock.read();
+              visitWrittenBytes(isList, data, encoding, known);
+            }
           } catch {}
           return apply(original, this, [isList, data, encoding, callback]);
         },
@@ -89,11 +95,9 @@ export class Services {
     });
   }
 
-  #onWrite(socket: NodeSocket, isList: boolean, data: unknown, encoding: unknown): void {
+  #onFirstWrite(socket: NodeSocket, isList: boolean, data: unknown, encoding: unknown): void {
     const handle = socket._handle;
     if (!handle) return;
-    const known = HandleStamp.of(handle);
-    if (known) return void (known.isDecoding && visitWrittenBytes(isList, data, encoding, known));
     // In the middle of a stream, the limits of messages are unknown.
     if (socket.server || !(handle.bytesWritten <= negotiationBytes)) return void new HandleStamp(handle, null);
     const first: BytesListener = {
@@ -116,6 +120,7 @@ export class Services {
     };
     const parts = { recorder, commands: this.#commands, link };
     const connection = new ServiceConnection(parts, protocol, ++this.#connections, key.slice(key.indexOf('>') + 1));
+    recorder.now();
     this.#open.add(connection);
     if (!this.#tapped.has(socket)) this.#tap(socket);
     this.#tapped.add(socket);

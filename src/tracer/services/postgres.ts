@@ -1,7 +1,7 @@
 // Decodes the protocol of Postgres, version 3. A command is a simple query, or the messages up to a Sync; ReadyForQuery answers it.
 
 import { type Conversation, connect, type Decoder, endOfText, expect, type Statement, textOf, unnamed } from './decoder.ts';
-import { bigEndian32, Frames } from './frames.ts';
+import { bigEndian32, Frames, maxKeptBytes } from './frames.ts';
 import { readStatement } from './sqlStatements.ts';
 import { doubleQuote } from './sqlWords.ts';
 
@@ -15,6 +15,7 @@ const clientTypes = typesIn('BCDEFHPQSXcdfp');
 // Without `W`, which starts replication.
 const serverTypes = typesIn('123ACDEGHIKNRSTVZcdnstv');
 const type = { bind: 66, close: 67, dataRow: 68, error: 69, execute: 69, call: 70, copyIn: 71, parse: 80, query: 81, sync: 83, ready: 90 };
+const headerBytes = 5;
 const idle = 73;
 const codeField = 67;
 
@@ -39,13 +40,13 @@ export class PostgresDecoder implements Decoder {
   #error = '';
   #rows = 0;
   readonly #out = new Frames({
-    headerBytes: 5,
-    lengthAt: (bytes, at) => (clientTypes[bytes[at]!] === 1 ? 1 + bigEndian32(bytes, at + 1) : 0),
+    headerBytes,
+    lengthAt: (bytes, at) => lengthAt(bytes, at, clientTypes),
     onMessage: (bytes, at, end) => this.#onClientMessage(bytes, at, end),
   });
   readonly #in = new Frames({
-    headerBytes: 5,
-    lengthAt: (bytes, at) => (serverTypes[bytes[at]!] === 1 ? 1 + bigEndian32(bytes, at + 1) : 0),
+    headerBytes,
+    lengthAt: (bytes, at) => lengthAt(bytes, at, serverTypes),
     onMessage: (bytes, at, end) => this.#onServerMessage(bytes, at, end),
   });
 
@@ -54,15 +55,28 @@ export class PostgresDecoder implements Decoder {
   }
 
   written(bytes: Buffer, length: number): void {
-    if (this.#hasStarted) return this.#out.push(bytes, length);
+    if (this.#hasStarted) return this.#split(this.#out, clientTypes, bytes, length);
     this.#hasStarted = true;
     this.#conversation.sent(connect);
   }
 
   read(bytes: Buffer, length: number): void {
-    this.#in.push(bytes, length);
+    this.#split(this.#in, serverTypes, bytes, length);
     // Some clients reject their promise at once.
     if (this.#error !== '') this.#conversation.failing();
+  }
+
+  /** Reads whole messages itself, because `Frames` makes three calls for each, and each row of a result is one. */
+  #split(frames: Frames, types: Uint8Array, bytes: Buffer, end: number): void {
+    let at = 0;
+    while (frames.isBetweenMessages && end - at >= headerBytes) {
+      const length = lengthAt(bytes, at, types);
+      if (length < headerBytes || length > end - at || length > maxKeptBytes) break;
+      if (types === serverTypes) this.#onServerMessage(bytes, at, at + length);
+      else this.#onClientMessage(bytes, at, at + length);
+      at += length;
+    }
+    if (at < end) frames.push(bytes, end, at);
   }
 
   #onClientMessage(bytes: Buffer, at: number, end: number): void {
@@ -119,6 +133,11 @@ export class PostgresDecoder implements Decoder {
       this.#rows = 0;
     }
   }
+}
+
+/** Of the whole message; 0 if it has none of the `types`. */
+function lengthAt(bytes: Buffer, at: number, types: Uint8Array): number {
+  return types[bytes[at]!] === 1 ? 1 + bigEndian32(bytes, at + 1) : 0;
 }
 
 /** A function can raise an error with any five characters, but those of the server have a digit. */

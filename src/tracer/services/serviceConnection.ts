@@ -38,9 +38,9 @@ export class ServiceConnection implements Conversation {
     return this.#decoder !== undefined;
   }
 
+  /** To be called after a reading of the clock. */
   written(bytes: Buffer, length: number): void {
     try {
-      this.#parts.recorder.now();
       this.#decoder?.written(bytes, length);
     } catch {
       this.end('unknown');

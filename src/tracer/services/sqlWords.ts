@@ -11,6 +11,9 @@ export const backtick = 96;
 const isHarmless = new Uint8Array(256);
 for (const character of '\t\n\r !%&()*+,-./:<=>?@[]^|~') isHarmless[character.charCodeAt(0)] = 1;
 
+/** A new string needs a call into C++, and then a hash for its lookup. */
+const recentTexts = new Array<string>(251).fill('');
+
 /** Uses no regular expression, whose last match the program could read. */
 export class SqlWords {
   /** The number of open parentheses around the current word. */
@@ -22,6 +25,8 @@ export class SqlWords {
   readonly #quote: number;
   #start = 0;
   #wordEnd = 0;
+  /** Of the current word in {@link recentTexts}. */
+  #slot = 0;
   #at: number;
 
   /** `quote`: the byte that encloses identifiers. */
@@ -34,7 +39,16 @@ export class SqlWords {
 
   /** Empty if it is too long for a name. */
   get text(): string {
-    return this.#wordEnd - this.#start > maxWordBytes ? '' : textOf(this.#bytes, this.#start, this.#wordEnd);
+    if (this.#wordEnd - this.#start > maxWordBytes) return '';
+    const slot = this.#slot;
+    if (!this.#hasText(recentTexts[slot]!)) recentTexts[slot] = textOf(this.#bytes, this.#start, this.#wordEnd);
+    return recentTexts[slot]!;
+  }
+
+  #hasText(text: string): boolean {
+    if (text.length !== this.#wordEnd - this.#start) return false;
+    for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) !== this.#bytes[this.#start + at]) return false;
+    return true;
   }
 
   get isBeforeDot(): boolean {
@@ -70,6 +84,7 @@ export class SqlWords {
     // Other characters, or the prefix of a literal, as in `E'…'`.
     const isCut = quote === 0 ? at < this.#end && (bytes[at] === 39 || bytes[at]! > 127) : at >= this.#end || bytes[at] !== quote;
     this.hash = quote !== 0 || bytes[start - 1] === dot ? 0 : hash;
+    this.#slot = hash % recentTexts.length;
     this.#start = start;
     this.#wordEnd = at;
     this.#at = isCut ? this.#end : quote === 0 ? at : at + 1;
@@ -103,7 +118,7 @@ export function hashOf(word: string): number {
 }
 
 function addToHash(hash: number, byte: number): number {
-  return (hash * 37 + (byte | 32)) & 0x3fffffff;
+  return ((hash << 5) + (hash << 2) + hash + (byte | 32)) & 0x3fffffff;
 }
 
 function isLetter(byte: number): boolean {

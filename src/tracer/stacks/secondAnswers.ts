@@ -2,7 +2,8 @@
 
 import type { Frame } from '../loading/stackCorrector.ts';
 import { dataProperty } from '../messages/transferList.ts';
-import { guarded, type RegisterPatch, wrapMethod } from '../patching/patchMethod.ts';
+import { type RegisterPatch, wrapMethod } from '../patching/patchMethod.ts';
+import { failedCalls, OriginalRangeError } from '../patching/stackOverflow.ts';
 import { lowerLimit, raiseLimit } from '../patching/stackTraceLimit.ts';
 import type { Recorder } from '../recorder.ts';
 import type { CaptureStack, UserStacks } from './userStacks.ts';
@@ -47,8 +48,12 @@ function patchAnswer(owner: object, name: string, answers: Answers, registerPatc
   const isWrite = name === 'write';
   const patch = wrapMethod(owner, name, registerPatch, (method) => {
     return function (this: { readonly finished: boolean } | undefined, ...args: never[]) {
-      if (isWrite) guarded(() => answers.onWrite(this!));
-      else if (isEnd || this?.finished === true) guarded(() => answers.onAnswer(this!, args[0]));
+      try {
+        if (isWrite) answers.onWrite(this!);
+        else if (isEnd || this?.finished === true) answers.onAnswer(this!, args[0]);
+      } catch (error) {
+        if (error instanceof OriginalRangeError) failedCalls.count++;
+      }
       const limit = raiseLimit();
       try {
         return apply(method, this, args);

@@ -1,11 +1,15 @@
 // Records the cancellation of timers.
 
-import { getSymbolProperty, guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
+import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 
 interface TimerInternals {
   readonly _destroyed?: boolean;
+  readonly [key: symbol]: unknown;
 }
+
+// Captured at startup, because the program may replace it.
+const { apply } = Reflect;
 
 /**
  * Patches the functions that cancel timers. A `destroy` hook would also see the internal timers of Node.js, but it adds a cost to
@@ -13,35 +17,40 @@ interface TimerInternals {
  * @param timeout - any timeout; the methods of its prototype that cancel timers are patched too
  */
 export function installTimerCancels(recorder: Recorder, timeout: object, registerPatch: RegisterPatch): void {
+  const idKey = Object.getOwnPropertySymbols(timeout).find(({ description }) => description === 'asyncId')!;
   const record = (timer: unknown): void => {
     // At level `watch`, timers have no records, and any record would write the journal.
     if (recorder.journal !== undefined) return;
     guarded(() => {
-      const id = asyncIdOf(timer);
+      const id = asyncIdOf(timer, idKey);
       if (id > 0) recorder.begin().asyncCancel(recorder.now(), id);
     });
   };
   const timers = process.getBuiltinModule('node:timers');
   for (const name of ['clearTimeout', 'clearInterval', 'clearImmediate'] as const) {
     const isShared = timers[name] === globalThis[name];
-    const replacement = patchMethod(timers, name, registerPatch, (_self, args, proceed) => {
-      record(args[0]);
-      return proceed();
-    });
+    const replacement = replaceFunction(timers, name, registerPatch, () => ({
+      apply(target, self, args) {
+        record(args[0]);
+        return apply(target, self, args);
+      },
+    }));
     if (isShared) Object.defineProperty(globalThis, name, { value: replacement });
   }
   for (const name of ['close', Symbol.dispose]) {
-    patchMethod(Object.getPrototypeOf(timeout) as object, name, registerPatch, (self, _args, proceed) => {
-      record(self);
-      return proceed();
-    });
+    replaceFunction(Object.getPrototypeOf(timeout) as object, name, registerPatch, () => ({
+      apply(target, self, args) {
+        record(self);
+        return apply(target, self, args);
+      },
+    }));
   }
 }
 
 /** @returns the async id of a timer that can still fire, otherwise 0. The primitive value of a timer is its async id. */
-function asyncIdOf(timer: unknown): number {
+function asyncIdOf(timer: unknown, idKey: symbol): number {
   if (typeof timer === 'number' || typeof timer === 'string') return Number(timer) || 0;
   if (typeof timer !== 'object' || timer === null || (timer as TimerInternals)._destroyed === true) return 0;
-  const id = getSymbolProperty(timer, 'asyncId');
+  const id = (timer as TimerInternals)[idKey];
   return typeof id === 'number' ? id : 0;
 }
