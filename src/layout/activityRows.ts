@@ -35,8 +35,12 @@ export function arrangeActivities(trace: Trace, byThread: readonly ThreadSpans[]
   const rowInLane = new Uint8Array(spans.count);
   const rowInParent = new Uint8Array(spans.count);
   const addTo = (lane: LaneIndex, span: SpanIndex): number => {
-    const known = lanes.get(lane) ?? { spans: [], rowEnds: [], failed: 0 };
-    lanes.set(lane, known);
+    const known = lanes.get(lane);
+    if (known === undefined) {
+      // Most tests have their own lane, and a list that has grown has room for 17 items.
+      lanes.set(lane, { spans: [span], rowEnds: [Math.max(0, spans.endNs.at(span))], failed: Number(isFailedActivity(trace, span)) });
+      return 0;
+    }
     known.spans.push(span);
     if (isFailedActivity(trace, span)) known.failed++;
     return takeRow(known.rowEnds, spans.startNs.at(span), spans.endNs.at(span));

@@ -1,6 +1,8 @@
 // Builds a trace from segments, and takes snapshots of it while it grows.
 
 import { eventCode } from '../model/codes.ts';
+import { freeColumn } from '../model/columns/freeColumn.ts';
+import { IntegerColumn } from '../model/columns/integerColumn.ts';
 import type { RunManifest } from '../model/contract/launch.ts';
 import { isUpToEnd, runsOf } from '../model/trace/runs.ts';
 import { eventAt } from '../model/trace/threadEvents.ts';
@@ -15,7 +17,7 @@ import type { AssembledCounters } from './counters/assembleCounters.ts';
 import { assembleCounters } from './counters/assembleCounters.ts';
 import { activityOf } from './counters/derivedCounters.ts';
 import { assembleAllRuns } from './machines/assembleMerged.ts';
-import { compactTrace } from './rows/compactTrace.ts';
+import { compactTable, withTables } from './rows/compactTrace.ts';
 import type { EventRows } from './rows/eventRows.ts';
 import { noPendingPromises } from './rows/pendingPromiseRows.ts';
 import { RowBudget } from './rows/rowBudget.ts';
@@ -42,7 +44,7 @@ export class TraceBuilder {
   readonly #clock = new ProgramClock();
   #derived: DerivedTables | undefined;
   #last: Trace | undefined;
-  #openWaits: number[] = [];
+  readonly #openWaits = new IntegerColumn();
 
   constructor(manifest: RunManifest, budget: RowBudget = new RowBudget()) {
     this.#rows = createRows(budget);
@@ -80,7 +82,7 @@ export class TraceBuilder {
     const { order, gaps, ...derived } = this.#derived!;
     const laneOrder = metadata.lanes.order.concat(order);
     let pending = runsOf({ header }).some((run) => isUpToEnd(run.header)) ? undefined : noPendingPromises;
-    const findPending = (): Trace['pendingPromises'] => assemblePendingPromises(header, parts, tables, this.#waitingTasks());
+    const findPending = (): Trace['pendingPromises'] => this.#findPending(metadata, tables, state !== 'growing');
     this.#last = {
       header: { ...header, gaps: [...header.gaps, ...gaps] },
       strings: texts.strings,
@@ -101,14 +103,31 @@ export class TraceBuilder {
 
   /** The compacted snapshot of the run. Frees the rows meanwhile, so this must be the last call. */
   finish(state: RunState): Trace {
-    return compactTrace(this.snapshot(state), (table) => {
-      this.#rows[table].release();
-      if (table === 'tasks') this.#groupColumns.release();
-    });
+    const trace = this.snapshot(state);
+    // In the order that keeps the peak lowest. The pending promises need the rows of tasks, waits and promises.
+    const [events, slices] = [compactTable(trace.events, true), compactTable(trace.slices, true)];
+    void trace.pendingPromises;
+    this.#releaseState();
+    const compacted = withTables(trace, { events, slices, waits: compactTable(trace.waits, true), tasks: compactTable(trace.tasks, true) });
+    for (const table of ['tasks', 'slices', 'waits', 'events'] as const) this.#rows[table].release();
+    return compacted;
   }
 
-  #waitingTasks(): readonly number[] {
-    return this.#openWaits.map((wait) => this.#rows.waits.task[wait]);
+  /** `isLast`: whether no snapshot follows. What only replay needs is then freed. */
+  #findPending({ header, parts }: RunMetadata, tables: RowTables, isLast: boolean): Trace['pendingPromises'] {
+    const { waits } = this.#rows;
+    const waiting = this.#openWaits.take();
+    for (let at = 0; at < waiting.length; at++) waiting[at] = waits.task[waiting[at]];
+    const pending = assemblePendingPromises(header, parts, tables, waiting);
+    freeColumn(waiting);
+    if (isLast) this.#releaseState();
+    return pending;
+  }
+
+  #releaseState(): void {
+    for (const { replay } of this.#segments) replay.state.promises.release();
+    this.#rows.tasks.releaseState();
+    this.#openWaits.clear();
   }
 
   /** A running slice lasts until now. A waiting task can be ready, although it has not run yet. */
@@ -116,9 +135,10 @@ export class TraceBuilder {
     const { tasks, waits } = this.#rows;
     for (const { replay, endNs } of parts) replay.state.extendSlices(endNs);
     const awaitsPromise = (wait: number): boolean => tasks.openWait[waits.task[wait]] === wait && tasks.awaited[waits.task[wait]] !== 0;
-    this.#openWaits = this.#openWaits.filter(awaitsPromise);
+    for (const wait of this.#openWaits.drain()) if (awaitsPromise(wait)) this.#openWaits.push(wait);
     for (let wait = this.#last?.waits.count ?? 0; wait < waits.length; wait++) if (awaitsPromise(wait)) this.#openWaits.push(wait);
-    for (const wait of this.#openWaits) {
+    for (let at = 0; at < this.#openWaits.length; at++) {
+      const wait = this.#openWaits.at(at);
       const task = waits.task[wait];
       parts[this.#groupColumns.thread[task]].replay.state.fillReady(task, wait);
     }

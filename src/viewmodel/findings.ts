@@ -21,7 +21,8 @@ export function* createFindings(trace: Trace): Pausable<Findings> {
   const findings = yield* applyRules(trace);
   let byEvidence: EvidenceMap<Finding> | undefined;
   return {
-    list: () => findings.map((finding) => ({ ...finding, evidence: finding.evidence.slice(0, maxEvidence) })),
+    list: () =>
+      findings.map((each) => (each.evidence.length <= maxEvidence ? each : { ...each, evidence: each.evidence.slice(0, maxEvidence) })),
     of({ kind, index }) {
       byEvidence ??= indexEvidence(trace, findings);
       if (kind === 'slice') return byEvidence.get('task', trace.slices.task[index]) ?? null;

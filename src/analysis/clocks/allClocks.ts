@@ -23,7 +23,10 @@ export function visitClocks(trace: Trace, visit: (event: EventIndex, clock: Uint
 class ClockWalk {
   readonly #trace: Trace;
   readonly #visit: (event: EventIndex, clock: Uint32Array, thread: ThreadIndex) => void;
-  readonly #clocks: Uint32Array[];
+  /** Only of the threads that have started and not ended, because there can be thousands. */
+  readonly #clocks = new Map<ThreadIndex, Uint32Array>();
+  /** The clock of a thread that has ended. */
+  #spare: Uint32Array | undefined;
   /** By thread: the event to visit next; −1 at its end. */
   readonly #next: number[];
   /** Clocks of events that cause events in other threads, one row each. All zeros until the event is visited. */
@@ -35,7 +38,6 @@ class ClockWalk {
   constructor(trace: Trace, visit: (event: EventIndex, clock: Uint32Array, thread: ThreadIndex) => void) {
     this.#trace = trace;
     this.#visit = visit;
-    this.#clocks = trace.threads.map(() => new Uint32Array(trace.threads.length));
     this.#next = trace.threads.map((thread) => eventAt(thread, 1));
     this.#savedRow = new Int32Array(trace.events.count).fill(-1);
     let rows = 0;
@@ -46,8 +48,9 @@ class ClockWalk {
   /** Visits the thread's events up to the first whose cause was not visited yet. Returns false if it visited none. */
   advance(thread: ThreadIndex): boolean {
     const trace = this.#trace;
-    const clock = this.#clocks[thread];
     let event = this.#next[thread];
+    if (event < 0) return false;
+    const clock = this.#clocks.get(thread) ?? this.#startClock(thread);
     const start = event;
     for (; event >= 0; event = adjacentEvent(trace, event, 1)) {
       const cause = trace.events.cause[event];
@@ -58,7 +61,18 @@ class ClockWalk {
       this.#visit(event, clock, thread);
     }
     this.#next[thread] = event;
+    if (event < 0) {
+      this.#clocks.delete(thread);
+      this.#spare = clock;
+    }
     return event !== start;
+  }
+
+  #startClock(thread: ThreadIndex): Uint32Array {
+    const clock = this.#spare?.fill(0) ?? new Uint32Array(this.#trace.threads.length);
+    this.#spare = undefined;
+    this.#clocks.set(thread, clock);
+    return clock;
   }
 
   #merge(clock: Uint32Array, cause: number, event: EventIndex): boolean {

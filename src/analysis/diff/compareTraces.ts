@@ -39,21 +39,21 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
   const missing = describeMissing(a, b);
   const tests = findChangedTests(a, b);
   const divergences = findDivergences(a, b, tests, missing.length === 0);
-  const findings = compareFindings(a, b, identities).filter(({ rule }) => !ignoredRules.includes(rule));
+  const findings = compareFindings(a, b, identities).filter(({ finding }) => !ignoredRules.includes(finding.rule));
   const { leading = [], common = [] } = Object.groupBy(divergences, ({ isCommon }, at) =>
     isCommon && at >= minLeading ? 'common' : 'leading',
   );
-  const lists = [leading, findings, [b, a].flatMap(findLongerWaits), common];
+  const lists = [leading, findings.slice(0, maxListed).map(describeFinding), [b, a].flatMap(findLongerWaits), common];
   const listed = lists.flatMap((list) =>
     list.slice(0, maxListed).map(({ kind, message, count, places }) => ({ kind, message, count, places })),
   );
   const result = compareResults(a, b, tests);
-  const hasDiverged = result !== null || divergences.length > 0 || findings.some(({ severity }) => severity === 'error');
+  const hasDiverged = result !== null || divergences.length > 0 || findings.some(({ finding }) => finding.severity === 'error');
   return {
     headline: result ?? (hasDiverged ? translatableText('The runs behaved differently.') : describeAgreement(missing.length === 0)),
     hasDiverged,
     differences: listed,
-    omitted: lists.flat().length - listed.length,
+    omitted: lists.flat().length - listed.length + Math.max(0, findings.length - maxListed),
     missing,
   };
 }
@@ -101,14 +101,17 @@ function describeMissing(a: Run, b: Run): readonly TranslatableText[] {
   return texts.length === 0 ? [] : [...texts, translatableText('Steps that only one run contains are not listed.')];
 }
 
-type FindingDifference = Difference & Pick<Finding, 'severity' | 'rule'>;
+interface FindingOfRun {
+  readonly run: Run['name'];
+  readonly finding: Finding;
+}
 
 /** Reports the findings that only one of two runs has. The most important first. */
-function compareFindings(a: Run, b: Run, identities: Identities): readonly FindingDifference[] {
+function compareFindings(a: Run, b: Run, identities: Identities): readonly FindingOfRun[] {
   const [inA, inB] = [a, b].map((run) => findingsByKey(run, identities));
-  const onlyIn = (run: Run, own: typeof inA, other: typeof inA): readonly FindingDifference[] =>
-    [...own].flatMap(([key, alike]) => (other.has(key) ? [] : alike.map((finding) => describeFinding(run, finding))));
-  return [...onlyIn(b, inB, inA), ...onlyIn(a, inA, inB)].sort(compareRank);
+  const onlyIn = (run: Run, own: typeof inA, other: typeof inA): readonly FindingOfRun[] =>
+    [...own].flatMap(([key, alike]) => (other.has(key) ? [] : alike.map((finding) => ({ run: run.name, finding }))));
+  return [...onlyIn(b, inB, inA), ...onlyIn(a, inA, inB)].sort((one, other) => compareRank(one.finding, other.finding));
 }
 
 /** The id of a finding is no key here, because it changes when its line moves. */
@@ -121,11 +124,9 @@ function findingsByKey({ trace, sites }: Run, identities: Identities): ReadonlyM
   );
 }
 
-function describeFinding({ name: run }: Run, { severity, rule, message, count, location, evidence }: Finding): FindingDifference {
+function describeFinding({ run, finding: { message, count, location, evidence } }: FindingOfRun): Difference {
   return {
     kind: 'finding',
-    severity,
-    rule,
     message: translatableText('Only in {0}: {1}', run, message),
     count,
     places: [{ run, message, location, evidence: evidence[0] }],

@@ -1,13 +1,17 @@
 // Numbers for things in two runs that are equal if the things correspond, whatever their process ids, ports and timestamps.
 
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { PairTable } from './pairTable.ts';
 
 export class Identities {
-  /** By kind, then by name. For first occurrences: by label, then by owner. */
-  readonly #numbers = new Map<string | number, Map<string | number, number>>();
+  /** By kind, then by name. */
+  readonly #numbers = new Map<string, Map<string | number, number>>();
+  /** By label and owner: the number of the first occurrence. */
+  readonly #firsts = new PairTable();
   /** By number: that of the next occurrence; 0 if it has none yet. */
-  readonly #nexts = [0];
+  readonly #nexts = new IntegerColumn(1);
   readonly #commonTexts: ReadonlySet<string>;
 
   constructor(a: Trace, b: Trace) {
@@ -21,11 +25,11 @@ export class Identities {
   }
 
   /** The same positive number for the same kind and name. */
-  of(kind: string | number, name: string | number): number {
+  of(kind: string, name: string | number): number {
     const ofKind = entryOf(this.#numbers, kind, () => new Map());
     let number = ofKind.get(name);
     if (number === undefined) {
-      number = this.#nexts.push(0) - 1;
+      number = this.#add();
       ofKind.set(name, number);
     }
     return number;
@@ -38,15 +42,29 @@ export class Identities {
 
   /** Returns a function for one run that identifies the next occurrence of `label` within `owner`. */
   createCounter(): (owner: number, label: number) => number {
-    const lastByFirst: number[] = [];
+    /** By the number of a first occurrence: that of the last one so far; 0 if there is none. */
+    const lasts = new IntegerColumn();
     return (owner, label) => {
-      const first = this.of(label, owner);
-      const last = lastByFirst[first];
-      if (last !== undefined && this.#nexts[last] === 0) this.#nexts[last] = this.#nexts.push(0) - 1;
-      const next = last === undefined ? first : this.#nexts[last];
-      lastByFirst[first] = next;
-      return next;
+      const first = this.#firstOf(owner, label);
+      while (lasts.length <= first) lasts.push(0);
+      const last = lasts.at(first);
+      if (last !== 0 && this.#nexts.at(last) === 0) this.#nexts.set(last, this.#add());
+      lasts.set(first, last === 0 ? first : this.#nexts.at(last));
+      return lasts.at(first);
     };
+  }
+
+  #firstOf(owner: number, label: number): number {
+    const known = this.#firsts.get(label, owner);
+    if (known !== 0) return known;
+    const first = this.#add();
+    this.#firsts.add(label, owner, first);
+    return first;
+  }
+
+  #add(): number {
+    this.#nexts.push(0);
+    return this.end - 1;
   }
 }
 

@@ -44,7 +44,7 @@ export interface Found extends Omit<Finding, 'rule' | 'suggestion'> {
   /** Replaces the rule's suggestion. */
   readonly suggestion?: TranslatableText | null;
   /** Rows that are symptoms of this problem; a task includes its waits. Less important findings that have no other evidence are folded in. */
-  readonly explains?: readonly Evidence[];
+  readonly explains?: Iterable<Evidence>;
 }
 
 /** The name of `(async () => …)()`. */

@@ -140,7 +140,7 @@ function describe(
     suggestion,
     evidence: victims.length > 0 ? evidenceOf(graph, victims) : [end],
     // A blocked child is also what keeps the process open.
-    explains: tasksAmong(graph, victims).concat(kind === 'unreadOutput' || kind === 'openInput' ? end : []),
+    explains: [...tasksAmong(graph, victims), ...(kind === 'unreadOutput' || kind === 'openInput' ? [end] : [])],
     related: describeWaiters(graph, victims),
   };
 }

@@ -28,7 +28,7 @@ export function describeUnsettled(trace: Trace, unsettled: Unsettled): Omit<Foun
     ...foundAt(trace, ending, graph.taskOf(waiting[0]), sourceOfWait(graph, waiting[0])),
     count: waiting.length,
     evidence: evidenceOf(graph, waiting),
-    explains: tasksAmong(graph, waiting.concat(behind)),
+    explains: tasksAmong(graph, waiting, behind),
     related: origin.concat(describeWaiters(graph, behind)),
   };
 }

@@ -71,9 +71,13 @@ export function describeWaiters(graph: WaitGraph, waiters: readonly WaitNode[]):
   });
 }
 
-/** The tasks among `nodes`, for `Found.explains`. */
-export function tasksAmong(graph: WaitGraph, nodes: readonly WaitNode[]): readonly Evidence[] {
-  return nodes.filter((node) => graph.isTask(node)).map((node) => ({ kind: 'task', index: graph.taskOf(node) }));
+/** The tasks among the nodes of some lists, for `Found.explains`. Created when they are read, because there can be millions. */
+export function tasksAmong(graph: WaitGraph, ...lists: readonly (readonly WaitNode[])[]): Iterable<Evidence> {
+  return {
+    *[Symbol.iterator]() {
+      for (const nodes of lists) for (const node of nodes) if (graph.isTask(node)) yield { kind: 'task', index: graph.taskOf(node) };
+    },
+  };
 }
 
 /** The fields of a finding that say where it is. */
@@ -93,6 +97,10 @@ function merge(alike: readonly Found[]): Found {
     ...alike[0],
     count: alike.reduce((sum, { count }) => sum + count, 0),
     evidence: alike.flatMap(({ evidence }) => evidence),
-    explains: alike.flatMap(({ explains = [] }) => explains),
+    explains: {
+      *[Symbol.iterator]() {
+        for (const { explains = [] } of alike) yield* explains;
+      },
+    },
   };
 }

@@ -103,9 +103,12 @@ function explainedNodes(graph: WaitGraph): readonly WaitNode[] {
 
 /** By node: a promise that only something outside of the graph can settle, and that the node needs without a task in between; or −1. */
 function outsidePromises(graph: WaitGraph): Int32Array {
-  const found = new Int32Array(graph.size).map((_, node) => (graph.needs.count(node) === 0 ? graph.promiseOf(node) : -1));
+  const found = new Int32Array(graph.size);
   const queue: WaitNode[] = [];
-  for (let node = 0; node < graph.size; node++) if (found[node] >= 0) queue.push(node);
+  for (let node = 0; node < graph.size; node++) {
+    found[node] = graph.needs.count(node) === 0 ? graph.promiseOf(node) : -1;
+    if (found[node] >= 0) queue.push(node);
+  }
   for (const node of queue)
     for (const waiter of graph.neededBy.of(node)) {
       if (found[waiter] >= 0) continue;

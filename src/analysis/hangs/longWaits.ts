@@ -72,7 +72,9 @@ const obstaclesOf = oncePerTrace(obstaclesByVictim);
 /** By the task that waits for the callback. */
 const skipsOf = oncePerTrace(
   (trace) =>
-    new Map(describeSkips(trace, 'never-settled').flatMap((found) => (found.explains ?? []).map(({ index }) => [index, found] as const))),
+    new Map(
+      describeSkips(trace, 'never-settled').flatMap((found) => Array.from(found.explains ?? [], ({ index }) => [index, found] as const)),
+    ),
 );
 
 /** A wait with a known reason not to end is not idle. */

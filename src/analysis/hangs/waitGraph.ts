@@ -1,6 +1,7 @@
 // Builds the wait-for graph of the end of a trace, and finds the nodes that can never go on.
 
 import { functionCodes, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
@@ -68,5 +69,6 @@ function findStuck({ size, needs, needsAny, neededBy }: WaitGraph): ReadonlySet<
     for (const waiter of neededBy.of(freed[at])) if (--missing[waiter] === 0) freed[freedCount++] = waiter;
   const stuck = new Set<WaitNode>();
   for (let node = 0; node < size; node++) if (missing[node] > 0) stuck.add(node);
+  for (const column of [missing, freed]) freeColumn(column);
   return stuck;
 }

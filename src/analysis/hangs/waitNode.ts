@@ -26,6 +26,7 @@ export class WaitGraph {
   neededBy: Edges = new Edges();
   /** The nodes that can't go on, whatever happens outside of the graph. Ascending. */
   stuck: ReadonlySet<WaitNode> = new Set();
+  /** These three have no rows for promises. */
   readonly #thread = new IntegerColumn();
   readonly #task = new IntegerColumn();
   readonly #wait = new IntegerColumn();
@@ -33,13 +34,14 @@ export class WaitGraph {
   #byTask: Uint32Array | undefined;
   /** −1 without {@link addPromises}. */
   #firstPromise = -1;
+  #promiseCount = 0;
 
   constructor(trace: Trace) {
     this.trace = trace;
   }
 
   get size(): number {
-    return this.#thread.length;
+    return this.#thread.length + this.#promiseCount;
   }
 
   add(thread: ThreadIndex, task: TaskIndex = -1, wait: WaitIndex = -1): WaitNode {
@@ -57,29 +59,35 @@ export class WaitGraph {
 
   /** Adds a node for each pending promise of the trace. */
   addPromises(): void {
-    const { count, thread } = this.trace.pendingPromises;
     this.#firstPromise = this.size;
-    for (let row = 0; row < count; row++) this.add(thread[row]);
+    this.#promiseCount = this.trace.pendingPromises.count;
+    for (let row = 0; row < this.#promiseCount; row++) this.needs.addNode();
+  }
+
+  /** `node` must not be a promise. */
+  #rowOf(node: WaitNode): number {
+    return node < this.#firstPromise ? node : node - this.#promiseCount;
   }
 
   threadOf(node: WaitNode): ThreadIndex {
-    return this.#thread.at(node);
+    const promise = this.promiseOf(node);
+    return promise >= 0 ? this.trace.pendingPromises.thread[promise] : this.#thread.at(this.#rowOf(node));
   }
 
   /** For a function or top-level code; otherwise −1. */
   taskOf(node: WaitNode): TaskIndex {
-    return this.#task.at(node);
+    return this.promiseOf(node) >= 0 ? -1 : this.#task.at(this.#rowOf(node));
   }
 
   /** The task's open wait; otherwise −1. */
   waitOf(node: WaitNode): WaitIndex {
-    return this.#wait.at(node);
+    return this.promiseOf(node) >= 0 ? -1 : this.#wait.at(this.#rowOf(node));
   }
 
   /** −1 if the node is not a promise. */
   promiseOf(node: WaitNode): PendingPromiseIndex {
     const row = node - this.#firstPromise;
-    return this.#firstPromise >= 0 && row >= 0 && row < this.trace.pendingPromises.count ? row : -1;
+    return row >= 0 && row < this.#promiseCount ? row : -1;
   }
 
   isTask(node: WaitNode): boolean {

@@ -141,6 +141,7 @@ export class PathSearch {
       const label = labelOfCode(trace, slices.task[index], this.#chain);
       this.#add('ran', label, thread, { kind: 'slice', index }, Math.max(sinceNs, startOf(at)));
     }
+    parts.clear();
   }
 
   /** `blockEndNs`: the end of the block that started the work. An `await` in that block has given it no head start, however slow the block was. */

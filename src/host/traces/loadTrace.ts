@@ -46,11 +46,15 @@ export function loadForComparison(path: string): OpenedTrace {
 /** `run`: the run at `path`, or an excerpt of it. `compacts`: see `ReplayOptions`. */
 export function replayRun(path: string, run: RecordedRun, compacts = false): Trace {
   keepHeapSmall(run);
-  return replay(run.manifest, run.threads, { live: isLive(path, run.manifest), compacts });
+  const trace = replay(run.manifest, run.threads, { live: isLive(path, run.manifest), compacts });
+  if (isMainThread && trace.lanes.length > maxLanesInUsualHeap) collectEarly();
+  return trace;
 }
 
 /** Up to this size, time matters more than memory. */
 const maxRecordsInUsualHeap = 1_000_000;
+/** A lane is a few records, but many objects. */
+const maxLanesInUsualHeap = 50_000;
 /** With more threads, most new objects stay alive, so that frequent garbage collections cost time and save no memory. */
 const maxThreadsInSmallHeap = 1000;
 
@@ -61,8 +65,12 @@ const maxThreadsInSmallHeap = 1000;
 function keepHeapSmall({ threads }: RecordedRun): void {
   // A worker shares the flags with the process of the editor.
   if (!isMainThread || countRecords({ threads }) <= maxRecordsInUsualHeap) return;
-  setFlagsFromString('--heap-growing-percent=30');
+  collectEarly();
   if (threads.length <= maxThreadsInSmallHeap) setFlagsFromString('--semi-space-growth-factor=1');
+}
+
+function collectEarly(): void {
+  setFlagsFromString('--heap-growing-percent=30');
 }
 
 interface OpenedTotals {

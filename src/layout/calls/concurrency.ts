@@ -2,6 +2,8 @@
 
 import { sortTimes } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Intervals } from '../tracks/track.ts';
 import { resizeColumn } from '../tracks/trackBuilder.ts';
@@ -11,33 +13,30 @@ const blockSize = 64;
 export class Concurrency {
   readonly #starts = new SortedTimes();
   readonly #ends = new SortedTimes();
-  #added: number[] = [];
-  #open: number[] = [];
+  /** The intervals that were open at the last update, and then the new ones. */
+  readonly #unfinished = new IntegerColumn();
+  #openCount = 0;
   /** By start: the count right after it. */
   #counts: Int32Array = new Int32Array(0);
   /** The maximum of each block of counts. */
   readonly #peaks: number[] = [];
 
   add(item: number): void {
-    this.#added.push(item);
+    this.#unfinished.push(item);
   }
 
   /** Call it before reading. O(n log n) for n new and open intervals, plus those that start after the earliest change. */
   update({ start, end }: Pick<Intervals, 'start' | 'end'>): void {
-    const unfinished = this.#open.concat(this.#added);
-    const starts = new Float64Array(this.#added.length);
-    for (let at = 0; at < starts.length; at++) starts[at] = start.at(this.#added[at]);
-    const ends = new Float64Array(unfinished.length);
+    const unfinished = this.#unfinished;
+    const starts = new Float64Array(unfinished.length - this.#openCount);
+    for (let at = 0; at < starts.length; at++) starts[at] = start.at(unfinished.at(this.#openCount + at));
     let ended = 0;
-    this.#open = [];
-    for (let at = 0; at < unfinished.length; at++) {
-      const endNs = end.at(unfinished[at]);
-      if (Number.isNaN(endNs)) this.#open.push(unfinished[at]);
-      else ends[ended++] = endNs;
-    }
+    for (let at = 0; at < unfinished.length; at++) if (!Number.isNaN(end.at(unfinished.at(at)))) ended++;
+    const ends = new Float64Array(ended);
+    if (ended > 0) this.#moveEnded(end, ends);
+    this.#openCount = unfinished.length;
     const firstStartNs = this.#starts.merge(starts);
-    const firstEndNs = this.#ends.merge(ends.subarray(0, ended));
-    this.#added = [];
+    const firstEndNs = this.#ends.merge(ends);
     this.#recount(this.#starts.countBefore(Math.min(firstStartNs, firstEndNs)));
   }
 
@@ -51,6 +50,16 @@ export class Concurrency {
       at += isWholeBlock ? blockSize : 1;
     }
     return peak;
+  }
+
+  #moveEnded(end: Intervals['end'], ends: Float64Array): void {
+    const items = this.#unfinished.drain();
+    for (let at = 0, ended = 0; at < items.length; at++) {
+      const endNs = end.at(items[at]);
+      if (Number.isNaN(endNs)) this.#unfinished.push(items[at]);
+      else ends[ended++] = endNs;
+    }
+    freeColumn(items);
   }
 
   #recount(firstChanged: number): void {
@@ -70,9 +79,14 @@ class SortedTimes {
   times: Float64Array = new Float64Array(0);
   count = 0;
 
-  /** Returns the earliest new time. */
+  /** Returns the earliest new time. May keep `added`. */
   merge(added: Float64Array): Nanoseconds {
     sortTimes(added);
+    if (this.count === 0) {
+      this.times = added;
+      this.count = added.length;
+      return added[0] ?? Infinity;
+    }
     if (this.count + added.length > this.times.length) this.times = resizeColumn(this.times, 2 * this.count + added.length);
     const { times } = this;
     for (let old = this.count - 1, next = added.length - 1; next >= 0; )

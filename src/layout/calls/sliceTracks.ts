@@ -1,5 +1,6 @@
 // Tracks of a thread that the rows of functions need: its nested slices, and those of Node.js and libraries.
 
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { LaneIndex, SliceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { GrowingTrack } from '../tracks/growingTrack.ts';
 import type { Track } from '../tracks/track.ts';
@@ -10,6 +11,8 @@ type Source = TaskIntervals & { readonly isUserLane: Uint8Array };
 
 interface ThreadTracks {
   readonly runtime: GrowingTrack;
+  /** The nested slices that are not on {@link byDepth} yet. A track for each depth of each thread would need much memory. */
+  readonly nested: IntegerColumn;
   readonly byDepth: GrowingTrack[];
 }
 
@@ -29,7 +32,14 @@ export class SliceTracks {
   /** @param depth - at least 1 */
   atDepth(source: Source, thread: ThreadIndex, depth: number): Track | undefined {
     this.#catchUp(source);
-    return this.#threads[source.trace.threads[thread].lane]?.byDepth[depth]?.build(source.slices);
+    const { threads, slices } = source.trace;
+    const own = this.#threads[threads[thread].lane];
+    if (own === undefined) return undefined;
+    for (const slice of own.nested.drain()) {
+      own.byDepth[slices.depth[slice]] ??= new GrowingTrack();
+      own.byDepth[slices.depth[slice]].add(slice);
+    }
+    return own.byDepth[depth]?.build(source.slices);
   }
 
   /** The running time and longest finished wait of each user function. Only for ranking: a slice counts as far as it was known when it was added. */
@@ -47,14 +57,11 @@ export class SliceTracks {
     for (let slice = this.#count; slice < slices.count; slice++) {
       const task = slices.task[slice];
       const { lane } = threads[tasks.thread[task]];
-      this.#threads[lane] ??= { runtime: new GrowingTrack(), byDepth: [] };
-      const { runtime, byDepth } = this.#threads[lane];
+      this.#threads[lane] ??= { runtime: new GrowingTrack(), nested: new IntegerColumn(), byDepth: [] };
+      const { runtime, nested } = this.#threads[lane];
       if (isUserLane[tasks.lane[task]] === 0) runtime.add(slice);
       else this.#addTimes(trace, tasks.lane[task], slice);
-      const depth = slices.depth[slice];
-      if (depth === 0) continue;
-      byDepth[depth] ??= new GrowingTrack();
-      byDepth[depth].add(slice);
+      if (slices.depth[slice] > 0) nested.push(slice);
     }
     this.#count = slices.count;
   }

@@ -2,23 +2,54 @@
 
 import { sortTimes } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { firstRows } from '../../model/columns/firstRows.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';
+import { resizeColumn } from '../tracks/trackBuilder.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
 
-/** Sorted separately. The pairs then cover the same times as the intervals, and allow a binary search by start and by end. */
-interface SortedTimes {
-  readonly starts: Float64Array;
-  readonly ends: Float64Array;
+/** The intervals of one row. */
+class RowTimes {
+  #starts: Float64Array = new Float64Array(1);
+  #ends: Float64Array = new Float64Array(1);
+  #count = 0;
+  #isSorted = false;
+
+  add(fromNs: Nanoseconds, toNs: Nanoseconds): void {
+    const last = this.#count - 1;
+    if (last >= 0 && fromNs >= this.#starts[last] && fromNs <= Math.min(toNs, this.#ends[last])) {
+      this.#ends[last] = Math.max(this.#ends[last], toNs);
+      return;
+    }
+    if (this.#count === this.#starts.length) [this.#starts, this.#ends] = [doubled(this.#starts), doubled(this.#ends)];
+    this.#starts[this.#count] = Math.min(fromNs, toNs);
+    this.#ends[this.#count++] = toNs;
+  }
+
+  /** Sorted separately. The pairs then cover the same times as the intervals, and allow a binary search by start and by end. */
+  sorted(): { readonly starts: Float64Array; readonly ends: Float64Array } {
+    if (!this.#isSorted) [this.#starts, this.#ends] = [this.#starts, this.#ends].map((all) => sortTimes(firstRows(all, this.#count)));
+    this.#isSorted = true;
+    return { starts: this.#starts, ends: this.#ends };
+  }
 }
+
+function doubled(times: Float64Array): Float64Array {
+  const larger = resizeColumn(times, 2 * times.length);
+  freeColumn(times);
+  return larger;
+}
+
+const createRow = (): RowTimes => new RowTimes();
 
 export class Highlights {
   readonly #untilNs: Nanoseconds;
   /** By row. A row is sorted when it first becomes visible. */
-  readonly #added = new Map<number, { readonly starts: number[]; readonly ends: number[] }>();
-  readonly #sorted = new Map<number, SortedTimes>();
+  readonly #rows = new Map<number, RowTimes>();
   /** By message: 1 if it is highlighted. */
   readonly messages: Uint8Array;
 
@@ -29,21 +60,16 @@ export class Highlights {
 
   /** In any order, but before the first tile. In order of time, overlapping intervals need no memory. */
   add(row: number, fromNs: Nanoseconds, toNs: Nanoseconds): void {
-    const times = this.#added.get(row) ?? { starts: [], ends: [] };
-    const last = times.starts.length - 1;
-    if (last >= 0 && fromNs >= times.starts[last] && fromNs <= Math.min(toNs, times.ends[last])) {
-      times.ends[last] = Math.max(times.ends[last], toNs);
-      return;
-    }
-    if (times.starts.push(Math.min(fromNs, toNs)) === 1) this.#added.set(row, times);
-    times.ends.push(toNs);
+    entryOf(this.#rows, row, createRow).add(fromNs, toNs);
   }
 
   /** Merges the intervals that are at most a pixel apart. O(rows × pixels × log intervals). */
   gather(window: TileWindow): NonNullable<Tile['matches']> {
     const [from, to, rows] = [new FloatColumn(), new FloatColumn(), new IntegerColumn()];
     for (let row = window.firstRow; row < window.endRow; row++) {
-      const { starts, ends } = this.#timesOf(row);
+      const times = this.#rows.get(row);
+      if (times === undefined) continue;
+      const { starts, ends } = times.sorted();
       for (let at = countBefore(ends.length, (each) => ends[each] < window.fromNs); starts[at] <= window.toNs; at++) {
         from.push(offsetIn(window, starts[at]));
         while (ends[at] < window.toNs && starts[at + 1] <= ends[at] + window.stepNs)
@@ -54,13 +80,5 @@ export class Highlights {
       }
     }
     return { from: from.take(), to: to.take(), row: rows.take(), untilNs: this.#untilNs };
-  }
-
-  #timesOf(row: number): SortedTimes {
-    const { starts = [], ends = [] } = this.#added.get(row) ?? {};
-    const sorted = this.#sorted.get(row) ?? { starts: sortTimes(new Float64Array(starts)), ends: sortTimes(new Float64Array(ends)) };
-    this.#added.delete(row);
-    this.#sorted.set(row, sorted);
-    return sorted;
   }
 }

@@ -1,6 +1,7 @@
 // A track to which intervals are added in any order, and whose last intervals may not have ended yet.
 
 import { orderByTime } from '../../analysis/time/orderByTime.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { Intervals, Track } from './track.ts';
 import { endOf } from './track.ts';
@@ -10,10 +11,10 @@ export class GrowingTrack {
   #builder: TrackBuilder | null = null;
   #track: Track | null = null;
   /** New intervals, and those whose ends may have changed since the last build. */
-  #pending = new IntegerColumn();
+  readonly #pending = new IntegerColumn();
   /** The first interval without an end; −1 if there is none. The later ones without an end don't matter until it has one. */
   #firstOpen = -1;
-  readonly #covered: number[] = [];
+  readonly #covered = new IntegerColumn();
 
   add(item: number): void {
     this.#pending.push(item);
@@ -25,12 +26,11 @@ export class GrowingTrack {
     this.#builder ??= new TrackBuilder(this.#pending.length);
     const builder = this.#builder;
     if (this.#firstOpen >= 0 && !Number.isNaN(intervals.end.at(this.#firstOpen)))
-      for (const item of this.#covered.splice(0)) this.#pending.push(item);
+      for (const item of this.#covered.drain()) this.#pending.push(item);
     if (builder.count > 0) this.#requeueTail(builder, intervals);
-    const items = inOrder(intervals, this.#pending.take());
+    const items = inOrder(intervals, this.#pending.drain());
     // An open interval lasts at least until the last one starts.
     const lastStartNs = items.length === 0 ? 0 : intervals.start.at(items[items.length - 1]);
-    this.#pending = new IntegerColumn();
     this.#firstOpen = -1;
     for (let at = 0; at < items.length; at++) {
       if (at > 0 && items[at] === items[at - 1]) continue;
@@ -38,6 +38,7 @@ export class GrowingTrack {
       builder.push(intervals, items[at], endNs);
       if (endNs >= lastStartNs) this.#keep(intervals, items[at]);
     }
+    freeColumn(items);
     this.#track = builder.build(intervals);
     return this.#track;
   }
@@ -52,11 +53,10 @@ export class GrowingTrack {
   /** Makes the intervals pending again that don't start before all pending ones. */
   #requeueTail(builder: TrackBuilder, intervals: Intervals): void {
     let fromNs = Infinity;
-    const added = this.#pending.take();
+    const added = this.#pending.drain();
     for (const item of added) fromNs = Math.min(fromNs, intervals.start.at(item));
     let kept = builder.count;
     while (kept > 0 && intervals.start.at(builder.itemAt(kept - 1)) >= fromNs) kept--;
-    this.#pending = new IntegerColumn();
     for (let at = kept; at < builder.count; at++) this.#pending.push(builder.itemAt(at));
     for (const item of added) this.#pending.push(item);
     builder.truncate(intervals, kept);

@@ -1,6 +1,6 @@
 // A growable list of 32-bit integers. It needs half the memory of an array, and the garbage collector does not visit its items.
 
-import { freeColumn } from './freeColumn.ts';
+import { freeColumn, minFreedRows } from './freeColumn.ts';
 
 /** The largest typed array that V8 allocates without a buffer. */
 const firstCapacity = 16;
@@ -43,6 +43,21 @@ export class IntegerColumn {
     const result = new Uint32Array(order?.length ?? this.#length);
     for (let i = 0; i < result.length; i++) result[i] = this.#values[order === undefined ? i : order[i]!]!;
     return result;
+  }
+
+  /** Like {@link take}, but without a copy. The list is empty afterwards. */
+  drain(): Uint32Array<ArrayBuffer> {
+    const values = this.#length < minFreedRows ? this.take() : new Uint32Array(this.#values.buffer, 0, this.#length);
+    this.#values = empty;
+    this.#length = 0;
+    return values;
+  }
+
+  /** Empties the list, and frees its memory at once. */
+  clear(): void {
+    freeColumn(this.#values);
+    this.#values = empty;
+    this.#length = 0;
   }
 
   takeBytes(order?: Uint32Array): Uint8Array<ArrayBuffer> {

@@ -2,6 +2,7 @@
 //
 //   block of 32 rows:   base (Float64)   offset offset offset …  (Uint32 each, nanoseconds from the base)
 
+import { freeColumn } from '../columns/freeColumn.ts';
 import type { Nanoseconds } from '../units.ts';
 
 const blockBits = 5;
@@ -64,6 +65,11 @@ export class Times<Row extends number = number> {
   /** See {@link of}. */
   packed(): Times {
     return this.#offset.length === 0 ? Times.of(this.#plain) : this;
+  }
+
+  /** Frees the memory of a {@link view}, which must not be used afterwards. */
+  free(): void {
+    freeColumn(this.#plain);
   }
 
   at(row: Row): Nanoseconds {

@@ -1,6 +1,8 @@
 // Lists the promises that tasks still waited for at the end of a run, and what each of them depends on.
 
 import { taskCode } from '../../model/codes.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { PendingPromiseTable } from '../../model/trace/pendingPromise.ts';
 import { isUpToEnd, runOf } from '../../model/trace/runs.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
@@ -15,10 +17,11 @@ export function assemblePendingPromises(
   header: TraceHeader,
   parts: readonly ThreadPart[],
   tables: RowTables,
-  waiting: readonly number[],
+  waiting: Uint32Array,
 ): PendingPromiseTable {
   const { tasks, observations } = tables;
-  const waitingByThread = Map.groupBy(waiting, (task) => tasks.thread[task]);
+  const waitingByThread = parts.map(() => new IntegerColumn());
+  for (let at = 0; at < waiting.length; at++) waitingByThread[tasks.thread[waiting[at]]].push(waiting[at]);
   const ofLocks = parts.map((): number[] => []);
   for (const each of observations)
     if (each.kind === 'jobReturned' || each.kind === 'leaseRequested') ofLocks[tasks.thread[each.task]].push(each.promise);
@@ -26,9 +29,10 @@ export function assemblePendingPromises(
   rows.reserve(waiting.length);
   parts.forEach(({ replay }, thread) => {
     if (!isUpToEnd(runOf({ header }, thread))) return;
-    const own = waitingByThread.get(thread) ?? [];
+    const own = waitingByThread[thread].drain();
     const reactions = findReactions(replay);
     if (own.length + ofLocks[thread].length + reactions.length > 0) addPending(rows, replay, thread, own, ofLocks[thread], reactions);
+    freeColumn(own);
   });
   return rows.toTable();
 }
@@ -49,7 +53,7 @@ function addPending(
   rows: PendingPromiseRows,
   replay: Replay,
   thread: number,
-  waiting: readonly number[],
+  waiting: Uint32Array,
   ofLocks: readonly number[],
   reactions: readonly number[],
 ): void {
@@ -80,7 +84,7 @@ function addPending(
   }
 }
 
-function createPendingTest({ state: { promises, tasks }, levels }: Replay, waiting: readonly number[]): (id: number) => boolean {
+function createPendingTest({ state: { promises, tasks }, levels }: Replay, waiting: Uint32Array): (id: number) => boolean {
   const isAwaited = new Uint8Array(promises.length);
   for (const task of waiting) isAwaited[tasks.awaited[task]] = 1;
   // At level `watch`, any other promise may have settled without a record.

@@ -1,6 +1,8 @@
 // Collects the facts about promises from all threads, and the waits for several of them at once.
 
 import { taskCode } from '../../model/codes.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { type Backlog, type IgnoredPromise, isReturnedCall, type PromiseFacts } from '../../model/trace/promiseFacts.ts';
 import type { AggregateTable } from '../../model/trace/trace.ts';
@@ -71,18 +73,21 @@ function findBacklogs({ replay: { state: thread, ignoredCalls }, endNs: threadEn
   const dropped = ignoredCalls.filter(({ source, alternatives }) => alternatives === 0 && !isReturnedCall(thread.texts.sites[source]?.use));
   const ignoredAt = new Map(dropped.map(({ promise, source }) => [promise, source]));
   const { promises } = thread;
-  const bySource = new Map<number, number[]>();
+  const bySource = new Map<number, IntegerColumn>();
   let lastWithSite = 0;
   for (let promise = 1; promise < promises.length; promise++) {
     if (promises.site[promise] !== 0) lastWithSite = promise;
     if (settledAt(promises, promise) - promises.createdNs[promise] < minLifetimeNs) continue;
     const source = sourceOf(thread, promise, lastWithSite) || ignoredAt.get(promise);
     if (!source || waitsForOptional(thread, promise)) continue;
-    entryOf(bySource, source, () => []).push(promise);
+    entryOf(bySource, source, () => new IntegerColumn()).push(promise);
   }
-  return [...bySource].flatMap(([source, rows]) => {
+  return [...bySource].flatMap(([source, list]) => {
+    const rows = list.drain();
     const growth = growthOf(promises, rows, threadEndNs);
-    return growth === null ? [] : [{ source, ignoredAt: ignoredAt.get(rows[0]) ?? 0, ...growth }];
+    const backlogs = growth === null ? [] : [{ source, ignoredAt: ignoredAt.get(rows[0]) ?? 0, ...growth }];
+    freeColumn(rows);
+    return backlogs;
   });
 }
 
@@ -109,7 +114,7 @@ function waitsForOptional({ promises, tasks }: ThreadTasks, first: number): bool
   return false;
 }
 
-function growthOf(promises: PromiseRows, rows: readonly number[], threadEndNs: number): Omit<Backlog, 'source' | 'ignoredAt'> | null {
+function growthOf(promises: PromiseRows, rows: Uint32Array, threadEndNs: number): Omit<Backlog, 'source' | 'ignoredAt'> | null {
   const { createdNs, owner, creator } = promises;
   const last = rows.at(-1)!;
   const [startNs, endNs] = [createdNs[rows[0]], createdNs[last]];
@@ -125,7 +130,7 @@ function growthOf(promises: PromiseRows, rows: readonly number[], threadEndNs: n
   return { startNs, endNs, pending, firstLifetimeNs, longestLifetimeNs, task };
 }
 
-function countPending(promises: PromiseRows, rows: readonly number[], atNs: number): number {
+function countPending(promises: PromiseRows, rows: Uint32Array, atNs: number): number {
   let count = 0;
   for (let at = 0; at < rows.length; at++) if (promises.createdNs[rows[at]] <= atNs && atNs < settledAt(promises, rows[at])) count++;
   return count;

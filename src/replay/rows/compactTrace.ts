@@ -1,36 +1,43 @@
 // Packs the columns of a trace that stays in memory, to about half their size.
 
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { Times } from '../../model/trace/times.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { TypedArray } from './growableColumns.ts';
 
-export type CompactedTable = 'tasks' | 'slices' | 'waits' | 'events';
+/** Keeps all indexes. The result stays valid when more records are replayed. O(rows). */
+export function compactTrace(trace: Trace): Trace {
+  const { tasks, slices, waits, events } = trace;
+  return withTables(trace, {
+    tasks: compactTable(tasks),
+    slices: compactTable(slices),
+    waits: compactTable(waits),
+    events: compactTable(events),
+  });
+}
 
-/**
- * Keeps all indexes. The result stays valid when more records are replayed. O(rows).
- * @param onCopied - may free the columns of that table in `trace`
- */
-export function compactTrace(trace: Trace, onCopied?: (table: CompactedTable) => void): Trace {
-  const compact = <Name extends CompactedTable>(name: Name): Trace[Name] => {
-    const table = compactTable(trace[name]);
-    onCopied?.(name);
-    return table;
-  };
+/** A copy of `trace` with these tables, which shares no list with the replay. */
+export function withTables(trace: Trace, tables: Pick<Trace, 'tasks' | 'slices' | 'waits' | 'events'>): Trace {
   const ranges = trace.events.ranges.map((range) => ({ ...range }));
   const byThread = Map.groupBy(ranges, ({ thread }) => thread);
   return {
     ...trace,
     strings: [...trace.strings],
     threads: trace.threads.map((thread, at) => ({ ...thread, eventRanges: byThread.get(at) ?? [] })),
-    tasks: compact('tasks'),
-    slices: compact('slices'),
-    waits: compact('waits'),
-    events: { ...compact('events'), ranges },
+    ...tables,
+    events: { ...tables.events, ranges },
   };
 }
 
-function compactTable<Table extends object>(table: Table): Table {
-  return Object.fromEntries(Object.entries(table).map(([name, column]) => [name, compactColumn(column)])) as Table;
+/** @param frees - whether to free each column of `table` as soon as it is copied */
+export function compactTable<Table extends object>(table: Table, frees = false): Table {
+  const columns = Object.entries(table).map(([name, column]) => {
+    const copy = compactColumn(column);
+    if (frees && column instanceof Times && copy !== column) column.free();
+    else if (frees && ArrayBuffer.isView(column)) freeColumn(column as TypedArray);
+    return [name, copy];
+  });
+  return Object.fromEntries(columns) as Table;
 }
 
 function compactColumn(column: unknown): unknown {

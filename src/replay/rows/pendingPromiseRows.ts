@@ -1,5 +1,6 @@
 // The pending promises of a run while they are collected.
 
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { PendingPromiseTable } from '../../model/trace/pendingPromise.ts';
@@ -39,7 +40,9 @@ export class PendingPromiseRows extends GrowableColumns {
     this.#awaited.push(row);
   }
 
+  /** Must be the last call. */
   toTable(): PendingPromiseTable {
+    freeColumn(this.id);
     return {
       ...viewColumns(
         this as PendingPromiseRows,
@@ -52,8 +55,8 @@ export class PendingPromiseRows extends GrowableColumns {
         'needsAny',
         'hasLostRace',
       ),
-      needs: this.needs.take(),
-      awaits: { task: this.#waiting.take(), promise: this.#awaited.take() },
+      needs: this.needs.drain(),
+      awaits: { task: this.#waiting.drain(), promise: this.#awaited.drain() },
       reactions: this.reactions.take(),
       rowsById: this.rowsById,
     };

@@ -13,6 +13,8 @@ const rowCosts = {
   tasks: 85,
   /** In addition to their tasks. Each is a node of the wait-for graph. */
   unfinishedCalls: 100,
+  /** In addition, if they are on a stack, or were when their thread ended. Real programs leave few there. */
+  runningTasks: 400,
   /** Timers, handles and requests, in addition to their tasks. */
   resources: 130,
   /** Such as `Promise.all`, in addition to their promises. */
@@ -23,12 +25,13 @@ const rowCosts = {
   objects: 540,
   /** Rows that can get their own lane or finding, with its texts: functions, processes without records, errors and tests. */
   subjects: 2900,
-  /** Each has several lanes, and its own state during replay. */
-  threads: 14_500,
 } as const;
 
 type RowKind = keyof typeof rowCosts;
 const rowKinds = Object.keys(rowCosts) as readonly RowKind[];
+
+/** Each has several lanes, and its own state during replay. */
+const threadCost = 14_500;
 
 /** See docs/decisions/0017-private-and-untrusted-traces.md. Further bytes count more, so that long runs of unusual programs stay readable. */
 export const rowLimits: Readonly<Record<'boundedBytes' | 'base' | 'perFurtherByte', number>> = {
@@ -52,10 +55,20 @@ export class RowBudget {
   spent = 0;
   /** Of all frames of a finished trace. Its densest part may be the first. */
   readonly totalBytes: number;
+  /** Readers keep the state of a thread even if they read none of its records, so known threads count from the start. */
+  prepaidThreads: number;
 
   /** @param segments - none if they are not known yet */
   constructor(segments: readonly { readonly frames: readonly Pick<Frame, 'payloadBytes'>[] }[] = []) {
     this.totalBytes = segments.flatMap(({ frames }) => frames).reduce((sum, { payloadBytes = 0 }) => sum + payloadBytes, 0);
+    this.prepaidThreads = Math.min(segments.length, Math.floor(rowLimits.base / 2 / threadCost));
+    this.spent = this.prepaidThreads * threadCost;
+  }
+
+  /** Counts a thread whose header was read. */
+  addThread(): void {
+    if (this.prepaidThreads > 0) this.prepaidThreads--;
+    else this.spent += threadCost;
   }
 
   /** @throws TraceFormatError with the message {@link tooManyRows} if nothing is left */

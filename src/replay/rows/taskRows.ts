@@ -1,5 +1,6 @@
 // The tasks of a run during replay.
 
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { empty, GrowableColumns } from './growableColumns.ts';
 
 export class TaskRows extends GrowableColumns {
@@ -42,6 +43,11 @@ export class TaskRows extends GrowableColumns {
     this.lastWait[row] = -1;
     this.openWait[row] = -1;
     return row;
+  }
+
+  /** Frees the columns that are no part of a trace. No records may follow. */
+  releaseState(): void {
+    for (const column of [this.group, this.depth, this.openWait, this.promise, this.awaited, this.flags]) freeColumn(column);
   }
 
   regroup(row: number, group: number): void {

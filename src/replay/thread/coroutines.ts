@@ -1,6 +1,7 @@
 // Replays the records of coroutines, that is of instrumented async functions and generators.
 
 import { outcomeCode, reasonCode, siteCode, taskCode } from '../../model/codes.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { unknownAwaited } from '../../model/wire/records.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
@@ -21,8 +22,8 @@ export class Coroutines {
   readonly #thread: ThreadTasks;
   readonly #settling: Settling;
   readonly #ids: IdToRow = new IdToRow();
-  /** By row of {@link #ids}: the coroutine's task. */
-  #taskOf: number[] = [-1];
+  /** By row of {@link #ids}: the coroutine's task. Row 0 is unused. */
+  #taskOf = new IntegerColumn(1);
   /** By id: the task of a coroutine that was entered in a gap and has had records since. */
   readonly #enteredInGap = new Map<number, number>();
   /** The last promise that was created without a parent. It belongs to the coroutine that is entered next. */
@@ -53,7 +54,12 @@ export class Coroutines {
 
   setRoot(task: number): void {
     this.#thread.root = task;
-    this.#taskOf[this.#ids.allocate()] = task;
+    this.#addRow(task);
+  }
+
+  #addRow(task: number): void {
+    this.#ids.allocate();
+    this.#taskOf.push(task);
   }
 
   /** After a gap: `tasks` coroutines have been entered so far, some of them in the gap. */
@@ -68,8 +74,10 @@ export class Coroutines {
   /** The thread changes to level `watch`. Ends the tasks that only follow a returned promise. O(coroutines since the last change). */
   startWatch(): void {
     const thread = this.#thread;
-    for (const task of this.#taskOf.slice(this.#firstFullRow))
+    for (let row = this.#firstFullRow; row < this.#taskOf.length; row++) {
+      const task = this.#taskOf.at(row);
       if (thread.hasFlag(task, taskFlags.exited)) thread.finish(task, outcomeCode.unknown);
+    }
     this.#lastWatchedId = Number.POSITIVE_INFINITY;
   }
 
@@ -87,17 +95,18 @@ export class Coroutines {
 
   /** Removes the coroutines whose tasks were removed. `newRow`: returns the new row of a task; −1 if it was removed. */
   removeTasks(newRow: (task: number) => number): void {
-    const rows = [0];
-    const taskOf = [-1];
+    const rows = new IntegerColumn(1);
+    const taskOf = new IntegerColumn(1);
     for (let row = 1; row < this.#taskOf.length; row++) {
-      const task = newRow(this.#taskOf[row]);
+      const task = newRow(this.#taskOf.at(row));
       if (task < 0) continue;
       rows.push(row);
       taskOf.push(task);
     }
+    this.#taskOf.clear();
     this.#taskOf = taskOf;
     this.#firstFullRow = 1;
-    this.#ids.keepRows(Uint32Array.from(rows), removed);
+    this.#ids.keepRows(rows.drain(), removed);
   }
 
   /**
@@ -106,7 +115,7 @@ export class Coroutines {
   #find(id: number): number {
     const row = this.#ids.rowOf(id);
     if (row === removed) this.#thread.promises.needsRemoved = true;
-    if (row !== 0 || id === 0) return this.#taskOf[row] ?? -1;
+    if (row !== 0 || id === 0) return row > 0 && row < this.#taskOf.length ? this.#taskOf.at(row) : -1;
     let task = this.#enteredInGap.get(id);
     if (task === undefined) {
       const kind = taskCode['async function'];
@@ -133,7 +142,7 @@ export class Coroutines {
     this.#settling.forget();
     const kind = thread.texts.sites[site]?.kind === siteCode['async generator'] ? taskCode['async generator'] : taskCode['async function'];
     const task = thread.create(kind, thread.groups.groupOf(kind, 'async function', site), thread.stack.task);
-    this.#taskOf[this.#ids.allocate()] = task;
+    this.#addRow(task);
     this.unfinishedCount++;
     thread.tasks.id[task] = this.#ids.lastId;
     if (this.#claimPromise(task)) thread.tasks.promise[task] = this.lastPromise;

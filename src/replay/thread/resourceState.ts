@@ -22,6 +22,16 @@ export interface Resource {
   opening?: Opening;
 }
 
+/** Stores resources that were not used for long, in less memory. */
+export interface ResourceStore {
+  /** Returns false if it can't store this resource. Otherwise the object must not be used any more. */
+  store(asyncId: number, resource: Resource): boolean;
+  /** Removes a resource from the store. Its task may have a new row. Undefined if it is not stored. O(log stored). */
+  take(asyncId: number): Resource | undefined;
+  /** The async ids of all stored resources. */
+  list(): readonly number[];
+}
+
 /** An open resource that has not become a task yet. */
 export function createResource(type: ResourceType, createdNs: number, parent: number, site: number, server: Resource | null): Resource {
   return { type, createdNs, parent, site, task: -1, reentryCount: 0, server, isOpen: true, hasClients: false };

@@ -5,21 +5,15 @@ import type { Opening } from '../matching/messageOperations.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
 import type { Stalls } from '../stalls/stalls.ts';
-import type { Resource } from './resourceState.ts';
+import { IdleResources } from './idleResources.ts';
+import type { Resource, ResourceStore } from './resourceState.ts';
 import { createResource } from './resourceState.ts';
 import { type ResourceType, resourceType } from './resourceTypes.ts';
 import type { Settling } from './settling.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
-/** Stores resources that were not used for long, in less memory. */
-export interface ResourceStore {
-  /** Returns false if it can't store this resource. Its task then must not be used any more. */
-  store(asyncId: number, resource: Resource): boolean;
-  /** Removes a resource from the store, and gives it a new task with the same content. Undefined if it is not stored. O(log stored). */
-  take(asyncId: number): Resource | undefined;
-  /** The async ids of all stored resources. */
-  list(): readonly number[];
-}
+/** Up to this number, all resources of a thread are objects. */
+const minObjects = 2_000;
 
 const unknownType = resourceType('');
 const connectTypes: ReadonlySet<ResourceType> = new Set(['TCPCONNECTWRAP', 'PIPECONNECTWRAP'].map(resourceType));
@@ -36,10 +30,16 @@ export class Resources {
   /** See {@link forgetSettled}; null if it was not called. */
   #repeating: Set<number> | null = null;
   #store: ResourceStore | null = null;
+  /** The store of a trace, in which tasks keep their rows. */
+  #idle: IdleResources | null = null;
+  /** The size of {@link #resources} at which the idle ones are stored. */
+  #maxObjects: number;
   /** The socket that a server has accepted, until the next callback. */
   #accepted: Resource | null = null;
 
-  constructor(thread: ThreadTasks, settling: Settling, stalls: Stalls) {
+  /** `keepsRows`: false for totals, which call {@link forgetSettled}. */
+  constructor(thread: ThreadTasks, settling: Settling, stalls: Stalls, keepsRows: boolean) {
+    this.#maxObjects = keepsRows ? minObjects : Infinity;
     this.#thread = thread;
     this.#settling = settling;
     this.#stalls = stalls;
@@ -70,6 +70,17 @@ export class Resources {
     // In the order of their ids, which does not depend on what was stored.
     for (const [, { task }] of [...this.#resources].sort(([a], [b]) => a - b)) if (task >= 0) thread.finish(task, outcomeCode.unknown);
     this.#resources.clear();
+    if (this.#idle !== null) this.#store = this.#idle = null;
+  }
+
+  /** Amortized O(1) per resource. */
+  #storeIdle(): void {
+    const { lastSlice } = this.#thread.tasks;
+    this.#idle ??= new IdleResources();
+    this.#store = this.#idle;
+    for (const [asyncId, resource] of this.#resources)
+      if ((resource.task < 0 || lastSlice[resource.task] < 0) && this.#idle.store(asyncId, resource)) this.#resources.delete(asyncId);
+    this.#maxObjects = Math.max(minObjects, 2 * this.#resources.size);
   }
 
   #find(asyncId: number): Resource | undefined {
@@ -84,7 +95,10 @@ export class Resources {
     const thread = this.#thread;
     const named = resourceType(typeName);
     const type: ResourceType = named.life === 'listener' && !this.knowsServerEnds ? { ...named, life: 'handle' } : named;
+    if (this.#resources.size >= this.#maxObjects) this.#storeIdle();
     const creator = this.#find(trigger);
+    // Node.js can use an id again.
+    this.#idle?.take(asyncId);
     const isAccepted = creator !== undefined && this.#isAccepted(type, creator);
     if (isAccepted) {
       creator.hasClients = true;

@@ -38,7 +38,8 @@ import { Pauses } from './pauses.ts';
 import { Reactions } from './reactions.ts';
 import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
 import { createSpan } from './replayedSpan.ts';
-import { type ResourceStore, Resources } from './resources.ts';
+import type { ResourceStore } from './resourceState.ts';
+import { Resources } from './resources.ts';
 import { Settling } from './settling.ts';
 import { gapDescriptions, ThreadGaps } from './threadGaps.ts';
 import { parseSamplerEnd, parseSamplerHeader, parseThreadHeader } from './threadHeader.ts';
@@ -94,6 +95,8 @@ export class ThreadReplay implements Records {
   #calledExit = false;
   /** Number of its errors that may have ended it. */
   #alarms = 0;
+  /** Number of tasks that were on the stack when it ended. */
+  #runningAtEnd = 0;
   readonly budget: RowBudget;
   readonly state: ThreadTasks;
   readonly spawns: Spawn[] = [];
@@ -153,7 +156,7 @@ export class ThreadReplay implements Records {
     this.#settling = new Settling(state);
     this.#coroutines = new Coroutines(state, this.#settling);
     this.#reactions = new Reactions(state, this.#settling);
-    this.#resources = new Resources(state, this.#settling, this.#stalls);
+    this.#resources = new Resources(state, this.#settling, this.#stalls, rows.observations !== undefined);
     this.pauses = new Pauses(state, this.spans);
     this.#aborts = new Aborts(state);
     this.#memory = new SharedMemory(state);
@@ -183,16 +186,18 @@ export class ThreadReplay implements Records {
   #readWithinBudget(frame: Uint8Array, from: number, until: number): number {
     this.budget.check();
     const before = this.#costOfRows();
+    const hadHeader = this.header !== null;
     try {
       return this.#reader.read(frame, this.#records, from, until);
     } finally {
       this.budget.spent += this.#costOfRows() - before;
+      if (!hadHeader && this.header !== null) this.budget.addThread();
     }
   }
 
   /** Only the changes during a replay have a meaning, because some tables are shared with other threads. */
   #costOfRows(): number {
-    const { events, promises, tasks, slices, waits, texts, groups, aggregates } = this.state;
+    const { events, promises, tasks, slices, waits, texts, groups, aggregates, stack } = this.state;
     const definitions = texts.sites.length + texts.fileCount + this.messages.endpointCount + this.counters.series.length;
     // An activity also becomes a span.
     const spans = this.spans.length + 2 * this.activities.list.length;
@@ -203,12 +208,12 @@ export class ThreadReplay implements Records {
       promises: promises.length,
       tasks: tasks.length,
       unfinishedCalls: this.#coroutines.unfinishedCount,
+      runningTasks: stack.depth + this.#runningAtEnd,
       resources: this.#resources.createdCount,
       combinators: aggregates.addedCount,
       entries: (this.#observations?.length ?? 0) + texts.strings.length + this.messages.size + this.sharing.notifies.length,
       objects: definitions + spans + this.ignoredCalls.length + this.childExits.length + this.node.size,
       subjects: groups.own.length + this.spawns.length + this.#alarms + this.activities.testCount,
-      threads: this.header === null ? 0 : 1,
     });
   }
 
@@ -453,6 +458,7 @@ export class ThreadReplay implements Records {
     state.suspendIterations();
     state.nowNs = time;
     if (this.header?.omitsEnds === true && this.#isInCall()) this.#calledExit = true;
+    this.#runningAtEnd += state.stack.depth;
     while (state.stack.depth > 0) state.pop();
     if (state.root >= 0 && state.tasks.openWait[state.root] < 0) state.finish(state.root, outcomeCode.finished);
     state.events.add(time, eventCode.exit, state.root, 0, -1, state.texts.intern(`exit code ${exitCode}`));

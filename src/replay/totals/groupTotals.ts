@@ -2,6 +2,7 @@
 
 import { isBackgroundTask } from '../../model/backgroundTask.ts';
 import { functionCodes, outcomeCode, taskCode } from '../../model/codes.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { GroupTotals, PendingTotals } from '../../model/trace/runTotals.ts';
 import { compareTasks, firstOfGroups } from './compareTasks.ts';
 import type { ThreadTotals } from './threadTotals.ts';
@@ -34,36 +35,37 @@ export function groupTotals({ replay, tasks, removed }: ThreadTotals): readonly 
 export function pendingTotals(thread: ThreadTotals): readonly PendingTotals[] {
   const { waits } = thread;
   const { tasks, groups } = thread.replay.state;
-  return findPending(thread)
-    .sort((a, b) => compareTasks(tasks, a, b))
-    .map((task) => {
-      const { name, site, lane } = groups.list[tasks.group[task]];
-      const wait = tasks.openWait[task];
-      return {
-        group: lane,
-        name,
-        source: site,
-        wait: wait < 0 ? null : { reason: waits.reason[wait], source: waits.source[wait] },
-      };
-    });
+  let last: PendingTotals | undefined;
+  const pending = findPending(thread).sort((a, b) => compareTasks(tasks, a, b));
+  return Array.from(pending, (task) => {
+    const { name, site, lane } = groups.list[tasks.group[task]];
+    const row = tasks.openWait[task];
+    const wait = row < 0 ? null : { reason: waits.reason[row], source: waits.source[row] };
+    // Equal neighbors share an object, because a program that leaks calls has millions of them.
+    const isEqual = last?.group === lane && last.name === name && last.source === site;
+    if (!isEqual || last!.wait?.reason !== wait?.reason || last!.wait?.source !== wait?.source)
+      last = { group: lane, name, source: site, wait };
+    return last!;
+  });
 }
 
-function findPending({ tasks, waits, timers }: ThreadTotals): number[] {
-  const pending: number[] = [];
+function findPending({ tasks, waits, timers }: ThreadTotals): Uint32Array {
+  const pending = new IntegerColumn();
+  const isAwaited = new Uint8Array(tasks.length);
   const withTimers = timers.parents();
   for (let task = 0; task < tasks.length; task++) {
     if (tasks.outcome[task] !== outcomeCode.pending) continue;
     const kind = tasks.kind[task];
     if (kind === taskCode.timer || kind === taskCode.interval) withTimers.add(tasks.parent[task]);
-    if (functionCodes.has(kind)) pending.push(task);
+    if (!functionCodes.has(kind)) continue;
+    pending.push(task);
+    if (tasks.openWait[task] >= 0) isAwaited[waits.awaited[tasks.openWait[task]]] = 1;
   }
-  const waitOf = (task: number): number => tasks.openWait[task];
-  const awaited = new Set(pending.map((task) => (waitOf(task) < 0 ? -1 : waits.awaited[waitOf(task)])));
-  return pending.filter((task) => {
-    const wait = waitOf(task);
+  return pending.drain().filter((task) => {
+    const wait = tasks.openWait[task];
     return !isBackgroundTask({
       kind: tasks.kind[task],
-      isAwaited: awaited.has(task),
+      isAwaited: isAwaited[task] === 1,
       hasTimer: withTimers.has(task),
       reason: wait < 0 ? -1 : waits.reason[wait],
       source: wait < 0 ? 0 : waits.source[wait],

@@ -25,19 +25,14 @@ export function numberFindings(
   lanes?: ReadonlySet<LaneIndex>,
 ): Pick<RangeStory, 'findings' | 'findingCount'> {
   const overlaps = ({ fromNs, toNs }: TimeRange): boolean => fromNs <= range.toNs && toNs >= range.fromNs;
-  const inRange = all.flatMap((finding, at) => {
-    const evidence = finding.evidence.filter((row) => overlaps(rangeOf(trace, row)) && isOnLanes(trace, row, lanes));
-    if (evidence.length === 0) return [];
-    return [
-      {
-        ...finding,
-        evidence,
-        number: at + 1,
-        flag: { ...flaggedTime(trace, ruleOf(finding).timedRow?.(evidence) ?? evidence[0]), rowKeys: rowKeysOf(trace, evidence[0]) },
-      },
-    ];
+  const isShown = (row: Evidence): boolean => overlaps(rangeOf(trace, row)) && isOnLanes(trace, row, lanes);
+  const inRange = [...all.keys()].filter((at) => all[at].evidence.some(isShown));
+  const findings = inRange.slice(0, maxFindings).map((at) => {
+    const evidence = all[at].evidence.filter(isShown);
+    const flagged = ruleOf(all[at]).timedRow?.(evidence) ?? evidence[0];
+    return { ...all[at], evidence, number: at + 1, flag: { ...flaggedTime(trace, flagged), rowKeys: rowKeysOf(trace, evidence[0]) } };
   });
-  return { findings: inRange.slice(0, maxFindings), findingCount: inRange.length };
+  return { findings, findingCount: inRange.length };
 }
 
 /** The problem of a rejected task is at its end. */

@@ -48,7 +48,7 @@ export function findMatches(index: TraceIndex, query: Query): readonly MatchList
     const [kind, scan] = scans[searched];
     const found = new IntegerColumn();
     scan({ index, query, names, lanes, sources }, found);
-    return { kind, items: found.take() };
+    return { kind, items: found.drain() };
   });
 }
 

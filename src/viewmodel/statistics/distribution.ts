@@ -1,5 +1,6 @@
 // Computes distributions of durations: a histogram and exact percentiles.
 
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import type { Bucket, Distribution } from '../../protocol/statistics.ts';
@@ -13,7 +14,9 @@ const scales = [[10, 12, 15, 20, 25, 30, 40, 50, 60, 80], [10, 15, 20, 30, 50, 7
 
 /** @param durations - none is negative or NaN. O(n) on average */
 export function distributionOf(durations: Float64Array, select: (position: number) => Selection): Distribution {
-  const [minNs, medianNs, p99Ns, maxNs] = percentiles(durations.slice(), [0, 0.5, 0.99, 1]);
+  const reordered = durations.slice();
+  const [minNs, medianNs, p99Ns, maxNs] = percentiles(reordered, [0, 0.5, 0.99, 1]);
+  freeColumn(reordered);
   const buckets = durations.length === 0 ? [] : fillBuckets(limitsFor(minNs, maxNs), durations, select);
   return { count: durations.length, buckets, medianNs, p99Ns, maxNs };
 }

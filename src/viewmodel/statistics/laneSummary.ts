@@ -3,6 +3,7 @@
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import { maxOverlap } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import type { LaneIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { activityOutcomes, outcomes } from '../../model/vocabulary.ts';
 import type { Figure, LaneSummary, Ranking } from '../../protocol/statistics.ts';
@@ -31,7 +32,7 @@ function summarizeFunction(index: TraceIndex, spent: LaneTimes, lane: LaneIndex,
   const outcomeOf = (task: TaskIndex) => outcomes[index.trace.tasks.outcome[task]];
   const figures = [
     { name: calls.length === 1 ? t('call') : t('calls'), value: formatCount(calls.length) },
-    ...(calls.length > 1 ? [peak()] : []),
+    ...(calls.length > 1 ? [peak] : []),
     { name: t('self time'), value: formatDuration(spent.runningNs[lane] ?? 0) },
     ...countOutcomes(calls, outcomeOf, ['rejected', 'pending']),
   ];
@@ -54,7 +55,7 @@ function summarizeActivities(index: TraceIndex, lane: LaneIndex, items: readonly
   const outcomeOf = (span: SpanIndex) => activityOutcomes[spans.outcome[span]];
   const figures = [
     { name: t('count'), value: formatCount(items.length) },
-    peak(),
+    peak,
     ...countOutcomes(items, outcomeOf, ['failed', 'unfinished']),
   ];
   return {
@@ -93,7 +94,7 @@ function countOutcomes<Outcome extends string>(
 
 interface Measured extends Pick<LaneSummary, 'caveat' | 'hue' | 'durations' | 'query'> {
   readonly slowest: Ranking;
-  peak(): Figure;
+  readonly peak: Figure;
 }
 
 /**
@@ -121,13 +122,9 @@ function measureItems(
     return { label, note: [], ns: durations[at], hue };
   });
   const slowest: Ranking = { title: items.length > 1 ? t('Slowest') : t('Duration'), aside: '', state: 'waiting', entries, restNs: 0 };
-  const peak = (): Figure => ({ name: t('peak concurrency'), value: formatCount(maxOverlap(starts, ends)) });
-  return {
-    caveat: caveatOf(index.trace),
-    hue,
-    slowest,
-    peak,
-    durations: distributionOf(durations, select),
-    query: laneTerm(index.trace.lanes, lane),
-  };
+  // The slices of a thread don't overlap.
+  const peak = { name: t('peak concurrency'), value: formatCount(kind === 'slice' ? 1 : maxOverlap(starts, ends)) };
+  const distribution = distributionOf(durations, select);
+  for (const column of [starts, ends, durations]) freeColumn(column);
+  return { caveat: caveatOf(index.trace), hue, slowest, peak, durations: distribution, query: laneTerm(index.trace.lanes, lane) };
 }

@@ -64,6 +64,19 @@ it.each([
   expect([isWhole(trace), describeNoFindings(trace)]).toEqual([false, 'No problems found in what was recorded']);
 });
 
+it('calls that were running when their threads ended count more than calls that have returned', () => {
+  const [enter, exit] = denseKinds.exit.calls!.repeat(0, 0) as [RawRecord, RawRecord];
+  const isCut = (start: readonly RawRecord[]): boolean => !isWhole(traceOf({ threads: 20, start: () => start, repeat: () => [] }, 0));
+  expect(isCut(Array.from({ length: 800 }, () => [enter, exit]).flat())).toBe(false);
+  expect(isCut(Array<RawRecord>(800).fill(enter))).toBe(true);
+});
+
+it('threads count from the start, because those that are not read need memory too', () => {
+  const start = (thread: number): RawRecord[] => (thread === 0 ? Array<RawRecord>(2000).fill(spawn) : []);
+  const isFirstComplete = (threads: number): boolean => traceOf({ threads, start, repeat: () => [] }, 0).threads[0]!.complete;
+  expect([isFirstComplete(2), isFirstComplete(270)]).toEqual([true, false]);
+});
+
 describe('a trace of more than 10 MB has a larger budget, also for its first part', () => {
   const text: RawRecord = ['string', 'a'.repeat(12e6 / scale)];
   const start = (thread: number): RawRecord[] => (thread === 0 ? Array<RawRecord>(175_000 / scale).fill(spawn) : [text]);

@@ -82,7 +82,7 @@ function describeCycle(graph: WaitGraph, cycle: readonly WaitNode[], listed: Nod
     severity: 'error',
     count: 1,
     evidence: tasks.length > 0 ? evidenceOf(graph, tasks) : steps.map(({ task }) => ({ kind: 'task', index: task })),
-    explains: tasksAmong(graph, cycle.concat(behind)),
+    explains: tasksAmong(graph, cycle, behind),
     related: describeWaiters(graph, others).concat(acquired, describeWaiters(graph, behind)),
   };
 }

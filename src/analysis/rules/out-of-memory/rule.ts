@@ -47,7 +47,7 @@ export const outOfMemory: Rule = {
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => {
       const evidence = alike.flatMap((each) => each.evidence);
       // The last collections look like code that blocks the event loop.
-      return { ...alike[0], count: alike.length, evidence, explains: evidence.concat(alike.flatMap(({ explains = [] }) => explains)) };
+      return { ...alike[0], count: alike.length, evidence, explains: evidence.concat(alike.flatMap(({ explains = [] }) => [...explains])) };
     });
   },
 };

@@ -26,11 +26,10 @@ export const testFailed: Rule = {
     const fixed = new Map(Array.from(testsByRun(trace), ([run, own]) => [run, findFixed(trace, run, own)]));
     const isFixed = ({ name, evidence }: Found): boolean =>
       fixed.get(programThreadOf(trace, trace.spans.thread[evidence[0].index]))!.has(name);
-    return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({
-      ...(alike.every(isFixed) ? asFixed(alike[0]) : alike[0]),
-      count: alike.length,
-      evidence: alike.flatMap(({ evidence }) => evidence),
-    }));
+    return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => {
+      const first = alike.every(isFixed) ? asFixed(alike[0]) : alike[0];
+      return alike.length === 1 ? first : { ...first, count: alike.length, evidence: alike.flatMap(({ evidence }) => evidence) };
+    });
   },
 };
 
