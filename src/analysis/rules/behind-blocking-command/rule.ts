@@ -5,6 +5,7 @@ import type { Command } from '../../../model/trace/commands.ts';
 import { runOf } from '../../../model/trace/runs.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { idleTime, lastIdleTime } from '../../awaits/idleTime.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
@@ -22,7 +23,7 @@ export const behindBlockingCommand: Rule = {
   help: [
     'Redis answers the commands of a connection in their order. While one such as `BLPOP`, `BZPOPMIN` or `XREAD BLOCK` waits for data, it reads no further command from that connection. If the blocked command is the one that would supply the data, both wait forever.',
     'Give each blocking command a connection of its own, for example with `duplicate()`.',
-    'The rule works [with any client](../services.md). It warns about a delay from 200 ms on, and reports an error if the command has had no answer for a second at the end. It is silent for `QUIT`, for a pipeline that contains both commands, and for the commands that a client sends by itself.',
+    'The rule works [with any client](../services.md). It warns about a delay from 200 ms on, and reports an error if the command has had no answer for a second at the end. Time in which the thread was too busy to read an answer does not count. It is silent for `QUIT`, for a pipeline that contains both commands, and for the commands that a client sends by itself.',
   ].join('\n\n'),
   severity: 'error',
   causes: 'hang',
@@ -40,7 +41,10 @@ function findDelayed(trace: Trace, blocking: Command, commands: readonly Command
   if (blocking.behindNs === Number.POSITIVE_INFINITY) return [];
   const { byCommand } = callsOf(trace);
   const [thread, own] = [threadOf(trace, blocking), byCommand.get(blocking)];
-  const untilNs = Math.min(endedAt(trace, blocking), seenUntil(trace, thread) || runOf(trace, thread).durationNs);
+  const readNs = Math.min(endedAt(trace, blocking), seenUntil(trace, thread) || runOf(trace, thread).durationNs);
+  // While the thread was busy, the answer may have been there already.
+  if (idleTime(trace, thread, sentAt(trace, blocking), readNs) < minDelayNs / 2) return [];
+  const untilNs = lastIdleTime(trace, thread, sentAt(trace, blocking), readNs);
   const delayOf = (command: Command): Nanoseconds =>
     untilNs - Math.max(sentAt(trace, command), sentAt(trace, blocking) + blocking.behindNs);
   const delayed: Command[] = [];
