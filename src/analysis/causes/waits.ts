@@ -6,6 +6,7 @@ import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import { adjacentEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 
 export type CauseHop =
   /**
@@ -33,8 +34,10 @@ export type CauseHop =
 /** Maximum length of a chain. Longer chains are not readable. */
 const maxHops = 64;
 
-/** Maximum number of events to search for the message that started a slice. */
-const maxSearchedEvents = 10_000;
+/** The search for the message that started a slice gives up after so many events of other tasks in a row. */
+const maxForeignEvents = 10_000;
+/** That search keeps its result for one in so many events. */
+const keptInterval = 32;
 
 /**
  * The causes of a wait, latest first. The chain ends at the first cause that precedes the wait or is unknown. Empty if the
@@ -80,23 +83,35 @@ export function actorOf(trace: Trace, event: EventIndex): TaskIndex {
   return task >= 0 && trace.events.kind[event] === eventCode.create ? trace.tasks.parent[task] : task;
 }
 
+/** By some of the events that searches have passed: the result from there. One callback can settle thousands of promises. */
+const knownReceives = oncePerTrace(() => new Map<EventIndex, EventIndex>());
+
 /**
  * The last message that `actor` received in the slice in which `event` occurred, because that message made the task run. −1 if
- * there is none. O(events of the slice), up to {@link maxSearchedEvents}.
+ * there is none. O(events of the slice) for all its events together, plus up to {@link maxForeignEvents} for each.
  */
 function receivedBefore(trace: Trace, event: EventIndex, actor: number): EventIndex {
   const { events } = trace;
   if (actor < 0) return -1;
-  for (
-    let at = adjacentEvent(trace, event, -1), searched = 0;
-    at >= 0 && searched < maxSearchedEvents;
-    at = adjacentEvent(trace, at, -1), searched++
-  ) {
-    if (events.task[at] !== actor) continue;
-    if (events.kind[at] === eventCode.receive) return at;
-    if (events.kind[at] === eventCode.wake) return -1;
+  const known = knownReceives(trace);
+  const passed: EventIndex[] = [];
+  let found: EventIndex | undefined;
+  let [foreign, sinceKept] = [0, 0];
+  for (let at = adjacentEvent(trace, event, -1); found === undefined; at = adjacentEvent(trace, at, -1), sinceKept++) {
+    if (at < 0 || foreign === maxForeignEvents) found = -1;
+    else if (events.task[at] === actor && events.kind[at] === eventCode.receive) found = at;
+    else if (events.task[at] === actor && events.kind[at] === eventCode.wake) found = -1;
+    else if (actorOf(trace, at) !== actor) foreign++;
+    else {
+      found = known.get(at);
+      foreign = 0;
+      if (sinceKept < keptInterval) continue;
+      passed.push(at);
+      sinceKept = 0;
+    }
   }
-  return -1;
+  for (const each of passed) known.set(each, found);
+  return found;
 }
 
 /**

@@ -72,7 +72,7 @@ A: enter(f) enter(g) enter(h) await(h) await(g,h) await(f,g)  resume(h) exit(h) 
     expect(hops.slice(0, 3)).toEqual(['settle g line 3', 'waited 15000 g line 4', 'settle h line 5']);
   });
 
-  it('follows a callback to the message that it received and to the sender', () => {
+  it.each([0, 11_000])('follows a callback to the message that it received %i events earlier, and to the sender', (events) => {
     const worker = segmentOf({ threadId: 1, name: 'worker' }, (records) => {
       records.endpoint(codeOf(transports, 'worker'), '1c');
       records.sourceFile('/app/worker.ts', [site('async function', 'answer', 8)]);
@@ -93,6 +93,7 @@ A: enter(f) enter(g) enter(h) await(h) await(g,h) await(f,g)  resume(h) exit(h) 
       records.suspend(3_000, 2, 2, 2);
       records.asyncBefore(50_000, 7);
       records.receive(50_000, 1, 4, []);
+      for (let at = 0; at < events; at++) records.send(50_500, 1, 4, []);
       records.settle(51_000, 2);
       records.asyncAfter(52_000, 7);
       records.resume(53_000, 2);
@@ -101,13 +102,9 @@ A: enter(f) enter(g) enter(h) await(h) await(g,h) await(f,g)  resume(h) exit(h) 
       records.end(90_000, 0, 0);
     });
     const trace = replay(testManifest, [main, worker]);
-    expect(findWaitCauses(trace, waitOf(trace, 'ask')).map((hop) => hopToText(trace, hop))).toMatchInlineSnapshot(`
-      [
-        "settle message",
-        "receive message",
-        "send answer",
-      ]
-    `);
+    const causes = (): string[] => findWaitCauses(trace, waitOf(trace, 'ask')).map((hop) => hopToText(trace, hop));
+    // The second search uses what the first one has kept.
+    for (const found of [causes(), causes()]) expect(found).toEqual(['settle message', 'receive message', 'send answer']);
   });
 
   it('returns nothing while the awaited task is pending', () => {
