@@ -1,5 +1,6 @@
 // The index from which rows and tiles are built: the rows of a trace by lane, in the order in which they are drawn.
 
+import { knownUntil } from '../model/trace/excerpt.ts';
 import type { EventIndex, LaneIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { runOf } from '../model/trace/runs.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
@@ -61,7 +62,7 @@ export class TraceIndex implements TaskIntervals {
   constructor(trace: Trace, earlier?: TraceIndex) {
     const base = earlier?.trace.tasks.revision === trace.tasks.revision ? earlier : undefined;
     const { tasks, slices, waits, header } = trace;
-    const openEnd = header.replayedNs ?? header.durationNs;
+    const openEnd = knownUntil(header);
     this.trace = trace;
     this.slices = { start: slices.startNs, end: slices.endNs, weightFrom: slices.startNs, openEnd };
     this.waits = { start: waits.startNs, end: endsOfWaits(trace), weightFrom: waits.readyNs, openEnd };

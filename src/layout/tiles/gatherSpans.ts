@@ -1,6 +1,7 @@
 // Collects the spans of a tile: garbage collection, stalls, measures and gaps on the row of their thread, activities in their lanes.
 
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { knownUntil } from '../../model/trace/excerpt.ts';
 import type { LaneIndex, SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import { isFailedActivity } from '../activityRows.ts';
@@ -119,7 +120,7 @@ function isVisible(window: TileWindow, row: number): boolean {
 
 export function endOfSpan(index: TraceIndex, span: SpanIndex): number {
   const end = index.trace.spans.endNs.at(span);
-  return Number.isNaN(end) ? index.trace.header.durationNs : end;
+  return Number.isNaN(end) ? knownUntil(index.trace.header) : end;
 }
 
 function longestPerPixel(index: TraceIndex, window: TileWindow, spans: readonly SpanIndex[]): number[] {

@@ -42,7 +42,7 @@ describe('openRun', () => {
     expect(await busy()).toContain('%');
   });
 
-  it('draws a wait that is open in the first part only as far as that part goes', async () => {
+  it('draws a wait and a thread that are open in the first part only as far as that part goes', async () => {
     const payload = recordedBytes({ threadId: 1 }, (records) => {
       records.sourceFile('/app/app.ts', [site('async function', 'g', 1), site('await', '', 2)]);
       records.enter(10, 1);
@@ -52,7 +52,8 @@ describe('openRun', () => {
     const threads = [...run.threads, { frames: [{ records: 1000, payload }], cutBytes: 0 }];
     const manifest = { ...run.manifest, ended: { atNs: 1e6, code: 0, signal: null } };
     const source = openRun({ ...run, manifest, threads }, () => new Promise(() => undefined))();
-    const { waits } = await source.tile({ fromNs: 0, toNs: 1e6, firstRow: 0, endRow: 99, nsPerPixel: 1000 });
+    const { waits, threads: strips } = await source.tile({ fromNs: 0, toNs: 1e6, firstRow: 0, endRow: 99, nsPerPixel: 1000 });
+    expect(Math.max(...strips.flatMap(({ lives }) => lives.map(({ to }) => to)))).toBeLessThan(1e5);
     expect([...waits.to].map((ns) => ns < 1e5)).toEqual([true]);
   });
 
