@@ -22,7 +22,19 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   };
   const waitedMs = (build: string, { args, awaitRounds }: (typeof programs)['mix']): number => {
     rmSync(join(cwd, 'run.ctrace'), { force: true });
-    const run = [join(build, 'dist/cli.cjs'), 'run', '--out', 'run.ctrace', '--', process.execPath, '--require', './noteExit.cjs', ...args];
+    const run = [
+      join(build, 'dist/cli.cjs'),
+      'run',
+      '--level',
+      'full',
+      '--out',
+      'run.ctrace',
+      '--',
+      process.execPath,
+      '--require',
+      './noteExit.cjs',
+      ...args,
+    ];
     const { status, stderr } = spawnSync(process.execPath, run, { cwd, env: { ...process.env, ROUNDS: String(awaitRounds) } });
     if (status !== 0) throw new Error(String(stderr));
     return Date.now() - Number(readFileSync(join(cwd, 'exit'), 'utf8'));

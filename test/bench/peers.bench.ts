@@ -1,5 +1,6 @@
 // Overhead compared with other tools, on an HTTP server with its client: `--cpu-prof`, OpenTelemetry and dd-trace. None uses the network.
 //
+// Only the server is traced, because the peers don't see the raw sockets of the client.
 // Startup time is excluded: the cost is the difference between a run with many requests and a run with few.
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -20,16 +21,16 @@ const requests = 30_000;
 function variantsFor(count: number, folder: string, tools: NodeJS.ProcessEnv) {
   const node = (...options: readonly string[]): Variant => ({
     command: [process.execPath, ...options, join(import.meta.dirname, 'workloads/http.mjs')],
-    environment: { ...tools, ROUNDS: String(count) },
+    environment: { ...tools, ROUNDS: String(count), PLAIN_CLIENT: 'true' },
   });
   return {
     alone: node(),
     again: node(),
-    full: traced(root, folder, ['--quiet'], node()),
-    oldFull: traced(referenceBuild(), folder, ['--quiet'], node()),
-    besideOpenTelemetry: traced(root, folder, ['--quiet'], node()),
+    full: traced(root, folder, ['--quiet', '--level', 'full'], node()),
+    oldFull: traced(referenceBuild(), folder, ['--quiet', '--level', 'full'], node()),
+    besideOpenTelemetry: traced(root, folder, ['--quiet', '--level', 'full'], node()),
     OpenTelemetry: node('--require', join(peerFolder, 'openTelemetry.cjs')),
-    besideDatadog: traced(root, folder, ['--quiet'], node()),
+    besideDatadog: traced(root, folder, ['--quiet', '--level', 'full'], node()),
     'dd-trace': node('--require', join(peerFolder, 'datadog.cjs')),
     watch: traced(root, folder, ['--quiet', '--level', 'watch'], node()),
     '--cpu-prof': node('--cpu-prof', `--cpu-prof-dir=${folder}`),
@@ -49,6 +50,8 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
       DD_REMOTE_CONFIGURATION_ENABLED: 'false',
     };
     const many = await measurePairs(variantsFor(requests + minRequests, folder, tools));
+    if ((await (await fetch(`http://127.0.0.1:${tools.DD_TRACE_AGENT_PORT}/count`)).text()) === '0')
+      throw new Error('dd-trace sent no traces');
     const few = await measurePairs(variantsFor(minRequests, folder, tools));
     const cost = (name: keyof typeof many): readonly number[] => many[name].map((seconds, round) => seconds - few[name][round]);
     return [

@@ -1,5 +1,6 @@
 // An HTTP server with two awaits per request, and a client in a child process that uses 32 sockets.
-import { fork } from 'node:child_process';
+// With PLAIN_CLIENT, no tool sees the client.
+import { fork, spawn } from 'node:child_process';
 import http from 'node:http';
 import net from 'node:net';
 
@@ -46,7 +47,10 @@ function ask(port) {
 
 if (process.argv[2] === undefined) {
   const server = http.createServer(handle).listen(0, '127.0.0.1', () => {
-    const client = fork(new URL(import.meta.url), [String(server.address().port)]);
+    const [file, port] = [import.meta.filename, String(server.address().port)];
+    const client = process.env.PLAIN_CLIENT
+      ? spawn('env', ['-u', 'NODE_OPTIONS', process.execPath, file, port], { stdio: 'inherit' })
+      : fork(file, [port]);
     client.on('exit', () => {
       server.close();
       server.closeAllConnections();
