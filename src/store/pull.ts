@@ -56,7 +56,9 @@ async function pullFrom(store: ObjectStore, query: PullQuery, outer: PullListene
   if (runs.length === 0 && found.length > 0) return { problem: 'none of the matching uploads can be read' };
   const machines = runs.map(({ manifest }) => keyPart(manifest.machine.hostname));
   const byRun = Map.groupBy(problems.slice(0, maxStoredProblems), ({ machine = '' }) => Math.max(0, machines.indexOf(machine)));
-  return { runs: runs.map((run, at) => withProblems(run, byRun.get(at)?.map(({ text }) => text) ?? [])) };
+  const describe = ({ text, machine }: (typeof problems)[number]): string =>
+    machine === undefined || machines.includes(machine) ? text : `the machine ${machine} is missing from this trace: ${text}`;
+  return { runs: runs.map((run, at) => withProblems(run, byRun.get(at)?.map(describe) ?? [])) };
 }
 
 const maxStoredProblems = 50;

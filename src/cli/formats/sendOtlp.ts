@@ -75,9 +75,9 @@ async function post(body: Uint8Array<ArrayBuffer>, { url, headers }: Receiver): 
       signal: AbortSignal.timeout(timeoutMs),
     });
     const bytes = await readLimited(response);
-    const type = response.headers.get('content-type') ?? '';
+    const type = response.headers.get('content-type')?.toLowerCase() ?? '';
     if (response.ok && type.startsWith('text/html')) return { problem: 'expected an answer of OTLP, found a web page', isTransient: false };
-    if (response.ok) return { partialSuccess: objectIn(attempt(() => decodeSuccess(bytes, type))).partialSuccess };
+    if (response.ok) return { partialSuccess: partialSuccessIn(bytes, type) };
     const message = textIn(attempt(() => decodeProtobuf(bytes, otlpMessages.status).message)).slice(0, 200);
     const after = response.headers.get('retry-after') ?? '';
     const afterMs = /^\d+$/.test(after) ? Number(after) * 1000 : Math.max(0, Date.parse(after) - Date.now());
@@ -93,8 +93,16 @@ async function post(body: Uint8Array<ArrayBuffer>, { url, headers }: Receiver): 
 }
 
 /** A receiver should answer in the encoding of the request, but a rejection must not pass for a success if it does not. */
-function decodeSuccess(bytes: Uint8Array, type: string): unknown {
-  return type.startsWith('application/json') ? JSON.parse(new TextDecoder().decode(bytes)) : decodeProtobuf(bytes, otlpMessages.response);
+function partialSuccessIn(bytes: Uint8Array, type: string): unknown {
+  if (bytes.length === 0) return undefined;
+  const answer =
+    attempt((): unknown => JSON.parse(new TextDecoder().decode(bytes))) ??
+    (/json|^text/.test(type) ? undefined : attempt(() => decodeProtobuf(bytes, otlpMessages.response)));
+  if (answer == null) return { errorMessage: 'its answer cannot be read, so it may have rejected some' };
+  const { partialSuccess, partial_success } = objectIn(answer);
+  // The names of the fields in the definition are valid in JSON too.
+  const { rejected_spans: rejectedSpans, error_message: errorMessage, ...fields } = objectIn(partialSuccess ?? partial_success);
+  return { rejectedSpans, errorMessage, ...fields };
 }
 
 async function readLimited({ body }: Response): Promise<Uint8Array> {

@@ -44,8 +44,19 @@ it('reports a partial success, and does not repeat its batch', async () => {
   expect(await sendTo([200, {}, body])).toMatchObject({ accepted: 17, rejected: 3, requests: 2, problems: ['old'] });
 });
 
-it('reads a partial success from a receiver that answers in JSON', async () => {
-  const body = Buffer.from('{"partialSuccess":{"rejectedSpans":"3","errorMessage":"old"}}');
-  const result = await sendTo([200, { 'content-type': 'application/json; charset=utf-8' }, body]);
+it.each([
+  ['application/json; charset=utf-8', '{"partialSuccess":{"rejectedSpans":"3","errorMessage":"old"}}'],
+  ['text/plain', '\n{"partial_success":{"rejected_spans":3,"error_message":"old"}}'],
+])('reads a partial success in JSON, sent as %s', async (type, body) => {
+  const result = await sendTo([200, { 'content-type': type }, Buffer.from(body)]);
   expect(result).toMatchObject({ accepted: 17, rejected: 3, problems: ['old'] });
+});
+
+it.each([
+  ['Application/JSON', '{"partialSuccess":{"rejec', 20, /cannot be read/],
+  ['application/x-protobuf', '\n\x09\x08', 20, /cannot be read/],
+  ['Text/HTML', '<p>Log in', 0, /web page/],
+])('does not take an answer of the type %s that it cannot read for a plain success', async (type, body, accepted, problem) => {
+  const result = await sendTo([200, { 'content-type': type }, Buffer.from(body)]);
+  expect(result).toMatchObject({ accepted, problems: [expect.stringMatching(problem)] });
 });
