@@ -55,16 +55,17 @@ export class MissedEvents {
   install(prototype: object): void {
     const events = this;
     this.#tools.patch(prototype, 'emit', (emit) => ({
-      method(this: object, ...args) {
+      method(this: object, event) {
         const limit = raiseLimit();
         let wasHeard: unknown;
         try {
-          wasHeard = apply(emit, this, args);
+          // biome-ignore lint/complexity/noArguments: a rest parameter would be allocated for each call
+          wasHeard = apply(emit, this, arguments);
         } finally {
           lowerLimit(limit);
         }
         try {
-          if (wasHeard === false) events.#unheard(this, args[0]);
+          if (wasHeard === false) events.#unheard(this, event);
         } catch {
           // The stack is full.
         }
@@ -73,13 +74,14 @@ export class MissedEvents {
     }));
     for (const name of ['on', 'addListener', 'prependListener'])
       this.#tools.patch(prototype, name, (add) => ({
-        method(this: object, ...args) {
+        method(this: object, event) {
           try {
-            events.#listening(this, args[0]);
+            events.#listening(this, event);
           } catch {
             // It only resembles an object of Node.js.
           }
-          return apply(add, this, args);
+          // biome-ignore lint/complexity/noArguments: a rest parameter would be allocated for each call
+          return apply(add, this, arguments);
         },
       }));
   }

@@ -69,17 +69,18 @@ export class WatchedStreams {
       if (fill !== undefined) this.#buffers.written(buffer, fill, apply(get, this.#origins, [stream])?.frame);
     };
     this.#tools.patch(owner, name, (write) => ({
-      method(this: object, ...args) {
+      method(this: object, chunk) {
         const limit = raiseLimit();
         let hasRoom: unknown;
         try {
-          hasRoom = apply(write, this, args);
+          // biome-ignore lint/complexity/noArguments: a rest parameter would be allocated for each call
+          hasRoom = apply(write, this, arguments);
         } finally {
           lowerLimit(limit);
         }
         try {
           // `push(null)` adds nothing, and ends each request of a server.
-          if (hasRoom === false && args[0] !== null) onFull(this);
+          if (hasRoom === false && chunk !== null) onFull(this);
         } catch {
           // It only resembles a stream.
         }

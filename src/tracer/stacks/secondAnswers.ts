@@ -47,16 +47,17 @@ function patchAnswer(owner: object, name: string, answers: Answers, registerPatc
   const isEnd = name === 'end';
   const isWrite = name === 'write';
   const patch = wrapMethod(owner, name, registerPatch, (method) => {
-    return function (this: { readonly finished: boolean } | undefined, ...args: never[]) {
+    return function (this: { readonly finished: boolean } | undefined, data: unknown) {
       try {
         if (isWrite) answers.onWrite(this!);
-        else if (isEnd || this?.finished === true) answers.onAnswer(this!, args[0]);
+        else if (isEnd || this?.finished === true) answers.onAnswer(this!, data);
       } catch (error) {
         if (error instanceof OriginalRangeError) failedCalls.count++;
       }
       const limit = raiseLimit();
       try {
-        return apply(method, this, args);
+        // biome-ignore lint/complexity/noArguments: a rest parameter would be allocated for each call
+        return apply(method, this, arguments);
       } finally {
         lowerLimit(limit);
       }

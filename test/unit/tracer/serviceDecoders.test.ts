@@ -23,6 +23,11 @@ describe('the name of a statement', () => {
     ['secret from secret', 'command'],
   ])('%j is %s', (text, name) => expect(nameOf(text)).toBe(name));
 
+  it('has its own table after that of another statement with the same hash', () => {
+    const tables = ['stock', 'Stock', 'stock'];
+    expect(tables.map((table) => nameOf(`update "${table}" set a = b`))).toEqual(tables.map((table) => `UPDATE ${table}`));
+  });
+
   it('ends at a text in double quotes in MySQL', () => {
     expect([nameOf('select * from "secret"', backtick), nameOf('insert ignore into `a b`', backtick)]).toEqual(['SELECT', 'INSERT a b']);
   });
