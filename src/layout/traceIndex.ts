@@ -106,10 +106,18 @@ export class TraceIndex implements TaskIntervals {
 
   #addTasks(first: number): void {
     const { tasks } = this.trace;
+    // The lists of new groups get their full length at once, because a growing one leaves twice its size as garbage.
+    const counts = new Uint32Array(this.trace.lanes.length);
+    for (let task = first; task < tasks.count; task++) this.positionInGroup[task] = counts[tasks.lane[task]]++;
+    const created: TaskIndex[][] = new Array(counts.length);
     for (let task = first; task < tasks.count; task++) {
-      const group = this.groups.get(tasks.lane[task]);
-      if (group === undefined) this.groups.set(tasks.lane[task], new TaskGroup(this, task));
-      else this.positionInGroup[task] = group.tasks.push(task) - 1;
+      const lane = tasks.lane[task];
+      if (!this.groups.has(lane)) {
+        created[lane] = new Array(counts[lane]);
+        this.groups.set(lane, new TaskGroup(this, created[lane]));
+      }
+      if (created[lane] === undefined) this.positionInGroup[task] = this.groups.get(lane)!.tasks.push(task) - 1;
+      else created[lane][this.positionInGroup[task]] = task;
     }
   }
 

@@ -19,8 +19,11 @@ export interface ReplayOptions {
   /** Whether the program still runs. Threads that have not closed their segments then don't count as having lost records. */
   readonly live?: boolean;
   /** Whether to pack the columns to half their size. That takes time, and does not lower the peak of the replay itself. */
-  readonly compacts?: boolean;
+  readonly compacts?: boolean | 'if dense';
 }
+
+/** Of the budget. Ordinary programs need less. */
+const minDenseShare = 0.75;
 
 /**
  * Replays all segments of a run. Does not throw on damaged or unknown records: keeps the records before them and describes the damage in
@@ -31,7 +34,8 @@ export function replay(
   segments: readonly SegmentInput[],
   { live = false, compacts = false }: ReplayOptions = {},
 ): Trace {
-  const builder = new TraceBuilder(manifest, new RowBudget(segments));
+  const budget = new RowBudget(segments);
+  const builder = new TraceBuilder(manifest, budget);
   builder.reserve(segments.flatMap(({ frames }) => frames).reduce((sum, { records = 0 }) => sum + records, 0));
   for (const { frames, cutBytes } of segments) {
     let segment: SegmentReplay | undefined;
@@ -44,7 +48,9 @@ export function replay(
     segment ??= builder.addSegment(undefined);
     segment.damage ??= damage;
     segment.cutBytes = cutBytes;
+    segment.replay.releaseLookups();
   }
   const state = live ? 'running' : 'ended';
-  return compacts ? builder.finish(state) : builder.snapshot(state);
+  const isCompacted = compacts === 'if dense' ? budget.spentShare > minDenseShare : compacts;
+  return isCompacted ? builder.finish(state) : builder.close(state);
 }

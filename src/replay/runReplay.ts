@@ -51,7 +51,10 @@ export class RunReplay {
 
 class SegmentReader {
   readonly records: number;
-  readonly #segment: SegmentReplay;
+  readonly #builder: TraceBuilder;
+  readonly #cutBytes: number;
+  /** Added when it is first replayed, because the budget may be spent by then. */
+  #segment: SegmentReplay | undefined;
   readonly #frames: readonly Frame[];
   /** Index of the current frame; `#at` is the offset in it. */
   #current = -1;
@@ -61,16 +64,15 @@ class SegmentReader {
 
   constructor({ frames, cutBytes }: RecordedSegment, builder: TraceBuilder) {
     this.#frames = frames;
-    const damage = this.#readNext();
-    this.#segment = builder.addSegment(this.#payload);
-    this.#segment.damage = damage;
-    this.#segment.cutBytes = cutBytes;
+    this.#builder = builder;
+    this.#cutBytes = cutBytes;
     this.records = frames.reduce((sum, { records }) => sum + records, 0);
   }
 
   /** Counts in records instead of frames, because a single frame can contain more than the requested part. */
   replayTo(part: number): void {
     const until = part >= 1 ? Infinity : this.records * part;
+    this.#segment ??= this.#addSegment();
     const { replay } = this.#segment;
     while (this.#payload !== undefined && replay.records < until) {
       // `missing` bytes contain at most `missing` records, so this never reads too far. It needs a few iterations to read them all.
@@ -80,6 +82,15 @@ class SegmentReader {
       const damage = this.#readNext();
       this.#segment.damage ??= damage;
     }
+    if (this.#payload === undefined) replay.releaseLookups();
+  }
+
+  #addSegment(): SegmentReplay {
+    const damage = this.#readNext();
+    const segment = this.#builder.addSegment(this.#payload);
+    segment.damage ??= damage;
+    segment.cutBytes = this.#cutBytes;
+    return segment;
   }
 
   /** Returns the damage if the frame's checksum is wrong. */

@@ -26,7 +26,7 @@ import type { RowTables } from './rows/viewTables.ts';
 import { GroupColumns, viewTables } from './rows/viewTables.ts';
 import { blameStalls } from './stalls/blameStalls.ts';
 import { ProgramClock } from './standstills/programClock.ts';
-import { SegmentReplay } from './thread/segmentReplay.ts';
+import { SegmentReplay, standsForTheRest } from './thread/segmentReplay.ts';
 
 /** The tables that depend on several threads, and are therefore built from all records each time. */
 interface DerivedTables extends Pick<Trace, 'aggregates' | 'promises' | 'messages' | 'spans' | 'commands'>, AssembledCounters {
@@ -44,6 +44,7 @@ export class TraceBuilder {
   readonly #clock = new ProgramClock();
   #derived: DerivedTables | undefined;
   #last: Trace | undefined;
+  #isClosed = false;
   readonly #openWaits = new IntegerColumn();
 
   constructor(manifest: RunManifest, budget: RowBudget = new RowBudget()) {
@@ -53,7 +54,8 @@ export class TraceBuilder {
 
   /** The caller pushes all frames, including the first one. */
   addSegment(firstFrame: Uint8Array | undefined): SegmentReplay {
-    const segment = new SegmentReplay(this.#manifest, this.#rows, firstFrame);
+    const last = this.#segments.at(-1);
+    const segment = last && standsForTheRest(last, this.#manifest) ? last : new SegmentReplay(this.#manifest, this.#rows, firstFrame);
     this.#segments.push(segment);
     return segment;
   }
@@ -82,7 +84,7 @@ export class TraceBuilder {
     const { order, gaps, ...derived } = this.#derived!;
     const laneOrder = metadata.lanes.order.concat(order);
     let pending = runsOf({ header }).some((run) => isUpToEnd(run.header)) ? undefined : noPendingPromises;
-    const findPending = (): Trace['pendingPromises'] => this.#findPending(metadata, tables, state !== 'growing');
+    const findPending = (): Trace['pendingPromises'] => this.#findPending(metadata, tables);
     this.#last = {
       header: { ...header, gaps: [...header.gaps, ...gaps] },
       strings: texts.strings,
@@ -101,9 +103,15 @@ export class TraceBuilder {
     return this.#clock.convert(this.#last, parts);
   }
 
-  /** The compacted snapshot of the run. Frees the rows meanwhile, so this must be the last call. */
+  /** Like {@link snapshot}, but frees the state of the replay as early as it can, so this must be the last call. */
+  close(state: RunState): Trace {
+    this.#isClosed = true;
+    return this.snapshot(state);
+  }
+
+  /** Like {@link close}, but compacts the tables. */
   finish(state: RunState): Trace {
-    const trace = this.snapshot(state);
+    const trace = this.close(state);
     // In the order that keeps the peak lowest. The pending promises need the rows of tasks, waits and promises.
     const [events, slices] = [compactTable(trace.events, true), compactTable(trace.slices, true)];
     void trace.pendingPromises;
@@ -113,14 +121,13 @@ export class TraceBuilder {
     return compacted;
   }
 
-  /** `isLast`: whether no snapshot follows. What only replay needs is then freed. */
-  #findPending({ header, parts }: RunMetadata, tables: RowTables, isLast: boolean): Trace['pendingPromises'] {
+  #findPending({ header, parts }: RunMetadata, tables: RowTables): Trace['pendingPromises'] {
     const { waits } = this.#rows;
     const waiting = this.#openWaits.take();
     for (let at = 0; at < waiting.length; at++) waiting[at] = waits.task[waiting[at]];
     const pending = assemblePendingPromises(header, parts, tables, waiting);
     freeColumn(waiting);
-    if (isLast) this.#releaseState();
+    if (this.#isClosed) this.#releaseState();
     return pending;
   }
 

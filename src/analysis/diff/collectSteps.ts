@@ -1,6 +1,7 @@
 // Reduces the events of a run to its steps, and links each step to its cause, through any tasks of libraries between them.
 
 import { functionCodes } from '../../model/codes.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { EventIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -17,11 +18,12 @@ import type { ThreadIdentity } from './identifyThreads.ts';
 import { identifyThreads } from './identifyThreads.ts';
 import type { Identities } from './identities.ts';
 import type { Run, RunStep } from './step.ts';
+import type { StepAction, StepPlace, StepRows } from './stepRows.ts';
 
 /** Limits the memory of a comparison. */
 export const maxSteps = 500_000;
 
-interface Action extends Pick<RunStep, 'kind' | 'name' | 'source' | 'messageName'> {
+interface Action extends StepAction {
   /** For a message, the key of the thread that sent it. */
   readonly sender?: number;
 }
@@ -42,9 +44,10 @@ export function hasMessageNames({ messages }: Trace): boolean {
   return false;
 }
 
-/** Fills `run.steps`. `usesNames`: whether both runs have names of messages. O(events × log tests). */
-export function collectSteps(run: Run, identities: Identities, usesNames: boolean): void {
-  const { trace, steps } = run;
+/** Fills `steps`. `usesNames`: whether both runs have names of messages. O(events × log tests). */
+export function collectSteps(steps: StepRows, identities: Identities, usesNames: boolean): void {
+  const { run } = steps;
+  const { trace } = run;
   const { events, tasks } = trace;
   const threads = identifyThreads(trace, identities);
   const keys = createStepKeys(run, identities, threads);
@@ -54,31 +57,15 @@ export function collectSteps(run: Run, identities: Identities, usesNames: boolea
   const stepOfEvent = new Int32Array(events.count).fill(-1);
   const stepOfTask = new Int32Array(tasks.count).fill(-1);
 
-  function add(action: Action, at: Pick<RunStep, 'task' | 'thread' | 'wait' | 'position' | 'hasHappened'>, causeIndex: number): number {
-    const { kind, name, source, messageName } = action;
-    const { task, thread, wait, position, hasHappened } = at;
-    const { key, label } = keys.addStep(action, task, thread, hasHappened ? events.timeNs.at(position) : trace.header.durationNs);
-    const cause = causeIndex < 0 ? null : steps[causeIndex];
-    const step = {
-      run,
-      kind,
-      name,
-      messageName,
-      source,
-      key,
-      label,
-      task,
-      thread,
-      wait,
-      position,
-      hasHappened,
-      cause,
-      effect: null,
-      twin: null,
-    };
-    const isEffect = kind === 'resume' || kind === 'reaction' || kind === 'response' || cause?.kind === 'request';
-    if (cause !== null && hasHappened && isEffect) cause.effect ??= step;
-    return steps.push(step) - 1;
+  function add(action: Action, place: StepPlace, cause: number): number {
+    const { task, thread, position, hasHappened } = place;
+    const identity = keys.addStep(action, task, thread, hasHappened ? events.timeNs.at(position) : trace.header.durationNs);
+    const step = steps.add(action, place, identity, cause);
+    if (cause < 0 || !hasHappened || steps.effect.at(cause) >= 0) return step;
+    const { kind } = action;
+    if (kind === 'resume' || kind === 'reaction' || kind === 'response' || steps.actionAt(cause).kind === 'request')
+      steps.effect.set(cause, step);
+    return step;
   }
 
   function actionOf(event: EventIndex, thread: ThreadIndex, wait: WaitIndex): Action | null {
@@ -94,7 +81,7 @@ export function collectSteps(run: Run, identities: Identities, usesNames: boolea
     const thread = threadOfEvent(trace, event);
     const ofCause = events.cause[event] < 0 ? -1 : stepOfEvent[events.cause[event]];
     const actor = actorOf(trace, event);
-    const latest = Math.max(actor < 0 ? -1 : stepOfTask[actor], ofCause >= 0 && steps[ofCause].thread === thread ? ofCause : -1);
+    const latest = Math.max(actor < 0 ? -1 : stepOfTask[actor], ofCause >= 0 && steps.thread.at(ofCause) === thread ? ofCause : -1);
     if (kind === 'create' && task >= 0) keys.addTask(task);
     const wait = kind === 'wake' && task >= 0 ? endWait(task, event) : -1;
     const names = namesOfReads.get(event);
@@ -112,6 +99,7 @@ export function collectSteps(run: Run, identities: Identities, usesNames: boolea
     const action = position < 0 ? null : actionOfWait(trace, wait);
     if (action !== null) add(action, { task, thread: tasks.thread[task], wait, position, hasHappened: false }, stepOfTask[task]);
   }
+  for (const column of [stepOfEvent, stepOfTask]) freeColumn(column);
 }
 
 /** The names of the messages that each read of a socket has completed. */

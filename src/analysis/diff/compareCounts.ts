@@ -16,7 +16,7 @@ export function compareCounts(a: Run, b: Run, reported: ReadonlySet<RunStep>): r
   };
   const isFirst = (step: RunStep): boolean => isAdditional(step) && !(step.cause !== null && isAdditional(step.cause));
   const steps = [a, b]
-    .flatMap((run) => run.steps.filter(isFirst))
+    .flatMap((run) => run.steps.all().filter(isFirst))
     // The number of ticks depends on the duration of a run, and output contains times.
     .filter(({ kind }) => kind !== 'interval' && kind !== 'output')
     .map((step) =>
@@ -28,7 +28,7 @@ export function compareCounts(a: Run, b: Run, reported: ReadonlySet<RunStep>): r
 
 function countLabels({ steps }: Run): ReadonlyMap<number, number> {
   const counts = new Map<number, number>();
-  for (const { label, hasHappened } of steps) if (hasHappened) counts.set(label, (counts.get(label) ?? 0) + 1);
+  for (const { label, hasHappened } of steps.all()) if (hasHappened) counts.set(label, (counts.get(label) ?? 0) + 1);
   return counts;
 }
 

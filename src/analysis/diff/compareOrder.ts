@@ -26,6 +26,7 @@ interface Swaps {
 /** @param isSuspect - whether a step belongs to a test whose result has changed */
 export function compareOrder(a: Run, isSuspect: (step: RunStep) => boolean): readonly Divergence[] {
   const { swaps, isUnordered } = findSwaps(a);
+  if (swaps.length === 0) return [];
   const ordinals = numberTasks(a);
   // All unordered lines of a function count as one, and so does everything that an interval has overtaken.
   const codeOf = (step: RunStep): number | string => (isUnordered(step) ? a.trace.tasks.source[step.task] : step.source) || step.kind;
@@ -87,7 +88,7 @@ function numberTasks({ trace: { tasks, sources } }: Run): Uint32Array {
  * O(steps × (log steps + maxDistance)).
  */
 function findSwaps(a: Run): Swaps {
-  const steps = a.steps.filter(isMatched).filter((step) => step.hasHappened || step.twin.hasHappened);
+  const steps = a.steps.matched.filter((step) => step.hasHappened || step.twin.hasHappened);
   const nearest = swapsAmong(steps);
   const byLine = Map.groupBy(new Set(nearest.flat()), ({ source, kind }) => source || kind);
   const isUnordered = ({ source, kind }: RunStep): boolean =>

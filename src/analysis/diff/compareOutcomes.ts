@@ -18,9 +18,10 @@ export function compareOutcomes(a: Run, b: Run): readonly Divergence[] {
 
 /** Without the callers that only passed the error on. */
 function findRejections({ steps }: Run): readonly Divergence[] {
-  const calls = steps.filter(happenedInBoth).filter((step) => step.kind === 'call' && isRejectedOnlyHere(step));
+  const calls = steps.matched.filter(happenedInBoth).filter((step) => step.kind === 'call' && isRejectedOnlyHere(step));
+  if (calls.length === 0) return [];
   const lastSteps = new Map<number, RunStep>(calls.map((call) => [call.task, call]));
-  for (const step of steps) if (step.kind === 'resume' && lastSteps.has(step.task)) lastSteps.set(step.task, step);
+  for (const step of steps.all()) if (step.kind === 'resume' && lastSteps.has(step.task)) lastSteps.set(step.task, step);
   const origins = calls.filter(({ task }) => {
     const { kind, cause } = lastSteps.get(task)!;
     return kind === 'call' || cause === null || cause.task === task || !lastSteps.has(cause.task);
@@ -46,7 +47,9 @@ function isRejectedOnlyHere(call: MatchedStep): boolean {
 }
 
 function compareStatuses(a: Run): readonly Divergence[] {
-  const changed = a.steps.filter(happenedInBoth).filter((step) => step.kind === 'response' && statusOf(step) !== statusOf(step.twin));
+  const changed = a.steps.matched
+    .filter(happenedInBoth)
+    .filter((step) => step.kind === 'response' && statusOf(step) !== statusOf(step.twin));
   return groupByLabel(changed).map((alike) => {
     const steps = [alike[0], alike[0].twin];
     const describe = (step: RunStep): TranslatableText => translatableText('{0} got status {1}', step.name, statusOf(step));
@@ -67,7 +70,7 @@ function statusOf({ run: { trace }, position }: RunStep): string {
 
 /** Reports calls of `Promise.race` and `Promise.any` that had another winner. */
 export function compareRaces(a: Run): readonly Divergence[] {
-  const changed = a.steps.filter(happenedInBoth).filter((step) => {
+  const changed = a.steps.matched.filter(happenedInBoth).filter((step) => {
     const winner = winnerOf(step);
     return winner > 0 && ![0, winner].includes(winnerOf(step.twin));
   });

@@ -16,6 +16,7 @@ import type { Comparison, Difference } from './difference.ts';
 import { Identities } from './identities.ts';
 import { matchSources } from './matchSources.ts';
 import type { ComparedTrace, Divergence, Run, RunStep } from './step.ts';
+import { matchSteps, StepRows } from './stepRows.ts';
 
 /** In each part of the list. */
 const maxListed = 50;
@@ -60,18 +61,13 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
 
 function alignRuns(first: ComparedTrace, second: ComparedTrace, identities: Identities): readonly [Run, Run] {
   const sites = matchSources(first.trace, second.trace);
-  const a: Run = { name: 'A', ...first, sites: sites[0], steps: [] };
-  const b: Run = { name: 'B', ...second, sites: sites[1], steps: [] };
-  const usesNames = hasMessageNames(a.trace) && hasMessageNames(b.trace);
+  const a = new StepRows({ name: 'A', ...first, sites: sites[0] });
+  const b = new StepRows({ name: 'B', ...second, sites: sites[1] });
+  const usesNames = hasMessageNames(first.trace) && hasMessageNames(second.trace);
   collectSteps(a, identities, usesNames);
   collectSteps(b, identities, usesNames);
-  const byKey = new Int32Array(identities.end).fill(a.steps.length);
-  for (const [at, { key }] of a.steps.entries()) byKey[key] = at;
-  for (const step of b.steps) {
-    step.twin = a.steps[byKey[step.key]] ?? null;
-    if (step.twin !== null) step.twin.twin = step;
-  }
-  return [a, b];
+  matchSteps(a, b, identities.end);
+  return [a.run, b.run];
 }
 
 function compareResults(a: Run, b: Run, [test]: readonly ChangedTest[]): TranslatableText | null {

@@ -13,7 +13,7 @@ const minFactor = 2;
 
 /** The largest growth first. Omits callers that only waited for a function that got slower. O(steps). */
 export function findLongerWaits(run: Run): readonly Difference[] {
-  const resumes = run.steps.filter(happenedInBoth).filter(({ kind }) => kind === 'resume');
+  const resumes = run.steps.matched.filter(happenedInBoth).filter(({ kind }) => kind === 'resume');
   if (resumes.length === 0) return [];
   const growthOfTask = new Float64Array(run.trace.tasks.count);
   for (const step of resumes) growthOfTask[step.task] += growthOf(step);

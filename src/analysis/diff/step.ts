@@ -29,7 +29,7 @@ export interface RunStep {
   /** The latest step of its thread that had to happen before it. */
   readonly cause: RunStep | null;
   /** The first step whose wait it ended; for a request, the first step that handled it. */
-  effect: RunStep | null;
+  readonly effect: RunStep | null;
   /** The corresponding step of the other run. */
   twin: RunStep | null;
 }
@@ -44,8 +44,16 @@ export interface Run extends ComparedTrace {
   readonly name: RunName;
   /** By source: a number that is the same for the same code in both runs; 0 for none. */
   readonly sites: Uint32Array;
-  /** Causes come before their effects. */
-  readonly steps: RunStep[];
+  readonly steps: Steps;
+}
+
+/** Causes come before their effects. */
+export interface Steps {
+  readonly length: number;
+  /** Those with a twin. */
+  readonly matched: readonly MatchedStep[];
+  /** Creates an object for each step. */
+  all(): readonly RunStep[];
 }
 
 export interface MatchedStep extends RunStep {

@@ -1,6 +1,6 @@
 // `trace-concurrency export`: converts a trace to another format.
 
-import { loadTrace } from '../../host/traces/loadTrace.ts';
+import { limitNewObjects, loadTrace } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { exportDiagram } from '../../interchange/exportDiagram.ts';
 import type { ExportFormatName } from '../../interchange/exportFormats.ts';
@@ -88,7 +88,11 @@ function* convertedParts(
   convert: (trace: Trace) => Iterable<string>,
   prefersWhole = false,
 ): Generator<Uint8Array, void> {
-  yield* blocksOf(convert(loadPart(path, range, prefersWhole)));
+  let count = 0;
+  for (const block of blocksOf(convert(loadPart(path, range, prefersWhole)))) {
+    if (count++ % 16 === 0) limitNewObjects();
+    yield block;
+  }
 }
 
 /**

@@ -1,7 +1,7 @@
 // Loads a trace, or only its totals, from a file or the folder of a run.
 
 import { statSync } from 'node:fs';
-import { setFlagsFromString } from 'node:v8';
+import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
 import { isMainThread } from 'node:worker_threads';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { readVersion } from '../../model/stored/decodeContainer.ts';
@@ -31,8 +31,8 @@ type ChoosePart = (run: RecordedRun) => RecordedRun;
 export function loadTrace(path: string, choosePart: ChoosePart = (run) => run): OpenedTrace {
   const run = choosePart(readRecordedRun(path));
   const trace = replay(run.manifest, run.threads, { live: isLive(path, run.manifest) });
-  // Only now, because an export creates so much garbage that it needs the room for new objects that the replay has reserved.
-  if (countRecords(run) > maxRecordsInUsualHeap) keepHeapSmall(run);
+  // An export creates so much garbage that it needs more room for new objects: see `limitNewObjects`.
+  if (isMainThread && countRecords(run) > maxRecordsInUsualHeap) collectEarly();
   return { trace, damage: run.damage };
 }
 
@@ -44,7 +44,7 @@ export function loadForComparison(path: string): OpenedTrace {
 }
 
 /** `run`: the run at `path`, or an excerpt of it. `compacts`: see `ReplayOptions`. */
-export function replayRun(path: string, run: RecordedRun, compacts = false): Trace {
+export function replayRun(path: string, run: RecordedRun, compacts: true | 'if dense' = 'if dense'): Trace {
   keepHeapSmall(run);
   const trace = replay(run.manifest, run.threads, { live: isLive(path, run.manifest), compacts });
   if (isMainThread && trace.lanes.length > maxLanesInUsualHeap) collectEarly();
@@ -69,6 +69,15 @@ function keepHeapSmall({ threads }: RecordedRun): void {
   if (threads.length <= maxThreadsInSmallHeap) setFlagsFromString('--semi-space-growth-factor=1');
 }
 
+/** Enough for work that creates much garbage. */
+const maxBytesOfNewObjects = 30e6;
+
+/** Lets the room for new objects grow no further once it has that size. To be called repeatedly. */
+export function limitNewObjects(): void {
+  const size = getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space')?.space_size ?? 0;
+  if (isMainThread && size >= maxBytesOfNewObjects) setFlagsFromString('--semi-space-growth-factor=1');
+}
+
 function collectEarly(): void {
   setFlagsFromString('--heap-growing-percent=30');
 }
@@ -88,7 +97,7 @@ interface OpenedTotals {
 export function loadTotals(path: string, ofTrace: (trace: Trace) => RunTotals): OpenedTotals {
   const run = readRecordedRun(path);
   keepHeapSmall(run);
-  const totals = totalsOf(run.manifest, run.threads, { live: isLive(path, run.manifest) });
+  const totals = totalsOf(run.manifest, run.threads, { live: isLive(path, run.manifest), onProgress: limitNewObjects });
   // A file that was packed from the folder of an earlier release has a later version than its manifest.
   const format = statSync(path).isDirectory() ? run.manifest.version : readVersion(openSource(path));
   return { totals: totals.includesPauses ? ofTrace(replayRun(path, run)) : totals, format, damage: run.damage };

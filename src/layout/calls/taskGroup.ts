@@ -45,9 +45,9 @@ export class TaskGroup {
   /** Slices and waits that are not on these rows yet. */
   #added: Record<TrackKind, number[]> | null = null;
 
-  constructor(source: TaskIntervals, firstTask: number) {
+  constructor(source: TaskIntervals, tasks: TaskIndex[]) {
     this.#source = source;
-    this.tasks = [firstTask];
+    this.tasks = tasks;
   }
 
   /** Changes to a later snapshot. The caller then adds its new slices and waits. */

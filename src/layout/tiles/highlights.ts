@@ -3,9 +3,10 @@
 import { sortTimes } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { firstRows } from '../../model/columns/firstRows.ts';
-import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { freeColumn, minFreedRows } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import { Times } from '../../model/trace/times.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';
@@ -17,7 +18,7 @@ class RowTimes {
   #starts: Float64Array = new Float64Array(1);
   #ends: Float64Array = new Float64Array(1);
   #count = 0;
-  #isSorted = false;
+  #sorted: { readonly starts: Times; readonly ends: Times } | undefined;
 
   add(fromNs: Nanoseconds, toNs: Nanoseconds): void {
     const last = this.#count - 1;
@@ -31,11 +32,18 @@ class RowTimes {
   }
 
   /** Sorted separately. The pairs then cover the same times as the intervals, and allow a binary search by start and by end. */
-  sorted(): { readonly starts: Float64Array; readonly ends: Float64Array } {
-    if (!this.#isSorted) [this.#starts, this.#ends] = [this.#starts, this.#ends].map((all) => sortTimes(firstRows(all, this.#count)));
-    this.#isSorted = true;
-    return { starts: this.#starts, ends: this.#ends };
+  sorted(): { readonly starts: Times; readonly ends: Times } {
+    this.#sorted ??= { starts: sortAndPack(this.#starts, this.#count), ends: sortAndPack(this.#ends, this.#count) };
+    return this.#sorted;
   }
+}
+
+function sortAndPack(times: Float64Array, count: number): Times {
+  const sorted = sortTimes(firstRows(times, count));
+  if (count < minFreedRows) return Times.view(sorted);
+  const packed = Times.of(sorted);
+  freeColumn(times);
+  return packed;
 }
 
 function doubled(times: Float64Array): Float64Array {
@@ -70,13 +78,13 @@ export class Highlights {
       const times = this.#rows.get(row);
       if (times === undefined) continue;
       const { starts, ends } = times.sorted();
-      for (let at = countBefore(ends.length, (each) => ends[each] < window.fromNs); starts[at] <= window.toNs; at++) {
-        from.push(offsetIn(window, starts[at]));
-        while (ends[at] < window.toNs && starts[at + 1] <= ends[at] + window.stepNs)
-          at = countBefore(starts.length, (each) => starts[each] <= ends[at] + window.stepNs) - 1;
-        to.push(offsetIn(window, ends[at]));
+      for (let at = countBefore(ends.length, (each) => ends.at(each) < window.fromNs); starts.at(at) <= window.toNs; at++) {
+        from.push(offsetIn(window, starts.at(at)));
+        while (ends.at(at) < window.toNs && starts.at(at + 1) <= ends.at(at) + window.stepNs)
+          at = countBefore(starts.length, (each) => starts.at(each) <= ends.at(at) + window.stepNs) - 1;
+        to.push(offsetIn(window, ends.at(at)));
         rows.push(row);
-        if (!(ends[at] < window.toNs)) break;
+        if (!(ends.at(at) < window.toNs)) break;
       }
     }
     return { from: from.take(), to: to.take(), row: rows.take(), untilNs: this.#untilNs };

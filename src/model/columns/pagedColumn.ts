@@ -23,6 +23,10 @@ export class PagedColumn {
     this.#pages[this.#pages.length - 1]![at] = value;
   }
 
+  set(index: number, value: number): void {
+    this.#pages[index >> pageBits]![index % pageLength] = value;
+  }
+
   at(index: number): number {
     return this.#pages[index >> pageBits]![index % pageLength]!;
   }

@@ -71,11 +71,15 @@ export class RowBudget {
     else this.spent += threadCost;
   }
 
+  /** From 0 to 1, and a little more after the last records. */
+  get spentShare(): number {
+    const { boundedBytes, base, perFurtherByte } = rowLimits;
+    return this.spent / (base + perFurtherByte * (Math.max(boundedBytes, this.bytes, this.totalBytes) - boundedBytes));
+  }
+
   /** @throws TraceFormatError with the message {@link tooManyRows} if nothing is left */
   check(): void {
-    const { boundedBytes, base, perFurtherByte } = rowLimits;
-    const budget = base + perFurtherByte * (Math.max(boundedBytes, this.bytes, this.totalBytes) - boundedBytes);
-    if (this.spent > budget) throw new TraceFormatError('TRACE_DAMAGED', tooManyRows);
+    if (this.spentShare > 1) throw new TraceFormatError('TRACE_DAMAGED', tooManyRows);
   }
 
   /** For a replay that may be repeated. */

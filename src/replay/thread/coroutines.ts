@@ -57,6 +57,11 @@ export class Coroutines {
     this.#addRow(task);
   }
 
+  /** No records may follow. */
+  release(): void {
+    this.#taskOf.clear();
+  }
+
   #addRow(task: number): void {
     this.#ids.allocate();
     this.#taskOf.push(task);

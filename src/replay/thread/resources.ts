@@ -13,7 +13,9 @@ import type { Settling } from './settling.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 /** Up to this number, all resources of a thread are objects. */
-const minObjects = 2_000;
+const firstMaxObjects = 2_000;
+/** Afterwards. Objects that survive garbage collections make V8 reserve more memory. */
+const minObjects = 50;
 
 const unknownType = resourceType('');
 const connectTypes: ReadonlySet<ResourceType> = new Set(['TCPCONNECTWRAP', 'PIPECONNECTWRAP'].map(resourceType));
@@ -26,7 +28,7 @@ export class Resources {
   readonly #thread: ThreadTasks;
   readonly #settling: Settling;
   readonly #stalls: Stalls;
-  readonly #resources = new Map<number, Resource>();
+  #resources = new Map<number, Resource>();
   /** See {@link forgetSettled}; null if it was not called. */
   #repeating: Set<number> | null = null;
   #store: ResourceStore | null = null;
@@ -39,7 +41,7 @@ export class Resources {
 
   /** `keepsRows`: false for totals, which call {@link forgetSettled}. */
   constructor(thread: ThreadTasks, settling: Settling, stalls: Stalls, keepsRows: boolean) {
-    this.#maxObjects = keepsRows ? minObjects : Infinity;
+    this.#maxObjects = keepsRows ? firstMaxObjects : Infinity;
     this.#thread = thread;
     this.#settling = settling;
     this.#stalls = stalls;
@@ -73,13 +75,22 @@ export class Resources {
     if (this.#idle !== null) this.#store = this.#idle = null;
   }
 
+  /** No records may follow. */
+  release(): void {
+    this.#idle?.release();
+    this.#resources.clear();
+  }
+
   /** Amortized O(1) per resource. */
   #storeIdle(): void {
     const { lastSlice } = this.#thread.tasks;
     this.#idle ??= new IdleResources();
     this.#store = this.#idle;
+    // A new map, because an old one leaves garbage that only a full collection frees.
+    const kept = new Map<number, Resource>();
     for (const [asyncId, resource] of this.#resources)
-      if ((resource.task < 0 || lastSlice[resource.task] < 0) && this.#idle.store(asyncId, resource)) this.#resources.delete(asyncId);
+      if (lastSlice[resource.task] >= 0 || !this.#idle.store(asyncId, resource)) kept.set(asyncId, resource);
+    this.#resources = kept;
     this.#maxObjects = Math.max(minObjects, 2 * this.#resources.size);
   }
 

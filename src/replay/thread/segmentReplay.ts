@@ -5,6 +5,7 @@ import { TraceFormatError } from '../../model/errors.ts';
 import { op } from '../../model/wire/opcodes.ts';
 import type { ThreadInput } from '../assemble/assembleMetadata.ts';
 import { runOfSegment } from '../machines/runOfSegment.ts';
+import { tooManyRows } from '../rows/rowBudget.ts';
 import type { RunRows } from '../rows/runRows.ts';
 import { createRows } from '../rows/runRows.ts';
 import { ThreadReplay } from './threadReplay.ts';
@@ -28,6 +29,14 @@ export class SegmentReplay implements ThreadInput {
     });
     return next;
   }
+}
+
+/**
+ * Whether the budget was spent before the segment's first record, and can't grow. All later segments then have the same result, so that
+ * they can share its state, which is 9 KB even without records.
+ */
+export function standsForTheRest({ replay, damage }: ThreadInput, { merged }: RunManifest): boolean {
+  return damage === tooManyRows && replay.records === 0 && replay.budget.totalBytes > 0 && merged === undefined;
 }
 
 /** Calls `push`, and converts a TraceFormatError to its message. @returns null if there was no error */

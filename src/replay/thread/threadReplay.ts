@@ -223,6 +223,12 @@ export class ThreadReplay implements Records {
     this.state.events.assignTo(this.eventRanges);
   }
 
+  /** Frees what only further records would need. None may follow. */
+  releaseLookups(): void {
+    this.#resources.release();
+    this.#coroutines.release();
+  }
+
   /** See {@link Resources.forgetSettled}. */
   forgetResources(beforeNs: number, repeating: Set<number>, store: ResourceStore): void {
     this.#resources.forgetSettled(beforeNs, repeating, this.header?.threadId !== 0, store);

@@ -20,6 +20,7 @@ import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import { RowBudget } from '../rows/rowBudget.ts';
 import { viewColumns } from '../rows/viewTables.ts';
 import { blameStalls } from '../stalls/blameStalls.ts';
+import { standsForTheRest } from '../thread/segmentReplay.ts';
 import { groupTotals, pendingTotals } from './groupTotals.ts';
 import type { RowLimit } from './settledRows.ts';
 import { replayTotals, type ThreadTotals } from './threadTotals.ts';
@@ -81,12 +82,13 @@ export function replayForTotals(
   { live = false, limitFor = limitRows, onProgress }: TotalsOptions,
 ): { readonly texts: TraceTexts; readonly replayed: readonly ThreadTotals[]; readonly metadata: RunMetadata } {
   const texts = new TraceTexts();
-  let budget = new RowBudget(segments);
+  const first = new RowBudget(segments);
+  let last: ThreadTotals | undefined;
   const replayed = segments.map((segment, at) => {
     onProgress?.(at / segments.length);
-    const totals = replayTotals(segment, { manifest, texts, limitFor, budget });
-    budget = totals.replay.budget;
-    return totals;
+    if (last === undefined || !standsForTheRest(last, manifest))
+      last = replayTotals(segment, { manifest, texts, limitFor, budget: last?.replay.budget ?? first });
+    return last;
   });
   const metadata = assembleAllRuns(manifest, replayed, { texts, laneList: new LaneList() }, live ? 'running' : 'ended');
   return { texts, replayed, metadata };

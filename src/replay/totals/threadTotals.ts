@@ -109,6 +109,7 @@ function replayOnce({ frames, cutBytes }: SegmentInput, run: TotalsRun, windows:
   const removed = new RemovedTasks();
   const thread = { replay, tasks, removed, slices, waits, timers: new PendingTimers(replay.state, waits, removed) };
   const damage = replayUntilDamage(() => replayAndRemove(replay, frames, new SettledRows(thread, run.limitFor, repeating)));
+  replay.releaseLookups();
   return { cutBytes, damage, ...thread };
 }
 
