@@ -20,6 +20,7 @@ const soakOnly = byEffort(
   [
     'answered-twice/missingReturn.ts',
     'answered-twice/streamed.ts',
+    'behind-blocking-command/busyLoop.ts',
     'chatty-messages/childProcess.ts',
     'chatty-messages/realWork.ts',
     'closed-by-peer/endOfBody.ts',

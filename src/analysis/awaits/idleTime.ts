@@ -46,14 +46,3 @@ export function idleTime(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds,
   const busyNs = Object.values(intervalsOf(trace)[thread]).reduce((sum, each) => sum + each.until(toNs) - each.until(fromNs), 0);
   return Math.max(0, toNs - fromNs - busyNs);
 }
-
-/** The last share of the idle time may be only the gaps between callbacks. */
-const gapShare = 0.1;
-const stepNs = 1e5;
-
-/** About the last time between two times at which the thread was idle, and so has read whatever had arrived. */
-export function lastIdleTime(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
-  const gapsNs = gapShare * idleTime(trace, thread, fromNs, toNs);
-  const isIdleAfter = (step: number): boolean => idleTime(trace, thread, fromNs + step * stepNs, toNs) > gapsNs;
-  return Math.min(toNs, fromNs + stepNs * countBefore(Math.floor((toNs - fromNs) / stepNs), isIdleAfter) + gapsNs);
-}

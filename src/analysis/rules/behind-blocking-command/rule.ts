@@ -5,7 +5,6 @@ import type { Command } from '../../../model/trace/commands.ts';
 import { runOf } from '../../../model/trace/runs.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { idleTime, lastIdleTime } from '../../awaits/idleTime.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
@@ -13,6 +12,7 @@ import { isOverdue } from '../../hangs/overdue.ts';
 import { callsOf, sourceOfCommand } from '../../services/commandCalls.ts';
 import { connectionsOf, endedAt, nameOf, sentAt, threadOf } from '../../services/commandFacts.ts';
 import { explainedBy } from '../../services/describeVictims.ts';
+import { unreadTime } from '../../time/unreadTime.ts';
 import { reachesEnd, seenUntil } from '../../traceEnd.ts';
 
 const minDelayNs = 200e6;
@@ -42,9 +42,9 @@ function findDelayed(trace: Trace, blocking: Command, commands: readonly Command
   const { byCommand } = callsOf(trace);
   const [thread, own] = [threadOf(trace, blocking), byCommand.get(blocking)];
   const readNs = Math.min(endedAt(trace, blocking), seenUntil(trace, thread) || runOf(trace, thread).durationNs);
-  // While the thread was busy, the answer may have been there already.
-  if (idleTime(trace, thread, sentAt(trace, blocking), readNs) < minDelayNs / 2) return [];
-  const untilNs = lastIdleTime(trace, thread, sentAt(trace, blocking), readNs);
+  if (readNs - sentAt(trace, blocking) < minDelayNs || at + 1 === commands.length) return [];
+  // While the thread was stalled, the answer may have been there already.
+  const untilNs = readNs - unreadTime(trace, thread, sentAt(trace, blocking), readNs);
   const delayOf = (command: Command): Nanoseconds =>
     untilNs - Math.max(sentAt(trace, command), sentAt(trace, blocking) + blocking.behindNs);
   const delayed: Command[] = [];
