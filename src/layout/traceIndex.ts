@@ -1,6 +1,5 @@
 // The index from which rows and tiles are built: the rows of a trace by lane, in the order in which they are drawn.
 
-import { knownUntil } from '../model/trace/excerpt.ts';
 import type { EventIndex, LaneIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { runOf } from '../model/trace/runs.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
@@ -62,7 +61,7 @@ export class TraceIndex implements TaskIntervals {
   constructor(trace: Trace, earlier?: TraceIndex) {
     const base = earlier?.trace.tasks.revision === trace.tasks.revision ? earlier : undefined;
     const { tasks, slices, waits, header } = trace;
-    const openEnd = knownUntil(header);
+    const openEnd = header.durationNs;
     this.trace = trace;
     this.slices = { start: slices.startNs, end: slices.endNs, weightFrom: slices.startNs, openEnd };
     this.waits = { start: waits.startNs, end: endsOfWaits(trace), weightFrom: waits.readyNs, openEnd };
@@ -165,13 +164,14 @@ function childrenOf({ lanes, laneOrder }: Trace): number[][] {
   return children;
 }
 
-/** In a merged trace, nothing is known of an open wait after the end of its own run. */
+/** Nothing is known of an open wait after the first part of its thread or, in a merged trace, after the end of its own run. */
 function endsOfWaits(trace: Trace): Intervals['end'] {
-  const { header, tasks, waits } = trace;
-  if (header.merged === undefined) return waits.endNs;
+  const { header, tasks, waits, threads } = trace;
+  if (header.merged === undefined && threads[0]?.replayedNs === undefined) return waits.endNs;
   const endOfOpen = (wait: number): number => {
-    const { durationNs } = runOf(trace, tasks.thread[waits.task[wait]]);
-    return durationNs < header.durationNs ? durationNs : Number.NaN;
+    const thread = tasks.thread[waits.task[wait]];
+    const knownNs = threads[thread].replayedNs ?? runOf(trace, thread).durationNs;
+    return knownNs < header.durationNs ? Math.max(knownNs, waits.startNs.at(wait)) : Number.NaN;
   };
   return { at: (wait) => (Number.isNaN(waits.endNs.at(wait)) ? endOfOpen(wait) : waits.endNs.at(wait)) };
 }

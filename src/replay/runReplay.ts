@@ -3,6 +3,7 @@
 import type { RunManifest } from '../model/contract/launch.ts';
 import type { RecordedThread } from '../model/stored/recordedRun.ts';
 import type { Frame } from '../model/stored/segment.ts';
+import { eventAt } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { compactTrace } from './rows/compactTrace.ts';
 import { RowBudget } from './rows/rowBudget.ts';
@@ -36,9 +37,13 @@ export class RunReplay {
 
   /** The trace of the records replayed so far, on the time axis of the whole run. It stays valid, because it is a copy. */
   firstPart(): Trace {
-    const trace = compactTrace(this.#builder.snapshot('growing'));
-    const replayedNs = trace.header.durationNs;
-    return { ...trace, header: { ...trace.header, replayedNs, durationNs: Math.max(replayedNs, this.#manifest.ended?.atNs ?? 0) } };
+    const trace = compactTrace(this.#builder.snapshot('growing', this.#manifest, false, true));
+    const threads = trace.threads.map((thread) => ({
+      ...thread,
+      replayedNs: thread.eventCount === 0 ? thread.startNs : trace.events.timeNs.at(eventAt(thread, thread.eventCount)),
+    }));
+    const durationNs = Math.max(trace.header.durationNs, this.#manifest.ended?.atNs ?? 0);
+    return { ...trace, threads, header: { ...trace.header, durationNs } };
   }
 
   /** Replays the rest. The rows of the first part keep their indexes. */

@@ -71,14 +71,15 @@ export class TraceBuilder {
    * O(rows + messages log messages). Unless `state` is `growing`, this must be the last call.
    * @param mayReuse - whether messages, spans, aggregates and counters may be those of the last snapshot. It then takes O(new rows + open
    * waits + lanes).
+   * @param isFirstPart - whether the threads have further records, so that running slices don't last until the latest time of the others
    */
-  snapshot(state: RunState, manifest: RunManifest = this.#manifest, mayReuse = false): Trace {
+  snapshot(state: RunState, manifest: RunManifest = this.#manifest, mayReuse = false, isFirstPart = false): Trace {
     const { texts } = this.#rows;
     const { lanes } = this.#laneList;
     const metadata = assembleAllRuns(manifest, this.#segments, { texts, laneList: this.#laneList }, state);
     const { header, threads, parts } = metadata;
     this.#groupColumns.update(this.#rows, lanes, numberThreads(parts));
-    this.#updateOpenRows(parts);
+    this.#updateOpenRows(parts, isFirstPart);
     const tables = viewTables(this.#rows, this.#groupColumns);
     if (!mayReuse || threads.length !== this.#last?.threads.length) this.#derived = this.#derive(metadata, tables);
     const { order, gaps, ...derived } = this.#derived!;
@@ -138,9 +139,9 @@ export class TraceBuilder {
   }
 
   /** A running slice lasts until now. A waiting task can be ready, although it has not run yet. */
-  #updateOpenRows(parts: readonly ThreadPart[]): void {
+  #updateOpenRows(parts: readonly ThreadPart[], isFirstPart: boolean): void {
     const { tasks, waits } = this.#rows;
-    for (const { replay, endNs } of parts) replay.state.extendSlices(endNs);
+    for (const { replay, endNs } of parts) replay.state.extendSlices(isFirstPart ? replay.state.nowNs : endNs);
     const awaitsPromise = (wait: number): boolean => tasks.openWait[waits.task[wait]] === wait && tasks.awaited[waits.task[wait]] !== 0;
     for (const wait of this.#openWaits.drain()) if (awaitsPromise(wait)) this.#openWaits.push(wait);
     for (let wait = this.#last?.waits.count ?? 0; wait < waits.length; wait++) if (awaitsPromise(wait)) this.#openWaits.push(wait);

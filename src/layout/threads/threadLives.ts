@@ -1,16 +1,15 @@
 // The times in which threads existed.
 
 import { sortTimes } from '../../analysis/time/orderByTime.ts';
-import { knownUntil } from '../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Interval } from './threadGeometry.ts';
 
 /** Limited to the part of the run that is loaded. */
 export function lifeOf({ threads, header }: Trace, thread: ThreadIndex): Interval {
-  const { startNs, endNs } = threads[thread];
+  const { startNs, endNs, replayedNs = header.durationNs } = threads[thread];
   const from = Math.max(startNs, header.excerpt?.fromNs ?? 0);
-  return { from, to: Math.max(from, endNs < knownUntil(header) ? endNs : knownUntil(header)) };
+  return { from, to: Math.max(from, endNs < replayedNs ? endNs : replayedNs) };
 }
 
 /** The union of the intervals, in order. Closes gaps of up to `toleranceNs`. */

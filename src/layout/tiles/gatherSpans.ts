@@ -1,7 +1,6 @@
 // Collects the spans of a tile: garbage collection, stalls, measures and gaps on the row of their thread, activities in their lanes.
 
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
-import { knownUntil } from '../../model/trace/excerpt.ts';
 import type { LaneIndex, SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import { isFailedActivity } from '../activityRows.ts';
@@ -119,8 +118,9 @@ function isVisible(window: TileWindow, row: number): boolean {
 }
 
 export function endOfSpan(index: TraceIndex, span: SpanIndex): number {
-  const end = index.trace.spans.endNs.at(span);
-  return Number.isNaN(end) ? knownUntil(index.trace.header) : end;
+  const { spans, threads, header } = index.trace;
+  const end = spans.endNs.at(span);
+  return Number.isNaN(end) ? Math.max(spans.startNs.at(span), threads[spans.thread[span]].replayedNs ?? header.durationNs) : end;
 }
 
 function longestPerPixel(index: TraceIndex, window: TileWindow, spans: readonly SpanIndex[]): number[] {

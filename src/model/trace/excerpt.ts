@@ -87,11 +87,6 @@ export function runDuration({ durationNs, excerpt }: { readonly durationNs: numb
   return excerpt?.runNs ?? durationNs;
 }
 
-/** Until when the records are known: the end of the trace, or of its first part while the rest is being read. */
-export function knownUntil({ durationNs, replayedNs }: { readonly durationNs: number; readonly replayedNs?: number }): number {
-  return replayedNs ?? durationNs;
-}
-
 /** Whether the run continues after the trace. Its threads are then neither complete nor killed. */
 export function endsEarly({ excerpt, savedNs }: RunManifest): boolean {
   return savedNs !== undefined || (excerpt !== undefined && excerpt.toNs < excerpt.runNs);

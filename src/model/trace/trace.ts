@@ -73,8 +73,6 @@ export interface TraceHeader {
   /** Wall-clock time of the run's start, ISO 8601. */
   readonly startedAt: string;
   readonly durationNs: Nanoseconds;
-  /** Set in the first part of a trace: its latest time. What is open then may have ended at any time until `durationNs`. */
-  readonly replayedNs?: Nanoseconds;
   /** Maximum difference between a recorded time and a clock reading at the same moment. */
   readonly clockErrorNs: number;
   /** Number of records that are known to be lost. */
@@ -174,6 +172,8 @@ export interface Thread {
   readonly creator: ThreadIndex;
   readonly startNs: Nanoseconds;
   readonly endNs: Nanoseconds;
+  /** Set in the first part of a trace: the time of its last event there. What is open then may have ended at any later time. */
+  readonly replayedNs?: Nanoseconds;
   readonly eventCount: number;
   /** See `threadEvents.ts`. */
   readonly eventRanges: readonly EventRange[];

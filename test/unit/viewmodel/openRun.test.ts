@@ -47,13 +47,16 @@ describe('openRun', () => {
       records.sourceFile('/app/app.ts', [site('async function', 'g', 1), site('await', '', 2)]);
       records.enter(10, 1);
       records.suspend(20, 2, 2, 0);
+      records.enter(30, 1);
     });
     const run = longRun(101);
     const threads = [...run.threads, { frames: [{ records: 1000, payload }], cutBytes: 0 }];
     const manifest = { ...run.manifest, ended: { atNs: 1e6, code: 0, signal: null } };
     const source = openRun({ ...run, manifest, threads }, () => new Promise(() => undefined))();
-    const { waits, threads: strips } = await source.tile({ fromNs: 0, toNs: 1e6, firstRow: 0, endRow: 99, nsPerPixel: 1000 });
+    const { waits, threads: strips } = await source.tile({ fromNs: 0, toNs: 1e6, firstRow: 0, endRow: 99, nsPerPixel: 5 });
     expect(Math.max(...strips.flatMap(({ lives }) => lives.map(({ to }) => to)))).toBeLessThan(1e5);
+    // The other thread has been read further.
+    expect(strips.at(-1)?.lives.map(({ to }) => to)).toEqual([30]);
     expect([...waits.to].map((ns) => ns < 1e5)).toEqual([true]);
   });
 
