@@ -12,7 +12,8 @@ import { commandLine, type SoakResult, workloads } from './soak.ts';
 import { type Usage, usageOf } from './usage.ts';
 
 const fileMb = Number(process.env.SOAK_MB ?? 10);
-const worst = /: (calls that settle|a chain of waiting calls|workers with calls|timers|failed tests)$/;
+const worst =
+  /: (calls that settle|a chain of waiting calls|workers with calls|timers|failed tests|calls that never end|processes with timers|promises)$/;
 const { SOAK_ONLY, SOAK_READERS } = process.env;
 const only = SOAK_ONLY === undefined ? null : SOAK_ONLY === 'worst' ? worst : new RegExp(SOAK_ONLY);
 const isChosen = (reader: Reader): boolean => SOAK_READERS?.split(',').includes(reader) ?? true;

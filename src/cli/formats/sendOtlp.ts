@@ -98,7 +98,8 @@ function partialSuccessIn(bytes: Uint8Array, type: string): unknown {
   const answer =
     attempt((): unknown => JSON.parse(new TextDecoder().decode(bytes))) ??
     (/json|^text/.test(type) ? undefined : attempt(() => decodeProtobuf(bytes, otlpMessages.response)));
-  if (answer == null) return { errorMessage: 'its answer cannot be read, so it may have rejected some' };
+  if (typeof answer !== 'object' || answer === null || Array.isArray(answer))
+    return { errorMessage: 'its answer cannot be read, so it may have rejected some' };
   const { partialSuccess, partial_success } = objectIn(answer);
   // The names of the fields in the definition are valid in JSON too.
   const { rejected_spans: rejectedSpans, error_message: errorMessage, ...fields } = objectIn(partialSuccess ?? partial_success);

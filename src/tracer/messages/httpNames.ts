@@ -26,7 +26,6 @@ interface OutgoingMessage {
   readonly res?: { readonly statusCode?: number; readonly rawHeaders?: readonly string[] } | null;
 }
 
-/** The fields used of undici's sockets. */
 interface Answered {
   readonly method: string | undefined;
   readonly url: string | undefined;
@@ -35,6 +34,7 @@ interface Answered {
   readonly response: ResponseFacts;
 }
 
+/** The fields used of undici's sockets. */
 interface Socket {
   readonly _handle?: object;
   readonly bytesWritten: number;
