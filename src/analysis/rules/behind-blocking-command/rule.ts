@@ -9,10 +9,10 @@ import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
 import { isOverdue } from '../../hangs/overdue.ts';
+import { lastPoll } from '../../path/lastPoll.ts';
 import { callsOf, sourceOfCommand } from '../../services/commandCalls.ts';
 import { connectionsOf, endedAt, nameOf, sentAt, threadOf } from '../../services/commandFacts.ts';
 import { explainedBy } from '../../services/describeVictims.ts';
-import { unreadTime } from '../../time/unreadTime.ts';
 import { reachesEnd, seenUntil } from '../../traceEnd.ts';
 
 const minDelayNs = 200e6;
@@ -43,8 +43,8 @@ function findDelayed(trace: Trace, blocking: Command, commands: readonly Command
   const [thread, own] = [threadOf(trace, blocking), byCommand.get(blocking)];
   const readNs = Math.min(endedAt(trace, blocking), seenUntil(trace, thread) || runOf(trace, thread).durationNs);
   if (readNs - sentAt(trace, blocking) < minDelayNs || at + 1 === commands.length) return [];
-  // While the thread was stalled, the answer may have been there already.
-  const untilNs = readNs - unreadTime(trace, thread, sentAt(trace, blocking), readNs);
+  // After that, the answer may have been there already.
+  const untilNs = lastPoll(trace, thread, sentAt(trace, blocking), readNs);
   const delayOf = (command: Command): Nanoseconds =>
     untilNs - Math.max(sentAt(trace, command), sentAt(trace, blocking) + blocking.behindNs);
   const delayed: Command[] = [];
