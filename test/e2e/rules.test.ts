@@ -133,7 +133,6 @@ const soakOnly = byEffort(
     'sequential-awaits/wrapped.ts',
     'slow-await/background.ts',
     'slow-await/heldLock.mjs',
-    'slow-await/request.ts',
     'unbounded-concurrency/limited.ts',
     'unbounded-concurrency/overload.ts',
     'unbounded-concurrency/queuedCalls.ts',

@@ -67,7 +67,9 @@ function slowActivities({ spans }: Trace): readonly SpanIndex[] {
   };
   const slow: SpanIndex[] = [];
   for (let span = 0; span < spans.count; span++) if (hasCompleted(span) && lengthOf(span) >= minNs.request) slow.push(span);
-  slow.sort((a, b) => lengthOf(b) - lengthOf(a));
+  // A call to one's own server is a little longer than its request, and leads to the same line.
+  const isOwn = (span: SpanIndex): number => Number(['request', 'test'].includes(spanKinds[spans.kind[span]]));
+  slow.sort((a, b) => isOwn(b) - isOwn(a) || lengthOf(b) - lengthOf(a));
   const byName = Map.groupBy(slow, (span) => spans.name[span]);
   return [...byName.values()].flatMap((own) => own.slice(0, maxActivitiesPerName)).slice(0, maxActivities);
 }
