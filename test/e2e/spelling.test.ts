@@ -16,6 +16,7 @@ interface Exception {
 
 /** Where nothing but a name shows what the code is meant to do. */
 const exceptions: Readonly<Record<string, Exception>> = {
+  'deadlock/nestedThen.cjs': { name: 'pLimit(2)', missed: ['25: deadlock'], unexpected: ['35: never-settled'] },
   'message-race/numbered.ts': { name: 'lastResult', unexpected: ['18: message-race'] },
   'not-awaited/exit.ts': { name: 'save', missed: ['12: not-awaited'] },
   'not-awaited/leftBehind.mjs': { name: 'start', unexpected: ['47: not-awaited', '48: not-awaited'] },
@@ -28,6 +29,7 @@ const exceptions: Readonly<Record<string, Exception>> = {
   'read-await-write/sharedState.ts': { name: 'save', missed: ['27: read-await-write'] },
   'resource-exhausted/disposableGuard.ts': { name: 'lock', missed: ['18: resource-exhausted'], unexpected: ['13: exited-early'] },
   'resource-exhausted/drainedPool.ts': { name: 'acquire', missed: ['10: resource-exhausted'], unexpected: ['16: exited-early'] },
+  'resource-exhausted/skippedRelease.cjs': { name: 'done', missed: ['14: resource-exhausted'] },
   'unbounded-concurrency/interval.mjs': { name: 'poll', missed: ['23: unbounded-concurrency'] },
 };
 

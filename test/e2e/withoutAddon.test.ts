@@ -55,10 +55,15 @@ const loops = [
 const levels = byEffort(['full'], ['full', 'watch']);
 
 it.each(levels.flatMap((level) => loops.map(([name, source]) => ({ name, source, level }))))(
-  'an endless loop $name is reported without a line, and not as a wait, at level $level',
+  'an endless loop $name is reported as a blocked event loop, and not as a wait, at level $level',
   async ({ name, source, level }) => {
     const trace = await recordUntilKilled(source, level);
-    expect(messagesOf(trace)).toEqual([expect.stringMatching(/^The event loop had not run for .* when the process was stopped\.$/)]);
+    // Only the records of awaits show a line.
+    const message =
+      name === 'of awaits' && level === 'full'
+        ? /^main kept timers and I\/O from running for .* this line went on without a turn of the event loop\.$/
+        : /^The event loop had not run for .* when the process was stopped\.$/;
+    expect(messagesOf(trace)).toEqual([expect.stringMatching(message)]);
     // That loop has records, so its path goes on.
     if (name !== 'of awaits')
       expect(Math.max(0, ...Array.from(criticalPath(trace), ({ endNs }) => endNs))).toBeLessThan(trace.header.durationNs - 500e6);
