@@ -45,7 +45,9 @@ export class TraceBuilder {
   #derived: DerivedTables | undefined;
   #last: Trace | undefined;
   #isClosed = false;
+  /** The open waits for a promise, and their tasks. */
   readonly #openWaits = new IntegerColumn();
+  readonly #waitingTasks = new IntegerColumn();
 
   constructor(manifest: RunManifest, budget: RowBudget = new RowBudget()) {
     this.#rows = createRows(budget);
@@ -113,19 +115,17 @@ export class TraceBuilder {
   /** Like {@link close}, but compacts the tables. */
   finish(state: RunState): Trace {
     const trace = this.close(state);
-    // In the order that keeps the peak lowest. The pending promises need the rows of tasks, waits and promises.
-    const [events, slices] = [compactTable(trace.events, true), compactTable(trace.slices, true)];
-    void trace.pendingPromises;
+    // In the order that keeps the peak lowest. The pending promises need the rows of tasks and promises.
+    const [events, slices, waits] = [compactTable(trace.events, true), compactTable(trace.slices, true), compactTable(trace.waits, true)];
+    const pendingPromises = compactTable(trace.pendingPromises, true);
     this.#releaseState();
-    const compacted = withTables(trace, { events, slices, waits: compactTable(trace.waits, true), tasks: compactTable(trace.tasks, true) });
+    const compacted = { ...withTables(trace, { events, slices, waits, tasks: compactTable(trace.tasks, true) }), pendingPromises };
     for (const table of ['tasks', 'slices', 'waits', 'events'] as const) this.#rows[table].release();
     return compacted;
   }
 
   #findPending({ header, parts }: RunMetadata, tables: RowTables): Trace['pendingPromises'] {
-    const { waits } = this.#rows;
-    const waiting = this.#openWaits.take();
-    for (let at = 0; at < waiting.length; at++) waiting[at] = waits.task[waiting[at]];
+    const waiting = this.#waitingTasks.take();
     const pending = assemblePendingPromises(header, parts, tables, waiting);
     freeColumn(waiting);
     if (this.#isClosed) this.#releaseState();
@@ -135,7 +135,7 @@ export class TraceBuilder {
   #releaseState(): void {
     for (const { replay } of this.#segments) replay.state.promises.release();
     this.#rows.tasks.releaseState();
-    this.#openWaits.clear();
+    this.#waitingTasks.clear();
   }
 
   /** A running slice lasts until now. A waiting task can be ready, although it has not run yet. */
@@ -145,11 +145,14 @@ export class TraceBuilder {
     const awaitsPromise = (wait: number): boolean => tasks.openWait[waits.task[wait]] === wait && tasks.awaited[waits.task[wait]] !== 0;
     for (const wait of this.#openWaits.drain()) if (awaitsPromise(wait)) this.#openWaits.push(wait);
     for (let wait = this.#last?.waits.count ?? 0; wait < waits.length; wait++) if (awaitsPromise(wait)) this.#openWaits.push(wait);
+    this.#waitingTasks.clear();
     for (let at = 0; at < this.#openWaits.length; at++) {
       const wait = this.#openWaits.at(at);
       const task = waits.task[wait];
       parts[this.#groupColumns.thread[task]].replay.state.fillReady(task, wait);
+      this.#waitingTasks.push(task);
     }
+    if (this.#isClosed) this.#openWaits.clear();
   }
 
   #derive(metadata: RunMetadata, tables: RowTables): DerivedTables {

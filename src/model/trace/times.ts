@@ -1,30 +1,35 @@
-// A column of exact times that needs about half the memory of a Float64Array.
+// A column of exact times that needs a quarter to half of the memory of a Float64Array.
 //
-//   block of 32 rows:   base (Float64)   offset offset offset …  (Uint32 each, nanoseconds from the base)
+//   block of 32 rows:   base (Float64)   offset offset offset …  (16 or 32 bits each, nanoseconds from the base)
 
 import { freeColumn } from '../columns/freeColumn.ts';
 import type { Nanoseconds } from '../units.ts';
 
 const blockBits = 5;
 const blockRows = 1 << blockBits;
-/** Offset that encodes NaN. Valid offsets are smaller. */
-const unknown = 0xffff_ffff;
+
+/** `unknown`: the offset that encodes NaN. Valid offsets are smaller. */
+const narrow = { Offsets: Uint16Array, unknown: 0xffff } as const;
+const wide = { Offsets: Uint32Array, unknown: 0xffff_ffff } as const;
+type Width = typeof narrow | typeof wide;
 
 /** Read-only column of times. NaN means that a time is unknown. */
 export class Times<Row extends number = number> {
   readonly length: number;
   /**
    * By block. NaN if the block can't be packed, because its times are too far apart or are not integers. Its times are then in `#plain`,
-   * and `#offset` contains their indexes.
+   * and `#offset` contains the number of the block there.
    */
   readonly #base: Float64Array;
-  readonly #offset: Uint32Array;
+  readonly #offset: Uint16Array | Uint32Array;
+  readonly #unknown: number;
   readonly #plain: Float64Array;
 
-  private constructor(base: Float64Array, offset: Uint32Array, plain: Float64Array) {
+  private constructor(base: Float64Array, offset: Uint16Array | Uint32Array, plain: Float64Array) {
     this.length = offset.length === 0 ? plain.length : offset.length;
     this.#base = base;
     this.#offset = offset;
+    this.#unknown = offset instanceof Uint16Array ? narrow.unknown : wide.unknown;
     this.#plain = plain;
   }
 
@@ -35,27 +40,23 @@ export class Times<Row extends number = number> {
 
   /** Packs the times block by block. Copies them unchanged if more than a third of the rows can't be packed. O(values). */
   static of(values: Float64Array): Times {
-    const base = new Float64Array(Math.ceil(values.length / blockRows));
-    let plainRows = 0;
-    for (let block = 0; block < base.length; block++) {
-      base[block] = baseOf(values, block);
-      if (Number.isNaN(base[block])) plainRows += rowsOf(values, block);
-    }
-    if (plainRows > values.length / 3) return Times.view(values.slice());
-    const offset = new Uint32Array(values.length);
-    const plain = new Float64Array(plainRows);
-    let nextPlain = 0;
-    for (let block = 0; block < base.length; block++) {
+    const { base, range } = measureBlocks(values);
+    const width = chooseWidth(range);
+    const plainBlocks = countPlain(range, width);
+    if (plainBlocks > base.length / 3) return Times.view(values.slice());
+    const offset = new width.Offsets(values.length);
+    const plain = new Float64Array(plainBlocks * blockRows);
+    for (let block = 0, nextPlain = 0; block < base.length; block++) {
       const first = block * blockRows;
       const end = Math.min(first + blockRows, values.length);
-      const from = base[block]!;
-      if (Number.isNaN(from)) {
-        plain.set(values.subarray(first, end), nextPlain);
-        for (let row = first; row < end; row++) offset[row] = nextPlain++;
+      if (range[block]! >= width.unknown) {
+        base[block] = Number.NaN;
+        plain.set(values.subarray(first, end), nextPlain * blockRows);
+        offset.fill(nextPlain++, first, end);
       } else {
         for (let row = first; row < end; row++) {
-          const value = values[row]! - from;
-          offset[row] = Number.isNaN(value) ? unknown : value;
+          const value = values[row]! - base[block]!;
+          offset[row] = Number.isNaN(value) ? width.unknown : value;
         }
       }
     }
@@ -76,8 +77,8 @@ export class Times<Row extends number = number> {
     if (this.#offset.length === 0) return this.#plain[row]!;
     const base = this.#base[row >> blockBits]!;
     const offset = this.#offset[row]!;
-    if (Number.isNaN(base)) return this.#plain[offset]!;
-    return offset === unknown ? Number.NaN : base + offset;
+    if (Number.isNaN(base)) return this.#plain[offset * blockRows + (row % blockRows)]!;
+    return offset === this.#unknown ? Number.NaN : base + offset;
   }
 
   toArray(): Float64Array {
@@ -87,25 +88,38 @@ export class Times<Row extends number = number> {
   }
 }
 
-function rowsOf(values: Float64Array, block: number): number {
-  return Math.min(blockRows, values.length - block * blockRows);
+/** The one that needs less memory. */
+function chooseWidth(range: Float64Array): Width {
+  const bytesOf = (width: Width): number =>
+    range.length * width.Offsets.BYTES_PER_ELEMENT + countPlain(range, width) * Float64Array.BYTES_PER_ELEMENT;
+  return countPlain(range, narrow) <= Math.min(narrow.unknown, range.length / 3) && bytesOf(narrow) < bytesOf(wide) ? narrow : wide;
 }
 
-/** Returns the earliest time of a block; NaN if its times can't be stored as offsets from it. */
-function baseOf(values: Float64Array, block: number): number {
-  let least = Infinity;
-  let most = -Infinity;
-  let areWhole = true;
-  const first = block * blockRows;
-  const end = Math.min(first + blockRows, values.length);
-  for (let row = first; row < end; row++) {
-    const value = values[row]!;
-    // All three conditions are false for NaN.
-    if (value < least) least = value;
-    if (value > most) most = value;
-    if (Math.floor(value) < value) areWhole = false;
+function countPlain(range: Float64Array, { unknown }: Width): number {
+  let count = 0;
+  for (let block = 0; block < range.length; block++) if (range[block]! >= unknown) count++;
+  return count;
+}
+
+/** By block: its earliest time, and the distance to its latest one, which is infinite if offsets would not be exact. */
+function measureBlocks(values: Float64Array): Readonly<Record<'base' | 'range', Float64Array>> {
+  const base = new Float64Array(Math.ceil(values.length / blockRows));
+  const range = new Float64Array(base.length);
+  for (let block = 0; block < base.length; block++) {
+    let least = Infinity;
+    let most = -Infinity;
+    let areWhole = true;
+    const end = Math.min((block + 1) * blockRows, values.length);
+    for (let row = block * blockRows; row < end; row++) {
+      const value = values[row]!;
+      // All three conditions are false for NaN.
+      if (value < least) least = value;
+      if (value > most) most = value;
+      if (Math.floor(value) < value) areWhole = false;
+    }
+    if (least > most) continue;
+    base[block] = least;
+    range[block] = areWhole && least >= Number.MIN_SAFE_INTEGER && most <= Number.MAX_SAFE_INTEGER ? most - least : Infinity;
   }
-  if (least > most) return 0;
-  const isExact = areWhole && least >= Number.MIN_SAFE_INTEGER && most <= Number.MAX_SAFE_INTEGER;
-  return isExact && most - least < unknown ? least : Number.NaN;
+  return { base, range };
 }

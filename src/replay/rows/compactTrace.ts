@@ -1,6 +1,7 @@
-// Packs the columns of a trace that stays in memory, to about half their size.
+// Packs the columns of a trace that stays in memory, to half their size or less.
 
 import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { narrowColumn } from '../../model/columns/narrowColumn.ts';
 import { Times } from '../../model/trace/times.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { TypedArray } from './growableColumns.ts';
@@ -42,13 +43,7 @@ export function compactTable<Table extends object>(table: Table, frees = false):
 
 function compactColumn(column: unknown): unknown {
   if (column instanceof Times) return column.packed();
-  if (column instanceof Uint32Array) return narrow(column);
+  if (column instanceof Int32Array || column instanceof Uint32Array || column instanceof Uint16Array) return narrowColumn(column);
   // The copy has no room for further rows.
   return ArrayBuffer.isView(column) ? (column as TypedArray).slice() : column;
-}
-
-/** Returns a copy, with 16 bits per value if all of them fit. */
-function narrow(values: Uint32Array): Uint16Array | Uint32Array {
-  for (let row = 0; row < values.length; row++) if (values[row] > 0xffff) return values.slice();
-  return new Uint16Array(values);
 }

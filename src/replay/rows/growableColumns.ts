@@ -1,6 +1,7 @@
 // The base class of tables whose columns are typed arrays that grow together.
 
-import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { freeColumn, minFreedRows } from '../../model/columns/freeColumn.ts';
 
 export abstract class GrowableColumns {
   length = 0;
@@ -29,9 +30,11 @@ export abstract class GrowableColumns {
     for (const column of Object.values(this)) if (ArrayBuffer.isView(column)) freeColumn(column as TypedArray);
   }
 
-  /** Removes all other rows. `rows`: ascending. O(capacity). */
+  /** Removes all other rows. `rows`: ascending. O(length). */
   keepRows(rows: Uint32Array): void {
-    for (const column of Object.values(this)) if (ArrayBuffer.isView(column)) keepRowsOf(column as TypedArray, rows);
+    const first = countInPlace(rows);
+    for (const column of Object.values(this))
+      if (ArrayBuffer.isView(column)) keepRowsOf((column as TypedArray).subarray(0, this.length), rows, first);
     this.length = rows.length;
   }
 
@@ -57,16 +60,29 @@ export abstract class GrowableColumns {
 /** Returns a copy with `capacity` rows. */
 export function grown<Column extends TypedArray>(column: Column, capacity: number): Column {
   const larger = new (column.constructor as new (length: number) => Column)(capacity);
-  larger.set(column);
+  larger.set(column.length < minFreedRows ? column : column.subarray(0, usedLength(column)));
   return larger;
+}
+
+/** The length without the zeros at the end. The system provides memory only for pages that are written, so it pays not to write those. */
+function usedLength(column: TypedArray): number {
+  const bytes = new Uint8Array(column.buffer, column.byteOffset, column.byteLength);
+  let end = bytes.length;
+  while (end > 0 && bytes[end - 1] === 0) end--;
+  return Math.ceil(end / column.BYTES_PER_ELEMENT);
 }
 
 export type TypedArray = Float64Array | Uint32Array | Int32Array | Uint16Array | Uint8Array;
 
-/** Moves the given rows to the start of `column`, and clears the others. `rows`: ascending. O(length). */
-function keepRowsOf(column: TypedArray, rows: Uint32Array): void {
+/** The number of kept rows before the first removed one. They keep their indexes. `rows`: ascending. O(log rows). */
+export function countInPlace(rows: Uint32Array): number {
+  return countBefore(rows.length, (at) => rows[at] === at);
+}
+
+/** Moves the given rows to the start of `column`, and clears the others. `rows`: ascending; those before `first` are in place. */
+function keepRowsOf(column: TypedArray, rows: Uint32Array, first: number): void {
   // Moves consecutive rows together, because access to single items is slow in a function that sees all types of arrays.
-  for (let from = 0, end = 1; from < rows.length; from = end++) {
+  for (let from = first, end = first + 1; from < rows.length; from = end++) {
     while (end < rows.length && rows[end] === rows[end - 1] + 1) end++;
     if (end - from === 1) column[from] = column[rows[from]];
     else column.copyWithin(from, rows[from], rows[end - 1] + 1);

@@ -54,12 +54,13 @@ export class PromiseRows extends GrowableColumns {
 
   add(parent: number, creator: number, createdNs: number, site: number, enabledBy = -1): number {
     const row = this.nextRow();
-    this.parent[row] = parent < row ? parent : 0;
+    // Zeros are not written, because a page that was never written needs no memory.
+    if (parent !== 0 && parent < row) this.parent[row] = parent;
     this.owner[row] = -1;
     this.settleEvent[row] = -1;
-    this.creator[row] = creator;
+    if (creator !== 0) this.creator[row] = creator;
     this.createdNs[row] = createdNs;
-    this.site[row] = site;
+    if (site !== 0) this.site[row] = site;
     this.enabledBy[row] = enabledBy;
     return row;
   }

@@ -1,6 +1,8 @@
 // Maps ids to rows in a stream of records with gaps. Objects that were created in a gap have an id, but no row.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { countInPlace } from '../rows/growableColumns.ts';
 
 /** A gap with the ids (from, to]. `skipped`: see {@link IdToRow.#skipped}, at its end. */
 interface Gap {
@@ -12,7 +14,7 @@ interface Gap {
 }
 
 /** Shared by all instances, because a run can have tens of thousands of threads. */
-const noOlder: OlderIds = { last: 0, skipped: 0, ofRow: new Float64Array(1), gaps: [], removed: 0 };
+const noOlder: OlderIds = { last: 0, skipped: 0, first: 1, ofRow: new Float64Array(0), gaps: [], removed: 0 };
 
 /** Ids and rows start at 1. Rows are consecutive. */
 export class IdToRow {
@@ -65,11 +67,16 @@ export class IdToRow {
    * ones. O(rows + gaps).
    */
   keepRows(rows: Uint32Array, removed: number): void {
-    const ofRow = this.#idsOf(rows);
+    const { first: firstMoved, ofRow: older } = this.#older;
+    const lastUnchanged = older.length > 0 || this.#older.skipped > 0 ? firstMoved - 1 : (this.#gaps[0]?.from ?? this.#last);
+    const first = Math.min(countInPlace(rows), lastUnchanged + 1);
+    const ofRow = this.#idsOf(rows.subarray(first));
+    freeColumn(older);
     this.#skipped = this.#last + 1 - rows.length;
     this.#older = {
       last: this.#last,
       skipped: this.#skipped,
+      first,
       ofRow,
       gaps: [...this.#older.gaps, ...this.#gaps.filter(({ isUnused }) => !isUnused)],
       removed,
@@ -79,14 +86,14 @@ export class IdToRow {
   }
 
   #idsOf(rows: Uint32Array): Float64Array {
-    const { ofRow } = this.#older;
+    const { first, ofRow } = this.#older;
     const ids = new Float64Array(rows.length);
     let { skipped } = this.#older;
     let next = 0;
     for (let at = 0; at < rows.length; at++) {
       const row = rows[at];
       while (next < this.#gaps.length && row + skipped > this.#gaps[next].from) skipped = this.#gaps[next++].skipped;
-      ids[at] = row < ofRow.length ? ofRow[row] : row + skipped;
+      ids[at] = row < first ? row : row - first < ofRow.length ? ofRow[row - first] : row + skipped;
     }
     return ids;
   }
@@ -97,18 +104,20 @@ interface OlderIds {
   readonly last: number;
   /** Like {@link IdToRow.#skipped}, for the ids after `last`. */
   readonly skipped: number;
-  /** By row: its id. */
+  /** The rows before this one equal their ids. */
+  readonly first: number;
+  /** By row, from {@link first} on: its id. */
   readonly ofRow: Float64Array;
   readonly gaps: readonly Gap[];
   readonly removed: number;
 }
 
 /** O(log(rows + gaps)) */
-function rowOfOlder({ ofRow, gaps, removed }: OlderIds, id: number): number {
+function rowOfOlder({ first, ofRow, gaps, removed }: OlderIds, id: number): number {
   // Usually true for the top-level code, which is resumed often.
-  if (id <= 0 || ofRow[id] === id) return id;
+  if (id < first) return id;
   const row = countBefore(ofRow.length, (at) => ofRow[at] < id);
-  if (ofRow[row] === id) return row;
+  if (ofRow[row] === id) return first + row;
   const gap = gaps[countBefore(gaps.length, (at) => gaps[at].from < id) - 1];
   return gap !== undefined && id <= gap.to ? 0 : removed;
 }

@@ -3,6 +3,8 @@
 // Later records can still refer to a removed promise, for example to await it. For that, it is enough to know that it has settled.
 
 import { outcomeCode } from '../../model/codes.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { countInPlace } from '../rows/growableColumns.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { firstOfGroups } from './compareTasks.ts';
 import type { ThreadSums } from './threadSums.ts';
@@ -68,26 +70,29 @@ function keepRows(thread: ThreadSums, kept: RowsInUse): void {
     tasks.awaited[row] = promise(tasks.awaited[row]);
   }
   for (let row = 1; row < promises.length; row++) {
-    promises.parent[row] = promise(promises.parent[row]);
-    promises.follows[row] = promise(promises.follows[row]);
+    if (promises.parent[row] !== 0) promises.parent[row] = promise(promises.parent[row]);
+    if (promises.follows[row] !== 0) promises.follows[row] = promise(promises.follows[row]);
     promises.owner[row] = task(promises.owner[row]);
-    promises.creator[row] = task(promises.creator[row]);
+    if (promises.creator[row] !== 0) promises.creator[row] = task(promises.creator[row]);
   }
   if (promises.removed > 0) promises.clearRemoved();
+  for (const column of [keptTasks, keptPromises, kept.tasks, kept.promises]) freeColumn(column);
 }
 
 function rowsOf(kept: Uint8Array): Uint32Array {
   const rows = new Uint32Array(kept.length);
   let count = 0;
   for (let row = 0; row < kept.length; row++) if (kept[row] === 1) rows[count++] = row;
-  return rows.slice(0, count);
+  return rows.subarray(0, count);
 }
 
 /** Returns a function from old to new rows. `length`: number of old rows. It also converts the row that will be added next. */
 function numberRows(kept: Uint32Array, length: number, removed: number): (row: number) => number {
-  const numbers = new Int32Array(length).fill(removed);
-  for (let at = 0; at < kept.length; at++) numbers[kept[at]] = at;
-  return (row) => (row < 0 ? row : row < length ? numbers[row] : row - length + kept.length);
+  const first = countInPlace(kept);
+  const count = kept.length;
+  const numbers = new Int32Array(length - first).fill(removed);
+  for (let at = first; at < count; at++) numbers[kept[at] - first] = at;
+  return (row) => (row < first ? row : row < length ? numbers[row - first] : row - length + count);
 }
 
 /** Finds the tasks and promises that later records can refer to, apart from whether they have settled. */
