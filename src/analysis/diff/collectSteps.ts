@@ -19,6 +19,7 @@ import { identifyThreads } from './identifyThreads.ts';
 import type { Identities } from './identities.ts';
 import type { Run, RunStep } from './step.ts';
 import type { StepAction, StepPlace, StepRows } from './stepRows.ts';
+import { WaitCursor } from './waitCursor.ts';
 
 /** Limits the memory of a comparison. */
 export const maxSteps = 500_000;
@@ -50,12 +51,13 @@ export function collectSteps(steps: StepRows, identities: Identities, usesNames:
   const { trace } = run;
   const { events, tasks } = trace;
   const threads = identifyThreads(trace, identities);
-  const keys = createStepKeys(run, identities, threads);
+  const owners = new Uint32Array(tasks.count);
+  const keys = createStepKeys(run, identities, threads, owners);
   const namesOfReads = usesNames ? namesByRead(trace) : new Map<EventIndex, string[]>();
-  const endWait = createWaitCursor(trace);
-  /** The index of the latest step that an event or a task depends on. */
-  const stepOfEvent = new Int32Array(events.count).fill(-1);
-  const stepOfTask = new Int32Array(tasks.count).fill(-1);
+  const cursor = new WaitCursor(trace);
+  /** The index of the latest step that an event or a task depends on, plus 1. The rows after the last step are never written. */
+  const stepOfEvent = new Int32Array(events.count);
+  const stepOfTask = new Int32Array(tasks.count);
 
   function add(action: Action, place: StepPlace, cause: number): number {
     const { task, thread, position, hasHappened } = place;
@@ -79,27 +81,28 @@ export function collectSteps(steps: StepRows, identities: Identities, usesNames:
     const kind = eventKinds[events.kind[event]];
     const task = events.task[event];
     const thread = threadOfEvent(trace, event);
-    const ofCause = events.cause[event] < 0 ? -1 : stepOfEvent[events.cause[event]];
+    const ofCause = events.cause[event] < 0 ? -1 : stepOfEvent[events.cause[event]] - 1;
     const actor = actorOf(trace, event);
-    const latest = Math.max(actor < 0 ? -1 : stepOfTask[actor], ofCause >= 0 && steps.thread.at(ofCause) === thread ? ofCause : -1);
+    const latest = Math.max(actor < 0 ? -1 : stepOfTask[actor] - 1, ofCause >= 0 && steps.thread.at(ofCause) === thread ? ofCause : -1);
     if (kind === 'create' && task >= 0) keys.addTask(task);
-    const wait = kind === 'wake' && task >= 0 ? endWait(task, event) : -1;
+    const wait = kind === 'wake' && task >= 0 ? cursor.endWait(task, event) : -1;
     const names = namesOfReads.get(event);
     const actions = names?.map((name) => actionOfReceive(trace, event, threads, name)) ?? [actionOf(event, thread, wait)];
     let added = latest;
     for (const action of actions)
       if (action !== null && steps.length < maxSteps)
         added = add(action, { task, thread, wait, position: event, hasHappened: true }, latest);
-    stepOfEvent[event] = kind === 'mark' ? latest : added;
+    stepOfEvent[event] = (kind === 'mark' ? latest : added) + 1;
     if (task >= 0) stepOfTask[task] = stepOfEvent[event];
   }
   for (let task = 0; task < tasks.count && steps.length < maxSteps; task++) {
     const wait = tasks.lastWait[task];
     const position = positionIfMissed(trace, task);
     const action = position < 0 ? null : actionOfWait(trace, wait);
-    if (action !== null) add(action, { task, thread: tasks.thread[task], wait, position, hasHappened: false }, stepOfTask[task]);
+    if (action !== null) add(action, { task, thread: tasks.thread[task], wait, position, hasHappened: false }, stepOfTask[task] - 1);
   }
-  for (const column of [stepOfEvent, stepOfTask]) freeColumn(column);
+  for (const column of [stepOfEvent, stepOfTask, owners]) freeColumn(column);
+  cursor.release();
 }
 
 /** The names of the messages that each read of a socket has completed. */
@@ -121,37 +124,19 @@ function positionIfMissed(trace: Trace, task: TaskIndex): EventIndex {
   return Number.isNaN(waits.endNs.at(wait)) ? events.count : -1;
 }
 
-/** The function returns the wait that a wake event ends, or −1. It counts, because several waits of a task can end at the same time. */
-function createWaitCursor({ tasks, waits, events }: Trace): (task: TaskIndex, wake: EventIndex) => WaitIndex {
-  const current = new Int32Array(tasks.count).fill(-1);
-  const next = new Int32Array(waits.count);
-  for (let wait = waits.count - 1; wait >= 0; wait--) {
-    next[wait] = current[waits.task[wait]];
-    current[waits.task[wait]] = wait;
-  }
-  return (task, wake) => {
-    const atNs = events.timeNs.at(wake);
-    while (current[task] >= 0 && waits.endNs.at(current[task]) < atNs) current[task] = next[current[task]];
-    const wait = current[task];
-    if (wait < 0 || waits.endNs.at(wait) !== atNs) return -1;
-    current[task] = next[wait];
-    return wait;
-  };
-}
-
 /** Both functions must be called in the order of each thread's events. */
 interface StepKeys {
   addTask(task: TaskIndex): void;
   addStep(action: Action, task: TaskIndex, thread: ThreadIndex, atNs: Nanoseconds): Pick<RunStep, 'key' | 'label'>;
 }
 
-/** Identifies a step by its ancestry and not by its time: "the second resume at this await, in the first call of save by this test". */
-function createStepKeys({ trace, sites }: Run, identities: Identities, threads: readonly ThreadIdentity[]): StepKeys {
+/**
+ * Identifies a step by its ancestry and not by its time: "the second resume at this await, in the first call of save by this test".
+ * @param owners - is filled by task: its key if it is user code other than a listener; otherwise that of the message that it handles, or 0
+ */
+function createStepKeys({ trace, sites }: Run, identities: Identities, threads: readonly ThreadIdentity[], owners: Uint32Array): StepKeys {
   const { tasks, spans, strings } = trace;
   const next = identities.createCounter();
-
-  /** By task: its key if it is user code other than a listener; otherwise that of the message that it handles, or 0. */
-  const owners = new Uint32Array(tasks.count);
 
   /** Owns the code that libraries call, because their own tasks differ from run to run. */
   function scopeOf(thread: ThreadIndex, atNs: Nanoseconds): number {

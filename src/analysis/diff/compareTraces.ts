@@ -66,6 +66,7 @@ function alignRuns(first: ComparedTrace, second: ComparedTrace, identities: Iden
   const usesNames = hasMessageNames(first.trace) && hasMessageNames(second.trace);
   collectSteps(a, identities, usesNames);
   collectSteps(b, identities, usesNames);
+  identities.releaseCounters();
   matchSteps(a, b, identities.end);
   return [a.run, b.run];
 }

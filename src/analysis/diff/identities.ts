@@ -54,6 +54,11 @@ export class Identities {
     };
   }
 
+  /** Frees the memory of the counters, which must not be used afterwards. */
+  releaseCounters(): void {
+    this.#firsts.release();
+  }
+
   #firstOf(owner: number, label: number): number {
     const known = this.#firsts.get(label, owner);
     if (known !== 0) return known;

@@ -24,6 +24,11 @@ export class PairTable {
     this.#put(first, second, value);
   }
 
+  /** Frees the memory at once. The table must not be used afterwards. */
+  release(): void {
+    freeColumn(this.#slots);
+  }
+
   #put(first: number, second: number, value: number): void {
     const at = this.#find(first, second);
     this.#slots[at] = first;

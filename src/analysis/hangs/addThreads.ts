@@ -1,5 +1,6 @@
 // Adds waits between threads and processes to the wait-for graph: a blocked thread needs any of the threads that could wake it.
 
+import { filterRows, groupRows } from '../../model/columns/selectRows.ts';
 import type { ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -50,11 +51,11 @@ export function isAsleep(graph: WaitGraph, node: WaitNode): boolean {
 
 /** By thread that only another thread can wake: the task that waits for this. */
 function findBlocked(trace: Trace, graph: WaitGraph, alive: readonly ThreadIndex[]): ReadonlyMap<ThreadIndex, WaitNode> {
-  const byThread = Map.groupBy(graph.tasks, (node) => graph.threadOf(node));
+  const byThread = groupRows(graph.tasks, (node) => graph.threadOf(node));
   const blocked = new Map<ThreadIndex, WaitNode>();
   for (const thread of alive) {
     const isLong = (wait: WaitIndex): boolean => wait >= 0 && isOverdue(trace, thread, trace.waits.startNs.at(wait));
-    const own = byThread.get(thread)?.filter((each) => isLong(graph.waitOf(each))) ?? [];
+    const own = [...filterRows(byThread.get(thread) ?? [], (each) => isLong(graph.waitOf(each)))];
     const sleeper = own.findLast((each) => isAsleep(graph, each));
     const node = sleeper ?? own.findLast((each) => awaitsOtherThread(graph, each));
     if (node === undefined) continue;

@@ -1,6 +1,7 @@
 // Adds to the wait-for graph a parent that waits for the end of a child process, which can't write because the parent does not read.
 
 import { transportCode } from '../../model/codes.ts';
+import { filterRows } from '../../model/columns/selectRows.ts';
 import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { resourceOf } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -18,7 +19,7 @@ export function addUnreadPipes(trace: Trace, graph: WaitGraph): void {
   const { tasks, threads } = trace;
   const awaitsEnd = (node: WaitNode): boolean =>
     !threads[graph.threadOf(node)].isFinished && /^(?:exit|close)$/.test(awaitedEventOf(graph, node));
-  const parents = Map.groupBy(threads.length < 2 ? [] : graph.tasks.filter(awaitsEnd), (node) => graph.threadOf(node));
+  const parents = Map.groupBy(threads.length < 2 ? [] : filterRows(graph.tasks, awaitsEnd), (node) => graph.threadOf(node));
   if (parents.size === 0) return;
   const unread = findUnreadOutput(trace);
   for (let task = 0; task < tasks.count; task++) {

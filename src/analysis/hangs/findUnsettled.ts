@@ -1,5 +1,8 @@
 // Follows the tasks that the program needed through the wait-for graph, to the waits for something outside of it.
 
+import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { filterRows, groupRows } from '../../model/columns/selectRows.ts';
 import { unsettledExitCode } from '../../model/contract/launch.ts';
 import type { PendingPromiseIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type PendingPromise, pendingPromiseAt } from '../../model/trace/pendingPromise.ts';
@@ -48,11 +51,11 @@ export const findUnsettled: (trace: Trace) => readonly Unsettled[] = oncePerTrac
 export const findWithIdle: (trace: Trace) => readonly Unsettled[] = oncePerTrace((trace) => {
   const graph = waitGraphOf(trace);
   if (graph.size === 0) return [];
-  const needed = Map.groupBy(neededTasks(graph), (node) => endingOf(graph, node));
+  const needed = groupRows(neededTasks(graph), (node) => endingOf(graph, node));
   if (runsOf(trace).some(({ header }) => header.isRunning))
     needed.set(
       'idle',
-      outermostTasks(graph).filter((node) => isStillRunning(trace, graph.threadOf(node))),
+      filterRows(outermostTasks(graph), (node) => isStillRunning(trace, graph.threadOf(node))),
     );
   const seen = new NodeSet(graph, explainedNodes(graph));
   const listed = new NodeSet(graph);
@@ -68,6 +71,7 @@ export const findWithIdle: (trace: Trace) => readonly Unsettled[] = oncePerTrace
       return { ending, waiting, promise, event: awaitedEventOf(graph, waiting[0], promises[waiting[0]]), timer, behind };
     });
   });
+  freeColumn(promises);
   // What a library waits for, as in `queue.onIdle()`, is probably the stuck work.
   const withStuck = new Set(Array.from(graph.stuck, (node) => graph.threadOf(node)));
   return found
@@ -104,17 +108,18 @@ function explainedNodes(graph: WaitGraph): readonly WaitNode[] {
 /** By node: a promise that only something outside of the graph can settle, and that the node needs without a task in between; or −1. */
 function outsidePromises(graph: WaitGraph): Int32Array {
   const found = new Int32Array(graph.size);
-  const queue: WaitNode[] = [];
+  const queue = new IntegerColumn();
   for (let node = 0; node < graph.size; node++) {
     found[node] = graph.needs.count(node) === 0 ? graph.promiseOf(node) : -1;
     if (found[node] >= 0) queue.push(node);
   }
-  for (const node of queue)
-    for (const waiter of graph.neededBy.of(node)) {
+  for (let at = 0; at < queue.length; at++)
+    for (const waiter of graph.neededBy.of(queue.at(at))) {
       if (found[waiter] >= 0) continue;
-      found[waiter] = found[node];
+      found[waiter] = found[queue.at(at)];
       if (!graph.isTask(waiter)) queue.push(waiter);
     }
+  queue.clear();
   return found;
 }
 

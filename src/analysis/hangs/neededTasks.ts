@@ -2,6 +2,7 @@
 
 import { isBackgroundIn } from '../../model/backgroundTask.ts';
 import { callbackCodes, functionCodes, outcomeCode, taskCode, timerCodes } from '../../model/codes.ts';
+import { filterRows } from '../../model/columns/selectRows.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { PendingPromise } from '../../model/trace/pendingPromise.ts';
 import { adjacentEvent } from '../../model/trace/threadEvents.ts';
@@ -15,15 +16,20 @@ import { NodeSet, reachable } from './reachable.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
 
 /** Of the tasks that no other task waits for, returns those that the program needed. O(tasks + waits + graph). */
-export function neededTasks(graph: WaitGraph): readonly WaitNode[] {
+export function neededTasks(graph: WaitGraph): Uint32Array {
   const { trace } = graph;
   const { tasks, waits } = trace;
   const outermost = outermostTasks(graph);
   const isDispensable = findDispensable(graph);
-  const loops = new Set(outermost.filter((node) => isBackground(graph, node)).map((node) => waits.source[graph.waitOf(node)]));
+  const loops = new Set(
+    Array.from(
+      filterRows(outermost, (node) => isBackground(graph, node)),
+      (node) => waits.source[graph.waitOf(node)],
+    ),
+  );
   const progress = lastProgress(trace);
   const passed = lastPassed(graph);
-  return outermost.filter((node) => {
+  return filterRows(outermost, (node) => {
     const [task, wait, thread] = [graph.taskOf(node), graph.waitOf(node), graph.threadOf(node)];
     if (tasks.kind[task] === taskCode.root) return trace.threads[thread].threadId === 0 || (trace.threads[thread].exitCode ?? 0) > 0;
     if (hungActivityOf(trace, task) !== null) return true;
@@ -41,11 +47,11 @@ export function neededTasks(graph: WaitGraph): readonly WaitNode[] {
 }
 
 /** Top-level code, and the tasks that no other task waits for. */
-export function outermostTasks(graph: WaitGraph): readonly WaitNode[] {
+export function outermostTasks(graph: WaitGraph): Uint32Array {
   const { trace, tasks, needs } = graph;
   const awaited = new NodeSet(graph);
   for (const node of tasks) reachable(needs.of(node), (each) => (graph.isTask(each) ? [] : needs.of(each)), awaited);
-  return tasks.filter((node) => !awaited.has(node) || trace.tasks.kind[graph.taskOf(node)] === taskCode.root);
+  return filterRows(tasks, (node) => !awaited.has(node) || trace.tasks.kind[graph.taskOf(node)] === taskCode.root);
 }
 
 /** Tasks that wait for a timer, which the program did not, and those that `Promise.race` or a similar function no longer needed. */
@@ -53,7 +59,7 @@ function findDispensable(graph: WaitGraph): (node: WaitNode) => boolean {
   const { trace, needs, neededBy } = graph;
   const { waits, pendingPromises } = trace;
   const timers = pendingTimersOf(trace);
-  const sleepers = graph.tasks.filter((node) => timers.has(graph.taskOf(node)) && graph.ofTask(waits.awaited[graph.waitOf(node)]) < 0);
+  const sleepers = filterRows(graph.tasks, (node) => timers.has(graph.taskOf(node)) && graph.ofTask(waits.awaited[graph.waitOf(node)]) < 0);
   const losers: WaitNode[] = [];
   for (let row = 0; row < pendingPromises.count; row++) if (pendingPromises.hasLostRace[row] === 1) losers.push(graph.ofPromise(row));
   const [sleeping, lost] = [new NodeSet(graph), new NodeSet(graph)];

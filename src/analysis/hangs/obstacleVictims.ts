@@ -1,5 +1,6 @@
 // Decides whether an obstacle did harm, and finds the calls that wait because of it. Each function returns null if it did not.
 
+import { filterRows } from '../../model/columns/selectRows.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds, transports } from '../../model/vocabulary.ts';
@@ -17,7 +18,7 @@ export type Victims = readonly WaitNode[] | null;
 
 function waitersOfChild(trace: Trace, { thread }: Obstacle): readonly WaitNode[] {
   const graph = waitGraphOf(trace);
-  return graph.tasks.filter((node) => graph.threadOf(node) === thread && /^(?:exit|close)$/.test(awaitedEventOf(graph, node)));
+  return [...filterRows(graph.tasks, (node) => graph.threadOf(node) === thread && /^(?:exit|close)$/.test(awaitedEventOf(graph, node)))];
 }
 
 export function victimsOfOutput(trace: Trace, obstacle: Obstacle): Victims {

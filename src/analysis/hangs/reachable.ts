@@ -22,7 +22,7 @@ export class NodeSet {
 
 /** `starts` and what is reachable from them, the nearest first. Skips the nodes in `seen`, and adds the others to it. */
 export function reachable(
-  starts: readonly WaitNode[],
+  starts: Iterable<WaitNode>,
   next: (node: WaitNode) => readonly WaitNode[],
   seen: Set<WaitNode> | NodeSet,
 ): readonly WaitNode[] {

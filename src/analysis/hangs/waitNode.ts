@@ -13,8 +13,6 @@ export type WaitNode = IndexOf<'waitNodes'>;
 /** Stored as columns, because a program that leaks calls has millions of nodes. */
 export class WaitGraph {
   readonly trace: Trace;
-  /** The nodes of tasks, ascending. */
-  readonly tasks: WaitNode[] = [];
   /** By lock: its holders. */
   readonly holds: Map<WaitNode, readonly LockUse[]> = new Map();
   /** By task or promise that waits for a lock. */
@@ -26,12 +24,12 @@ export class WaitGraph {
   neededBy: Edges = new Edges();
   /** The nodes that can't go on, whatever happens outside of the graph. Ascending. */
   stuck: ReadonlySet<WaitNode> = new Set();
-  /** These three have no rows for promises. */
-  readonly #thread = new IntegerColumn();
+  /** These two have no rows for promises. The first has the task or, without one, the complement (~) of the thread. */
   readonly #task = new IntegerColumn();
   readonly #wait = new IntegerColumn();
   /** By task: its node plus 1. */
   #byTask: Uint32Array | undefined;
+  #tasks: Uint32Array | undefined;
   /** −1 without {@link addPromises}. */
   #firstPromise = -1;
   #promiseCount = 0;
@@ -41,17 +39,25 @@ export class WaitGraph {
   }
 
   get size(): number {
-    return this.#thread.length + this.#promiseCount;
+    return this.#task.length + this.#promiseCount;
+  }
+
+  /** The nodes of tasks, ascending. */
+  get tasks(): Uint32Array {
+    if (this.#tasks !== undefined) return this.#tasks;
+    const nodes = new IntegerColumn();
+    for (let node = 0; node < this.size; node++) if (this.isTask(node)) nodes.push(node);
+    this.#tasks = nodes.drain();
+    return this.#tasks;
   }
 
   add(thread: ThreadIndex, task: TaskIndex = -1, wait: WaitIndex = -1): WaitNode {
     const node = this.size;
-    this.#thread.push(thread);
-    this.#task.push(task);
+    this.#task.push(task < 0 ? ~thread : task);
     this.#wait.push(wait);
     this.needs.addNode();
     if (task < 0) return node;
-    this.tasks.push(node);
+    this.#tasks = undefined;
     this.#byTask ??= new Uint32Array(this.trace.tasks.count);
     this.#byTask[task] = node + 1;
     return node;
@@ -71,12 +77,14 @@ export class WaitGraph {
 
   threadOf(node: WaitNode): ThreadIndex {
     const promise = this.promiseOf(node);
-    return promise >= 0 ? this.trace.pendingPromises.thread[promise] : this.#thread.at(this.#rowOf(node));
+    if (promise >= 0) return this.trace.pendingPromises.thread[promise];
+    const task = this.#task.at(this.#rowOf(node));
+    return task < 0 ? ~task : this.trace.tasks.thread[task];
   }
 
   /** For a function or top-level code; otherwise −1. */
   taskOf(node: WaitNode): TaskIndex {
-    return this.promiseOf(node) >= 0 ? -1 : this.#task.at(this.#rowOf(node));
+    return this.promiseOf(node) >= 0 ? -1 : Math.max(-1, this.#task.at(this.#rowOf(node)));
   }
 
   /** The task's open wait; otherwise −1. */

@@ -26,8 +26,8 @@ export class RowBuilder implements RowLayout {
   readonly options: RowOptions;
   readonly #index: TraceIndex;
   readonly #toggled: ReadonlySet<number>;
-  /** The collapsed ancestors of the next row, outermost first. */
-  readonly #collapsed: { readonly key: number; readonly level: number; readonly row: number }[] = [];
+  /** The collapsed ancestors of the next row, outermost first. `keys`: those of the ancestors up to this one. */
+  readonly #collapsed: { readonly keys: readonly number[]; readonly level: number; readonly row: number }[] = [];
   #heading: NewRow | null = null;
 
   constructor(index: TraceIndex, options: RowOptions, earlier?: RowChoices) {
@@ -72,11 +72,11 @@ export class RowBuilder implements RowLayout {
     const isOwnRow = key === lane || row.kind === 'tasks';
     const at = isHidden ? this.#collapsed[0].row : this.rows.length;
     const collapsed = row.collapsible === true && this.isCollapsed(key, row.collapsed === true);
-    const ancestors = this.#collapsed.map((ancestor) => ancestor.key);
+    const ancestors = this.#collapsed.at(-1)?.keys ?? [];
     if (isOwnRow) this.rowOfLane[lane] = at;
     if (!isHidden) this.#push({ ...row, collapsed }, content);
     else if (isOwnRow) this.hiddenBy.set(lane, ancestors);
-    if (collapsed) this.#collapsed.push({ key, level, row: at });
+    if (collapsed) this.#collapsed.push({ keys: [...ancestors, key], level, row: at });
   }
 
   /** Adds a track to the last row, which must be visible. */
