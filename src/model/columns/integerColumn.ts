@@ -1,18 +1,22 @@
 // A growable list of 32-bit integers. It needs half the memory of an array, and the garbage collector does not visit its items.
 
-import { freeColumn, minFreedRows } from './freeColumn.ts';
-
 /** The largest typed array that V8 allocates without a buffer. */
 const firstCapacity = 16;
+const pageBits = 16;
+const pageLength = 1 << pageBits;
 const empty = new Int32Array(0);
 
+/** A long list adds pages of one size. Copies of growing size would leave holes that the allocator can't use again. */
 export class IntegerColumn {
-  #values: Int32Array<ArrayBuffer>;
+  /** Doubles until it is a whole page. */
+  #first: Int32Array<ArrayBuffer>;
+  #further: Int32Array<ArrayBuffer>[] | null = null;
   #length: number;
 
   /** Starts with `length` zeros. */
   constructor(length = 0) {
-    this.#values = length === 0 ? empty : new Int32Array(length);
+    this.#first = length === 0 ? empty : new Int32Array(Math.min(length, pageLength));
+    for (let at = pageLength; at < length; at += pageLength) this.#addPage();
     this.#length = length;
   }
 
@@ -21,42 +25,50 @@ export class IntegerColumn {
   }
 
   push(value: number): void {
-    if (this.#length === this.#values.length) {
-      const larger = new Int32Array(Math.max(firstCapacity, this.#length * 2));
-      larger.set(this.#values);
-      freeColumn(this.#values);
-      this.#values = larger;
+    const index = this.#length++;
+    if (index >= pageLength) {
+      if (index % pageLength === 0) this.#addPage();
+    } else if (index === this.#first.length) {
+      const larger = new Int32Array(Math.min(pageLength, Math.max(firstCapacity, index * 2)));
+      larger.set(this.#first);
+      this.#first = larger;
     }
-    this.#values[this.#length++] = value;
+    this.set(index, value);
+  }
+
+  #addPage(): void {
+    this.#further ??= [];
+    this.#further.push(new Int32Array(pageLength));
   }
 
   at(index: number): number {
-    return this.#values[index]!;
+    return (index < pageLength ? this.#first[index] : this.#further?.[(index >> pageBits) - 1]?.[index & (pageLength - 1)])!;
   }
 
   set(index: number, value: number): void {
-    this.#values[index] = value;
+    if (index < pageLength) this.#first[index] = value;
+    else this.#further![(index >> pageBits) - 1]![index & (pageLength - 1)] = value;
   }
 
   /** A copy of the values as unsigned numbers, optionally reordered by a list of indexes. */
   take(order?: Uint32Array): Uint32Array<ArrayBuffer> {
     const result = new Uint32Array(order?.length ?? this.#length);
-    for (let i = 0; i < result.length; i++) result[i] = this.#values[order === undefined ? i : order[i]!]!;
+    for (let i = 0; i < result.length; i++) result[i] = this.at(order === undefined ? i : order[i]!);
     return result;
   }
 
-  /** Like {@link take}, but without a copy. The list is empty afterwards. */
+  /** Like {@link take}, but the list is empty afterwards. */
   drain(): Uint32Array<ArrayBuffer> {
-    const values = this.#length < minFreedRows ? this.take() : new Uint32Array(this.#values.buffer, 0, this.#length);
-    this.#values = empty;
-    this.#length = 0;
+    const values = this.take();
+    this.clear();
     return values;
   }
 
-  /** Empties the list, and frees its memory at once. */
+  /** Empties the list, and frees the memory of a long one at once. */
   clear(): void {
-    freeColumn(this.#values);
-    this.#values = empty;
+    if (this.#further !== null) for (const page of this.#further) page.buffer.transfer(0);
+    this.#first = empty;
+    this.#further = null;
     this.#length = 0;
   }
 
