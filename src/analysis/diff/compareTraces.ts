@@ -35,12 +35,14 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
       missing: [translatableText('An imported trace has no tasks to match.')],
     };
   }
+  // First, so that the rules don't need their memory on top of the steps.
+  const found = { A: collectFindings(first.trace), B: collectFindings(second.trace) };
   const identities = new Identities(first.trace, second.trace);
   const [a, b] = alignRuns(first, second, identities);
   const missing = describeMissing(a, b);
   const tests = findChangedTests(a, b);
   const divergences = findDivergences(a, b, tests, missing.length === 0);
-  const findings = compareFindings(a, b, identities).filter(({ finding }) => !ignoredRules.includes(finding.rule));
+  const findings = compareFindings(a, b, found, identities).filter(({ finding }) => !ignoredRules.includes(finding.rule));
   const { leading = [], common = [] } = Object.groupBy(divergences, ({ isCommon }, at) =>
     isCommon && at >= minLeading ? 'common' : 'leading',
   );
@@ -104,21 +106,27 @@ interface FindingOfRun {
 }
 
 /** Reports the findings that only one of two runs has. The most important first. */
-function compareFindings(a: Run, b: Run, identities: Identities): readonly FindingOfRun[] {
-  const [inA, inB] = [a, b].map((run) => findingsByKey(run, identities));
+function compareFindings(
+  a: Run,
+  b: Run,
+  found: Readonly<Record<Run['name'], readonly Finding[]>>,
+  identities: Identities,
+): readonly FindingOfRun[] {
+  const [inA, inB] = [a, b].map((run) => findingsByKey(run, found[run.name], identities));
   const onlyIn = (run: Run, own: typeof inA, other: typeof inA): readonly FindingOfRun[] =>
     [...own].flatMap(([key, alike]) => (other.has(key) ? [] : alike.map((finding) => ({ run: run.name, finding }))));
   return [...onlyIn(b, inB, inA), ...onlyIn(a, inA, inB)].sort((one, other) => compareRank(one.finding, other.finding));
 }
 
 /** The id of a finding is no key here, because it changes when its line moves. */
-function findingsByKey({ trace, sites }: Run, identities: Identities): ReadonlyMap<string, readonly Finding[]> {
+function findingsByKey(
+  { trace, sites }: Run,
+  findings: readonly Finding[],
+  identities: Identities,
+): ReadonlyMap<string, readonly Finding[]> {
   const textOf = (location: SourceLocation | null): string => `${location?.file}:${location?.line}:${location?.column}`;
   const siteAt = new Map(Array.from(sites, (site, source) => [textOf(sourceLocation(trace, source)), site]));
-  return Map.groupBy(
-    collectFindings(trace),
-    ({ rule, location, name }) => `${rule} ${siteAt.get(textOf(location))} ${identities.stableText(name)}`,
-  );
+  return Map.groupBy(findings, ({ rule, location, name }) => `${rule} ${siteAt.get(textOf(location))} ${identities.stableText(name)}`);
 }
 
 function describeFinding({ run, finding: { message, count, location, evidence } }: FindingOfRun): Difference {

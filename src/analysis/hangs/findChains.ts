@@ -31,7 +31,7 @@ export interface Chain {
 export const findChains: (trace: Trace) => readonly Chain[] = oncePerTrace((trace) => {
   const { pendingPromises: table } = trace;
   if (table.reactions.length === 0) return [];
-  const isNeeded = new Set(table.needs as Uint32Array);
+  const isNeeded = new Set(table.needs);
   const seen = coveredRows(trace);
   const [progress, lastRuns] = [lastProgress(trace), lastReactions(trace)];
   return [...table.reactions].flatMap((leaf) => {

@@ -25,7 +25,7 @@ export interface PendingPromiseTable {
   /** Pairs of a task and the promise that it awaits. */
   readonly awaits: { readonly task: Uint32Array; readonly promise: Uint32Array };
   /** The promises of the calls of `then`, `catch` and `finally` in user code whose callback has not run. Limited in number. */
-  readonly reactions: Uint32Array;
+  readonly reactions: ArrayLike<PendingPromiseIndex> & Iterable<PendingPromiseIndex>;
   /** By thread, then by the id that observations use; −1 for other promises. Absent for threads without rows. */
   readonly rowsById: ReadonlyMap<ThreadIndex, Int32Array>;
 }
