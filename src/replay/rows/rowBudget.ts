@@ -8,7 +8,7 @@ const rowCosts = {
   events: 26,
   slices: 30,
   waits: 45,
-  /** They need 56. But a promise can be one byte of a real trace, and released versions have read all of those. */
+  /** They need 20 to 56. But a promise can be one byte of a real trace, and released versions have read all of those. */
   promises: 36,
   tasks: 85,
   /** In addition to their tasks. Each is a node of the wait-for graph. */
