@@ -34,7 +34,8 @@ function pollBefore(trace: Trace, thread: ThreadIndex, block: SliceIndex): Nanos
   const { slices, tasks } = trace;
   const phase = phaseOf(trace, block);
   if (phase < 0) return 0;
-  if (slices.previous[block] >= 0) return slices.startNs.at(slices.previous[block]);
+  // An interval runs once in a turn. A port or a socket delivers all that has queued up.
+  if (slices.previous[block] >= 0) return phase === taskCode.timer ? slices.startNs.at(slices.previous[block]) : 0;
   const createdNs = tasks.createdNs.at(slices.task[block]);
   let creator = pointOfThread(trace, thread, createdNs)?.block ?? -1;
   for (let steps = 0; creator >= 0 && phaseOf(trace, creator) < 0 && steps < maxMicrotasks; steps++) creator = blockOf(trace, creator, -1);

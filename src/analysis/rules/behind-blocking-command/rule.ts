@@ -23,7 +23,7 @@ export const behindBlockingCommand: Rule = {
   help: [
     'Redis answers the commands of a connection in their order. While one such as `BLPOP`, `BZPOPMIN` or `XREAD BLOCK` waits for data, it reads no further command from that connection. If the blocked command is the one that would supply the data, both wait forever.',
     'Give each blocking command a connection of its own, for example with `duplicate()`.',
-    'The rule works [with any client](../services.md). It warns about a delay from 200 ms on, and reports an error if the command has had no answer for a second at the end. Time in which the thread was too busy to read an answer does not count. It is silent for `QUIT`, for a pipeline that contains both commands, and for the commands that a client sends by itself.',
+    'The rule works [with any client](../services.md). It warns about a delay from 200 ms on, and reports an error if the command has had no answer for a second at the end. Time counts only until the thread has certainly polled its sockets: it was idle for 50 ms, or its callbacks show a turn of the event loop. So the rule can miss a delay on a thread without such a pause. At level `watch`, it can also mistake many short callbacks for a pause. It is silent for `QUIT`, for a pipeline that contains both commands, and for the commands that a client sends by itself.',
   ].join('\n\n'),
   severity: 'error',
   causes: 'hang',
