@@ -1,7 +1,7 @@
 // Reads valid traces that are packed with the cheapest records, with each reader in its own process, and checks time and memory.
 // `info` and the timeline read all files. The timeline does most of the work of the other readers, so these read only its worst files.
 // `SOAK_MB` sets the size of the files. `SOAK_ONLY` is a regular expression that selects files, which all readers then read;
-// `SOAK_ONLY=worst` selects the files that need most memory. `SOAK_READERS` lists the readers to run, separated by commas.
+// `SOAK_ONLY=worst` selects eight files of calls, promises, timers, tests and threads. `SOAK_READERS` lists readers, separated by commas.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
