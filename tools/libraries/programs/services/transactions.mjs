@@ -1,4 +1,4 @@
-// Transactions with bugs, and healthy ones. A comment names the case that must have a finding at its line, and the rule.
+// Transactions with and without bugs; long because it has one of each. A comment names the case with a finding at its line, and the rule.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { runInThisContext } from 'node:vm';
