@@ -89,14 +89,14 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const isAttached = contract.attached?.program === process.pid;
   const obstacles = new Obstacles(recorder);
   const timeout = startFlushTimer(recorder, {
-    afterActivity: () => {
+    afterActivity: (hasTurned) => {
       stacks?.handles.recordChanges();
       obstacles.recordChanges();
       guarded(() => checkCalls?.());
       recordIdentity?.();
       repeatAnnotations?.();
       const awaitsResponse = requests?.checkOpen() === true;
-      const awaitsAnswer = services?.recordSlow() === true;
+      const awaitsAnswer = services?.recordSlow(hasTurned) === true;
       levels?.update();
       counters?.sample();
       return awaitsResponse || awaitsAnswer;
@@ -201,7 +201,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   recorder.beforeEnd = () => {
     requests?.end();
     guarded(() => obstacles.recordCleared());
-    guarded(() => services?.recordSlow());
+    guarded(() => services?.recordSlow(false));
     guarded(() => checkCalls?.());
     guarded(() => recordIdentity?.());
     // At level `watch`, only this sample shows the work of the last callbacks. Outside of Linux, nothing else shows their CPU time.

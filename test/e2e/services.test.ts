@@ -1,14 +1,22 @@
 // Traces clients of real Postgres and Redis servers. The soak test `services` has further clients, servers and bugs.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import { callsOf } from '../../src/analysis/services/commandCalls.ts';
-import { commandsOf, hasFailed, nameOf } from '../../src/analysis/services/commandFacts.ts';
+import { commandsOf, endedAt, hasFailed, nameOf, unreadFrom } from '../../src/analysis/services/commandFacts.ts';
 import { describeServiceWait, serviceWaitOf } from '../../src/analysis/services/serviceWaits.ts';
 import { createCheckReport } from '../../src/cli/check/checkReport.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { type CaseOptions, checkBroker, checkClients, checkExplanation, checkFindings, recordCases } from '../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../support/serviceServers.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { makeFolder } from './support/runs.ts';
+
+function longestStep(trace: Trace, kind?: string) {
+  const steps = createCheckReport(trace, null).criticalPath!.filter(({ what }) => what === (kind ?? what));
+  return steps.reduce((a, b) => (b.ns > a.ns ? b : a));
+}
 
 describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with Postgres and Redis', () => {
   let servers: readonly ServiceServer[] = [];
@@ -36,6 +44,32 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     expect(createCheckReport(trace, null).criticalPath).toContainEqual(
       expect.objectContaining({ name: 'archive', detail: 'for Postgres SELECT pg_am' }),
     );
+  });
+
+  describe.each(['full', 'watch'] as const)('on a busy thread at level %s', (level) => {
+    const withoutPolls = ['loop', 'messages', ...onlyThorough('ticks', 'timers', 'sleep')];
+    const withPolls = ['immediates', ...onlyThorough('files', 'intervals')];
+    const blockedLines = (trace: Trace) =>
+      collectFindings(trace).flatMap(({ rule, location }) => (rule === 'behind-blocking-command' ? [location?.line] : []));
+
+    it.each(withoutPolls)('does not blame Redis if the thread does not poll: %s', async (name) => {
+      const { trace } = await recordCases('busy', [name], { ...options, level });
+      expect(blockedLines(trace)).toEqual([]);
+      const get = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis GET')!;
+      expect(unreadFrom(trace, get)).toBeLessThan(endedAt(trace, get));
+      expect(longestStep(trace).detail ?? '').not.toContain('Redis');
+    });
+
+    it.each(withPolls)('finds a blocked command while %s fill the time between polls', async (name) => {
+      const { trace } = await recordCases('busy', [name], { ...options, level });
+      expect(blockedLines(trace)).toHaveLength(1);
+    });
+  });
+
+  it('does not name a command for other work in the same wait', async () => {
+    const { trace } = await recordCases('busy', ['besideHashing'], options);
+    const wait = longestStep(trace, 'waited');
+    expect([wait.name, wait.detail]).toEqual(['besideHashing', undefined]);
   });
 
   it('splits a slow wait at level watch, and records failures there without names', async () => {

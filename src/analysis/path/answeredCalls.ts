@@ -1,9 +1,12 @@
-// Finds the call of the user that a block has answered, from the commands of services.
+// What the commands of services say about a block that has read their answers.
 
 import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { type Point, pointOfEvent, pointOfTask } from './blocks.ts';
+import { callsOf } from '../services/commandCalls.ts';
+import { endedAt, threadOf, unreadFrom } from '../services/commandFacts.ts';
+import { type Point, pointOfEvent, pointOfTask, pointOfThread } from './blocks.ts';
 
 /** By block: the wait for the first command that it has answered. */
 const waitsByBlock = oncePerTrace((trace) => {
@@ -21,4 +24,26 @@ export function laterCall(trace: Trace, block: SliceIndex, asked: Point | null):
   if (wait === undefined || asked === null) return asked;
   const atNs = trace.waits.startNs.at(wait);
   return atNs > asked.atNs && atNs < trace.slices.startNs.at(block) ? (pointOfTask(trace, trace.waits.task[wait], atNs) ?? asked) : asked;
+}
+
+/** By block: from when its thread was too busy to read the answers in it. Only for a long time. */
+const unreadByBlock = oncePerTrace((trace) => {
+  const found = new Map<SliceIndex, Nanoseconds>();
+  for (const command of trace.commands ?? []) {
+    const [fromNs, endNs] = [unreadFrom(trace, command), endedAt(trace, command)];
+    const block = fromNs < endNs ? pointOfThread(trace, threadOf(trace, command), endNs)?.block : undefined;
+    if (block !== undefined) found.set(block, fromNs);
+  }
+  return found;
+});
+
+/**
+ * From when the thread was too busy to read the answer that a block has read or, at level `watch`, that has ended the wait before it.
+ * Infinite unless that took long.
+ */
+export function unreadBefore(trace: Trace, block: SliceIndex, wait: WaitIndex): Nanoseconds {
+  if (trace.commands === undefined) return Number.POSITIVE_INFINITY;
+  const last = callsOf(trace).byWait.get(wait)?.at(-1);
+  const isUnread = last !== undefined && unreadFrom(trace, last) < endedAt(trace, last);
+  return unreadByBlock(trace).get(block) ?? (isUnread ? unreadFrom(trace, last) : Number.POSITIVE_INFINITY);
 }

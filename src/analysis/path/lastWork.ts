@@ -1,11 +1,12 @@
 // Finds the code that matters among the last blocks of a thread.
 
+import { reasonCode } from '../../model/codes.ts';
 import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
-import { blockOf, endOfBlock, type Point, threadOfSlice } from './blocks.ts';
+import { blockOf, endOfBlock, type Point, threadOfSlice, waitBefore } from './blocks.ts';
 import { isPeriodic } from './periodicWork.ts';
 
 /** A timer that ends later than this after other code has kept its thread alive, or has done real work. */
@@ -58,14 +59,34 @@ function reachesOutside(trace: Trace, block: SliceIndex): boolean {
 /** The end of a long block that a callback followed without a break, so that it was already due. Null if there is none after `sinceNs`. */
 export function stallBefore(trace: Trace, callback: SliceIndex, sinceNs: Nanoseconds): Point | null {
   const { startNs, endNs } = trace.slices;
+  return endOfBlock(
+    trace,
+    heldBy(trace, callback, sinceNs, (block) => endNs.at(block) - startNs.at(block)),
+  );
+}
+
+/** As {@link stallBefore}, for the start of a long `Atomics.wait`. Infinite if there is none. */
+export function sleepBefore(trace: Trace, callback: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
+  const { reason, startNs, endNs } = trace.waits;
+  const sleptNs = (block: SliceIndex): Nanoseconds => {
+    const wait = waitBefore(trace, block);
+    return reason[wait] === reasonCode['Atomics.wait'] ? endNs.at(wait) - startNs.at(wait) : 0;
+  };
+  const block = heldBy(trace, callback, sinceNs, sleptNs);
+  return block < 0 ? Number.POSITIVE_INFINITY : startNs.at(waitBefore(trace, block));
+}
+
+/** The last block right before a callback that has held the thread for long; −1 if there is none. */
+function heldBy(trace: Trace, callback: SliceIndex, sinceNs: Nanoseconds, heldNs: (block: SliceIndex) => Nanoseconds): SliceIndex {
+  const { startNs, endNs } = trace.slices;
   for (let offset = 1; offset <= maxSkippedBlocks; offset++) {
     const block = blockOf(trace, callback, -offset);
     if (block < 0 || endNs.at(block) <= sinceNs) break;
-    const ns = endNs.at(block) - startNs.at(block);
+    const ns = heldNs(block);
     if (startNs.at(callback) - endNs.at(block) > Math.max(maxBreakNs, ns / 100)) break;
-    if (ns >= minStallNs) return endOfBlock(trace, block);
+    if (ns >= minStallNs) return block;
   }
-  return null;
+  return -1;
 }
 
 /** For example the one with which Node.js clears the cached date of HTTP responses. */

@@ -11,10 +11,11 @@ import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabul
 import type { Pausable } from '../pausable.ts';
 import { threadName } from '../threadNames.ts';
 import { lastHoldBefore } from '../time/heldTime.ts';
+import { unreadBefore } from './answeredCalls.ts';
 import { arrivalsIn, isAccept } from './arrivals.ts';
 import { blocksOf, nextInBlock, type Point, pointOfEvent, threadOfSlice, waitBefore } from './blocks.ts';
 import { dependenciesOf } from './dependencies.ts';
-import { stallBefore } from './lastWork.ts';
+import { sleepBefore, stallBefore } from './lastWork.ts';
 import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, type WaitChain } from './pathSteps.ts';
 import { startOfWaitForTick } from './periodicWork.ts';
 import { StepList } from './stepList.ts';
@@ -101,7 +102,10 @@ export class PathSearch {
     else if (latest.event >= 0) this.#addArrival(latest.event, latest.atNs);
     else {
       const since = startOfWaitForTick(trace, block, this.#chain, latest.atNs) ?? latest;
-      if (latest.what === 'waited') this.#addStall(block, wait, since.atNs);
+      if (latest.what === 'waited') {
+        this.#addStall(block, wait, since.atNs);
+        this.#addUnpolled(block, wait, since.atNs);
+      }
       const count = this.steps.length;
       this.#addWait(latest.what, slices.task[block], wait, since.atNs, slices.endNs.at(since.block));
       if (latest.isGuess && this.steps.length > count) this.steps.markGuess();
@@ -119,6 +123,13 @@ export class PathSearch {
     this.#chain = null;
     this.#addCode(stall.block, sinceNs);
     this.#chain = chain;
+  }
+
+  /** Nor has a callback waited for its source while the thread slept, or ran other callbacks without polling. */
+  #addUnpolled(block: SliceIndex, wait: WaitIndex, sinceNs: Nanoseconds): void {
+    const trace = this.#trace;
+    const fromNs = Math.min(sleepBefore(trace, block, sinceNs), unreadBefore(trace, block, wait));
+    if (fromNs < this.#nowNs) this.#addWait('ready', trace.slices.task[block], wait, Math.max(sinceNs, fromNs));
   }
 
   /** Adds a step for each part of a block in which another slice was on top of the stack. */

@@ -5,6 +5,7 @@ import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
+import { detailOf } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
 /** In the order in which they were sent. */
@@ -47,4 +48,15 @@ export function endedAt({ spans }: Trace, { span }: Command): Nanoseconds {
 
 export function hasFailed({ spans }: Trace, { span }: Command): boolean {
   return activityOutcomes[spans.outcome[span]] === 'failed';
+}
+
+/** A thread that is busy, but polls, can seem not to for this long: the tracer looks less often at level `watch`. */
+const minUnpolledNs = { full: 100e6, watch: 250e6 } as const;
+
+/** From when the thread was too busy to read the answer, if that is most of the command's time; otherwise the command's end. */
+export function unreadFrom(trace: Trace, command: Command): Nanoseconds {
+  const endNs = endedAt(trace, command);
+  if (!command.isAnswered || command.polledNs === 0) return endNs;
+  const minNs = minUnpolledNs[detailOf(trace, threadOf(trace, command), endNs) === 'full' ? 'full' : 'watch'];
+  return endNs - command.polledNs >= Math.max(minNs, (endNs - sentAt(trace, command)) / 2) ? command.polledNs : endNs;
 }

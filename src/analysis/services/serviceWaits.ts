@@ -5,14 +5,15 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { Command } from '../../model/trace/commands.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
+import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import type { PathStep } from '../path/pathSteps.ts';
 import { seenUntil } from '../traceEnd.ts';
 import { answerThatEnded, callsOf } from './commandCalls.ts';
-import { endedAt, nameOf, sentAt, threadOf } from './commandFacts.ts';
-import { endOfWait } from './libraryWaits.ts';
+import { endedAt, nameOf, sentAt, threadOf, unreadFrom } from './commandFacts.ts';
+import { endingTimer, endOfWait } from './libraryWaits.ts';
 
 export interface ServiceWait {
   /** The one that has ended the wait, or else the last of its call. */
@@ -21,8 +22,10 @@ export interface ServiceWait {
   readonly name: string;
   readonly queuedNs: Nanoseconds;
   readonly behindNs: Nanoseconds;
-  /** Includes the network, and the time in which the answer waited for a busy thread. */
+  /** Includes the network, and a short time in which the answer waited for a busy thread. */
   readonly serverNs: Nanoseconds;
+  /** The thread did not poll, so it is unknown when the answer arrived. */
+  readonly busyNs: Nanoseconds;
 }
 
 /** Null unless the wait is known to be for a command. O(hops of the wait + commands of its call). */
@@ -36,28 +39,40 @@ export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null
   const toNs = Math.min(endOfWait(trace, wait), lastNs);
   const within = (atNs: Nanoseconds): Nanoseconds => Math.max(fromNs, Math.min(toNs, atNs));
   const endNs = within(endedAt(trace, command));
-  const [sentNs, firstNs] = [within(sentAt(trace, command)), Math.min(endNs, within(sentAt(trace, command) + command.behindNs))];
+  // A combinator can wait for much else, or be ended by it.
+  const isOvertaken = endedAt(trace, command) > endOfWait(trace, wait) && aggregateOfWait(trace, wait) >= 0 && endingTimer(trace, wait) < 0;
+  if (isOvertaken || 2 * (toNs - endNs) > toNs - fromNs) return null;
+  const unreadNs = within(unreadFrom(trace, command));
+  const [sentNs, firstNs] = [within(sentAt(trace, command)), Math.min(unreadNs, within(sentAt(trace, command) + command.behindNs))];
   // A call that sends several commands, such as a whole transaction, was queued only before the first.
   const isOwn = own.includes(command);
   const start = own.find(({ role }) => role !== 'connect') ?? command;
   // A wait for other functions ends with their last command, which may be a small part of it.
   if (!isOwn && 2 * (endNs - sentNs) < toNs - fromNs) return null;
   const queuedNs = isOwn && start === command ? sentNs - fromNs : 0;
-  return { command, name: nameOf(trace, command), queuedNs, behindNs: firstNs - sentNs, serverNs: endNs - firstNs };
+  return {
+    command,
+    name: nameOf(trace, command),
+    queuedNs,
+    behindNs: firstNs - sentNs,
+    serverNs: unreadNs - firstNs,
+    busyNs: endNs - unreadNs,
+  };
 }
 
 /** Smaller parts are not worth a word. */
 const minShare = 0.1;
 
 /** `2.9 s queued in the library, 3 ms at the server`. Null if the server has taken nearly all of it. */
-function describeSplit(trace: Trace, { command, queuedNs, behindNs, serverNs }: ServiceWait): TranslatableText | null {
-  const minNs = Math.max(1e6, (queuedNs + behindNs + serverNs) * minShare);
+function describeSplit(trace: Trace, { command, queuedNs, behindNs, serverNs, busyNs }: ServiceWait): TranslatableText | null {
+  const minNs = Math.max(1e6, (queuedNs + behindNs + serverNs + busyNs) * minShare);
   const parts = [
     ...(queuedNs >= minNs ? [translatableText('{0} queued in the library', { ns: queuedNs })] : []),
     ...(behindNs >= minNs ? [translatableText('{0} behind {1}', { ns: behindNs }, trace.strings[command.ahead])] : []),
   ];
   const atServer = serverNs > 0 ? [translatableText('{0} at the server', { ns: serverNs })] : [];
-  return parts.length === 0 ? null : parts.concat(atServer).reduce((a, b) => translatableText('{0}, {1}', a, b));
+  const busy = busyNs >= minNs ? [translatableText('{0} while the thread was busy', { ns: busyNs })] : [];
+  return parts.length + busy.length === 0 ? null : parts.concat(atServer, busy).reduce((a, b) => translatableText('{0}, {1}', a, b));
 }
 
 /** `Postgres UPDATE stock (2.9 s queued in the library, 3 ms at the server)` */
@@ -67,7 +82,9 @@ export function describeServiceWait(trace: Trace, service: ServiceWait): Transla
 }
 
 /** What to try if it takes too long. */
-export function adviceFor({ queuedNs, behindNs, serverNs }: ServiceWait): TranslatableText {
+export function adviceFor({ queuedNs, behindNs, serverNs, busyNs }: ServiceWait): TranslatableText {
+  if (busyNs > queuedNs + behindNs + serverNs)
+    return translatableText('The thread was too busy to read the answer: split its work, or move it to a worker.');
   if (queuedNs > behindNs && queuedNs > serverNs)
     return translatableText(
       'Most of the time passed before the command was sent: hold connections for a shorter time, or enlarge the pool.',
@@ -82,7 +99,8 @@ export function commandOfStep(trace: Trace, { what, row, chain, startNs, endNs }
   if (trace.commands === undefined || what !== 'waited' || row?.kind !== 'wait' || chain === null) return undefined;
   const kind = taskKinds[trace.tasks.kind[trace.waits.task[row.index]]];
   if (kind !== 'io' && row.index !== chain.wait) return undefined;
-  const own = callsOf(trace).byWait.get(chain.wait) ?? [];
-  const running = own[countBefore(own.length, (at) => sentAt(trace, own[at]) <= (startNs + endNs) / 2) - 1];
-  return running === undefined || endedAt(trace, running) < startNs ? serviceWaitOf(trace, chain.wait)?.name : nameOf(trace, running);
+  const [own, middleNs] = [callsOf(trace).byWait.get(chain.wait) ?? [], (startNs + endNs) / 2];
+  const running = own[countBefore(own.length, (at) => sentAt(trace, own[at]) <= middleNs) - 1];
+  const isAnsweredInTime = running !== undefined && endedAt(trace, running) <= endOfWait(trace, chain.wait);
+  return isAnsweredInTime && endedAt(trace, running) >= middleNs ? nameOf(trace, running) : serviceWaitOf(trace, chain.wait)?.name;
 }

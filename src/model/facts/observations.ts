@@ -126,6 +126,7 @@ const rows = {
   /**
    * A command of a service: see `Command`, into which replay turns it. Each record is complete, because an earlier one may be missing.
    * `peer`, `name` and `ahead` are ids of strings. `ageNs`: since its write. `answers`: how many the same read has, and `position` among them.
+   * `polledNs`: only for a slow command.
    */
   command: {
     step: commandSteps as typeof commandSteps,
@@ -143,6 +144,7 @@ const rows = {
     ahead: 'number',
     behindNs: 'number',
     error: 'text',
+    polledNs: 'time',
   },
   /** A connection to a service was closed during a transaction, or else its decoding has ended. */
   serviceEnded: { connection: 'number', isClosed: 'flag' },

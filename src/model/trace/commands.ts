@@ -4,6 +4,9 @@ import type { CommandRole, Service } from '../kinds/serviceKinds.ts';
 import type { Nanoseconds } from '../units.ts';
 import type { EventIndex, SourceIndex, SpanIndex, StringIndex, TaskIndex, WaitIndex } from './indexes.ts';
 
+/** A command that waits this long behind a blocking one is reported. The tracer watches it until that is certain. */
+export const minBlockedNs: Nanoseconds = 200e6;
+
 /** The code of the user in whose call something was created, directly or by the promises and callbacks of a library. */
 export interface UserCall {
   readonly task: TaskIndex;
@@ -30,6 +33,8 @@ export interface Command {
   readonly behindNs: Nanoseconds;
   /** The name of the oldest of them. */
   readonly ahead: StringIndex;
+  /** Until then, its answer had certainly not arrived. Later, it may have waited for the thread. 0 if unknown, as for fast commands. */
+  readonly polledNs: Nanoseconds;
   /** The settle of the promise that its answer was for; −1 if unknown. */
   readonly settle: EventIndex;
   /** The call that has created that promise. */

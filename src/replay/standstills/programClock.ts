@@ -4,6 +4,7 @@ import { spanCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import { observationTypes } from '../../model/facts/observations.ts';
+import type { Command } from '../../model/trace/commands.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { PromiseFacts } from '../../model/trace/promiseFacts.ts';
@@ -115,6 +116,7 @@ function removeStandstills(trace: Trace, standstills: readonly Standstill[]): Tr
     spans: convertTable(trace.spans, convert),
     pendingPromises: convertTable(trace.pendingPromises, convert),
     observations: trace.observations.map((each) => convertObservation(each, convert)),
+    ...(trace.commands && { commands: trace.commands.map((each) => convertCommand(trace, each, convert)) }),
     promises: convertPromises(trace.promises, convert, trace.header.durationNs),
     counters: { ...convertTable(counters, convert), series: counters.series.map((each) => ({ ...each, endNs: convert(each.endNs) })) },
   };
@@ -136,6 +138,13 @@ function convertHeader(header: TraceHeader, convert: Convert): TraceHeader {
       trigger: { ...trigger, atNs: convert(trigger.atNs), durationNs: convert(trigger.atNs) - convert(trigger.atNs - trigger.durationNs) },
     }),
   };
+}
+
+function convertCommand({ spans }: Trace, command: Command, convert: Convert): Command {
+  const { span, behindNs, polledNs } = command;
+  const sentNs = spans.startNs.at(span);
+  const convertedNs = Number.isFinite(behindNs) ? convert(sentNs + behindNs) - convert(sentNs) : behindNs;
+  return { ...command, behindNs: convertedNs, polledNs: convert(polledNs) };
 }
 
 function convertObservation(observation: Observation, convert: Convert): Observation {

@@ -74,6 +74,7 @@ export class Commands {
     this.#activities.start(Math.max(0, timeNs - ageNs), id, spanCode.command, name);
     const command = this.#open.get(id) ?? this.#add(id, record, textOf);
     command.behindNs = ahead !== 0 && record.behindNs === 0 ? Number.POSITIVE_INFINITY : record.behindNs;
+    command.polledNs = record.polledNs;
     if (record.answers > 0) this.#deliver(command, record);
     if (step === 'sent' || step === 'failing') return;
     this.#open.delete(id);
@@ -91,7 +92,7 @@ export class Commands {
     activity.group = service;
     const writer = step === 'sent' && ageNs === 0 ? this.#callOf(this.#thread.stack.task, timeNs) : null;
     const [peer, ahead] = [textOf(record.peer), textOf(record.ahead)];
-    const answer = { isAnswered: false, isInTransaction: false, rows: 0, behindNs: 0, settle: -1, answered: null };
+    const answer = { isAnswered: false, isInTransaction: false, rows: 0, behindNs: 0, polledNs: 0, settle: -1, answered: null };
     const command = { row, service, peer, connection, role, ahead, source, writer, ...answer };
     this.#list.push(command);
     this.#open.set(id, command);

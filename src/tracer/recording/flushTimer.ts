@@ -24,8 +24,12 @@ const { then } = Promise.prototype;
 const cell: Int32Array | undefined = typeof SharedArrayBuffer === 'function' ? new Int32Array(new SharedArrayBuffer(4)) : undefined;
 
 export interface FlushDependencies {
-  /** Called shortly after the program has run. @returns whether to call it again even if the program is idle */
-  afterActivity(): boolean;
+  /**
+   * Called shortly after the program has run.
+   * @param hasTurned - whether the event loop has made a whole turn since the last call; unknown for an urgent flush
+   * @returns whether to call it again even if the program is idle
+   */
+  afterActivity(hasTurned: boolean): boolean;
   /** Whether the program has async hooks, which would see the two promises of a wait. An unreferenced timeout is then used instead. */
   hasProgramHooks(): boolean;
 }
@@ -37,11 +41,11 @@ export interface FlushDependencies {
 export function startFlushTimer(recorder: Recorder, { afterActivity, hasProgramHooks }: FlushDependencies): NodeJS.Timeout {
   let isArmed = true;
   let lastRunNs = 0;
-  const onTimeout = (): void => {
+  const onTimeout = (outcome: 'ok' | 'timed-out' = 'timed-out'): void => {
     let isNeeded = false;
     // Guarded, because it calls Node.js functions that depend on what the program may have replaced.
     guarded(() => {
-      isNeeded = afterActivity();
+      isNeeded = afterActivity(outcome === 'timed-out');
     });
     isArmed = isNeeded || recorder.hasUnwritten;
     if (isArmed) recorder.flush();

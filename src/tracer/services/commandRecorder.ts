@@ -3,15 +3,17 @@
 import { codeIn } from '../../model/facts/fields.ts';
 import { observationTypes } from '../../model/facts/observations.ts';
 import { type CommandStep, commandRoles, commandSteps, type Service, services } from '../../model/kinds/serviceKinds.ts';
+import { minBlockedNs } from '../../model/trace/commands.ts';
 import type { Recorder } from '../recorder.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
 import { type Statement, unnamed } from './decoder.ts';
+import type { Polls } from './polls.ts';
 
 /** A command that takes longer, or fails, is recorded at every level and under load. */
 export const slowNs = 50e6;
 
 // Captured at startup, because the program may replace it.
-const { round } = Math;
+const { max, round } = Math;
 const { code } = observationTypes.command;
 
 export interface SentCommand {
@@ -25,6 +27,8 @@ export interface SentCommand {
   firstNs: number;
   /** The value of `Recorder.checkpoints` at its last record. */
   checkpoints: number;
+  /** Of its last record. */
+  polledNs: number;
   error: string;
   rows: number;
   isInTransaction: boolean;
@@ -40,6 +44,7 @@ export interface Address {
 
 export class CommandRecorder {
   readonly #recorder: Recorder;
+  readonly #polls: Polls;
   readonly #recordsNames: boolean;
   readonly #currentSite: (key: string) => number;
   readonly #budget: RequestBudget;
@@ -48,8 +53,9 @@ export class CommandRecorder {
   readonly #names: Record<Service, Map<string, number>> = { Postgres: new Map(), MySQL: new Map(), Redis: new Map(), MongoDB: new Map() };
   #commands = 0;
 
-  constructor(recorder: Recorder, recordsNames: boolean, currentSite: (key: string) => number) {
+  constructor(recorder: Recorder, polls: Polls, recordsNames: boolean, currentSite: (key: string) => number) {
     this.#recorder = recorder;
+    this.#polls = polls;
     this.#recordsNames = recordsNames;
     this.#currentSite = currentSite;
     const note = 'Under load, the lanes of services show only slow or failed commands, transactions, and samples of the others.';
@@ -87,6 +93,19 @@ export class CommandRecorder {
     return true;
   }
 
+  /**
+   * Records that a blocking command still has no answer, until that proves the delay of the command behind it from `sentNs`.
+   * @returns whether that is done
+   */
+  stillBlocking(address: Address, command: SentCommand, sentNs: number): boolean {
+    const provenNs = max(sentNs, command.firstNs) + minBlockedNs;
+    if (command.polledNs > provenNs) return true;
+    const { lastNs } = this.#polls;
+    if (command.id !== 0 && (lastNs > provenNs || lastNs > max(command.polledNs, command.sentNs) + minBlockedNs))
+      this.#write(address, command, 'sent', 0);
+    return command.polledNs > provenNs;
+  }
+
   #write(address: Address, command: SentCommand, step: CommandStep, site: number, position = 0, answers = 0): void {
     const recorder = this.#recorder;
     const { statement, sentNs, ahead, firstNs, isInTransaction, rows, error } = command;
@@ -95,6 +114,7 @@ export class CommandRecorder {
     command.id ||= ++this.#commands;
     command.checkpoints = recorder.checkpoints;
     const { time } = recorder.clock;
+    if (time - sentNs > slowNs) command.polledNs = round(max(sentNs, this.#polls.lastNs));
     // The fields of the observation `command`, in their order. `Recorder.observe` would look up each of them by its name.
     const values = [
       codeIn(commandSteps, step),
@@ -112,6 +132,7 @@ export class CommandRecorder {
       ahead === undefined ? 0 : this.#nameOf(service, ahead),
       firstNs === Number.POSITIVE_INFINITY ? 0 : round(firstNs - sentNs),
       error,
+      command.polledNs,
     ];
     let count = values.length;
     while (!values[count - 1]) count--;

@@ -62,6 +62,10 @@ export class Queue<Item> {
     return this.#head?.item;
   }
 
+  get last(): Item | undefined {
+    return this.#head && this.#tail!.item;
+  }
+
   add(item: Item): void {
     const link = { item, next: undefined };
     if (this.#head === undefined) this.#head = link;

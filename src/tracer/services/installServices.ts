@@ -9,6 +9,7 @@ import type { Recorder } from '../recorder.ts';
 import { ReturnsItsArgument } from '../tasks/promiseStamp.ts';
 import { CommandRecorder } from './commandRecorder.ts';
 import type { Conversation } from './decoder.ts';
+import { Polls } from './polls.ts';
 import { isPostgresNegotiation } from './postgres.ts';
 import { type Protocol, protocolOf } from './protocols.ts';
 import { ServiceConnection } from './serviceConnection.ts';
@@ -52,11 +53,12 @@ export class Services {
   readonly #open = new Set<ServiceConnection>();
   /** A socket can connect again, with another handle. */
   readonly #tapped = new WeakSet<object>();
+  readonly #polls = new Polls();
   #connections = 0;
 
   constructor(parts: ServiceDependencies) {
     this.#parts = parts;
-    this.#commands = new CommandRecorder(parts.recorder, parts.recordsNames, (key) => parts.currentSite(key, 0));
+    this.#commands = new CommandRecorder(parts.recorder, this.#polls, parts.recordsNames, (key) => parts.currentSite(key, 0));
     const { clock } = parts.recorder;
     const onFirstWrite = this.#onFirstWrite.bind(this);
     wrapMethod(process.getBuiltinModule('node:net').Socket.prototype, '_writeGeneric', parts.registerPatch, (original) => {
@@ -80,14 +82,15 @@ export class Services {
 
   /**
    * To be called shortly after the program has run, and before the last record.
+   * @param hasTurned - see {@link Polls.onTimer}
    * @returns whether to call it again even if the program is idle
    */
-  recordSlow(): boolean {
+  recordSlow(hasTurned: boolean): boolean {
     if (this.#open.size === 0) return false;
     const { clock } = this.#parts.recorder;
     return clock.keepingReading(() => {
       let isAnyWaiting = false;
-      clock.read();
+      this.#polls.onTimer(clock.read(), hasTurned);
       this.#open.forEach((connection) => {
         isAnyWaiting = connection.recordSlow() || isAnyWaiting;
       });

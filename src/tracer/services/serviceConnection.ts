@@ -71,13 +71,14 @@ export class ServiceConnection implements Conversation {
       id: 0,
       firstNs: oldest === undefined ? sentNs : Number.POSITIVE_INFINITY,
       checkpoints: 0,
+      polledNs: 0,
       error: '',
       rows: 0,
       isInTransaction: false,
     };
     this.#pending.add(command);
     commands.sent(this.#address, command);
-    if (oldest === undefined) recorder.requestFlush();
+    if (oldest === undefined || oldest.statement?.role === 'blocking') recorder.requestFlush();
   }
 
   answered(error: string, isInTransaction: boolean, rows: number): void {
@@ -126,7 +127,9 @@ export class ServiceConnection implements Conversation {
       isComplete = isSlow ? commands.stillOpen(this.#address, command) : command.id !== 0 && command.checkpoints !== outdated;
       return isSlow && isComplete;
     });
-    return !isComplete;
+    const { first, last } = this.#pending;
+    const isBlocked = first?.statement?.role === 'blocking' && last !== first;
+    return (isBlocked && !commands.stillBlocking(this.#address, first, last!.sentNs)) || !isComplete;
   }
 
   /** `lost`: the connection is being closed. `unknown`: its bytes are not understood. */

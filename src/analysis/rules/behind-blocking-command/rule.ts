@@ -1,7 +1,7 @@
 // The rule `behind-blocking-command`: a command that Redis can't read, because an earlier one blocks their connection.
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
-import type { Command } from '../../../model/trace/commands.ts';
+import { type Command, minBlockedNs } from '../../../model/trace/commands.ts';
 import { runOf } from '../../../model/trace/runs.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
@@ -9,13 +9,10 @@ import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
 import { isOverdue } from '../../hangs/overdue.ts';
-import { lastPoll } from '../../path/lastPoll.ts';
 import { callsOf, sourceOfCommand } from '../../services/commandCalls.ts';
 import { connectionsOf, endedAt, nameOf, sentAt, threadOf } from '../../services/commandFacts.ts';
 import { explainedBy } from '../../services/describeVictims.ts';
 import { reachesEnd, seenUntil } from '../../traceEnd.ts';
-
-const minDelayNs = 200e6;
 
 export const behindBlockingCommand: Rule = {
   name: 'behind-blocking-command',
@@ -23,7 +20,7 @@ export const behindBlockingCommand: Rule = {
   help: [
     'Redis answers the commands of a connection in their order. While one such as `BLPOP`, `BZPOPMIN` or `XREAD BLOCK` waits for data, it reads no further command from that connection. If the blocked command is the one that would supply the data, both wait forever.',
     'Give each blocking command a connection of its own, for example with `duplicate()`.',
-    'The rule works [with any client](../services.md). It warns about a delay from 200 ms on, and reports an error if the command has had no answer for a second at the end. Time counts only until the thread has certainly polled its sockets: it was idle for 50 ms, or its callbacks show a turn of the event loop. So the rule can miss a delay on a thread without such a pause. At level `watch`, it can also mistake many short callbacks for a pause. It is silent for `QUIT`, for a pipeline that contains both commands, and for the commands that a client sends by itself.',
+    'The rule works [with any client](../services.md). It warns about a delay from 200 ms on, and reports an error if the command has had no answer for a second at the end. Time counts only until the thread has certainly polled its sockets, because an answer can also wait for a busy thread. On a thread that is never idle, the delay can therefore be understated: by about 30 ms at level `full` and 200 ms at `watch`, and by a few turns of the event loop. It is silent for `QUIT`, for a pipeline that contains both commands, and for the commands that a client sends by itself.',
   ].join('\n\n'),
   severity: 'error',
   causes: 'hang',
@@ -38,17 +35,12 @@ export const behindBlockingCommand: Rule = {
 
 /** Only for the oldest command of the connection. O(commands behind it). */
 function findDelayed(trace: Trace, blocking: Command, commands: readonly Command[], at: number): readonly Found[] {
-  if (blocking.behindNs === Number.POSITIVE_INFINITY) return [];
+  if (blocking.behindNs === Number.POSITIVE_INFINITY || blocking.polledNs === 0) return [];
   const { byCommand } = callsOf(trace);
   const [thread, own] = [threadOf(trace, blocking), byCommand.get(blocking)];
-  const readNs = Math.min(endedAt(trace, blocking), seenUntil(trace, thread) || runOf(trace, thread).durationNs);
-  if (readNs - sentAt(trace, blocking) < minDelayNs || at + 1 === commands.length) return [];
-  // After that, the answer may have been there already.
-  const untilNs = lastPoll(trace, thread, sentAt(trace, blocking), readNs);
-  const delayOf = (command: Command): Nanoseconds =>
-    untilNs - Math.max(sentAt(trace, command), sentAt(trace, blocking) + blocking.behindNs);
+  const blocksFrom = (command: Command): Nanoseconds => Math.max(sentAt(trace, command), sentAt(trace, blocking) + blocking.behindNs);
   const delayed: Command[] = [];
-  for (let next = at + 1; next < commands.length && delayOf(commands[next]) >= minDelayNs; next++) {
+  for (let next = at + 1; next < commands.length && blocking.polledNs - blocksFrom(commands[next]) >= minBlockedNs; next++) {
     const [command, call] = [commands[next], byCommand.get(commands[next])];
     const isPipelined = call !== undefined && call.task === own?.task && call.wait === own.wait;
     const isUsers = (call?.wait ?? -1) >= 0 || command.role === 'read' || command.role === 'write';
@@ -57,7 +49,8 @@ function findDelayed(trace: Trace, blocking: Command, commands: readonly Command
   if (delayed.length === 0) return [];
   const isStuck = endedAt(trace, blocking) === Number.POSITIVE_INFINITY;
   if (isStuck && !(reachesEnd(trace, thread) && isOverdue(trace, thread, sentAt(trace, delayed[0])))) return [];
-  return [describe(trace, blocking, delayed, isStuck, delayOf(delayed[0]))];
+  const untilNs = isStuck ? seenUntil(trace, thread) || runOf(trace, thread).durationNs : blocking.polledNs;
+  return [describe(trace, blocking, delayed, isStuck, untilNs - blocksFrom(delayed[0]))];
 }
 
 function describe(trace: Trace, blocking: Command, delayed: readonly Command[], isStuck: boolean, ns: Nanoseconds): Found {
