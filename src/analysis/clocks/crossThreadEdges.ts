@@ -1,5 +1,6 @@
 // Happens-before edges between threads, grouped by the thread of the effect.
 
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -18,22 +19,21 @@ export interface CrossThreadEdges {
 /** Collects the events whose cause is in another thread, such as receives, starts and joins. O(events). */
 export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
   const { events, threads } = trace;
-  const into: number[] = [];
-  const from: number[] = [];
+  const effects = new IntegerColumn();
   const first = new Uint32Array(threads.length + 1);
   for (let t = 0; t < threads.length; t++) {
     for (const range of threads[t].eventRanges) {
       for (let event = range.first; event < range.end; event++) {
         const cause = events.cause[event];
         if (cause < 0 || (cause >= range.first && cause < range.end) || threadOfEvent(trace, cause) === t) continue;
-        into.push(event);
-        from.push(cause);
+        effects.push(event);
       }
     }
-    first[t + 1] = into.length;
+    first[t + 1] = effects.length;
   }
-  const fromThread = Uint16Array.from(from, (event) => threadOfEvent(trace, event));
-  return { first, into: Uint32Array.from(into), from: Uint32Array.from(from), fromThread };
+  const into = effects.drain();
+  const from = into.map((event) => events.cause[event]);
+  return { first, into, from, fromThread: new Uint16Array(from.length).map((_, edge) => threadOfEvent(trace, from[edge])) };
 }
 
 /** End index, within `edges`, of the edges into `thread` that lead to `event` or an earlier event. O(log edges). */

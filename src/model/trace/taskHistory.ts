@@ -107,9 +107,11 @@ function listUpTo(table: { readonly previous: Column<number> }, last: number): r
   const cached = cachedLists.get(table);
   const known = cached?.get(last);
   if (known !== undefined) return known;
-  const rows: number[] = [];
-  for (let row = last; row >= 0; row = table.previous[row]!) rows.push(row);
-  rows.reverse();
+  let length = 0;
+  for (let row = last; row >= 0; row = table.previous[row]!) length++;
+  // A list that grows would leave twice its size as garbage.
+  const rows = new Array<number>(length);
+  for (let row = last; row >= 0; row = table.previous[row]!) rows[--length] = row;
   if (rows.length >= minCachedRows) cachedLists.set(table, (cached ?? new Map()).set(last, rows));
   return rows;
 }

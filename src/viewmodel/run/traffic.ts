@@ -1,91 +1,111 @@
 // Counts the messages between threads and untraced peers, and groups them until a small graph can show them.
 
 import { familyKey, familyName, inOrderOfCreation, livesOf, threadName } from '../../analysis/threadNames.ts';
-import { sortTimes } from '../../analysis/time/orderByTime.ts';
+import { orderByTime } from '../../analysis/time/orderByTime.ts';
 import { grayHue, hueOfThread } from '../../layout/hue.ts';
-import { countBefore } from '../../model/columns/binarySearch.ts';
-import { entryOf } from '../../model/entryOf.ts';
-import { type Matching, transportTraits } from '../../model/kinds/transports.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { EventIndex, LaneIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
-import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { transports, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Traffic, TrafficLink } from '../../protocol/runStory.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
+import { type Party, Routes } from './trafficRoutes.ts';
 
-interface Flow {
-  readonly from: Party;
-  readonly to: Party;
-  readonly name: number;
-  readonly count: number;
-}
-type Node = Traffic['nodes'][number] & { readonly members: readonly Party[] };
+/** `to` is −1 for messages that did not arrive. */
+type FlowVisitor = (from: Party, to: Party, count: number, name: number) => void;
+type Flows = (visit: FlowVisitor) => void;
+type Node = Traffic['nodes'][number] & { readonly members: Iterable<Party> };
 
 const maxThreadNodes = 6;
 const maxPeerNodes = 4;
 const maxListedNames = 5;
-const maxCountedNames = 100;
 
 /** O(messages log messages), then O(routes × log messages) per range. */
 export function createTraffic(trace: Trace): (range: TimeRange, lanes?: ReadonlySet<LaneIndex>) => Traffic {
-  const routes = routesOf(trace);
-  const firstLife = (party: Party): Party => (typeof party === 'string' ? party : livesOf(trace)[party].first);
-  return ({ fromNs, toNs }, lanes) => {
-    const threads = lanes && new Set<Party | null>(Array.from(lanes, (lane) => trace.lanes[lane]?.thread));
-    const all = routes.flatMap(({ from, to, name, times }) => {
-      if (threads !== undefined && !threads.has(from) && !threads.has(to)) return [];
-      const count = countBefore(times.length, (at) => times[at] <= toNs) - countBefore(times.length, (at) => times[at] < fromNs);
-      return count > 0 ? [{ from: firstLife(from), to: to === null ? null : firstLife(to), name, count }] : [];
+  const routes = new Routes(trace);
+  const parties = trace.threads.length + routes.peers.length;
+  return (range, lanes) => {
+    const flows = flowsIn(trace, routes, range, lanes);
+    const nodes = nodesOf(trace, routes.peers, flows);
+    let [messages, unreceived] = [0, 0];
+    flows((_, to, count) => {
+      messages += count;
+      if (to < 0) unreceived += count;
     });
-    const flows = all.filter((flow): flow is Flow => flow.to !== null);
-    const nodes = nodesOf(trace, flows);
-    const messages = countOf(all);
     return {
       messages,
-      unreceived: messages - countOf(flows),
+      unreceived,
       nodes: nodes.map(({ name, hue }) => ({ name, hue })),
-      links: linksOf(nodes, flows),
-      names: frequentNames(trace, all),
+      links: linksOf(nodes, parties, flows),
+      names: frequentNames(trace, flows),
     };
   };
 }
 
-function countOf(flows: readonly Pick<Flow, 'count'>[]): number {
-  return flows.reduce((sum, { count }) => sum + count, 0);
+/** The routes that have messages in the range. A restarted thread counts as its first life. */
+function flowsIn(trace: Trace, routes: Routes, range: TimeRange, lanes: ReadonlySet<LaneIndex> | undefined): Flows {
+  const { from, to, name } = routes;
+  const isThread = (party: Party): boolean => party >= 0 && party < trace.threads.length;
+  const threads = lanes && new Set(Array.from(lanes, (lane) => trace.lanes[lane]?.thread));
+  const isChosen = (party: Party): boolean => threads === undefined || (isThread(party) && threads.has(party));
+  const firstLife = (party: Party): Party => (isThread(party) ? livesOf(trace)[party].first : party);
+  const counts = new Uint32Array(from.length).map((_, route) =>
+    isChosen(from.at(route)) || isChosen(to.at(route)) ? routes.countIn(route, range) : 0,
+  );
+  return (visit) => {
+    for (let route = 0; route < counts.length; route++)
+      if (counts[route] > 0) visit(firstLife(from.at(route)), firstLife(to.at(route)), counts[route], name.at(route));
+  };
 }
 
-function frequentNames({ strings }: Trace, flows: readonly Pick<Flow, 'name' | 'count'>[]): Traffic['names'] {
-  const named = flows.filter(({ name }) => name !== 0);
-  const counts = Array.from(
-    Map.groupBy(named, ({ name }) => name),
-    ([name, group]) => ({ name: strings[name], count: countOf(group) }),
-  );
-  return counts.sort((a, b) => b.count - a.count).slice(0, maxListedNames);
+function frequentNames({ strings }: Trace, flows: Flows): Traffic['names'] {
+  const counts = new Map<number, number>();
+  flows((_from, _to, count, name) => {
+    if (name !== 0) counts.set(name, (counts.get(name) ?? 0) + count);
+  });
+  const named = Array.from(counts, ([name, count]) => ({ name: strings[name], count }));
+  return named.sort((a, b) => b.count - a.count).slice(0, maxListedNames);
 }
 
 /** Combines the threads of each family if there are too many. */
-function nodesOf(trace: Trace, flows: readonly Flow[]): readonly Node[] {
-  const counts = new Map<Party, number>();
-  for (const { from, to, count } of flows) for (const party of [from, to]) counts.set(party, (counts.get(party) ?? 0) + count);
-  const threads = inOrderOfCreation(trace).filter((thread) => counts.has(thread));
+function nodesOf(trace: Trace, peerNames: readonly string[], flows: Flows): readonly Node[] {
+  const firstPeer = trace.threads.length;
+  const counts = new Float64Array(firstPeer + peerNames.length);
+  const peers = new IntegerColumn();
+  const add = (party: Party, count: number): void => {
+    if (party >= firstPeer && counts[party] === 0) peers.push(party);
+    counts[party] += count;
+  };
+  flows((from, to, count) => {
+    if (to < 0) return;
+    add(from, count);
+    add(to, count);
+  });
+  const threads = inOrderOfCreation(trace).filter((thread) => counts[thread] > 0);
   const families = Map.groupBy(threads, (thread) => (threads.length > maxThreadNodes ? familyKey(trace, thread) : thread));
-  const peers = [...counts.keys()].flatMap((party) => (typeof party === 'string' ? [[party]] : []));
   return [
-    ...limitGroups([...families.values()], maxThreadNodes, counts).map((group) => nodeOfThreads(trace, group)),
-    ...limitGroups(peers, maxPeerNodes, counts).map(nodeOfPeers),
+    ...limitFamilies([...families.values()], counts).map((group) => nodeOfThreads(trace, group)),
+    ...limitPeers(peers.drain(), counts).map((members) => nodeOfPeers(members, peerNames[members[0] - firstPeer])),
   ];
 }
 
-/** Combines the groups with the fewest messages. */
-function limitGroups<Member extends Party>(groups: Member[][], max: number, counts: ReadonlyMap<Party, number>): Member[][] {
-  if (groups.length <= max) return groups;
-  const ranked = groups
-    .map((group) => ({ group, count: group.reduce((sum, party) => sum + counts.get(party)!, 0) }))
+/** Combines the families with the fewest messages. */
+function limitFamilies(families: ThreadIndex[][], counts: Float64Array): ThreadIndex[][] {
+  if (families.length <= maxThreadNodes) return families;
+  const ranked = families
+    .map((group) => ({ group, count: group.reduce((sum, party) => sum + counts[party], 0) }))
     .sort((a, b) => b.count - a.count)
     .map(({ group }) => group);
-  return [...ranked.slice(0, max - 1), ranked.slice(max - 1).flat()];
+  return [...ranked.slice(0, maxThreadNodes - 1), ranked.slice(maxThreadNodes - 1).flat()];
+}
+
+/** Combines the peers with the fewest messages. */
+function limitPeers(peers: Uint32Array, counts: Float64Array): readonly Uint32Array[] {
+  const alone = (peer: Party): Uint32Array => Uint32Array.of(peer);
+  if (peers.length <= maxPeerNodes) return Array.from(peers, alone);
+  const ranked = orderByTime({ at: (peer) => -counts[peer] }, peers);
+  return [...Array.from(ranked.subarray(0, maxPeerNodes - 1), alone), ranked.subarray(maxPeerNodes - 1)];
 }
 
 function nodeOfThreads(trace: Trace, members: readonly ThreadIndex[]): Node {
@@ -97,74 +117,18 @@ function nodeOfThreads(trace: Trace, members: readonly ThreadIndex[]): Node {
   return { name, hue: hueOfThread(trace, first), members };
 }
 
-function nodeOfPeers(members: readonly string[]): Node {
-  return { name: members.length === 1 ? members[0] : t('{0} other peers', formatCount(members.length)), hue: grayHue, members };
+function nodeOfPeers(members: Uint32Array, firstName: string): Node {
+  return { name: members.length === 1 ? firstName : t('{0} other peers', formatCount(members.length)), hue: grayHue, members };
 }
 
-function linksOf(nodes: readonly Node[], flows: readonly Flow[]): TrafficLink[] {
-  const nodeOf = new Map(nodes.flatMap(({ members }, node) => members.map((party) => [party, node] as const)));
+function linksOf(nodes: readonly Node[], parties: number, flows: Flows): TrafficLink[] {
+  const nodeOf = new Uint8Array(parties);
+  for (const [node, { members }] of nodes.entries()) for (const party of members) nodeOf[party] = node;
   const counts = nodes.map(() => nodes.map(() => 0));
-  for (const { from, to, count } of flows) counts[nodeOf.get(from)!][nodeOf.get(to)!] += count;
+  flows((from, to, count) => {
+    if (to >= 0) counts[nodeOf[from]][nodeOf[to]] += count;
+  });
   return counts
     .flatMap((row, a) => row.map((forward, b) => ({ a, b, forward, back: a === b ? 0 : counts[b][a] })))
     .filter(({ a, b, forward, back }) => a <= b && forward + back > 0);
-}
-
-/** A thread, or the name of an end that is not in the trace. */
-type Party = ThreadIndex | string;
-
-interface Route {
-  readonly from: Party;
-  /** Null for messages that did not arrive. */
-  readonly to: Party | null;
-  /** An index into the strings; 0 if the messages have no name, or one of the rarest. */
-  readonly name: number;
-  /** Sorted. A message counts at the time of its send, or else of its receive. */
-  readonly times: Float64Array;
-}
-
-const withAddresses: readonly Matching[] = ['tcpSockets', 'unixSockets', 'datagrams'];
-
-/** Sorts the messages of a trace by their sender, receiver and name. O(messages log messages). */
-function routesOf(trace: Trace): readonly Route[] {
-  const { messages, events } = trace;
-  const peerOf = createPeerNames(trace);
-  const partyOf = (event: EventIndex, message: MessageIndex): Party => (event < 0 ? peerOf(message) : threadOfEvent(trace, event));
-  const routes = new Map<Party, Map<Party | null, Map<number, number[]>>>();
-  const counted = countedNames(trace);
-  for (let message = 0; message < messages.count; message++) {
-    const [send, receive] = [messages.send[message], messages.receive[message]];
-    const reason = unmatchedReasons[messages.reason[message]];
-    const from = partyOf(send, message);
-    const to = receive < 0 && (reason === 'inFlight' || reason === 'closed') ? null : partyOf(receive, message);
-    const ofSender = entryOf(routes, from, () => new Map<Party | null, Map<number, number[]>>());
-    const ofPair = entryOf(ofSender, to, () => new Map<number, number[]>());
-    const name = counted.has(messages.name[message]) ? messages.name[message] : 0;
-    entryOf(ofPair, name, () => []).push(events.timeNs.at(send < 0 ? receive : send));
-  }
-  return [...routes].flatMap(([from, ofSender]) =>
-    [...ofSender].flatMap(([to, ofPair]) =>
-      Array.from(ofPair, ([name, times]) => ({ from, to, name, times: sortTimes(new Float64Array(times)) })),
-    ),
-  );
-}
-
-/** The most frequent ones of the run. Each adds routes, and requests can have a name each. */
-function countedNames({ messages, strings }: Trace): ReadonlySet<number> {
-  const counts = new Uint32Array(strings.length);
-  const names: number[] = [];
-  for (let message = 0; message < messages.count; message++) if (counts[messages.name[message]]++ === 0) names.push(messages.name[message]);
-  return new Set(names.sort((a, b) => counts[b] - counts[a]).slice(0, maxCountedNames));
-}
-
-/** All clients of a port have one name, because their addresses change with each connection. */
-function createPeerNames({ messages, strings }: Trace): (message: MessageIndex) => string {
-  const unknown = t('unknown');
-  const clients = new Map<number, string>();
-  return (message) => {
-    const port = messages.serverPort[message];
-    if (port > 0) return clients.get(port) ?? clients.set(port, t('clients of :{0}', String(port))).get(port)!;
-    const hasAddress = withAddresses.includes(transportTraits[transports[messages.transport[message]]].matching);
-    return (hasAddress && strings[messages.peer[message]]) || unknown;
-  };
 }

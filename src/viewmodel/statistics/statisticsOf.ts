@@ -2,6 +2,7 @@
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { filterRows, groupRows } from '../../model/columns/selectRows.ts';
 import type { LaneIndex, MessageIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Distribution, Statistics } from '../../protocol/statistics.ts';
@@ -27,22 +28,22 @@ export function statisticsOf(index: TraceIndex, scope: Scope): Statistics {
 }
 
 /** The messages that start in the time range, from or to one of the threads. */
-function messagesIn({ trace, messages }: TraceIndex, scope: Scope): readonly MessageIndex[] {
+function messagesIn({ trace, messages }: TraceIndex, scope: Scope): Uint32Array {
   const threads = threadsOf(trace, scope);
   const startsInside = (message: MessageIndex): boolean =>
     messages.startOf(message) >= scope.fromNs && messages.startOf(message) <= scope.toNs;
-  const found: MessageIndex[] = [];
+  const found = new IntegerColumn();
   for (const { from, to, bySend, byReceive } of messages.pairs) {
     if (!threads.has(from) && !threads.has(to)) continue;
     for (const message of from < 0 ? byReceive : bySend) if (startsInside(message)) found.push(message);
   }
-  return found;
+  return found.drain();
 }
 
-function latencies(index: TraceIndex, messages: readonly MessageIndex[]): Distribution {
+function latencies(index: TraceIndex, messages: Uint32Array): Distribution {
   const latencyOf = (message: MessageIndex): number =>
     Math.max(0, index.messages.receivedNs.at(message) - index.messages.sentNs.at(message));
-  const matched = messages.filter((message) => !Number.isNaN(latencyOf(message)));
+  const matched = filterRows(messages, (message) => !Number.isNaN(latencyOf(message)));
   return distributionOf(new Float64Array(matched).map(latencyOf), (at) => ({ kind: 'message', index: matched[at] }));
 }
 
@@ -57,14 +58,14 @@ function readyTimes(index: TraceIndex, scope: Scope): Distribution {
   return distributionOf(new Float64Array(found.take()).map(delayOf), (at) => ({ kind: 'wait', index: found.at(at) }));
 }
 
-function transportStatistics(index: TraceIndex, messages: readonly MessageIndex[]): Statistics['transports'] {
+function transportStatistics(index: TraceIndex, messages: Uint32Array): Statistics['transports'] {
   const { transport, bytes, send, receive } = index.trace.messages;
-  const byTransport = Map.groupBy(messages, (message) => transport[message]);
+  const byTransport = groupRows(messages, (message) => transport[message]);
   return Array.from(byTransport, ([code, own]) => ({
     name: { text: transportLabel(code), select: { kind: 'message', index: own[0] } as const },
     messages: own.length,
-    bytes: own.some((message) => bytes[message] >= 0) ? sumOf(own, (message) => Math.max(0, bytes[message])) : -1,
-    unmatched: sumOf(own, (message) => Number(send[message] < 0 || receive[message] < 0)),
+    bytes: own.some((message) => bytes[message] >= 0) ? own.reduce((sum, message) => sum + Math.max(0, bytes[message]), 0) : -1,
+    unmatched: own.reduce((sum, message) => sum + Number(send[message] < 0 || receive[message] < 0), 0),
   })).sort((a, b) => b.messages - a.messages);
 }
 
