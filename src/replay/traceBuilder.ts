@@ -157,7 +157,7 @@ export class TraceBuilder {
 
   #derive(metadata: RunMetadata, tables: RowTables): DerivedTables {
     const { events } = this.#rows;
-    events.unlinkAll();
+    events.unlinkAll(this.#isClosed);
     linkThreads(metadata, events);
     const spans = assembleSpans(metadata.parts);
     blameStalls(spans, tables.tasks, tables.slices);
@@ -165,7 +165,7 @@ export class TraceBuilder {
     return {
       aggregates: assembleAggregates(metadata.parts),
       promises: assemblePromises(metadata.parts),
-      ...assembleMessages(metadata, this.#rows, this.#derived?.messages),
+      ...assembleMessages(metadata, this.#rows, this.#derived?.messages, this.#isClosed),
       spans,
       ...(commands.length > 0 && { commands }),
       ...assembleCounters(metadata, activityOf(tables, metadata.header.durationNs)),

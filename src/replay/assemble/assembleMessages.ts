@@ -1,5 +1,6 @@
 // Creates the message table, and adds names and causes to the events of matched messages and connections.
 
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import type { MessageTable } from '../../model/trace/trace.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
@@ -7,8 +8,9 @@ import type { MatchedMessage } from '../matching/messageOperations.ts';
 import type { TypedArray } from '../rows/growableColumns.ts';
 import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import type { RunRows } from '../rows/runRows.ts';
+import { sortRows } from '../rows/sortRows.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
-import { keepIndexes } from './keepIndexes.ts';
+import { keepRowIndexes } from './keepIndexes.ts';
 import { type PairedMessages, pairMessages } from './pairMessages.ts';
 import type { TraceTexts } from './traceTexts.ts';
 
@@ -43,17 +45,21 @@ class MessageRows extends GrowableColumns {
 
 type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'status' | 'reason' | 'peer' | 'serverPort' | 'basis'>;
 
-/** In order of time, except that the messages of the `previous` snapshot keep their indexes. O(messages log messages). */
+/**
+ * In order of time, except that the messages of the `previous` snapshot keep their indexes. O(messages log messages).
+ * @param isLast - whether to free the sends and receives of the threads
+ */
 export function assembleMessages(
   metadata: RunMetadata,
   { events, texts }: RunRows,
   previous: MessageTable | undefined,
+  isLast: boolean,
 ): { readonly messages: MessageTable; readonly gaps: readonly string[] } {
   const rows = new MessageRows();
   const { accepts, gaps } = addMessages(rows, metadata, texts);
+  if (isLast) for (const { replay } of metadata.known) for (const part of [replay.messages, replay.sharing]) part.release();
   const { send, receive, name, transport } = rows;
-  const timeOf = (row: number): number => events.timeNs[send[row] < 0 ? receive[row] : send[row]];
-  const byTime = Array.from({ length: rows.length }, (_, row) => row).sort((a, b) => timeOf(a) - timeOf(b));
+  const byTime = orderOfTime(rows, events.timeNs);
   // Of several messages that one read has received, the last one is its cause.
   for (const row of byTime) {
     if (send[row] >= 0) events.link(send[row], -1, name[row], transport[row]);
@@ -78,29 +84,35 @@ export function assembleMessages(
 }
 
 function addMessages(rows: MessageRows, metadata: RunMetadata, texts: TraceTexts): PairedMessages {
-  const paired = pairMessages(metadata, (message, threads) => {
-    const { sendThread, sendRow, receiveThread, receiveRow } = message;
-    const send = sendRow < 0 ? -1 : threads[sendThread].operations.event[sendRow];
-    rows.add(message, send, receiveRow < 0 ? -1 : threads[receiveThread].operations.event[receiveRow], texts);
-  });
-  for (const { send, receive, reason } of paired.wakes)
-    rows.add({ transport: 'atomics', bytes: null, name: 'Atomics.notify', peer: '', serverPort: 0, reason }, send, receive, texts);
-  return paired;
+  return pairMessages(
+    metadata,
+    (message, threads) => {
+      const { sendThread, sendRow, receiveThread, receiveRow } = message;
+      const send = sendRow < 0 ? -1 : threads[sendThread].operations.event[sendRow];
+      rows.add(message, send, receiveRow < 0 ? -1 : threads[receiveThread].operations.event[receiveRow], texts);
+    },
+    (send, receive, reason) =>
+      rows.add({ transport: 'atomics', bytes: null, name: 'Atomics.notify', peer: '', serverPort: 0, reason }, send, receive, texts),
+  );
 }
 
-/** Returns a copy. */
-function inOrder<Column extends TypedArray>(column: Column, order: readonly number[]): Column {
+function orderOfTime({ length, send, receive }: MessageRows, timeNs: Float64Array): Uint32Array {
+  const times = new Float64Array(length).map((_, row) => timeNs[send[row] < 0 ? receive[row] : send[row]]);
+  const order = sortRows(times);
+  freeColumn(times);
+  return order;
+}
+
+/** Returns a copy, and frees `column`. */
+function inOrder<Column extends TypedArray>(column: Column, order: Uint32Array): Column {
   const result = column.slice(0, order.length) as Column;
   for (let row = 0; row < order.length; row++) if (order[row] !== row) result[row] = column[order[row]];
+  freeColumn(column);
   return result;
 }
 
 /** A broadcast has several receives, a write and a read can have several messages, and either side may be recorded later. */
-function keepMessageIndexes(
-  rows: readonly number[],
-  { send, receive, bytes, basis }: MessageRows,
-  previous: MessageTable,
-): readonly number[] {
+function keepMessageIndexes(rows: Uint32Array, { send, receive, bytes, basis }: MessageRows, previous: MessageTable): Uint32Array {
   const byEvent = new Map<number, number>();
   const linkOfReceive = new Map<number, number>();
   /** By index: the next one with the same send; −1 if there is none. */
@@ -125,7 +137,7 @@ function keepMessageIndexes(
   };
   const ifSame = (index: number | undefined, row: number): number | undefined =>
     index !== undefined && previous.send[index] === send[row] && previous.receive[index] === receive[row] ? index : undefined;
-  return keepIndexes(
+  return keepRowIndexes(
     rows,
     (row) => (bytes[row] >= 0 ? inItsWrite(row) : basis[row] !== 0 ? linkOfReceive.get(receive[row]) : undefined),
     (row) => ifSame(byEvent.get(send[row]), row) ?? ifSame(byEvent.get(receive[row]), row),

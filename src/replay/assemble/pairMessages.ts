@@ -3,23 +3,22 @@
 import { transportTraits } from '../../model/kinds/transports.ts';
 import { visitMessages } from '../matching/matchMessages.ts';
 import type { MatchedAccept, MatchedMessage, ThreadMessages } from '../matching/messageOperations.ts';
-import { type WakeMessage, type WakingThread, wakeMessages } from '../synchronization/wakeMessages.ts';
+import { BufferIdentification } from '../synchronization/identifyBuffers.ts';
+import { visitWakes, type WakeVisitor, type WakingThread } from '../synchronization/wakeMessages.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
 
 export interface PairedMessages {
-  /** By thread. */
-  readonly threads: readonly ThreadMessages[];
   /** They order events, but are not messages. */
   readonly accepts: readonly MatchedAccept[];
-  readonly wakes: readonly WakeMessage[];
   /** Like `TraceHeader.gaps`: a sentence if the clocks contradict the messages. */
   readonly gaps: readonly string[];
 }
 
-/** Calls `visit` for each message other than a wake-up. For details and complexity, see {@link visitMessages} and {@link wakeMessages}. */
+/** Calls `visit` for each message other than a wake-up. For details and complexity, see {@link visitMessages} and {@link visitWakes}. */
 export function pairMessages(
   metadata: RunMetadata,
   visit: (message: MatchedMessage, threads: readonly ThreadMessages[]) => void,
+  visitWake?: WakeVisitor,
 ): PairedMessages {
   const threads = metadata.known.map(({ replay, header }, thread) =>
     replay.messages.finish({
@@ -36,17 +35,19 @@ export function pairMessages(
     }),
   );
   const isLoaded = isInExcerpt(metadata, threads);
-  const withBuffers: MatchedMessage[] = [];
+  const waking = describeSharing(metadata, threads);
+  const buffers = new BufferIdentification(waking);
   const accepts: MatchedAccept[] = [];
   let backwards = 0;
   const visitLoaded = (message: MatchedMessage): void => {
     if (!isLoaded(message)) return;
     visit(message, threads);
     if (isBackwards(message, threads)) backwards++;
-    if (metadata.known[message.sendThread]?.replay.sharing.sent.has(message.sendRow)) withBuffers.push(message);
+    buffers.addMessage(message);
   };
   visitMessages(threads, visitLoaded, (accept) => accepts.push(accept));
-  return { threads, accepts, wakes: wakeMessages(describeSharing(metadata, threads), withBuffers), gaps: describeBackwards(backwards) };
+  if (visitWake !== undefined) visitWakes(waking, buffers, visitWake);
+  return { accepts, gaps: describeBackwards(backwards) };
 }
 
 /** A write to a socket is recorded before it starts, so only a wrong clock or a wrong match puts it after its read. */

@@ -1,5 +1,7 @@
 // Connects the endpoints of byte streams: those that name the same channel, such as IPC channels by the child process.
 
+import { entryOf } from '../../model/entryOf.ts';
+import { sortIntoBuckets } from '../rows/sortRows.ts';
 import { type Connection, isComplete, machineOfSide, newSide, type StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
@@ -15,34 +17,29 @@ interface Sides {
 
 /** Returns all connections. A side whose peer is unknown gets a connection without `far`. O(sides log sides). */
 export function connectChannels(sides: readonly StreamSide[], endOf: (side: StreamSide) => ChannelEnd): readonly Connection[] {
-  const channels = new Map<string, Sides>();
-  for (const side of sides) addSides(channels, endOf(side), [side]);
-  return connectAll(channels);
+  const channels = new Map<string, number>();
+  // Bucket `2 * channel` has the left sides, the next one the right sides.
+  const buckets = new Uint32Array(sides.length).map((_, side) => {
+    const { channel, isLeft } = endOf(sides[side]);
+    return entryOf(channels, channel, () => channels.size) * 2 + Number(!isLeft);
+  });
+  const rowsOf = sortIntoBuckets(sides.length, channels.size * 2, (side) => buckets[side]);
+  const sidesOf = (bucket: number): StreamSide[] => Array.from(rowsOf(bucket), (side) => sides[side]);
+  const connections: Connection[] = [];
+  for (let channel = 0; channel < channels.size; channel++)
+    connect({ left: sidesOf(channel * 2), right: sidesOf(channel * 2 + 1) }, connections);
+  return connections;
 }
 
 /** Like {@link connectChannels}. The endpoints of a thread with the same key share one stream of bytes. */
 export function connectIpcChannels(endpoints: readonly ThreadEndpoint[]): readonly Connection[] {
-  const channels = new Map<string, Sides>();
-  for (const [key, sameKey] of Map.groupBy(endpoints, keyOf)) {
-    const sides = Array.from(Map.groupBy(sameKey, ({ thread }) => thread).values(), newSide);
-    addSides(channels, { channel: key.slice(0, -1), isLeft: key.endsWith('p') }, sides);
-  }
-  return connectAll(channels);
-}
-
-function connectAll(channels: ReadonlyMap<string, Sides>): readonly Connection[] {
-  const connections: Connection[] = [];
-  for (const sides of channels.values()) connect(sides, connections);
-  return connections;
-}
-
-function addSides(channels: Map<string, Sides>, { channel, isLeft }: ChannelEnd, added: readonly StreamSide[]): void {
-  let sides = channels.get(channel);
-  if (sides === undefined) {
-    sides = { left: [], right: [] };
-    channels.set(channel, sides);
-  }
-  for (const side of added) (isLeft ? sides.left : sides.right).push(side);
+  const sides = [...Map.groupBy(endpoints, keyOf).values()].flatMap((sameKey) =>
+    Array.from(Map.groupBy(sameKey, ({ thread }) => thread).values(), newSide),
+  );
+  return connectChannels(sides, ({ threadEndpoints }) => {
+    const key = keyOf(threadEndpoints[0]);
+    return { channel: key.slice(0, -1), isLeft: key.endsWith('p') };
+  });
 }
 
 function keyOf({ of, index }: ThreadEndpoint): string {

@@ -7,7 +7,7 @@ import type { HttpName } from './messageOperations.ts';
 import type { StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
-type MessageName = Pick<MessageFacts, 'transport' | 'name' | 'status'>;
+export type MessageName = Pick<MessageFacts, 'transport' | 'name' | 'status'>;
 
 /** The transports and names of the messages in one direction of a stream. */
 export interface MessageNames {

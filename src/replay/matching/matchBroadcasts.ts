@@ -1,16 +1,10 @@
 // Matches messages on broadcast channels.
 // All open channels with the same name receive each post, except the sender. Posts and receives are matched by their order.
 
+import { filterRows } from '../../model/columns/selectRows.ts';
+import { Posts } from './broadcastPosts.ts';
 import { type MessageFacts, type MessageSink, undeliveredReason } from './messageList.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
-
-interface Post {
-  readonly sender: ThreadEndpoint;
-  readonly row: number;
-  readonly startNs: number;
-  readonly endNs: number;
-  delivered: boolean;
-}
 
 /**
  * Each open channel has a message for each post, even if it was not received. More unreceived messages than this mean damaged data, and
@@ -21,17 +15,18 @@ const maxUnreceived = 1_000_000;
 /** Adds the messages of endpoints with the transport `broadcastChannel`. O(messages + posts log posts). */
 export function matchBroadcasts(threadEndpoints: readonly ThreadEndpoint[], messages: MessageSink): void {
   for (const group of Map.groupBy(threadEndpoints, groupName).values()) {
-    const posts = postsOf(group);
+    const posts = new Posts(group);
     const facts: MessageFacts = { transport: 'broadcastChannel', bytes: null, name: nameOf(group[0]), peer: '' };
     const known = knownUntil(group);
     const received = group.reduce((sum, endpoint) => sum + endpoint.in.length, 0);
-    if (posts.length * group.length > received + maxUnreceived) {
-      for (const { sender, row } of posts) messages.sent(sender, row, 'ambiguous', facts);
+    if (posts.order.length * group.length > received + maxUnreceived) {
+      for (const post of posts.order) messages.sent(posts.senderOf(post), posts.row[post], 'ambiguous', facts);
       for (const receiver of group) for (const row of receiver.in) messages.received(receiver, row, 'ambiguous', facts);
-      continue;
+    } else {
+      for (const receiver of group) new ReceiverMatching(receiver, posts, known, facts, messages).match();
+      for (const post of posts.order) if (!posts.isDelivered[post]) messages.sent(posts.senderOf(post), posts.row[post], 'closed', facts);
     }
-    for (const receiver of group) new ReceiverMatching(receiver, posts, known, facts, messages).match();
-    for (const post of posts) if (!post.delivered) messages.sent(post.sender, post.row, 'closed', facts);
+    posts.release();
   }
 }
 
@@ -52,15 +47,6 @@ function groupName(endpoint: ThreadEndpoint): string {
   return `${endpoint.of.process} ${nameOf(endpoint)}`;
 }
 
-function postsOf(group: readonly ThreadEndpoint[]): readonly Post[] {
-  const posts: Post[] = [];
-  for (const sender of group) {
-    const { timeNs, bytes } = sender.of.operations;
-    for (const row of sender.out) posts.push({ sender, row, startNs: timeNs[row], endNs: timeNs[row] + bytes[row], delivered: false });
-  }
-  return posts.sort((a, b) => a.startNs - b.startNs);
-}
-
 /** Returns the time after which posts of some sender may be missing. */
 function knownUntil(group: readonly ThreadEndpoint[]): number {
   return group.reduce((known, { of }) => (of.complete ? known : Math.min(known, of.endedNs)), Number.POSITIVE_INFINITY);
@@ -69,13 +55,13 @@ function knownUntil(group: readonly ThreadEndpoint[]): number {
 /** Matches the messages of one receiver. Its k-th receive is the k-th post while its channel was open, if the order of posts is certain. */
 class ReceiverMatching {
   readonly #receiver: ThreadEndpoint;
-  readonly #posts: readonly Post[];
+  readonly #posts: Posts;
   readonly #knownUntil: number;
   readonly #facts: MessageFacts;
   readonly #messages: MessageSink;
   #next = 0;
 
-  constructor(receiver: ThreadEndpoint, posts: readonly Post[], knownUntil: number, facts: MessageFacts, messages: MessageSink) {
+  constructor(receiver: ThreadEndpoint, posts: Posts, knownUntil: number, facts: MessageFacts, messages: MessageSink) {
     this.#receiver = receiver;
     this.#posts = posts;
     this.#knownUntil = knownUntil;
@@ -88,17 +74,18 @@ class ReceiverMatching {
     const { openedNs, closedNs } = of.endpoints[index];
     const since = openSince(this.#receiver);
     const until = closedNs ?? (of.complete ? of.endedNs : Number.POSITIVE_INFINITY);
-    const delivered = this.#posts.filter(
-      ({ sender, startNs, endNs }) => sender !== this.#receiver && endNs >= openedNs && startNs <= until,
+    const posts = this.#posts;
+    const { startNs, endNs } = posts;
+    const delivered = filterRows(
+      posts.order,
+      (post) => posts.senderOf(post) !== this.#receiver && endNs[post] >= openedNs && startNs[post] <= until,
     );
     // It is unknown whether posts arrived while the channel was being opened. In that case, no receive can be matched.
-    const isStartCertain = delivered[0] === undefined || delivered[0].startNs >= since;
+    const isStartCertain = delivered.length === 0 || startNs[delivered[0]] >= since;
     for (let first = 0; first < delivered.length; ) {
-      const end = endOfOverlap(delivered, first);
-      const posts = delivered.slice(first, end);
-      const isOrdered = posts.every(({ sender }) => sender.thread === posts[0].sender.thread);
-      const isCertain = isStartCertain && isOrdered && posts.at(-1)!.startNs <= this.#knownUntil;
-      for (const post of posts) isCertain ? this.#certain(post) : this.#uncertain(post);
+      const end = posts.endOfOverlap(delivered, first);
+      const isCertain = isStartCertain && posts.areOfOneThread(delivered, first, end) && startNs[delivered[end - 1]] <= this.#knownUntil;
+      for (let at = first; at < end; at++) this.#deliver(delivered[at], isCertain);
       first = end;
     }
     for (; this.#next < this.#receiver.in.length; this.#next++) {
@@ -111,30 +98,15 @@ class ReceiverMatching {
     }
   }
 
-  #certain(post: Post): void {
-    post.delivered = true;
-    const row = this.#receiver.in[this.#next++];
-    if (row === undefined) this.#messages.sent(post.sender, post.row, undeliveredReason(this.#receiver, post.startNs), this.#facts);
-    else this.#messages.pair(post.sender, post.row, this.#receiver, row, this.#facts);
+  #deliver(post: number, isCertain: boolean): void {
+    const [posts, messages, receiver, facts] = [this.#posts, this.#messages, this.#receiver, this.#facts];
+    const [sender, sendRow, row] = [posts.senderOf(post), posts.row[post], receiver.in[this.#next++]];
+    posts.isDelivered[post] = 1;
+    if (row === undefined) messages.sent(sender, sendRow, undeliveredReason(receiver, posts.startNs[post]), facts);
+    else if (isCertain) messages.pair(sender, sendRow, receiver, row, facts);
+    else {
+      messages.sent(sender, sendRow, 'ambiguous', facts);
+      messages.received(receiver, row, 'ambiguous', facts);
+    }
   }
-
-  #uncertain(post: Post): void {
-    post.delivered = true;
-    const row = this.#receiver.in[this.#next++];
-    this.#messages.sent(
-      post.sender,
-      post.row,
-      row === undefined ? undeliveredReason(this.#receiver, post.startNs) : 'ambiguous',
-      this.#facts,
-    );
-    if (row !== undefined) this.#messages.received(this.#receiver, row, 'ambiguous', this.#facts);
-  }
-}
-
-/** Returns the end of the range of posts, starting at `first`, in which each post overlaps an earlier one. */
-function endOfOverlap(posts: readonly Post[], first: number): number {
-  let { endNs } = posts[first];
-  let end = first + 1;
-  for (; end < posts.length && posts[end].startNs <= endNs; end++) endNs = Math.max(endNs, posts[end].endNs);
-  return end;
 }

@@ -4,9 +4,10 @@ import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { transportTraits } from '../../model/kinds/transports.ts';
 import { parseSocketKey } from '../../model/texts/socketKeys.ts';
 import type { HttpMark, UnmatchedReason } from '../../model/vocabulary.ts';
-import { Conversation, isHttp2, type MessageNames } from './httpConversation.ts';
+import { Conversation, isHttp2, type MessageName, type MessageNames } from './httpConversation.ts';
 import { type ConnectionSink, type MessageFacts, type MessageSink, undeliveredReason } from './messageList.ts';
 import { operationCode } from './messageOperations.ts';
+import { Pieces } from './streamPieces.ts';
 import type { Connection, StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
@@ -25,32 +26,25 @@ export function matchStreams(connections: readonly Connection[], messages: Conne
   }
 }
 
-/** A write or read. `start` and `end` are offsets in the stream. */
-interface Piece {
-  readonly endpoint: ThreadEndpoint;
-  readonly row: number;
-  readonly start: number;
-  readonly end: number;
-  /** From its own bytes; empty if it has none. */
-  readonly name: string;
-}
-
 function matchDirection(from: StreamSide, to: StreamSide, conversation: Conversation, messages: MessageSink): void {
-  const writes = piecesOf(from, 'out');
-  const reads = piecesOf(to, 'in');
+  const [write, read] = [new Pieces(from, 'out'), new Pieces(to, 'in')];
   const names = conversation.from(from);
   const peer = describePeer(from.threadEndpoints[0]);
-  let next = 0;
-  for (const write of writes) {
-    const { endpoint, row, start, end } = write;
-    while (next < reads.length && reads[next].end < end) next++;
-    const read = reads[next];
-    const facts = { ...nameOfPiece(write, names), bytes: end - start, peer };
-    if (read === undefined || read.start >= end)
-      messages.sent(endpoint, row, read === undefined ? unreadReason(to, endpoint, row) : 'lost', facts);
+  let hasRead = read.next();
+  let written = 0;
+  while (write.next()) {
+    const { endpoint, row, end } = write;
+    while (hasRead && read.end < end) hasRead = read.next();
+    const facts = factsOf(write, nameOfPiece(write, names), peer);
+    if (!hasRead || read.start >= end) messages.sent(endpoint, row, hasRead ? 'lost' : unreadReason(to, endpoint, row), facts);
     else messages.pair(endpoint, row, read.endpoint, read.row, facts);
+    written = end;
   }
-  addExcessReads(reads, writes.at(-1)?.end ?? 0, names, messages);
+  addExcessReads(read, written, names, messages);
+}
+
+function factsOf({ start, end }: Pieces, { transport, name, status }: MessageName, peer: string): MessageFacts {
+  return { transport, name, status, bytes: end - start, peer };
 }
 
 function unreadReason(to: StreamSide, { of }: ThreadEndpoint, row: number): UnmatchedReason {
@@ -59,54 +53,27 @@ function unreadReason(to: StreamSide, { of }: ThreadEndpoint, row: number): Unma
 }
 
 /** Adds reads of bytes for which the other side has no write. */
-function addExcessReads(reads: readonly Piece[], written: number, names: MessageNames, messages: MessageSink): void {
-  for (let index = reads.length - 1; index >= 0 && reads[index].end > written; index--) {
-    const { endpoint, row, start, end } = reads[index];
-    messages.received(endpoint, row, 'lost', { ...names.rest(endpoint), bytes: end - start, peer: describePeer(endpoint) });
-  }
+function addExcessReads(read: Pieces, written: number, names: MessageNames, messages: MessageSink): void {
+  for (let index = read.length - 1; read.moveTo(index) && read.end > written; index--)
+    messages.received(read.endpoint, read.row, 'lost', factsOf(read, names.rest(read.endpoint), describePeer(read.endpoint)));
 }
 
 /** Adds the messages of a side whose peer is unknown. Each read counts as a message, because the peer's writes are unknown. */
 function addUnmatchedSide(side: StreamSide, reason: UnmatchedReason, messages: MessageSink): void {
   const conversation = new Conversation(side, null);
   const [sent, received] = [conversation.from(side), conversation.from(null)];
-  for (const write of piecesOf(side, 'out')) {
-    const { endpoint, row, start, end } = write;
-    messages.sent(endpoint, row, reason, { ...nameOfPiece(write, sent), bytes: end - start, peer: describePeer(endpoint) });
-  }
-  for (const { endpoint, row, start, end } of piecesOf(side, 'in')) {
-    messages.received(endpoint, row, reason, {
-      ...received.within(endpoint, start, end),
-      bytes: end - start,
-      peer: describePeer(endpoint),
-    });
+  const [write, read] = [new Pieces(side, 'out'), new Pieces(side, 'in')];
+  while (write.next())
+    messages.sent(write.endpoint, write.row, reason, factsOf(write, nameOfPiece(write, sent), describePeer(write.endpoint)));
+  while (read.next()) {
+    const { endpoint, row, start, end } = read;
+    messages.received(endpoint, row, reason, factsOf(read, received.within(endpoint, start, end), describePeer(endpoint)));
   }
 }
 
-function nameOfPiece({ endpoint, start, end, name }: Piece, names: MessageNames): ReturnType<MessageNames['within']> {
+function nameOfPiece({ endpoint, start, end, name }: Pieces, names: MessageNames): MessageName {
   const known = names.within(endpoint, start, end);
   return name === '' || known.name !== '' ? known : { ...known, name };
-}
-
-const noParts: readonly never[] = [];
-
-function piecesOf(side: StreamSide, direction: 'out' | 'in'): readonly Piece[] {
-  const pieces: Piece[] = [];
-  for (const endpoint of side.threadEndpoints) {
-    const { start, bytes, kind, names, parts } = endpoint.of.operations;
-    const rows = endpoint[direction];
-    for (let index = 0; index < rows.length; index++) {
-      const row = rows[index];
-      if (kind[row] !== operationCode.write && kind[row] !== operationCode.read) continue;
-      let from = start[row];
-      for (const { name, end } of parts.get(row) ?? noParts) {
-        pieces.push({ endpoint, row, start: from, end: start[row] + end, name });
-        from = start[row] + end;
-      }
-      pieces.push({ endpoint, row, start: from, end: start[row] + bytes[row], name: names[row] ?? '' });
-    }
-  }
-  return side.threadEndpoints.length === 1 ? pieces : pieces.sort((a, b) => a.start - b.start);
 }
 
 /**

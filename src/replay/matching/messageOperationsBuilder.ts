@@ -1,12 +1,14 @@
 // Collects the message records of one thread into the columns that message matching reads.
 
 import { firstRows } from '../../model/columns/firstRows.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { FieldsOf } from '../../model/facts/observations.ts';
 import { linkTraits } from '../../model/kinds/linkKinds.ts';
+import { transportTraits } from '../../model/kinds/transports.ts';
 import { maxNameLength, maxNamesPerWrite } from '../../model/trace/nodes.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
-import { empty, firstCapacity, grown } from '../rows/growableColumns.ts';
+import { empty, firstCapacity, grown, type TypedArray } from '../rows/growableColumns.ts';
 import {
   type HttpName,
   type MessageEndpoint,
@@ -40,6 +42,10 @@ const unknownTransport = codeOf(transports, 'pipe');
 
 const none: readonly number[] = [];
 
+function isSocket(transport: Transport): boolean {
+  return transportTraits[transport].matching === 'tcpSockets';
+}
+
 /** Call its methods in the order of the thread's records. Ignores messages of endpoints that were never defined. */
 export class MessageOperationsBuilder {
   #length = 0;
@@ -52,9 +58,12 @@ export class MessageOperationsBuilder {
   #ordinal: Uint32Array = empty.uint32;
   readonly #moved = new Map<number, readonly number[]>();
   readonly #endpoints: OpenEndpoint[] = [];
-  /** By id: the index in {@link #endpoints}. Endpoints that were opened in a gap are added when they are used. */
+  /** By id: the index in {@link #endpoints}, unless it is `id − 1`. Endpoints that were opened in a gap are added when they are used. */
   readonly #indexOf = new Map<number, number>();
+  /** The number of first endpoints, whose indexes follow from their ids. */
+  #inOrder = 0;
   #lastId = 0;
+  #socketCount = 0;
   readonly #names: string[] = [];
   readonly #parts = new Map<number, NamedPart[]>();
   readonly #distinctNames = new Set<string>();
@@ -80,6 +89,11 @@ export class MessageOperationsBuilder {
     return this.#endpoints.length;
   }
 
+  /** Of the endpoints, those of TCP connections. */
+  get socketCount(): number {
+    return this.#socketCount;
+  }
+
   /** `timeNs`: time of the last record that has one. */
   endpoint(timeNs: number, transport: number, key: string): void {
     this.#open(++this.#lastId, transport, key, timeNs);
@@ -89,7 +103,9 @@ export class MessageOperationsBuilder {
     const transport = transports[code] ?? 'pipe';
     const endpoint = { code, transport, key, openedNs, closedNs: null, opening: undefined, http: [], sent: 0, received: 0 };
     const index = this.#endpoints.push(endpoint) - 1;
-    this.#indexOf.set(id, index);
+    if (index === this.#inOrder && id === index + 1) this.#inOrder++;
+    else this.#indexOf.set(id, index);
+    if (isSocket(transport)) this.#socketCount++;
     return index;
   }
 
@@ -100,6 +116,7 @@ export class MessageOperationsBuilder {
 
   /** Returns −1 if no endpoint has this id. */
   #find(id: number): number {
+    if (id > 0 && id <= this.#inOrder) return id - 1;
     const known = this.#indexOf.get(id);
     if (known !== undefined) return known;
     return id > 0 && id <= this.#lastId ? this.#open(id, unknownTransport, '', 0) : -1;
@@ -113,6 +130,7 @@ export class MessageOperationsBuilder {
     const isNew = known.key === '' && known.sent === 0 && known.received === 0;
     const openedNs = isNew ? timeNs : known.openedNs;
     this.#endpoints[index] = { ...known, code: transport, transport: transports[transport] ?? 'pipe', key, openedNs, sent, received };
+    if (!isSocket(known.transport) && isSocket(this.#endpoints[index].transport)) this.#socketCount++;
   }
 
   /** Returns the transport's code; 0 if the endpoint is unknown. */
@@ -220,6 +238,7 @@ export class MessageOperationsBuilder {
     return row;
   }
 
+  /** The result is valid until more rows are added. */
   finish(thread: Omit<ThreadMessages, 'endpoints' | 'operations' | 'links'>): ThreadMessages {
     const length = this.#length;
     return {
@@ -242,7 +261,20 @@ export class MessageOperationsBuilder {
     };
   }
 
+  /** Frees most of its memory. Neither it nor a result of {@link finish} may be used afterwards. */
+  release(): void {
+    for (const column of this.#columns()) freeColumn(column);
+    this.#endpoints.length = 0;
+    this.#moved.clear();
+    this.#parts.clear();
+  }
+
+  #columns(): readonly TypedArray[] {
+    return [this.#kind, this.#timeNs, this.#endpoint, this.#event, this.#start, this.#bytes, this.#ordinal];
+  }
+
   #grow(): void {
+    const before = this.#columns();
     const capacity = Math.max(firstCapacity, this.#kind.length * 2);
     this.#kind = grown(this.#kind, capacity);
     this.#timeNs = grown(this.#timeNs, capacity);
@@ -251,5 +283,6 @@ export class MessageOperationsBuilder {
     this.#start = grown(this.#start, capacity);
     this.#bytes = grown(this.#bytes, capacity);
     this.#ordinal = grown(this.#ordinal, capacity);
+    for (const column of before) freeColumn(column);
   }
 }

@@ -1,6 +1,6 @@
 // Lists the endpoints of all threads, with the sends and receives of each.
 
-import { empty } from '../rows/growableColumns.ts';
+import { sortIntoBuckets } from '../rows/sortRows.ts';
 import { operationCode, type ThreadMessages } from './messageOperations.ts';
 
 export interface ThreadEndpoint {
@@ -23,19 +23,10 @@ export function listThreadEndpoints(threads: readonly ThreadMessages[]): readonl
   });
 }
 
-/**
- * Counting sort of a thread's rows by endpoint and direction. Bucket `2 * index` has the sends of an endpoint, the next one its receives.
- */
+/** Bucket `2 * index` has the sends of an endpoint, the next one its receives. */
 function sortByEndpoint({ operations, endpoints }: ThreadMessages): (bucket: number) => Uint32Array {
-  const starts = new Uint32Array(endpoints.length * 2 + 1);
-  const bucketOf = (row: number): number => {
+  return sortIntoBuckets(operations.length, endpoints.length * 2, (row) => {
     const kind = operations.kind[row];
     return (operations.endpoint[row] - 1) * 2 + (kind === operationCode.receive || kind === operationCode.read ? 1 : 0);
-  };
-  for (let row = 0; row < operations.length; row++) starts[bucketOf(row) + 1]++;
-  for (let bucket = 1; bucket < starts.length; bucket++) starts[bucket] += starts[bucket - 1];
-  const next = starts.slice();
-  const rows = new Uint32Array(operations.length);
-  for (let row = 0; row < operations.length; row++) rows[next[bucketOf(row)]++] = row;
-  return (bucket) => (starts[bucket] === starts[bucket + 1] ? empty.uint32 : rows.subarray(starts[bucket], starts[bucket + 1]));
+  });
 }

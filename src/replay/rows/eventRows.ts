@@ -22,8 +22,8 @@ export class EventRows extends GrowableColumns {
   source: Uint32Array = empty.uint32;
   cause: Int32Array = empty.int32;
   detail: Uint8Array = empty.uint8;
-  /** For each call of {@link link}: the event, and its cause, name and detail before. */
-  #unlinked = new IntegerColumn();
+  /** For each call of {@link link}: the event, and its cause, name and detail before. Null if links are final. */
+  #unlinked: IntegerColumn | null = new IntegerColumn();
 
   /** Assigns the events that were added since the last call to the thread with these ranges. */
   assignTo(own: GrowingRange[]): void {
@@ -63,24 +63,25 @@ export class EventRows extends GrowableColumns {
   /** Adds what other threads have recorded about an event. Keeps its cause for −1, and its name for 0. */
   link(event: number, cause: number, name = 0, detail = 0): void {
     const saved = this.#unlinked;
-    saved.push(event);
-    saved.push(this.cause[event]);
-    saved.push(this.name[event]);
-    saved.push(this.detail[event]);
+    saved?.push(event);
+    saved?.push(this.cause[event]);
+    saved?.push(this.name[event]);
+    saved?.push(this.detail[event]);
     if (cause >= 0) this.cause[event] = cause;
     if (name !== 0) this.name[event] = name;
     this.detail[event] = detail;
   }
 
-  /** Reverts all calls of {@link link}, because later records can change how events match. */
-  unlinkAll(): void {
-    const saved = this.#unlinked;
+  /** Reverts all calls of {@link link}, because later records can change how events match. `isLast`: later links stay. */
+  unlinkAll(isLast = false): void {
+    const saved = this.#unlinked!;
     for (let at = saved.length - 4; at >= 0; at -= 4) {
       this.cause[saved.at(at)] = saved.at(at + 1);
       this.name[saved.at(at)] = saved.at(at + 2);
       this.detail[saved.at(at)] = saved.at(at + 3);
     }
-    this.#unlinked = new IntegerColumn();
+    saved.clear();
+    if (isLast) this.#unlinked = null;
   }
 
   setKind(event: number, kind: number): void {

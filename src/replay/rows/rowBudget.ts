@@ -19,8 +19,10 @@ const rowCosts = {
   resources: 130,
   /** Such as `Promise.all`, in addition to their promises. */
   combinators: 180,
-  /** Rows that are looked up or matched: strings and messages. */
+  /** Rows that are looked up or matched: strings, messages, shared buffers, and sleeps in `Atomics` that have not ended. */
   entries: 180,
+  /** In addition to their endpoints. Each gets a connection, and the name of its peer. */
+  sockets: 360,
   /** Rows that replay keeps as objects, such as sites, spans and endpoints. */
   objects: 540,
   /** Rows that can get their own lane or finding, with its texts: functions, processes without records, errors and tests. */

@@ -18,7 +18,7 @@ export class SharedMemory {
 
   notify(time: number, duration: number, buffer: number, offset: number, woken: number, site: number): void {
     const event = this.#event(time, eventCode.send, site);
-    this.sharing.notifies.push({ startNs: time, endNs: time + duration, buffer, offset, woken, event });
+    this.sharing.notifies.add(time, time + duration, buffer, offset, event, woken);
   }
 
   sleep(time: number, buffer: number, offset: number, site: number): void {

@@ -3,40 +3,8 @@
 import { TraceFormatError } from '../../model/errors.ts';
 import { codeOf, wakeResults } from '../../model/vocabulary.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
-
-export interface SharedBuffer {
-  /** Maximum size of the buffer, which is the same in all threads. */
-  readonly bytes: number;
-  /** Unique key from the thread that created the buffer; empty if this thread received it. */
-  readonly key: string;
-}
-
-interface SharedLocation {
-  /** Id of the buffer in the thread. */
-  readonly buffer: number;
-  readonly offset: number;
-}
-
-export interface Notify extends SharedLocation {
-  readonly startNs: number;
-  readonly endNs: number;
-  readonly woken: number;
-  /** Index of the event in the thread. */
-  readonly event: number;
-}
-
-export interface Sleep extends SharedLocation {
-  readonly startNs: number;
-  /** Infinity if the thread is still sleeping. */
-  endNs: number;
-  /** Index in the thread of the receive event, if a notify ended the sleep; −1 if this is not certain. */
-  event: number;
-}
-
-interface AsyncSleep extends Sleep {
-  /** Time at which the wait times out. */
-  readonly limitNs: number;
-}
+import { SentBuffers } from './sentBuffers.ts';
+import { NotifyRows, SleepRows } from './wakeRows.ts';
 
 /** Maximum time by which a timeout can end early. */
 const timerErrorNs = 1e6;
@@ -44,25 +12,41 @@ const timerErrorNs = 1e6;
 const ok = codeOf(wakeResults, 'ok');
 
 export class ThreadSharing {
-  readonly buffers: SharedBuffer[] = [];
+  /** By buffer: its maximum size, which is the same in all threads. */
+  readonly bufferBytes: number[] = [];
+  /** By buffer: whether this thread created it. */
+  readonly isOwnBuffer: boolean[] = [];
   /** Index of the next buffer. */
   #next = 0;
-  /** By row in the thread's message operations: ids of the buffers that were sent; 0 means that there may be others. */
-  readonly sent: Map<number, readonly number[]> = new Map();
+  readonly sent: SentBuffers = new SentBuffers();
   /** The buffers in the `workerData` of workers that this thread has created. */
   readonly workerDataSent: { readonly threadId: number; readonly buffers: readonly number[] }[] = [];
   /** Ids of the buffers in the thread's `workerData`. */
   workerDataReceived: readonly number[] = [];
-  readonly notifies: Notify[] = [];
+  readonly notifies: NotifyRows = new NotifyRows();
   /** Without sleeps that certainly ended for another reason than a notify. */
-  readonly sleeps: Set<Sleep> = new Set();
-  #asleep: Sleep | null = null;
+  readonly sleeps: SleepRows = new SleepRows();
+  /** The row of the current sleep; −1 if the thread is awake. */
+  #asleep = -1;
+  #unendedSleeps = 0;
   #sending: readonly number[] = [];
-  /** By promise. */
-  readonly #asyncSleeps = new Map<number, AsyncSleep>();
+  /** By promise: the row of its sleep. */
+  #asyncSleeps = new Map<number, number>();
 
+  /** Number of rows for the budget. A sleep that has ended counts only with its events. */
+  get size(): number {
+    return this.bufferBytes.length + this.workerDataSent.length + this.notifies.length + this.#unendedSleeps;
+  }
+
+  /** `key`: empty if this thread received the buffer. */
   shared(bytes: number, key: string): void {
-    this.buffers[this.#next++] = { bytes, key };
+    this.bufferBytes[this.#next] = bytes;
+    this.isOwnBuffer[this.#next++] = key !== '';
+  }
+
+  sendWorkerData(threadId: number, buffers: readonly number[]): void {
+    // A copy has no room for further ids.
+    if (buffers.length > 0) this.workerDataSent.push({ threadId, buffers: buffers.slice() });
   }
 
   /**
@@ -70,8 +54,9 @@ export class ThreadSharing {
    * @throws TraceFormatError if definitions are missing
    */
   resumeFrom(shared: number): void {
-    if (shared > this.buffers.length)
-      throw new TraceFormatError('TRACE_DAMAGED', `a checkpoint: expected at most ${this.buffers.length} shared buffers, found ${shared}`);
+    const { length } = this.bufferBytes;
+    if (shared > length)
+      throw new TraceFormatError('TRACE_DAMAGED', `a checkpoint: expected at most ${length} shared buffers, found ${shared}`);
     this.#next = shared;
   }
 
@@ -82,35 +67,43 @@ export class ThreadSharing {
   /** `row`: row of the message in the thread's message operations; negative if it was ignored. */
   send(row: number): void {
     if (this.#sending.length === 0) return;
-    if (row >= 0) this.sent.set(row, this.#sending);
+    if (row >= 0) this.sent.add(row, this.#sending);
     this.#sending = [];
   }
 
   sleep(startNs: number, buffer: number, offset: number): void {
-    this.#asleep = { startNs, endNs: Number.POSITIVE_INFINITY, buffer, offset, event: -1 };
-    this.sleeps.add(this.#asleep);
+    this.#unendedSleeps++;
+    this.#asleep = this.sleeps.add(startNs, buffer, offset);
   }
 
   /** `event`: the receive event if a notify ended the sleep; otherwise −1. */
   awake(endNs: number, result: number, event: number): void {
     const sleep = this.#asleep;
-    this.#asleep = null;
-    if (sleep === null) return;
-    sleep.endNs = endNs;
-    sleep.event = event;
-    if (result !== ok) this.sleeps.delete(sleep);
+    this.#asleep = -1;
+    if (sleep < 0) return;
+    this.#unendedSleeps--;
+    this.sleeps.endNs[sleep] = endNs;
+    this.sleeps.event[sleep] = event;
+    if (result !== ok) this.sleeps.remove(sleep);
   }
 
   waitAsync(startNs: number, promise: number, buffer: number, offset: number, timeoutNs: number): void {
-    const limitNs = timeoutNs < 0 ? Number.POSITIVE_INFINITY : startNs + timeoutNs;
-    const sleep = { startNs, endNs: Number.POSITIVE_INFINITY, buffer, offset, event: -1, limitNs };
-    this.sleeps.add(sleep);
+    this.#unendedSleeps++;
+    const sleep = this.sleeps.add(startNs, buffer, offset);
+    this.sleeps.limitNs[sleep] = timeoutNs < 0 ? Number.POSITIVE_INFINITY : startNs + timeoutNs;
     if (promise > 0) this.#asyncSleeps.set(promise, sleep);
   }
 
-  replaceRows({ promise }: RowReplacer): void {
-    const sleeps = [...this.#asyncSleeps];
+  /** Frees most of its memory. It may not be used afterwards. */
+  release(): void {
+    this.sleeps.release();
+    this.notifies.release();
     this.#asyncSleeps.clear();
+  }
+
+  replaceRows({ promise }: RowReplacer): void {
+    const sleeps = this.#asyncSleeps;
+    this.#asyncSleeps = new Map();
     for (const [row, sleep] of sleeps) this.#asyncSleeps.set(promise(row), sleep);
   }
 
@@ -118,13 +111,15 @@ export class ThreadSharing {
   isWokenAsync(promise: number, timeNs: number): boolean {
     const sleep = this.#asyncSleeps.size === 0 ? undefined : this.#asyncSleeps.get(promise);
     if (sleep === undefined) return false;
-    sleep.endNs = timeNs;
-    return timeNs < sleep.limitNs - timerErrorNs;
+    this.sleeps.endNs[sleep] = timeNs;
+    return timeNs < this.sleeps.limitNs[sleep] - timerErrorNs;
   }
 
   awakeAsync(promise: number, event: number): void {
     const sleep = this.#asyncSleeps.get(promise);
-    if (sleep !== undefined) sleep.event = event;
+    if (sleep === undefined) return;
+    this.#unendedSleeps--;
+    this.sleeps.event[sleep] = event;
     this.#asyncSleeps.delete(promise);
   }
 }

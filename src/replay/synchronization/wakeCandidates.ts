@@ -1,18 +1,20 @@
 // Lists the pairs of sleeps and notifies that overlap in time.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { sortRows } from '../rows/sortRows.ts';
 
-export interface SleepWindow {
-  readonly startNs: number;
-  readonly endNs: number;
+export interface SleepWindows {
+  readonly startNs: Float64Array;
+  readonly endNs: Float64Array;
   /** Whether it certainly ended because of a notify, and not because of a timeout. */
-  readonly isWoken: boolean;
+  isWoken(sleep: number): boolean;
 }
 
-export interface NotifyWindow {
-  readonly startNs: number;
-  readonly endNs: number;
-  readonly woken: number;
+export interface NotifyWindows {
+  readonly startNs: Float64Array;
+  readonly endNs: Float64Array;
+  readonly woken: Int32Array;
 }
 
 /** Maximum number of notifies per sleep. A sleep with more candidates is not matched. */
@@ -28,8 +30,8 @@ export class Partners {
   /** By row: whether it may have partners that are not listed. */
   readonly isCrowded: Uint8Array;
   readonly #last: Int32Array;
-  readonly #previous: number[] = [];
-  readonly #partner: number[] = [];
+  readonly #previous = new IntegerColumn();
+  readonly #partner = new IntegerColumn();
 
   constructor(rows: number) {
     this.count = new Int32Array(rows);
@@ -39,32 +41,33 @@ export class Partners {
 
   add(row: number, partner: number): void {
     this.#previous.push(this.#last[row]);
-    this.#last[row] = this.#partner.push(partner) - 1;
+    this.#last[row] = this.#partner.length;
+    this.#partner.push(partner);
     this.count[row]++;
   }
 
   visit(row: number, visitor: (partner: number) => void): void {
-    for (let at = this.#last[row]; at >= 0; at = this.#previous[at]) visitor(this.#partner[at]);
+    for (let at = this.#last[row]; at >= 0; at = this.#previous.at(at)) visitor(this.#partner.at(at));
   }
 }
 
 /** O((sleeps + notifies) log notifies). */
 export function listCandidates(
-  sleeps: readonly SleepWindow[],
-  notifies: readonly NotifyWindow[],
+  sleeps: SleepWindows,
+  notifies: NotifyWindows,
   mayMatch: (sleep: number, notify: number) => boolean,
 ): { readonly ofSleep: Partners; readonly ofNotify: Partners } {
-  const [ofSleep, ofNotify] = [new Partners(sleeps.length), new Partners(notifies.length)];
-  const order = notifies.map((_, index) => index).sort((a, b) => notifies[a].startNs - notifies[b].startNs);
-  const latestEndNs = order.map((notify) => notifies[notify].endNs);
+  const order = sortRows(notifies.startNs);
+  const [ofSleep, ofNotify] = [new Partners(sleeps.startNs.length), new Partners(order.length)];
+  const latestEndNs = new Float64Array(order).map((notify) => notifies.endNs[notify]);
   for (let at = 1; at < order.length; at++) latestEndNs[at] = Math.max(latestEndNs[at], latestEndNs[at - 1]);
   let crowdedFrom = order.length;
-  let remaining = Math.min(maxCompared, (sleeps.length + notifies.length) * maxComparedPerWindow);
-  sleeps.forEach(({ startNs, endNs }, sleep) => {
+  let remaining = Math.min(maxCompared, (sleeps.startNs.length + order.length) * maxComparedPerWindow);
+  sleeps.startNs.forEach((startNs, sleep) => {
     const possible: number[] = [];
     const first = countBefore(order.length, (at) => latestEndNs[at] < startNs);
-    for (let at = first; at < order.length && notifies[order[at]].startNs <= endNs; at++) {
-      if (notifies[order[at]].endNs >= startNs && mayMatch(sleep, order[at])) possible.push(order[at]);
+    for (let at = first; at < order.length && notifies.startNs[order[at]] <= sleeps.endNs[sleep]; at++) {
+      if (notifies.endNs[order[at]] >= startNs && mayMatch(sleep, order[at])) possible.push(order[at]);
       if (possible.length <= maxCandidates && remaining-- > 0) continue;
       crowdedFrom = Math.min(crowdedFrom, first);
       ofSleep.isCrowded[sleep] = 1;
@@ -75,6 +78,6 @@ export function listCandidates(
       ofNotify.add(notify, sleep);
     }
   });
-  for (const notify of order.slice(crowdedFrom)) ofNotify.isCrowded[notify] = 1;
+  for (const notify of order.subarray(crowdedFrom)) ofNotify.isCrowded[notify] = 1;
   return { ofSleep, ofNotify };
 }

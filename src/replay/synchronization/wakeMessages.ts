@@ -1,11 +1,10 @@
 // Represents wake-ups through shared memory as messages from `Atomics.notify` to `Atomics.wait`.
 
-import { entryOf } from '../../model/entryOf.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { codeOf, transports, type UnmatchedReason } from '../../model/vocabulary.ts';
-import type { MatchedMessage } from '../matching/messageOperations.ts';
-import { type BufferIdentities, identifyBuffers, type SharingThread } from './identifyBuffers.ts';
-import type { Notify, Sleep } from './threadSharing.ts';
-import { listCandidates, type NotifyWindow, type SleepWindow } from './wakeCandidates.ts';
+import type { BufferIdentification, SharingThread } from './identifyBuffers.ts';
+import { listCandidates, type NotifyWindows, type SleepWindows } from './wakeCandidates.ts';
+import { type LocatedRows, type WaitLocation, waitLocations } from './wakeLocations.ts';
 
 export interface WakingThread extends SharingThread {
   /** Time after which records of the thread may be missing; Infinity if none are. */
@@ -13,85 +12,61 @@ export interface WakingThread extends SharingThread {
 }
 
 /** `send` and `receive` are events; −1 if unmatched. */
-export interface WakeMessage {
-  readonly send: number;
-  readonly receive: number;
-  readonly reason: UnmatchedReason;
-}
+export type WakeVisitor = (send: number, receive: number, reason: UnmatchedReason) => void;
 
 export const atomicsTransport: number = codeOf(transports, 'atomics');
 
-interface Located<Of> {
-  readonly of: Of;
-  readonly identity: number;
-}
-
-/** Sleeps and notifies that may use the same memory: same process, size of the buffer and offset. */
-interface WaitLocation {
-  readonly process: number;
-  readonly sleeps: Located<Sleep>[];
-  readonly notifies: Located<Notify>[];
-}
-
 /** O(sleeps + notifies), plus the cost of {@link matchWakes}. */
-export function wakeMessages(threads: readonly WakingThread[], messages: readonly MatchedMessage[]): readonly WakeMessage[] {
-  if (threads.every(({ sharing }) => sharing.notifies.length === 0 && sharing.sleeps.size === 0)) return [];
-  const identities = identifyBuffers(threads, messages);
+export function visitWakes(threads: readonly WakingThread[], buffers: BufferIdentification, visit: WakeVisitor): void {
+  if (threads.every(({ sharing }) => sharing.notifies.length === 0 && sharing.sleeps.length === 0)) return;
   const unknownFromNs = new Map<number, number>();
   for (const thread of threads)
     unknownFromNs.set(thread.process, Math.min(unknownFromNs.get(thread.process) ?? Number.POSITIVE_INFINITY, thread.unknownFromNs));
-  return [...groupByLocation(threads, identities).values()].flatMap((location) =>
-    matchLocation(location, unknownFromNs.get(location.process)!),
-  );
+  for (const location of waitLocations(threads, buffers.finish())) {
+    if (location.notifies.length === 0) visitUnnotified(location.sleeps, visit);
+    else matchLocation(location, unknownFromNs.get(location.process)!, visit);
+  }
 }
 
-function groupByLocation(threads: readonly WakingThread[], identities: BufferIdentities): ReadonlyMap<string, WaitLocation> {
-  const locations = new Map<string, WaitLocation>();
-  const locationOf = (thread: number, { buffer, offset }: Sleep | Notify): WaitLocation => {
-    const { process, sharing } = threads[thread];
-    const key = `${process} ${sharing.buffers[buffer - 1]?.bytes} ${offset}`;
-    return entryOf(locations, key, () => ({ process, sleeps: [], notifies: [] }));
-  };
-  threads.forEach(({ sharing }, thread) => {
-    const at = <Of extends Sleep | Notify>(of: Of): Located<Of> => ({ of, identity: identities[thread][of.buffer - 1] ?? 0 });
-    for (const sleep of sharing.sleeps) locationOf(thread, sleep).sleeps.push(at(sleep));
-    for (const notify of sharing.notifies) locationOf(thread, notify).notifies.push(at(notify));
-  });
-  return locations;
+function visitUnnotified(sleeps: LocatedRows, visit: WakeVisitor): void {
+  for (let sleep = 0; sleep < sleeps.length; sleep++) if (sleeps.eventAt(sleep) >= 0) visit(-1, sleeps.eventAt(sleep), 'lost');
 }
 
-function matchLocation({ sleeps, notifies }: WaitLocation, unknownFromNs: number): WakeMessage[] {
+function matchLocation({ sleeps, notifies }: WaitLocation, unknownFromNs: number, visit: WakeVisitor): void {
+  const [ofSleeps, ofNotifies] = [timesOf(sleeps, 'sleeps'), timesOf(notifies, 'notifies')];
   const { notifyOf, isAmbiguous, missing } = matchWakes(
-    sleeps.map(({ of }) => ({ startNs: of.startNs, endNs: of.endNs, isWoken: of.event >= 0 })),
-    notifies.map(({ of }) => of),
-    (sleep, notify) => {
-      const [one, other] = [sleeps[sleep].identity, notifies[notify].identity];
-      return one === 0 || other === 0 || one === other;
-    },
+    { ...ofSleeps, isWoken: (sleep) => sleeps.eventAt(sleep) >= 0 },
+    { ...ofNotifies, woken: notifies.copy(new Int32Array(notifies.length), (sharing) => sharing.notifies.woken) },
+    (sleep, notify) => mayBeSame(sleeps.identityAt(sleep), notifies.identityAt(notify)),
   );
-  const wakes: WakeMessage[] = [];
-  sleeps.forEach(({ of: { event, endNs } }, sleep) => {
+  notifyOf.forEach((notify, sleep) => {
     // If records are missing at this time, an unrecorded notify may have ended the sleep.
-    const notify = endNs > unknownFromNs ? undefined : notifies[notifyOf[sleep]];
-    if (event < 0) {
-      if (notify !== undefined) wakes.push({ send: notify.of.event, receive: -1, reason: 'lost' });
-      return;
-    }
-    const reason = notify !== undefined ? 'none' : isAmbiguous[sleep] ? 'ambiguous' : 'lost';
-    wakes.push({ send: notify?.of.event ?? -1, receive: event, reason });
+    const send = notify < 0 || ofSleeps.endNs[sleep] > unknownFromNs ? -1 : notifies.eventAt(notify);
+    const receive = sleeps.eventAt(sleep);
+    if (receive >= 0) visit(send, receive, send >= 0 ? 'none' : isAmbiguous[sleep] ? 'ambiguous' : 'lost');
+    else if (send >= 0) visit(send, -1, 'lost');
   });
-  const someAreAmbiguous = isAmbiguous.includes(true);
-  notifies.forEach(({ of: { event } }, notify) => {
-    if (missing[notify] > 0) wakes.push({ send: event, receive: -1, reason: someAreAmbiguous ? 'ambiguous' : 'lost' });
-  });
-  return wakes;
+  const reason = isAmbiguous.includes(1) ? 'ambiguous' : 'lost';
+  for (let notify = 0; notify < notifies.length; notify++) if (missing[notify] > 0) visit(notifies.eventAt(notify), -1, reason);
+  for (const column of [ofSleeps.startNs, ofSleeps.endNs, ofNotifies.startNs, ofNotifies.endNs]) freeColumn(column);
+}
+
+function timesOf(rows: LocatedRows, table: 'sleeps' | 'notifies'): Pick<SleepWindows, 'startNs' | 'endNs'> {
+  return {
+    startNs: rows.copy(new Float64Array(rows.length), (sharing) => sharing[table].startNs),
+    endNs: rows.copy(new Float64Array(rows.length), (sharing) => sharing[table].endNs),
+  };
+}
+
+function mayBeSame(identity: number, other: number): boolean {
+  return identity === 0 || other === 0 || identity === other;
 }
 
 interface WakeMatches {
   /** By sleep: the notify that ended it; −1 if it is unknown. */
   readonly notifyOf: Int32Array;
   /** By sleep: whether several notifies are possible. */
-  readonly isAmbiguous: readonly boolean[];
+  readonly isAmbiguous: Uint8Array;
   /** By notify: number of threads that it woke and whose sleeps are unknown. */
   readonly missing: Int32Array;
 }
@@ -106,15 +81,15 @@ interface WakeMatches {
  * `mayMatch`: returns false if the sleep and the notify are known to use different memory. O(sleeps × candidates).
  */
 export function matchWakes(
-  sleeps: readonly SleepWindow[],
-  notifies: readonly NotifyWindow[],
+  sleeps: SleepWindows,
+  notifies: NotifyWindows,
   mayMatch: (sleep: number, notify: number) => boolean,
 ): WakeMatches {
   const { ofSleep, ofNotify } = listCandidates(sleeps, notifies, mayMatch);
-  const notifyOf = new Int32Array(sleeps.length).fill(-1);
-  const missing = new Int32Array(notifies.map(({ woken }) => woken));
-  const changedSleeps = sleeps.map((_, sleep) => sleep);
-  const changedNotifies = notifies.map((_, notify) => notify);
+  const notifyOf = new Int32Array(sleeps.startNs.length).fill(-1);
+  const missing = notifies.woken.slice();
+  const changedSleeps: number[] = [];
+  const changedNotifies: number[] = [];
   const assign = (sleep: number, notify: number): void => {
     if (missing[notify] === 0 || notifyOf[sleep] >= 0) return;
     notifyOf[sleep] = notify;
@@ -127,12 +102,16 @@ export function matchWakes(
     if (hasWokenAll) ofNotify.visit(notify, (sleep) => assign(sleep, notify));
   };
   const trySleep = (sleep: number): void => {
-    if (ofSleep.count[sleep] === 1 && sleeps[sleep].isWoken) ofSleep.visit(sleep, (notify) => assign(sleep, notify));
+    if (ofSleep.count[sleep] === 1 && sleeps.isWoken(sleep)) ofSleep.visit(sleep, (notify) => assign(sleep, notify));
   };
-  while (changedNotifies.length + changedSleeps.length > 0) {
-    if (changedNotifies.length > 0) tryNotify(changedNotifies.pop()!);
-    else trySleep(changedSleeps.pop()!);
+  // Each is tried once, from the last to the first, and again when it has changed.
+  let [notifiesLeft, sleepsLeft] = [missing.length, notifyOf.length];
+  while (changedNotifies.length + notifiesLeft + changedSleeps.length + sleepsLeft > 0) {
+    if (changedNotifies.length + notifiesLeft > 0) tryNotify(changedNotifies.pop() ?? --notifiesLeft);
+    else trySleep(changedSleeps.pop() ?? --sleepsLeft);
   }
-  const isAmbiguous = sleeps.map((_, sleep) => notifyOf[sleep] < 0 && (ofSleep.count[sleep] > 0 || ofSleep.isCrowded[sleep] === 1));
+  const isAmbiguous = ofSleep.isCrowded.map((isCrowded, sleep) =>
+    Number(notifyOf[sleep] < 0 && (ofSleep.count[sleep] > 0 || isCrowded === 1)),
+  );
   return { notifyOf, isAmbiguous, missing };
 }

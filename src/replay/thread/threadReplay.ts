@@ -211,7 +211,8 @@ export class ThreadReplay implements Records {
       runningTasks: stack.depth + this.#runningAtEnd,
       resources: this.#resources.createdCount,
       combinators: aggregates.addedCount,
-      entries: (this.#observations?.length ?? 0) + texts.strings.length + this.messages.size + this.sharing.notifies.length,
+      entries: (this.#observations?.length ?? 0) + texts.strings.length + this.messages.size + this.sharing.size,
+      sockets: this.messages.socketCount,
       objects: definitions + spans + this.ignoredCalls.length + this.childExits.length + this.node.size,
       subjects: groups.own.length + this.spawns.length + this.#alarms + this.activities.testCount,
     });
@@ -542,7 +543,7 @@ export class ThreadReplay implements Records {
   }
 
   workerDataSent(threadId: number, buffers: readonly number[]): void {
-    this.sharing.workerDataSent.push({ threadId, buffers });
+    this.sharing.sendWorkerData(threadId, buffers);
   }
 
   workerDataReceived(buffers: readonly number[]): void {

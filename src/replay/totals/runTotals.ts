@@ -172,8 +172,11 @@ class MessageSizes extends GrowableColumns {
 /** Lists the messages of a run with only their transports, sizes and errors. For the complexity, see {@link pairMessages}. */
 function messageTotals(metadata: RunMetadata): RunTotals['messages'] & Pick<RunTotals['header'], 'gaps'> {
   const rows = new MessageSizes();
-  const { wakes, gaps } = pairMessages(metadata, (message) => rows.add(message));
-  for (const { reason } of wakes) rows.add({ transport: 'atomics', bytes: null, reason });
+  const { gaps } = pairMessages(
+    metadata,
+    (message) => rows.add(message),
+    (_send, _receive, reason) => rows.add({ transport: 'atomics', bytes: null, reason }),
+  );
   const { length } = rows;
   return {
     gaps,

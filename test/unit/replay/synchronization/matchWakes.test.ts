@@ -2,8 +2,26 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { NotifyWindow, SleepWindow } from '../../../../src/replay/synchronization/wakeCandidates.ts';
-import { matchWakes } from '../../../../src/replay/synchronization/wakeMessages.ts';
+import { matchWakes as matchColumns } from '../../../../src/replay/synchronization/wakeMessages.ts';
+
+interface Window {
+  readonly startNs: number;
+  readonly endNs: number;
+}
+type SleepWindow = Window & { readonly isWoken: boolean };
+type NotifyWindow = Window & { readonly woken: number };
+
+function matchWakes(sleeps: readonly SleepWindow[], notifies: readonly NotifyWindow[], mayMatch: Parameters<typeof matchColumns>[2]) {
+  const timesOf = (windows: readonly Window[]) => ({
+    startNs: Float64Array.from(windows, ({ startNs }) => startNs),
+    endNs: Float64Array.from(windows, ({ endNs }) => endNs),
+  });
+  return matchColumns(
+    { ...timesOf(sleeps), isWoken: (sleep) => sleeps[sleep].isWoken },
+    { ...timesOf(notifies), woken: Int32Array.from(notifies, ({ woken }) => woken) },
+    mayMatch,
+  );
+}
 
 interface Execution {
   readonly sleeps: readonly SleepWindow[];
@@ -95,7 +113,7 @@ describe('matchWakes', () => {
     const notify = { startNs: 40, endNs: 41, woken: 1 };
     const { notifyOf, isAmbiguous, missing } = matchWakes([window, window], [notify, notify], anywhere);
     expect([...notifyOf]).toEqual([-1, -1]);
-    expect(isAmbiguous).toEqual([true, true]);
+    expect([...isAmbiguous]).toEqual([1, 1]);
     expect([...missing]).toEqual([1, 1]);
     const apart = matchWakes([window, window], [notify, notify], (sleep, which) => sleep === which);
     expect([...apart.notifyOf]).toEqual([0, 1]);
