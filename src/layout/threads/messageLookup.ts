@@ -19,7 +19,7 @@ export interface MessagePair {
   readonly byReceive: Uint32Array;
 }
 
-type MessagesOfEvent = (event: EventIndex) => readonly MessageIndex[];
+type MessagesOfEvent = (event: EventIndex) => Uint32Array;
 
 export class MessageLookup {
   /** By message; NaN if unknown. */
@@ -61,13 +61,13 @@ export class MessageLookup {
     return this.#byStart;
   }
 
-  /** Messages that an event sent; a broadcast sends several. */
-  sentBy(event: EventIndex): readonly number[] {
+  /** Messages that an event sent; a broadcast sends several. For reading only. */
+  sentBy(event: EventIndex): Uint32Array {
     this.#bySend ??= messagesByEvent(this.#messages.send, this.#messages.count);
     return this.#bySend(event);
   }
 
-  receivedBy(event: EventIndex): readonly number[] {
+  receivedBy(event: EventIndex): Uint32Array {
     this.#byReceive ??= messagesByEvent(this.#messages.receive, this.#messages.count);
     return this.#byReceive(event);
   }
@@ -100,5 +100,5 @@ function timesOf({ events, messages }: Trace, endpoints: Column<MessageIndex, Ev
 function messagesByEvent(events: Column<MessageIndex, EventIndex>, count: number): MessagesOfEvent {
   const order = orderByTime({ at: (message) => events[message] }, indexes(0, count));
   const startOf = (event: EventIndex): number => countBefore(count, (at) => events[order[at]] < event);
-  return (event) => (event < 0 ? [] : [...order.subarray(startOf(event), startOf(event + 1))]);
+  return (event) => (event < 0 ? order.subarray(0, 0) : order.subarray(startOf(event), startOf(event + 1)));
 }

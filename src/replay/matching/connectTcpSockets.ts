@@ -25,6 +25,7 @@ function socketEnd(side: StreamSide): ChannelEnd {
 
 /** Connects the sides that are still alone. */
 function connectBySession(connections: readonly Connection[]): readonly Connection[] {
+  if (connections.every(({ near }) => sessionOf(near) === '')) return connections;
   const bySession = Map.groupBy(connections, ({ near, far }) => (far === null || far === 'ambiguous' ? sessionOf(near) : ''));
   if (bySession.size === 1 && bySession.has('')) return connections;
   return [...bySession].flatMap(([session, same]) =>

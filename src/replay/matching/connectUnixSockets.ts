@@ -33,8 +33,8 @@ function connectPath(threadEndpoints: readonly ThreadEndpoint[]): readonly Conne
   for (const endpoint of threadEndpoints) {
     const [role, detail] = keyOf(endpoint);
     const side = newSide([endpoint]);
-    if (role === 'client') clients.push({ side, ...parseConnectTime(detail) });
-    else accepted.push({ side, ...parseListener(endpoint, detail) });
+    if (role === 'client') clients.push(parseClient(side, detail));
+    else accepted.push(parseAccepted(side, detail));
   }
   if (clients.length === 0 || accepted.length === 0) return [...clients, ...accepted].map(({ side }) => ({ near: side, far: null }));
   const connections: Connection[] = [];
@@ -52,14 +52,14 @@ function keyOf({ of, index }: ThreadEndpoint): readonly [role: string, detail: s
   return [key.slice(0, first), key.slice(first + 1, second), key.slice(second + 1)];
 }
 
-function parseConnectTime(detail: string): Pick<Client, 'startNs' | 'endNs'> {
+function parseClient(side: StreamSide, detail: string): Client {
   const [startNs = 0, endNs = 0] = detail.split('-').map(Number);
-  return { startNs, endNs };
+  return { side, startNs, endNs };
 }
 
-function parseListener({ thread }: ThreadEndpoint, detail: string): Pick<Accepted, 'listener' | 'number'> {
+function parseAccepted(side: StreamSide, detail: string): Accepted {
   const [listener = '', number = 0] = detail.split('.');
-  return { listener: `${thread} ${listener}`, number: Number(number) };
+  return { side, listener: `${side.threadEndpoints[0].thread} ${listener}`, number: Number(number) };
 }
 
 /** Returns the accepted connections by their position among all clients; null if there may have been clients without records. */
@@ -104,6 +104,10 @@ function connectInOrder(clients: Client[], queue: ReadonlyMap<number, Accepted>,
  * connections are in the list; otherwise, both sides must also have counted the same number of bytes.
  */
 function connectByTraffic(clients: readonly Client[], accepted: readonly Accepted[], isKnown: boolean, connections: Connection[]): void {
+  if (clients.length > maxCompared || accepted.length > maxCompared) {
+    for (const list of [clients, accepted]) for (const { side } of list) connections.push({ near: side, far: 'ambiguous' });
+    return;
+  }
   const open = new Set([...clients, ...accepted].map(({ side }) => side));
   const possiblePeers = findPossiblePeers(clients, accepted, isKnown);
   const openPeers = (side: StreamSide): readonly StreamSide[] => (possiblePeers.get(side) ?? []).filter((other) => open.has(other));
@@ -120,14 +124,13 @@ function connectByTraffic(clients: readonly Client[], accepted: readonly Accepte
   for (const near of open) connections.push({ near, far: possiblePeers.get(near)?.length === 0 ? null : 'ambiguous' });
 }
 
-/** Returns the possible peers of each side. Returns an empty map if there are more than {@link maxCompared} sides. */
+/** Returns the possible peers of each side. */
 function findPossiblePeers(
   clients: readonly Client[],
   accepted: readonly Accepted[],
   isKnown: boolean,
 ): ReadonlyMap<StreamSide, readonly StreamSide[]> {
   const possiblePeers = new Map<StreamSide, StreamSide[]>();
-  if (clients.length > maxCompared || accepted.length > maxCompared) return possiblePeers;
   for (const { side } of [...clients, ...accepted]) possiblePeers.set(side, []);
   for (const { side: one } of clients) {
     for (const { side: other } of accepted) {

@@ -122,7 +122,7 @@ class PortMatching {
     }
   }
 
-  #move(sender: ThreadEndpoint, left: readonly number[] = [], receiver: ThreadEndpoint, arrived: readonly number[] = []): void {
+  #move(sender: ThreadEndpoint, left: readonly number[], receiver: ThreadEndpoint, arrived: readonly number[]): void {
     for (const [position, before] of left.entries()) {
       const holder = this.#byEndpoint[sender.thread][before];
       const successor = this.#byEndpoint[receiver.thread][arrived[position] ?? 0];

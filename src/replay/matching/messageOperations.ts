@@ -4,6 +4,7 @@ import type { LinkKind, LinkRole, MessageBasis } from '../../model/kinds/linkKin
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { HttpMark, Transport, UnmatchedReason } from '../../model/vocabulary.ts';
 import type { ResponseFacts } from '../../model/wire/responses.ts';
+import type { IdsByRow } from '../rows/idsByRow.ts';
 
 /** One end of a channel, as seen by one thread. The id of an endpoint is its index + 1. */
 export interface MessageEndpoint {
@@ -64,7 +65,7 @@ interface MessageOperations {
   /** Number of earlier messages of the endpoint in the same direction, including those in gaps. */
   readonly ordinal: Uint32Array;
   /** By row: ids of the endpoints that were transferred with the message; 0 for an unknown one. */
-  readonly moved: ReadonlyMap<number, readonly number[]>;
+  readonly moved: Pick<IdsByRow, 'get'>;
   /** By row: the name of the message that ends with a send or write. Empty or missing if it has none. */
   readonly names: readonly string[];
   /** By row: the named messages that end within a write, in order. */

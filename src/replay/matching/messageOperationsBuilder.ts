@@ -9,6 +9,7 @@ import { transportTraits } from '../../model/kinds/transports.ts';
 import { maxNameLength, maxNamesPerWrite } from '../../model/trace/nodes.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
 import { empty, firstCapacity, grown, type TypedArray } from '../rows/growableColumns.ts';
+import { IdsByRow } from '../rows/idsByRow.ts';
 import {
   type HttpName,
   type MessageEndpoint,
@@ -31,7 +32,7 @@ interface OpenEndpoint {
   closedNs: number | null;
   opening: Opening | undefined;
   session?: number;
-  readonly http: HttpName[];
+  http: HttpName[];
   /** Number of messages so far, including those in gaps. */
   sent: number;
   received: number;
@@ -41,9 +42,12 @@ interface OpenEndpoint {
 const unknownTransport = codeOf(transports, 'pipe');
 
 const none: readonly number[] = [];
+/** Shared by endpoints until they have a name. */
+const noNames: HttpName[] = [];
 
 function isSocket(transport: Transport): boolean {
-  return transportTraits[transport].matching === 'tcpSockets';
+  const { matching } = transportTraits[transport];
+  return matching === 'tcpSockets' || matching === 'unixSockets';
 }
 
 /** Call its methods in the order of the thread's records. Ignores messages of endpoints that were never defined. */
@@ -56,7 +60,7 @@ export class MessageOperationsBuilder {
   #start: Float64Array = empty.float64;
   #bytes: Float64Array = empty.float64;
   #ordinal: Uint32Array = empty.uint32;
-  readonly #moved = new Map<number, readonly number[]>();
+  readonly #moved = new IdsByRow();
   readonly #endpoints: OpenEndpoint[] = [];
   /** By id: the index in {@link #endpoints}, unless it is `id − 1`. Endpoints that were opened in a gap are added when they are used. */
   readonly #indexOf = new Map<number, number>();
@@ -89,7 +93,7 @@ export class MessageOperationsBuilder {
     return this.#endpoints.length;
   }
 
-  /** Of the endpoints, those of TCP connections. */
+  /** Of the endpoints, those of TCP and Unix sockets. */
   get socketCount(): number {
     return this.#socketCount;
   }
@@ -101,7 +105,7 @@ export class MessageOperationsBuilder {
 
   #open(id: number, code: number, key: string, openedNs: number): number {
     const transport = transports[code] ?? 'pipe';
-    const endpoint = { code, transport, key, openedNs, closedNs: null, opening: undefined, http: [], sent: 0, received: 0 };
+    const endpoint = { code, transport, key, openedNs, closedNs: null, opening: undefined, http: noNames, sent: 0, received: 0 };
     const index = this.#endpoints.push(endpoint) - 1;
     if (index === this.#inOrder && id === index + 1) this.#inOrder++;
     else this.#indexOf.set(id, index);
@@ -161,7 +165,9 @@ export class MessageOperationsBuilder {
   http(endpoint: number, mark: number, facts: Omit<HttpName, 'mark'>): void {
     const transportName: HttpMark | undefined = httpMarks[mark];
     const known = this.#endpoints[this.#find(endpoint)];
-    if (transportName !== undefined && known !== undefined) this.addHttp(known.http, { mark: transportName, ...facts });
+    if (transportName === undefined || known === undefined) return;
+    if (known.http === noNames) known.http = [];
+    this.addHttp(known.http, { mark: transportName, ...facts });
   }
 
   /** Names the last send or write. With an `end` other than 0, only its message that ends there. */
@@ -231,7 +237,7 @@ export class MessageOperationsBuilder {
     this.#bytes[row] = bytes;
     this.#ordinal[row] = kind === 'send' || kind === 'write' ? of.sent++ : of.received++;
     if (moved.length > 0)
-      this.#moved.set(
+      this.#moved.add(
         row,
         moved.map((id) => this.#find(id) + 1),
       );

@@ -15,11 +15,44 @@ export interface ThreadEndpoint {
   readonly in: Uint32Array;
 }
 
+/** A view needs as much memory as this many rows, so shorter ones are not kept. */
+const minKeptRows = 24;
+
+class ListedEndpoint implements ThreadEndpoint {
+  readonly thread: number;
+  readonly of: ThreadMessages;
+  readonly index: number;
+  readonly #rowsOf: (bucket: number) => Uint32Array;
+  readonly #out: Uint32Array | undefined;
+  readonly #in: Uint32Array | undefined;
+
+  constructor(thread: number, of: ThreadMessages, index: number, rowsOf: (bucket: number) => Uint32Array) {
+    this.thread = thread;
+    this.of = of;
+    this.index = index;
+    this.#rowsOf = rowsOf;
+    this.#out = ifLong(rowsOf(index * 2));
+    this.#in = ifLong(rowsOf(index * 2 + 1));
+  }
+
+  get out(): Uint32Array {
+    return this.#out ?? this.#rowsOf(this.index * 2);
+  }
+
+  get in(): Uint32Array {
+    return this.#in ?? this.#rowsOf(this.index * 2 + 1);
+  }
+}
+
+function ifLong(rows: Uint32Array): Uint32Array | undefined {
+  return rows.length >= minKeptRows ? rows : undefined;
+}
+
 /** O(operations + endpoints). */
 export function listThreadEndpoints(threads: readonly ThreadMessages[]): readonly ThreadEndpoint[] {
   return threads.flatMap((of, thread) => {
     const rows = sortByEndpoint(of);
-    return of.endpoints.map((_, index) => ({ thread, of, index, out: rows(index * 2), in: rows(index * 2 + 1) }));
+    return of.endpoints.map((_, index) => new ListedEndpoint(thread, of, index, rows));
   });
 }
 

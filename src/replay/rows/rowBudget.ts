@@ -22,7 +22,7 @@ const rowCosts = {
   /** Rows that are looked up or matched: strings, messages, shared buffers, and sleeps in `Atomics` that have not ended. */
   entries: 180,
   /** In addition to their endpoints. Each gets a connection, and the name of its peer. */
-  sockets: 360,
+  sockets: 540,
   /** Rows that replay keeps as objects, such as sites, spans and endpoints. */
   objects: 540,
   /** Rows that can get their own lane or finding, with its texts: functions, processes without records, errors and tests. */

@@ -48,7 +48,7 @@ export class BufferIdentification {
 
   addMessage({ sendThread, sendRow, receiveThread }: MatchedMessage): void {
     if (sendThread < 0 || receiveThread < 0) return;
-    this.#threads[sendThread].sharing.sent.visit(sendRow, (id) => this.#addReceived(receiveThread, sendThread, id));
+    for (const id of this.#threads[sendThread].sharing.sent.get(sendRow)) this.#addReceived(receiveThread, sendThread, id);
   }
 
   /** Call it once, after all messages were added. */

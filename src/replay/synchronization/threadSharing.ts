@@ -2,8 +2,8 @@
 
 import { TraceFormatError } from '../../model/errors.ts';
 import { codeOf, wakeResults } from '../../model/vocabulary.ts';
+import { IdsByRow } from '../rows/idsByRow.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
-import { SentBuffers } from './sentBuffers.ts';
 import { NotifyRows, SleepRows } from './wakeRows.ts';
 
 /** Maximum time by which a timeout can end early. */
@@ -18,7 +18,8 @@ export class ThreadSharing {
   readonly isOwnBuffer: boolean[] = [];
   /** Index of the next buffer. */
   #next = 0;
-  readonly sent: SentBuffers = new SentBuffers();
+  /** By row in the thread's message operations: ids of the buffers that were sent; 0 means that there may be others. */
+  readonly sent: IdsByRow = new IdsByRow();
   /** The buffers in the `workerData` of workers that this thread has created. */
   readonly workerDataSent: { readonly threadId: number; readonly buffers: readonly number[] }[] = [];
   /** Ids of the buffers in the thread's `workerData`. */
@@ -98,6 +99,7 @@ export class ThreadSharing {
   release(): void {
     this.sleeps.release();
     this.notifies.release();
+    this.sent.clear();
     this.#asyncSleeps.clear();
   }
 

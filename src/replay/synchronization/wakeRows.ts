@@ -1,6 +1,7 @@
 // The sleeps or the notifies of one thread, as columns.
 
 import { empty, GrowableColumns } from '../rows/growableColumns.ts';
+import { storedId } from '../rows/idsByRow.ts';
 
 export class WakeRows extends GrowableColumns {
   startNs: Float64Array = empty.float64;
@@ -47,9 +48,4 @@ export class SleepRows extends WakeRows {
     if (row === this.length - 1) this.length--;
     else this.isRemoved[row] = 1;
   }
-}
-
-/** The id of a buffer in 31 bits. One that doesn't fit belongs to no buffer, like 0. */
-export function storedId(id: number): number {
-  return id > 0 && id < 2 ** 31 ? id : 0;
 }

@@ -52,6 +52,6 @@ function isSend({ messages }: TraceIndex, step: ChainStep): boolean {
 /** Replaces a send with its receives, if it has any. */
 function followSend({ trace, messages }: TraceIndex, step: ChainStep): readonly ChainStep[] {
   const sent = step.kind === 'event' ? messages.sentBy(step.event) : [];
-  const receives = sent.map((message) => trace.messages.receive[message]).filter((receive) => receive >= 0);
+  const receives = Array.from(sent, (message) => trace.messages.receive[message]).filter((receive) => receive >= 0);
   return receives.length === 0 ? [step] : receives.map((receive) => arrivalStep(trace, receive));
 }

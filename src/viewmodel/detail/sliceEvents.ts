@@ -11,6 +11,7 @@ export interface SliceEvents {
   readonly firstEvent: number;
   /** Number of the thread's events up to the end of the slice. */
   readonly passed: number;
+  /** Each list has only the first messages. */
   readonly sent: readonly number[];
   readonly received: readonly number[];
   readonly messages: readonly MessageIndex[];
@@ -39,10 +40,14 @@ export function eventsOfSlice(index: TraceIndex, slice: SliceIndex, skipped = 0)
     if (events.timeNs.at(event) > endNs) break;
     if (events.task[event] !== task) continue;
     if (firstEvent < 0) firstEvent = event;
-    if (events.kind[event] === send) for (const message of index.messages.sentBy(event)) sent.push(message);
-    if (events.kind[event] === receive) for (const message of index.messages.receivedBy(event)) received.push(message);
+    if (events.kind[event] === send && sent.length < maxMessages) addSome(sent, index.messages.sentBy(event));
+    if (events.kind[event] === receive && received.length < maxMessages) addSome(received, index.messages.receivedBy(event));
   }
   return { firstEvent, passed, sent, received, messages: [...received, ...sent].slice(0, maxMessages) };
+}
+
+function addSome(list: MessageIndex[], messages: Uint32Array): void {
+  list.push(...messages.subarray(0, maxMessages - list.length));
 }
 
 export function messagesOfTask(index: TraceIndex, task: TaskIndex): readonly number[] {

@@ -3,6 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type RecordedRun, readRun } from '../../../src/model/stored/recordedRun.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
+import { codeOf, type Transport, transports, wakeResults } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { rowLimits } from '../../../src/replay/rows/rowBudget.ts';
 import { RunReplay } from '../../../src/replay/runReplay.ts';
@@ -58,10 +59,21 @@ it('a trace of 10 MB of nothing but the shortest calls is read completely', () =
 it.each([
   ['timers', denseKinds.asyncInit.timers!],
   ['calls that never end', denseKinds.suspend['calls that never end']!],
+  ['sleeps that never end', denseKinds.sleep.sleeps!],
+  ['shared buffers', denseKinds.shared['shared buffers']!],
 ])('%s count with the memory that they keep beside their rows, and a trace that is cut gets no all-clear', (_, kind) => {
   const trace = traceOf(kind, 10e6);
   expect(trace.header.gaps[0]).toMatch(notice);
   expect([isWhole(trace), describeNoFindings(trace)]).toEqual([false, 'No problems found in what was recorded']);
+});
+
+it('sleeps count more until they end, and sockets more than ports', () => {
+  const isCut = (rows: number, ...records: RawRecord[]): boolean =>
+    !isWhole(traceOf({ start: () => Array.from({ length: rows / scale }, () => records).flat(), repeat: () => [] }, 0));
+  const sleep: RawRecord = ['sleep', 1, 1, 0];
+  const endpoint = (transport: Transport): RawRecord => ['endpoint', codeOf(transports, transport), ''];
+  expect([isCut(1.4e6, sleep), isCut(1.4e6, sleep, ['awake', 1, codeOf(wakeResults, 'ok')])]).toEqual([true, false]);
+  expect((['tcp', 'unix', 'messagePort'] as const).map((transport) => isCut(5e5, endpoint(transport)))).toEqual([true, true, false]);
 });
 
 it('calls that were running when their threads ended count more than calls that have returned', () => {
