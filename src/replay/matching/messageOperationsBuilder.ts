@@ -1,12 +1,15 @@
 // Collects the message records of one thread into the columns that message matching reads.
 
 import { firstRows } from '../../model/columns/firstRows.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { FieldsOf } from '../../model/facts/observations.ts';
 import { linkTraits } from '../../model/kinds/linkKinds.ts';
+import { transportTraits } from '../../model/kinds/transports.ts';
 import { maxNameLength, maxNamesPerWrite } from '../../model/trace/nodes.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
-import { empty, firstCapacity, grown } from '../rows/growableColumns.ts';
+import { empty, firstCapacity, grown, type TypedArray } from '../rows/growableColumns.ts';
+import { IdsByRow } from '../rows/idsByRow.ts';
 import {
   type HttpName,
   type MessageEndpoint,
@@ -29,7 +32,7 @@ interface OpenEndpoint {
   closedNs: number | null;
   opening: Opening | undefined;
   session?: number;
-  readonly http: HttpName[];
+  http: HttpName[];
   /** Number of messages so far, including those in gaps. */
   sent: number;
   received: number;
@@ -39,6 +42,13 @@ interface OpenEndpoint {
 const unknownTransport = codeOf(transports, 'pipe');
 
 const none: readonly number[] = [];
+/** Shared by endpoints until they have a name. */
+const noNames: HttpName[] = [];
+
+function isSocket(transport: Transport): boolean {
+  const { matching } = transportTraits[transport];
+  return matching === 'tcpSockets' || matching === 'unixSockets';
+}
 
 /** Call its methods in the order of the thread's records. Ignores messages of endpoints that were never defined. */
 export class MessageOperationsBuilder {
@@ -50,11 +60,14 @@ export class MessageOperationsBuilder {
   #start: Float64Array = empty.float64;
   #bytes: Float64Array = empty.float64;
   #ordinal: Uint32Array = empty.uint32;
-  readonly #moved = new Map<number, readonly number[]>();
+  readonly #moved = new IdsByRow();
   readonly #endpoints: OpenEndpoint[] = [];
-  /** By id: the index in {@link #endpoints}. Endpoints that were opened in a gap are added when they are used. */
+  /** By id: the index in {@link #endpoints}, unless it is `id − 1`. Endpoints that were opened in a gap are added when they are used. */
   readonly #indexOf = new Map<number, number>();
+  /** The number of first endpoints, whose indexes follow from their ids. */
+  #inOrder = 0;
   #lastId = 0;
+  #socketCount = 0;
   readonly #names: string[] = [];
   readonly #parts = new Map<number, NamedPart[]>();
   readonly #distinctNames = new Set<string>();
@@ -80,6 +93,11 @@ export class MessageOperationsBuilder {
     return this.#endpoints.length;
   }
 
+  /** Of the endpoints, those of TCP and Unix sockets. */
+  get socketCount(): number {
+    return this.#socketCount;
+  }
+
   /** `timeNs`: time of the last record that has one. */
   endpoint(timeNs: number, transport: number, key: string): void {
     this.#open(++this.#lastId, transport, key, timeNs);
@@ -87,9 +105,11 @@ export class MessageOperationsBuilder {
 
   #open(id: number, code: number, key: string, openedNs: number): number {
     const transport = transports[code] ?? 'pipe';
-    const endpoint = { code, transport, key, openedNs, closedNs: null, opening: undefined, http: [], sent: 0, received: 0 };
+    const endpoint = { code, transport, key, openedNs, closedNs: null, opening: undefined, http: noNames, sent: 0, received: 0 };
     const index = this.#endpoints.push(endpoint) - 1;
-    this.#indexOf.set(id, index);
+    if (index === this.#inOrder && id === index + 1) this.#inOrder++;
+    else this.#indexOf.set(id, index);
+    if (isSocket(transport)) this.#socketCount++;
     return index;
   }
 
@@ -100,6 +120,7 @@ export class MessageOperationsBuilder {
 
   /** Returns −1 if no endpoint has this id. */
   #find(id: number): number {
+    if (id > 0 && id <= this.#inOrder) return id - 1;
     const known = this.#indexOf.get(id);
     if (known !== undefined) return known;
     return id > 0 && id <= this.#lastId ? this.#open(id, unknownTransport, '', 0) : -1;
@@ -113,6 +134,7 @@ export class MessageOperationsBuilder {
     const isNew = known.key === '' && known.sent === 0 && known.received === 0;
     const openedNs = isNew ? timeNs : known.openedNs;
     this.#endpoints[index] = { ...known, code: transport, transport: transports[transport] ?? 'pipe', key, openedNs, sent, received };
+    if (!isSocket(known.transport) && isSocket(this.#endpoints[index].transport)) this.#socketCount++;
   }
 
   /** Returns the transport's code; 0 if the endpoint is unknown. */
@@ -143,7 +165,9 @@ export class MessageOperationsBuilder {
   http(endpoint: number, mark: number, facts: Omit<HttpName, 'mark'>): void {
     const transportName: HttpMark | undefined = httpMarks[mark];
     const known = this.#endpoints[this.#find(endpoint)];
-    if (transportName !== undefined && known !== undefined) this.addHttp(known.http, { mark: transportName, ...facts });
+    if (transportName === undefined || known === undefined) return;
+    if (known.http === noNames) known.http = [];
+    this.addHttp(known.http, { mark: transportName, ...facts });
   }
 
   /** Names the last send or write. With an `end` other than 0, only its message that ends there. */
@@ -213,13 +237,14 @@ export class MessageOperationsBuilder {
     this.#bytes[row] = bytes;
     this.#ordinal[row] = kind === 'send' || kind === 'write' ? of.sent++ : of.received++;
     if (moved.length > 0)
-      this.#moved.set(
+      this.#moved.add(
         row,
         moved.map((id) => this.#find(id) + 1),
       );
     return row;
   }
 
+  /** The result is valid until more rows are added. */
   finish(thread: Omit<ThreadMessages, 'endpoints' | 'operations' | 'links'>): ThreadMessages {
     const length = this.#length;
     return {
@@ -242,7 +267,20 @@ export class MessageOperationsBuilder {
     };
   }
 
+  /** Frees most of its memory. Neither it nor a result of {@link finish} may be used afterwards. */
+  release(): void {
+    for (const column of this.#columns()) freeColumn(column);
+    this.#endpoints.length = 0;
+    this.#moved.clear();
+    this.#parts.clear();
+  }
+
+  #columns(): readonly TypedArray[] {
+    return [this.#kind, this.#timeNs, this.#endpoint, this.#event, this.#start, this.#bytes, this.#ordinal];
+  }
+
   #grow(): void {
+    const before = this.#columns();
     const capacity = Math.max(firstCapacity, this.#kind.length * 2);
     this.#kind = grown(this.#kind, capacity);
     this.#timeNs = grown(this.#timeNs, capacity);
@@ -251,5 +289,6 @@ export class MessageOperationsBuilder {
     this.#start = grown(this.#start, capacity);
     this.#bytes = grown(this.#bytes, capacity);
     this.#ordinal = grown(this.#ordinal, capacity);
+    for (const column of before) freeColumn(column);
   }
 }

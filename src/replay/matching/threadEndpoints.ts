@@ -1,6 +1,6 @@
 // Lists the endpoints of all threads, with the sends and receives of each.
 
-import { empty } from '../rows/growableColumns.ts';
+import { sortIntoBuckets } from '../rows/sortRows.ts';
 import { operationCode, type ThreadMessages } from './messageOperations.ts';
 
 export interface ThreadEndpoint {
@@ -15,27 +15,51 @@ export interface ThreadEndpoint {
   readonly in: Uint32Array;
 }
 
+/** A view needs as much memory as this many rows, so shorter ones are not kept. */
+const minKeptRows = 24;
+
+class ListedEndpoint implements ThreadEndpoint {
+  readonly thread: number;
+  readonly of: ThreadMessages;
+  readonly index: number;
+  readonly #rowsOf: (bucket: number) => Uint32Array;
+  readonly #out: Uint32Array | undefined;
+  readonly #in: Uint32Array | undefined;
+
+  constructor(thread: number, of: ThreadMessages, index: number, rowsOf: (bucket: number) => Uint32Array) {
+    this.thread = thread;
+    this.of = of;
+    this.index = index;
+    this.#rowsOf = rowsOf;
+    this.#out = ifLong(rowsOf(index * 2));
+    this.#in = ifLong(rowsOf(index * 2 + 1));
+  }
+
+  get out(): Uint32Array {
+    return this.#out ?? this.#rowsOf(this.index * 2);
+  }
+
+  get in(): Uint32Array {
+    return this.#in ?? this.#rowsOf(this.index * 2 + 1);
+  }
+}
+
+function ifLong(rows: Uint32Array): Uint32Array | undefined {
+  return rows.length >= minKeptRows ? rows : undefined;
+}
+
 /** O(operations + endpoints). */
 export function listThreadEndpoints(threads: readonly ThreadMessages[]): readonly ThreadEndpoint[] {
   return threads.flatMap((of, thread) => {
     const rows = sortByEndpoint(of);
-    return of.endpoints.map((_, index) => ({ thread, of, index, out: rows(index * 2), in: rows(index * 2 + 1) }));
+    return of.endpoints.map((_, index) => new ListedEndpoint(thread, of, index, rows));
   });
 }
 
-/**
- * Counting sort of a thread's rows by endpoint and direction. Bucket `2 * index` has the sends of an endpoint, the next one its receives.
- */
+/** Bucket `2 * index` has the sends of an endpoint, the next one its receives. */
 function sortByEndpoint({ operations, endpoints }: ThreadMessages): (bucket: number) => Uint32Array {
-  const starts = new Uint32Array(endpoints.length * 2 + 1);
-  const bucketOf = (row: number): number => {
+  return sortIntoBuckets(operations.length, endpoints.length * 2, (row) => {
     const kind = operations.kind[row];
     return (operations.endpoint[row] - 1) * 2 + (kind === operationCode.receive || kind === operationCode.read ? 1 : 0);
-  };
-  for (let row = 0; row < operations.length; row++) starts[bucketOf(row) + 1]++;
-  for (let bucket = 1; bucket < starts.length; bucket++) starts[bucket] += starts[bucket - 1];
-  const next = starts.slice();
-  const rows = new Uint32Array(operations.length);
-  for (let row = 0; row < operations.length; row++) rows[next[bucketOf(row)]++] = row;
-  return (bucket) => (starts[bucket] === starts[bucket + 1] ? empty.uint32 : rows.subarray(starts[bucket], starts[bucket + 1]));
+  });
 }
