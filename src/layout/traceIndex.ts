@@ -131,12 +131,12 @@ export class TraceIndex implements TaskIntervals {
   }
 
   #addEvents(first: number): void {
-    const { events, strings } = this.trace;
+    const { events } = this.trace;
     for (let event = first; event < events.count; event++) {
       if (events.kind[event] === settle) this.#addRejection(event);
       if (!isPointEvent(events.kind[event])) continue;
       const { marks } = this.threads[threadOfEvent(this.trace, event)];
-      marks.add(event, events.timeNs.at(event), events.detail[event], strings[events.name[event]]);
+      marks.add(event, events.detail[event]);
     }
   }
 

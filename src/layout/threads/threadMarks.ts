@@ -1,7 +1,9 @@
 // A thread's marks and aborts in order of time, alarms separately, for binary search.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf, eventKinds, isAlarm, markKinds } from '../../model/vocabulary.ts';
 
@@ -14,32 +16,37 @@ export function isPointEvent(kind: number): boolean {
   return kind === markCode || kind === abortCode;
 }
 
-/** Marks in order of time. */
-export class MarkList {
-  /** Event index of each mark. */
-  readonly events: EventIndex[] = [];
-  readonly timeNs: Nanoseconds[] = [];
-  /** Code in markKinds. */
-  readonly kind: number[] = [];
-  readonly name: string[] = [];
+/** The events of marks, in order of time. */
+export type MarkList = Pick<IntegerColumn, 'length' | 'at'>;
 
-  /** Position of the first mark at or after `at`, searching from position `low`. O(log marks). */
-  firstAtOrAfter(at: Nanoseconds, low = 0): number {
-    return low + countBefore(this.events.length - low, (position) => this.timeNs[low + position] < at);
-  }
+const noMarks: MarkList = new IntegerColumn();
+
+/** Position of the first mark at or after `atNs`, searching from position `low`. O(log marks). */
+export function firstMarkFrom({ events }: Trace, marks: MarkList, atNs: Nanoseconds, low = 0): number {
+  return low + countBefore(marks.length - low, (position) => events.timeNs.at(marks.at(low + position)) < atNs);
 }
 
 export class ThreadMarks {
-  readonly alarms: MarkList = new MarkList();
-  readonly others: MarkList = new MarkList();
+  #alarms: IntegerColumn | undefined;
+  #others: IntegerColumn | undefined;
+
+  get alarms(): MarkList {
+    return this.#alarms ?? noMarks;
+  }
+
+  get others(): MarkList {
+    return this.#others ?? noMarks;
+  }
 
   /** Marks must be added in order of time. `kind` is a code in markKinds. */
-  add(event: EventIndex, timeNs: Nanoseconds, kind: number, name: string): void {
+  add(event: EventIndex, kind: number): void {
     if (kind === stepCode) return;
-    const list = isAlarm(kind) ? this.alarms : this.others;
-    list.events.push(event);
-    list.timeNs.push(timeNs);
-    list.kind.push(kind);
-    list.name.push(name);
+    if (isAlarm(kind)) {
+      this.#alarms ??= new IntegerColumn();
+      this.#alarms.push(event);
+    } else {
+      this.#others ??= new IntegerColumn();
+      this.#others.push(event);
+    }
   }
 }

@@ -1,11 +1,12 @@
 // Collects the marks of a tile, one per pixel. Alarms are separate, so that other marks don't hide them.
 
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
 import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';
 import { type RowLayout, rowOfThread } from '../rows.ts';
-import type { MarkList } from '../threads/threadMarks.ts';
+import { firstMarkFrom, type MarkList } from '../threads/threadMarks.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import type { TileNames } from './tileNames.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
@@ -29,8 +30,8 @@ export function gatherMarks(index: TraceIndex, layout: RowLayout, window: TileWi
   for (const [thread, { marks }] of index.threads.entries()) {
     const row = rowOfThread(index, layout, thread);
     if (row < window.firstRow || row >= window.endRow) continue;
-    addPerPixel(window, marks.others, row, columns, names);
-    addPerPixel(window, marks.alarms, row, columns, names);
+    addPerPixel(index.trace, window, marks.others, row, columns, names);
+    addPerPixel(index.trace, window, marks.alarms, row, columns, names);
   }
   return {
     at: columns.at.take(),
@@ -42,23 +43,24 @@ export function gatherMarks(index: TraceIndex, layout: RowLayout, window: TileWi
   };
 }
 
-function addPerPixel(window: TileWindow, marks: MarkList, row: number, columns: MarkColumns, names: TileNames): void {
-  const { events, timeNs, kind } = marks;
-  let position = marks.firstAtOrAfter(window.fromNs);
-  while (position < events.length && timeNs[position] <= window.toNs) {
-    const cellEnd = (Math.floor(timeNs[position] / window.stepNs) + 1) * window.stepNs;
+function addPerPixel(trace: Trace, window: TileWindow, marks: MarkList, row: number, columns: MarkColumns, names: TileNames): void {
+  const { events, strings } = trace;
+  const timeAt = (position: number): number => events.timeNs.at(marks.at(position));
+  let position = firstMarkFrom(trace, marks, window.fromNs);
+  while (position < marks.length && timeAt(position) <= window.toNs) {
+    const cellEnd = (Math.floor(timeAt(position) / window.stepNs) + 1) * window.stepNs;
     // Because of rounding, a cell may end where it starts: always advance by at least one mark.
-    const next = Math.max(position + 1, marks.firstAtOrAfter(cellEnd, position));
-    const hasRoom = next === events.length || timeNs[next] - timeNs[position] >= minPixelsForName * window.stepNs;
-    const hasLabel = hasRoom && kind[next - 1] === namedKind;
+    const next = Math.max(position + 1, firstMarkFrom(trace, marks, cellEnd, position));
+    const hasRoom = next === marks.length || timeAt(next) - timeAt(position) >= minPixelsForName * window.stepNs;
+    const hasLabel = hasRoom && events.detail[marks.at(next - 1)] === namedKind;
     // A label extends over the time after the pixel, so it names the last mark. A click must select the same one.
-    const shown = hasLabel ? next - 1 : position;
-    columns.at.push(offsetIn(window, timeNs[shown]));
+    const shown = marks.at(hasLabel ? next - 1 : position);
+    columns.at.push(offsetIn(window, events.timeNs.at(shown)));
     columns.row.push(row);
-    columns.kind.push(kind[shown]);
+    columns.kind.push(events.detail[shown]);
     columns.count.push(next - position);
-    columns.event.push(events[shown]);
-    columns.name.push(names.indexOf(hasLabel ? marks.name[shown] : ''));
+    columns.event.push(shown);
+    columns.name.push(names.indexOf(hasLabel ? strings[events.name[shown]] : ''));
     position = next;
   }
 }

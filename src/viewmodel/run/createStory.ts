@@ -113,19 +113,16 @@ function noteOnTime(trace: Trace, path: ActionSteps): string | undefined {
 const outputKinds: ReadonlySet<string> = new Set(['console', 'stdout', 'stderr']);
 
 /** Skips lines without words, such as a closing brace, and the frames of a stack. */
-function lastOutputOf({ threads }: TraceIndex): RunStory['lastOutput'] {
-  let last: RunStory['lastOutput'] = null;
-  let lastNs = -1;
+function lastOutputOf({ trace: { events, strings }, threads }: TraceIndex): RunStory['lastOutput'] {
+  const hasWords = (text: string): boolean => /[\p{L}\d]/u.test(text) && !/^\s+at /.test(text);
+  const isOutput = (event: number): boolean => outputKinds.has(markKinds[events.detail[event]]) && hasWords(strings[events.name[event]]);
+  let last = -1;
   for (const { marks } of threads) {
-    const { name, kind, timeNs, events } = marks.others;
-    const at = name.findLastIndex(
-      (text, mark) => outputKinds.has(markKinds[kind[mark]]) && /[\p{L}\d]/u.test(text) && !/^\s+at /.test(text),
-    );
-    if (at < 0 || timeNs[at] < lastNs) continue;
-    lastNs = timeNs[at];
-    last = { text: name[at].trim(), select: { kind: 'event', index: events[at] } };
+    let at = marks.others.length - 1;
+    while (at >= 0 && !isOutput(marks.others.at(at))) at--;
+    if (at >= 0 && (last < 0 || events.timeNs.at(marks.others.at(at)) >= events.timeNs.at(last))) last = marks.others.at(at);
   }
-  return last;
+  return last < 0 ? null : { text: strings[events.name[last]].trim(), select: { kind: 'event', index: last } };
 }
 
 const minShareOfRun = 1 / 3;

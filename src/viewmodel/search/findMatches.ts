@@ -120,8 +120,11 @@ function scanMarks({ index, query, names, lanes, sources }: Scan, found: Integer
   const { events, threads } = index.trace;
   index.threads.forEach(({ marks }, thread) => {
     if (lanes[threads[thread].lane] === 0) return;
-    for (const { events: list } of [marks.alarms, marks.others])
-      for (const event of list) if (names[events.name[event]] === 1 && sources[events.source[event]] === 1) found.push(event);
+    for (const list of [marks.alarms, marks.others])
+      for (let at = 0; at < list.length; at++) {
+        const event = list.at(at);
+        if (names[events.name[event]] === 1 && sources[events.source[event]] === 1) found.push(event);
+      }
   });
 }
 

@@ -9,7 +9,7 @@ import { defaultRowOptions, layoutRows, rowOfTask } from '../../../src/layout/ro
 import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { Times } from '../../../src/model/trace/times.ts';
-import { codeOf, markKinds } from '../../../src/model/vocabulary.ts';
+import { codeOf, eventKinds, markKinds } from '../../../src/model/vocabulary.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
 
 const trace = syntheticTrace({ events: 20_000 });
@@ -25,6 +25,21 @@ function toggleAll(): number[] {
 
 function requestOf(from: number, span: number, firstRow = 0, endRow = expandedLayout.rows.length): TileRequest {
   return { fromNs: from, toNs: from + span, firstRow, endRow, nsPerPixel: span / 800 };
+}
+
+/** The marks replace the first events, which are of the first thread. The index has no others. */
+function indexWithMarks(...marks: readonly (readonly [timeNs: number, kind: (typeof markKinds)[number], name: string])[]): TraceIndex {
+  const times = trace.events.timeNs.toArray();
+  times.set(marks.map(([timeNs]) => timeNs));
+  const events = {
+    ...trace.events,
+    count: marks.length,
+    kind: Uint8Array.from(marks, () => codeOf(eventKinds, 'mark')),
+    timeNs: Times.view(times),
+    detail: Uint8Array.from(marks, ([, kind]) => codeOf(markKinds, kind)),
+    name: Uint32Array.from(marks, (_, at) => trace.strings.length + at),
+  };
+  return new TraceIndex({ ...trace, events, strings: [...trace.strings, ...marks.map(([, , name]) => name)] });
 }
 
 const duration = trace.header.durationNs;
@@ -129,20 +144,17 @@ describe('layoutTile', () => {
   });
 
   it('names the marks of performance.mark that have room for a label', () => {
-    const marked = new TraceIndex({ ...trace, events: { ...trace.events, count: 0 } });
-    const own = marked.threads[0].marks;
-    own.add(0, 100, codeOf(markKinds, 'performance.mark'), 'crowded');
-    own.add(1, 105, codeOf(markKinds, 'performance.mark'), 'leader');
-    own.add(2, 400, codeOf(markKinds, 'console'), 'a line of output');
+    const marked = indexWithMarks(
+      [100, 'performance.mark', 'crowded'],
+      [105, 'performance.mark', 'leader'],
+      [400, 'console', 'a line of output'],
+    );
     const { marks, names } = layoutTile(marked, expandedLayout, requestOf(0, 800));
     expect(Array.from(marks.name, (name) => names[name])).toEqual(['', 'leader', '']);
   });
 
   it('selects the mark that the label names, if several fall on the same pixel', () => {
-    const marked = new TraceIndex({ ...trace, events: { ...trace.events, count: 0 } });
-    const own = marked.threads[0].marks;
-    own.add(0, 100, codeOf(markKinds, 'performance.mark'), 'candidate');
-    own.add(1, 101, codeOf(markKinds, 'performance.mark'), 'leader');
+    const marked = indexWithMarks([100, 'performance.mark', 'candidate'], [101, 'performance.mark', 'leader']);
     const tile = layoutTile(marked, expandedLayout, requestOf(0, 8000));
     expect(Array.from(tile.marks.name, (name) => tile.names[name])).toEqual(['leader']);
     expect(hitTest(tile, { atNs: 100, row: tile.marks.row[0], reachNs: 10 })).toEqual({ kind: 'event', index: 1 });
