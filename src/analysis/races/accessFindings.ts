@@ -1,5 +1,6 @@
 // Builds one finding for all occurrences of a problem at one access.
 
+import { entryOf } from '../../model/entryOf.ts';
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -15,23 +16,28 @@ export interface Occurrence extends Pick<Found, 'message' | 'suggestion'> {
   readonly related: readonly (readonly [SourceIndex, TranslatableText])[];
 }
 
+type Counted = Found & { count: number };
+
 /** The first occurrence at a location describes all of them. */
-export function accessFindings(trace: Trace, kind: string, occurrences: readonly Occurrence[]): readonly Found[] {
-  const byId = new Map<string, Found & { count: number }>();
-  for (const { source, tasks, related, ...texts } of occurrences) {
-    const location = sourceLocation(trace, source);
-    const id = findingId(kind, location, nameOfSource(trace, source));
-    const found = byId.get(id) ?? {
-      ...texts,
-      id,
-      location,
-      name: trace.strings[trace.tasks.name[tasks[0]]],
-      count: 0,
-      evidence: tasks.map((index) => ({ kind: 'task' as const, index })),
-      related: related.flatMap(([at, message]) => (at === 0 || at === source ? [] : [{ location: sourceLocation(trace, at)!, message }])),
-    };
-    found.count++;
-    byId.set(id, found);
-  }
+export function accessFindings(trace: Trace, kind: string, ...lists: readonly Iterable<Occurrence>[]): readonly Found[] {
+  const byId = new Map<string, Counted>();
+  const bySource = new Map<SourceIndex, Counted>();
+  const findingFor = (occurrence: Occurrence): Counted => {
+    const id = findingId(kind, sourceLocation(trace, occurrence.source), nameOfSource(trace, occurrence.source));
+    return entryOf(byId, id, () => describe(trace, id, occurrence));
+  };
+  for (const list of lists) for (const occurrence of list) entryOf(bySource, occurrence.source, () => findingFor(occurrence)).count++;
   return [...byId.values()];
+}
+
+function describe(trace: Trace, id: string, { source, tasks, related, ...texts }: Occurrence): Counted {
+  return {
+    ...texts,
+    id,
+    location: sourceLocation(trace, source),
+    name: trace.strings[trace.tasks.name[tasks[0]]],
+    count: 0,
+    evidence: tasks.map((index) => ({ kind: 'task' as const, index })),
+    related: related.flatMap(([at, message]) => (at === 0 || at === source ? [] : [{ location: sourceLocation(trace, at)!, message }])),
+  };
 }

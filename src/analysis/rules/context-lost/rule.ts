@@ -19,19 +19,16 @@ export const contextLost: Rule = {
   ].join('\n\n'),
   severity: 'warning',
   suggestion: translatableText('Wrap the callback in AsyncResource.bind, or pass the store on with the job.'),
-  find: (trace) =>
-    accessFindings(
-      trace,
-      'contextLost',
-      observationsOf(trace, 'missingContext', 'foreignContext').map((row) => occurrenceOf(trace, row)),
-    ),
+  find: (trace) => accessFindings(trace, 'contextLost', occurrencesOf(trace)),
 };
 
 type Loss = Observation<'missingContext' | 'foreignContext'>;
 
-function occurrenceOf(trace: Trace, loss: Loss): Occurrence {
-  const related = [[loss.queuedSource, translatableText('The job was queued here')] as const];
-  return { source: loss.source, severity: 'warning', message: messageOf(trace, loss), tasks: [loss.task], related };
+function* occurrencesOf(trace: Trace): Generator<Occurrence, void> {
+  for (const loss of observationsOf(trace, 'missingContext', 'foreignContext')) {
+    const related = [[loss.queuedSource, translatableText('The job was queued here')] as const];
+    yield { source: loss.source, severity: 'warning', message: messageOf(trace, loss), tasks: [loss.task], related };
+  }
 }
 
 function messageOf(trace: Trace, { kind, source, step }: Loss): TranslatableText {

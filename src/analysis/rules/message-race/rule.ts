@@ -1,5 +1,6 @@
 // The rule `message-race`: the order in which two results or messages arrived decided the value of shared state.
 
+import { entryOf } from '../../../model/entryOf.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { EventIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
 import { programThreadOf } from '../../../model/trace/runs.ts';
@@ -25,28 +26,39 @@ export const messageRace: Rule = {
   severity: 'warning',
   needs: 'level full',
   suggestion: translatableText('Number the requests or messages, and ignore those that are out of date.'),
-  find: (trace) => accessFindings(trace, 'messageRace', [...staleResults(trace), ...unorderedMessages(trace)]),
+  find: (trace) => accessFindings(trace, 'messageRace', staleResults(trace), unorderedMessages(trace)),
 };
 
 const maxMessagePairs = 200;
 /** Between a receive and the write of its handler. */
 const maxEvents = 32;
 
-function staleResults(trace: Trace): readonly Occurrence[] {
-  return conflictsOf(trace)
-    .filter(({ kind, second, other }) => kind === 'response' && trace.tasks.parent[other.task] !== second.task)
-    .map(({ second: { source, task }, other }) => ({
+function* staleResults(trace: Trace): Generator<Occurrence, void> {
+  for (const { second, other } of conflictsOf(trace, 'response')) {
+    const { source, task } = second;
+    if (trace.tasks.parent[other.task] === task) continue;
+    yield {
       source,
       severity: 'warning',
       message: translatableText('The late result of an older call overwrote that of a newer call in {0}.', nameOfSource(trace, source)),
       tasks: [task, other.task],
       related: [],
-    }));
+    };
+  }
+}
+
+/** By the main thread of their run. */
+function firstMessageConflicts(trace: Trace): ReadonlyMap<ThreadIndex, readonly Conflict[]> {
+  const byRun = new Map<ThreadIndex, Conflict[]>();
+  for (const conflict of conflictsOf(trace, 'message')) {
+    const own = entryOf(byRun, programThreadOf(trace, conflict.thread), () => []);
+    if (own.length < maxMessagePairs) own.push(conflict);
+  }
+  return byRun;
 }
 
 function unorderedMessages(trace: Trace): readonly Occurrence[] {
-  const all = conflictsOf(trace).filter(({ kind }) => kind === 'message');
-  const conflicts = [...Map.groupBy(all, ({ thread }) => programThreadOf(trace, thread))].flatMap(([run, own]) => {
+  const conflicts = [...firstMessageConflicts(trace)].flatMap(([run, own]) => {
     const part = partWithContacts(trace, [run]);
     // A gap, or level `watch`, can hide the message that orders two others.
     return part.threads.length > 1 && traceHas(part, 'whole life') && traceHas(part, 'level full') ? own : [];

@@ -10,8 +10,9 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { eventKinds, markKinds } from '../../../model/vocabulary.ts';
 import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
 import type { Rule } from '../../findings/rule.ts';
+import { observationsOf } from '../../observations.ts';
 import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
-import { type AccessPair, accessPairsOf, type Conflict, conflictsOf } from '../../races/accessPairs.ts';
+import { type AccessPair, accessPairOf, type Conflict, conflictsOf } from '../../races/accessPairs.ts';
 
 interface FileUpdate {
   readonly pair: AccessPair;
@@ -36,7 +37,7 @@ export const readAwaitWrite: Rule = {
   severity: 'warning',
   headlines: { result: (finding, trace) => translatableText('Ran for {0}, with a race condition', runLengthOfFinding(trace, finding)) },
   suggestion: translatableText('Read and write without waiting in between, or hold a lock around both.'),
-  find: (trace) => accessFindings(trace, 'readAwaitWrite', [...betweenThreads(trace), ...withinThreads(trace)]),
+  find: (trace) => accessFindings(trace, 'readAwaitWrite', betweenThreads(trace), withinThreads(trace)),
 };
 
 type Texts = Pick<Occurrence, 'message' | 'suggestion'>;
@@ -62,11 +63,10 @@ const textsByKind: Partial<Record<AccessKind, (name: string) => Texts>> = {
   }),
 };
 
-function withinThreads(trace: Trace): readonly Occurrence[] {
-  return conflictsOf(trace).flatMap((conflict) => {
-    const texts = textsByKind[conflict.kind]?.(nameOfSource(trace, conflict.second.source));
-    return texts === undefined || isOwnWrite(trace, conflict) ? [] : [occurrenceOf(conflict, texts)];
-  });
+function* withinThreads(trace: Trace): Generator<Occurrence, void> {
+  for (const conflict of conflictsOf(trace, ...(Object.keys(textsByKind) as AccessKind[])))
+    if (!isOwnWrite(trace, conflict))
+      yield occurrenceOf(conflict, textsByKind[conflict.kind]!(nameOfSource(trace, conflict.second.source)));
 }
 
 function betweenThreads(trace: Trace): readonly Occurrence[] {
@@ -82,7 +82,7 @@ function occurrenceOf({ kind, first, second, other }: Conflict, texts: Texts): O
     [read.source, translatableText('It is read here.')],
     [kind === 'use' ? 0 : other.source, translatableText('The other write is here.')],
   ];
-  return { ...texts, severity: 'warning', source: write.source, tasks: [second.task, other.task], related };
+  return { severity: 'warning', source: write.source, tasks: [second.task, other.task], related, ...texts };
 }
 
 const maxCallDepth = 64;
@@ -97,10 +97,10 @@ function isOwnWrite({ tasks }: Trace, { kind, second, other }: Conflict): boolea
 
 /** Finds updates of a file that overlap with an update by another thread or process. */
 function findFileConflicts(trace: Trace): readonly (Conflict & Pick<FileUpdate, 'file'>)[] {
-  const pairs = accessPairsOf(trace).filter(({ kind }) => kind === 'storeUpdate');
-  if (pairs.every(({ thread }) => thread === pairs[0].thread)) return [];
-  const earliest = pairs.sort((a, b) => a.second.timeNs - b.second.timeNs).slice(0, maxUpdates);
-  const updates = earliest.flatMap((pair) => fileUpdateOf(trace, pair) ?? []).sort((a, b) => a.writtenNs - b.writtenNs);
+  const rows = observationsOf(trace, 'secondAccess').filter(({ access }) => access === 'storeUpdate');
+  if (rows.every(({ task }) => trace.tasks.thread[task] === trace.tasks.thread[rows[0].task])) return [];
+  const earliest = rows.sort((a, b) => a.timeNs - b.timeNs).slice(0, maxUpdates);
+  const updates = earliest.flatMap((row) => fileUpdateOf(trace, accessPairOf(trace, row)) ?? []).sort((a, b) => a.writtenNs - b.writtenNs);
   const lastByFile = new Map<string, FileUpdate>();
   return updates.flatMap((update) => {
     const { pair, file, readNs } = update;
