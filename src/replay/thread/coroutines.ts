@@ -7,6 +7,7 @@ import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
 import { IdToRow } from './idToRow.ts';
 import type { Settling } from './settling.ts';
+import { TasksById } from './tasksById.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 /** Value of `awaited` for a thenable that is not a native promise; see `Records.suspend`. */
@@ -25,7 +26,7 @@ export class Coroutines {
   /** By row of {@link #ids}: the coroutine's task. Row 0 is unused. */
   #taskOf = new IntegerColumn(1);
   /** By id: the task of a coroutine that was entered in a gap and has had records since. */
-  readonly #enteredInGap = new Map<number, number>();
+  readonly #enteredInGap = new TasksById();
   /** The last promise that was created without a parent. It belongs to the coroutine that is entered next. */
   lastPromise = 0;
   /** The task that awaits a thenable; −1 if there is none. V8 wraps the thenable in a promise, which is the next one to be created. */
@@ -60,6 +61,8 @@ export class Coroutines {
   /** No records may follow. */
   release(): void {
     this.#taskOf.clear();
+    this.#ids.release();
+    this.#enteredInGap.release();
   }
 
   #addRow(task: number): void {
@@ -95,7 +98,7 @@ export class Coroutines {
   replaceRows({ task, promise }: RowReplacer): void {
     this.lastPromise = promise(this.lastPromise);
     this.#thenableAwaiter = task(this.#thenableAwaiter);
-    for (const [id, row] of this.#enteredInGap) this.#enteredInGap.set(id, task(row));
+    this.#enteredInGap.replaceTasks(task);
   }
 
   /** Removes the coroutines whose tasks were removed. `newRow`: returns the new row of a task; −1 if it was removed. */
@@ -125,7 +128,7 @@ export class Coroutines {
     if (task === undefined) {
       const kind = taskCode['async function'];
       task = this.#thread.createLate(kind, this.#thread.groups.groupOf(kind, 'async function', 0), -1, this.#thread.nowNs);
-      this.#enteredInGap.set(id, task);
+      this.#enteredInGap.add(id, task);
       this.unfinishedCount++;
       this.#thread.tasks.id[task] = id;
     }
@@ -135,7 +138,7 @@ export class Coroutines {
   /** If the task was entered in a gap, finds out its function from `site`, which is in its body. */
   #identifyFunction(task: number, site: number): void {
     const { tasks, groups, texts } = this.#thread;
-    if (this.#enteredInGap.size === 0 || task === this.#thread.root || groups.list[tasks.group[task]].site !== 0) return;
+    if (this.#enteredInGap.length === 0 || task === this.#thread.root || groups.list[tasks.group[task]].site !== 0) return;
     const entered = texts.functionOf[site];
     if (entered > 0) tasks.regroup(task, groups.groupOf(tasks.kind[task], 'async function', entered));
   }

@@ -3,25 +3,18 @@
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { countInPlace } from '../rows/growableColumns.ts';
-
-/** A gap with the ids (from, to]. `skipped`: see {@link IdToRow.#skipped}, at its end. */
-interface Gap {
-  readonly from: number;
-  to: number;
-  skipped: number;
-  /** Whether no record refers to these ids. */
-  readonly isUnused: boolean;
-}
+import { IdGaps } from './idGaps.ts';
 
 /** Shared by all instances, because a run can have tens of thousands of threads. */
-const noOlder: OlderIds = { last: 0, skipped: 0, first: 1, ofRow: new Float64Array(0), gaps: [], removed: 0 };
+const noGaps = new IdGaps();
+const noOlder: OlderIds = { last: 0, skipped: 0, first: 1, ofRow: new Float64Array(0), gaps: noGaps, removed: 0 };
 
 /** Ids and rows start at 1. Rows are consecutive. */
 export class IdToRow {
   /** The last id that was assigned. */
   #last = 0;
   /** Since {@link #older}. */
-  #gaps: Gap[] = [];
+  #gaps: IdGaps = noGaps;
   #lastGapEnds = 0;
   /** The difference between the next id and the next row. */
   #skipped = 0;
@@ -36,16 +29,17 @@ export class IdToRow {
     return ++this.#last - this.#skipped;
   }
 
+  /** No ids may be looked up afterwards. */
+  release(): void {
+    this.#gaps.release();
+  }
+
   /** After a gap: marks all ids up to `id` as assigned. The new ones have no rows. `isUnused`: no record will refer to them. */
   skipTo(id: number, isUnused = false): void {
     if (id <= this.#last) return;
     this.#skipped += id - this.#last;
-    // Joined, because a damaged file can have a gap in every two bytes.
-    const previous = this.#gaps.at(-1);
-    if (previous?.to === this.#last && previous.isUnused === isUnused) {
-      previous.to = id;
-      previous.skipped = this.#skipped;
-    } else this.#gaps.push({ from: this.#last, to: id, skipped: this.#skipped, isUnused });
+    if (this.#gaps === noGaps) this.#gaps = new IdGaps();
+    this.#gaps.add(this.#last, id, this.#skipped, isUnused);
     this.#last = id;
     this.#lastGapEnds = id;
   }
@@ -56,10 +50,9 @@ export class IdToRow {
    */
   rowOf(id: number): number {
     if (id > this.#lastGapEnds) return id - this.#skipped;
-    const gap = countBefore(this.#gaps.length, (at) => this.#gaps[at].from < id) - 1;
+    const gap = this.#gaps.lastBefore(id);
     if (gap < 0) return id > this.#older.last ? id - this.#older.skipped : rowOfOlder(this.#older, id);
-    const { to, skipped } = this.#gaps[gap];
-    return id > to ? id - skipped : 0;
+    return id > this.#gaps.to[gap] ? id - this.#gaps.skipped[gap] : 0;
   }
 
   /**
@@ -68,7 +61,7 @@ export class IdToRow {
    */
   keepRows(rows: Uint32Array, removed: number): void {
     const { first: firstMoved, ofRow: older } = this.#older;
-    const lastUnchanged = older.length > 0 || this.#older.skipped > 0 ? firstMoved - 1 : (this.#gaps[0]?.from ?? this.#last);
+    const lastUnchanged = older.length > 0 || this.#older.skipped > 0 ? firstMoved - 1 : (this.#gaps.from[0] ?? this.#last);
     const first = Math.min(countInPlace(rows), lastUnchanged + 1);
     const ofRow = this.#idsOf(rows.subarray(first));
     freeColumn(older);
@@ -78,10 +71,11 @@ export class IdToRow {
       skipped: this.#skipped,
       first,
       ofRow,
-      gaps: [...this.#older.gaps, ...this.#gaps.filter(({ isUnused }) => !isUnused)],
+      gaps: withUsedGaps(this.#older.gaps, this.#gaps),
       removed,
     };
-    this.#gaps = [];
+    this.#gaps.release();
+    this.#gaps = noGaps;
     this.#lastGapEnds = this.#last;
   }
 
@@ -92,7 +86,7 @@ export class IdToRow {
     let next = 0;
     for (let at = 0; at < rows.length; at++) {
       const row = rows[at];
-      while (next < this.#gaps.length && row + skipped > this.#gaps[next].from) skipped = this.#gaps[next++].skipped;
+      while (next < this.#gaps.length && row + skipped > this.#gaps.from[next]) skipped = this.#gaps.skipped[next++];
       ids[at] = row < first ? row : row - first < ofRow.length ? ofRow[row - first] : row + skipped;
     }
     return ids;
@@ -108,7 +102,7 @@ interface OlderIds {
   readonly first: number;
   /** By row, from {@link first} on: its id. */
   readonly ofRow: Float64Array;
-  readonly gaps: readonly Gap[];
+  readonly gaps: IdGaps;
   readonly removed: number;
 }
 
@@ -118,6 +112,14 @@ function rowOfOlder({ first, ofRow, gaps, removed }: OlderIds, id: number): numb
   if (id < first) return id;
   const row = countBefore(ofRow.length, (at) => ofRow[at] < id);
   if (ofRow[row] === id) return first + row;
-  const gap = gaps[countBefore(gaps.length, (at) => gaps[at].from < id) - 1];
-  return gap !== undefined && id <= gap.to ? 0 : removed;
+  const gap = gaps.lastBefore(id);
+  return gap >= 0 && id <= gaps.to[gap] ? 0 : removed;
+}
+
+/** Adds the gaps that records may refer to. Changes `older`, unless it is the shared empty table. */
+function withUsedGaps(older: IdGaps, newer: IdGaps): IdGaps {
+  const all = older === noGaps && newer.length > 0 ? new IdGaps() : older;
+  for (let gap = 0; gap < newer.length; gap++)
+    if (newer.isUnused[gap] === 0) all.add(newer.from[gap], newer.to[gap], newer.skipped[gap], false);
+  return all;
 }

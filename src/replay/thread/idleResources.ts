@@ -3,7 +3,7 @@
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { empty, GrowableColumns } from '../rows/growableColumns.ts';
-import { createResource, type Resource, type ResourceStore } from './resourceState.ts';
+import { Resource, type ResourceStore } from './resourceState.ts';
 import type { ResourceType } from './resourceTypes.ts';
 
 /** Has one row for each resource, ordered by async id. Their tasks must keep their rows. */
@@ -36,7 +36,7 @@ export class IdleResources extends GrowableColumns implements ResourceStore {
     const createdNs = this.createdNs[row];
     if (this.asyncId[row] !== asyncId || Number.isNaN(createdNs)) return undefined;
     this.createdNs[row] = Number.NaN;
-    const resource = createResource(this.#types[this.type[row]], createdNs, this.parent[row], this.site[row], null);
+    const resource = new Resource(this.#types[this.type[row]], createdNs, this.parent[row], this.site[row], null);
     resource.task = this.task[row];
     return resource;
   }

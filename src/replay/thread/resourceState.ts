@@ -3,23 +3,32 @@
 import type { Opening } from '../matching/messageOperations.ts';
 import type { ResourceType } from './resourceTypes.ts';
 
-export interface Resource {
+/** A class, because V8 may decide to allocate all objects of a literal in the old generation, where they stay long after their thread. */
+export class Resource {
   readonly type: ResourceType;
   readonly createdNs: number;
   parent: number;
   readonly site: number;
   /** −1 if the resource has not become a task yet. */
-  task: number;
+  task = -1;
   /** Number of nested calls of its callback while it runs. They belong to the same slice. */
-  reentryCount: number;
+  reentryCount = 0;
   /** The server whose connection led to this resource, or the resource itself if it is a server. */
   server: Resource | null;
   /** Whether a server has not been closed yet. */
-  isOpen: boolean;
+  isOpen = true;
   /** Whether a server has accepted a connection. */
-  hasClients: boolean;
+  hasClients = false;
   /** Of a socket. */
-  opening?: Opening;
+  opening: Opening | undefined;
+
+  constructor(type: ResourceType, createdNs: number, parent: number, site: number, server: Resource | null) {
+    this.type = type;
+    this.createdNs = createdNs;
+    this.parent = parent;
+    this.site = site;
+    this.server = server;
+  }
 }
 
 /** Stores resources that were not used for long, in less memory. */
@@ -30,9 +39,4 @@ export interface ResourceStore {
   take(asyncId: number): Resource | undefined;
   /** The async ids of all stored resources. */
   list(): readonly number[];
-}
-
-/** An open resource that has not become a task yet. */
-export function createResource(type: ResourceType, createdNs: number, parent: number, site: number, server: Resource | null): Resource {
-  return { type, createdNs, parent, site, task: -1, reentryCount: 0, server, isOpen: true, hasClients: false };
 }

@@ -6,8 +6,7 @@ import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
 import type { Stalls } from '../stalls/stalls.ts';
 import { IdleResources } from './idleResources.ts';
-import type { Resource, ResourceStore } from './resourceState.ts';
-import { createResource } from './resourceState.ts';
+import { Resource, type ResourceStore } from './resourceState.ts';
 import { type ResourceType, resourceType } from './resourceTypes.ts';
 import type { Settling } from './settling.ts';
 import type { ThreadTasks } from './threadTasks.ts';
@@ -119,7 +118,7 @@ export class Resources {
     thread.nowNs = time;
     const running = thread.stack.task;
     const parent = running >= 0 ? running : (creator?.task ?? -1);
-    const resource = createResource(type, time, parent, site, creator?.server ?? null);
+    const resource = new Resource(type, time, parent, site, creator?.server ?? null);
     this.createdCount++;
     if (type.life === 'listener') resource.server = resource;
     this.#resources.set(asyncId, resource);
@@ -184,7 +183,7 @@ export class Resources {
       this.#repeating.add(asyncId);
       this.#thread.promises.needsRemoved = true;
     }
-    const resource = createResource(unknownType, createdNs, -1, 0, null);
+    const resource = new Resource(unknownType, createdNs, -1, 0, null);
     this.createdCount++;
     resource.isOpen = false;
     this.#resources.set(asyncId, resource);

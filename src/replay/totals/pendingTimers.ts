@@ -6,8 +6,7 @@ import { reasonCode, taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
-import type { Resource, ResourceStore } from '../thread/resourceState.ts';
-import { createResource } from '../thread/resourceState.ts';
+import { Resource, type ResourceStore } from '../thread/resourceState.ts';
 import { resourceType } from '../thread/resourceTypes.ts';
 import type { ThreadTasks } from '../thread/threadTasks.ts';
 import type { RemovedTasks } from './removedTasks.ts';
@@ -78,7 +77,7 @@ export class PendingTimers extends GrowableColumns implements ResourceStore {
     this.#thread.openWait(task, createdNs, reasonCode.start, site);
     this.#waits.count--;
     this.#removed.takeBack(group);
-    const resource = createResource(timerType, createdNs, parent, site, this.#servers[row]);
+    const resource = new Resource(timerType, createdNs, parent, site, this.#servers[row]);
     resource.task = task;
     return resource;
   }
