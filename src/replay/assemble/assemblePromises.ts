@@ -28,12 +28,13 @@ export function assemblePromises(parts: readonly ThreadPart[]): PromiseFacts {
 /** A promise that another task has created is shared, as in a cache. */
 function ignoredPromises({ replay }: ThreadPart): IgnoredPromise[] {
   const { promises, texts } = replay.state;
-  return replay.ignoredCalls.flatMap(({ promise: first, alternatives, ...call }) => {
-    const isReturned = isReturnedCall(texts.sites[call.source]?.use);
+  return replay.ignoredCalls.flatMap((call) => {
+    const { promise: first, alternatives, source, caller, returnedNs } = call;
+    const isReturned = isReturnedCall(texts.sites[source]?.use);
     for (let promise = first; promise <= first + Math.min(alternatives, maxAlternatives) && promises.has(promise); promise++) {
-      if (call.caller < 0 || promises.creator[promise] !== call.caller || (promises.observers[promise] > 0 && !isReturned)) continue;
+      if (caller < 0 || promises.creator[promise] !== caller || (promises.observers[promise] > 0 && !isReturned)) continue;
       const settledNs = promises.settleEvent[promise] < 0 ? Number.NaN : promises.settledNs[promise];
-      return [{ ...call, task: promises.owner[promise], settledNs }];
+      return [{ source, caller, returnedNs, task: promises.owner[promise], settledNs }];
     }
     return [];
   });
@@ -70,8 +71,9 @@ export function assembleAggregates(parts: readonly ThreadPart[]): AggregateTable
 /** Counts the pending promises of a thread over time, by the site that created them. O(promises). */
 function findBacklogs({ replay: { state: thread, ignoredCalls }, endNs: threadEndNs }: ThreadPart): Backlog[] {
   // The promises of libraries have no site, unless they are ignored.
-  const dropped = ignoredCalls.filter(({ source, alternatives }) => alternatives === 0 && !isReturnedCall(thread.texts.sites[source]?.use));
-  const ignoredAt = new Map(dropped.map(({ promise, source }) => [promise, source]));
+  const ignoredAt = new Map<number, number>();
+  for (const { promise, source, alternatives } of ignoredCalls)
+    if (alternatives === 0 && !isReturnedCall(thread.texts.sites[source]?.use)) ignoredAt.set(promise, source);
   const { promises } = thread;
   const bySource = new Map<number, IntegerColumn>();
   let lastWithSite = 0;

@@ -9,17 +9,21 @@ import { keepIndexes } from './keepIndexes.ts';
 
 /** By thread, then start, except that the spans of an earlier snapshot keep their indexes. O(spans log spans). */
 export function assembleSpans(parts: readonly ThreadPart[]): SpanTable {
-  const found = parts.flatMap(({ spans }, thread) => spans.toSorted((a, b) => a.startNs - b.startNs).map((span) => ({ span, thread })));
-  const rows = keepIndexes(found, ({ span }) => span.row.index);
+  const rows = keepIndexes(
+    parts.flatMap(({ spans }) => spans.toSorted((a, b) => a.startNs - b.startNs)),
+    ({ row }) => row.index,
+  );
   const count = rows.length;
-  const fill = <Values extends TypedArray>(column: Values, read: (span: ReplayedSpan, thread: number) => number): Values => {
-    for (let index = 0; index < count; index++) column[index] = read(rows[index].span, rows[index].thread);
+  const fill = <Values extends TypedArray>(column: Values, read: (span: ReplayedSpan) => number): Values => {
+    for (let index = 0; index < count; index++) column[index] = read(rows[index]);
     return column;
   };
-  for (let index = 0; index < count; index++) rows[index].span.row.index = index;
+  for (let index = 0; index < count; index++) rows[index].row.index = index;
+  const thread = new Uint16Array(count);
+  for (const [at, { spans }] of parts.entries()) for (const { row } of spans) thread[row.index!] = at;
   return {
     count,
-    thread: fill(new Uint16Array(count), (_, thread) => thread),
+    thread,
     kind: fill(new Uint8Array(count), ({ kind }) => kind),
     startNs: Times.view(fill(new Float64Array(count), ({ startNs }) => startNs)),
     endNs: Times.view(fill(new Float64Array(count), ({ endNs }) => endNs)),

@@ -7,6 +7,7 @@
 //                 ▸ runtime threads ▸ one lane for each other OS thread
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { threadPoolSizeOf } from '../../model/stored/machine.ts';
 import { type CounterSeries, type CounterTable, counterScale, noCounters, poolLaneName } from '../../model/trace/counters.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -143,20 +144,23 @@ class CounterLanes {
   /** Returns the values within `range`. */
   table(range: TimeRange): CounterTable {
     if (this.#series.length === 0) return noCounters;
-    const fromNs: number[] = [];
-    const value: number[] = [];
+    const capacity = this.#series.reduce((sum, { assigned }) => sum + assigned.fromNs.length, 0);
+    const [fromNs, value] = [new Float64Array(capacity), new Float64Array(capacity)];
+    let count = 0;
     const series = this.#series.map(({ lane, thread, assigned }): CounterSeries => {
       const scale = scaleOf(assigned.kind);
-      const firstSample = fromNs.length;
+      const firstSample = count;
       const endNs = Math.min(assigned.endNs, range.toNs);
       assigned.fromNs.forEach((time, sample) => {
         if (time >= range.toNs || (assigned.fromNs[sample + 1] ?? endNs) <= range.fromNs) return;
-        fromNs.push(Math.max(time, range.fromNs));
-        value.push(assigned.value[sample] * scale);
+        fromNs[count] = Math.max(time, range.fromNs);
+        value[count++] = assigned.value[sample] * scale;
       });
-      return { lane, kind: codeOf(counterKinds, assigned.kind), thread, firstSample, endSample: fromNs.length, endNs };
+      return { lane, kind: codeOf(counterKinds, assigned.kind), thread, firstSample, endSample: count, endNs };
     });
-    return { series, count: fromNs.length, fromNs: Times.of(Float64Array.from(fromNs)), value: Float64Array.from(value) };
+    const table = { series, count, fromNs: Times.of(fromNs.subarray(0, count)), value: count < capacity ? value.slice(0, count) : value };
+    freeColumn(fromNs);
+    return table;
   }
 }
 

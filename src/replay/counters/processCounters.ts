@@ -40,7 +40,9 @@ type SeriesOfThread = AssignedSeries & { readonly of: SampledSeries };
 /** O(series × log processes + threads). */
 export function assignCounters(processes: readonly KnownProcess[], samplers: readonly ThreadReplay[]): MachineCounters {
   const sampled = samplers.flatMap(({ counters, state }) =>
-    counters.series.map((series): SeriesOfThread => ({ ...toAssignedSeries(series, state.nowNs), of: series })),
+    counters.series
+      .filter(({ pid, value }) => pid === 0 || value.length > 0)
+      .map((series): SeriesOfThread => ({ of: series, ...toAssignedSeries(series, state.nowNs) })),
   );
   const byProcess = groupByProcess(processes, sampled);
   return {
@@ -68,7 +70,9 @@ function assignToThreads({ threads }: KnownProcess, own: readonly SeriesOfThread
   const ofProcess = new Set([0, ...osThreads]);
   // Rates that a thread records itself are known up to its last sample. Other values hold until the end of the thread.
   const reported = threads.map(({ replay }) =>
-    replay.counters.series.map((series) => toAssignedSeries(series, isRate(series.kind) ? series.lastNs : replay.state.nowNs)),
+    withoutFurtherEmpty(replay.counters.series).map((series) =>
+      toAssignedSeries(series, isRate(series.kind) ? series.lastNs : replay.state.nowNs),
+    ),
   );
   const endNs = threads.reduce((last, { replay }) => Math.max(last, replay.state.nowNs), 0);
   // If the launcher could not sample a process, its main thread records the process's CPU time and memory.
@@ -81,6 +85,11 @@ function assignToThreads({ threads }: KnownProcess, own: readonly SeriesOfThread
     ]),
     others: [...byOsThread].flatMap(([osThread, series]) => (ofProcess.has(osThread) ? [] : [{ name: series[0].of.name, series }])),
   };
+}
+
+/** A series without values is not shown. One is enough to say that the thread was sampled. */
+function withoutFurtherEmpty(series: readonly SampledSeries[]): readonly SampledSeries[] {
+  return series.filter(({ value }, at) => at === 0 || value.length > 0);
 }
 
 /** Extends values that are not rates to the end of the process. The sampler only notices the end in its next pass. */

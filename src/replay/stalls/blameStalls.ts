@@ -7,7 +7,7 @@ type Slices = Omit<SliceTable, 'previous'>;
 
 /** Sets the `task` of every stall: −1 if no task is known to have run during the stall. O(slices × log slices + stalls). */
 export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'thread'>, slices: Slices): void {
-  const stalls = Array.from({ length: spans.count }, (_, span) => span).filter((span) => spans.kind[span] === spanCode.stall);
+  const stalls = new Uint32Array(spans.count).map((_, span) => span).filter((span) => spans.kind[span] === spanCode.stall);
   if (stalls.length === 0) return;
   stalls.sort((a, b) => spans.thread[a] - spans.thread[b] || spans.startNs.at(a) - spans.startNs.at(b));
   for (const stall of stalls) spans.task[stall] = -1;
@@ -29,7 +29,7 @@ export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'thread'>, 
 }
 
 /** Binary search for the first stall of `thread` that ends after `time`. Stalls are ordered by thread, then start, and don't overlap. */
-function firstEndingAfter(spans: SpanTable, stalls: readonly number[], thread: number, time: number): number {
+function firstEndingAfter(spans: SpanTable, stalls: Uint32Array, thread: number, time: number): number {
   let low = 0;
   let high = stalls.length;
   while (low < high) {
@@ -68,13 +68,13 @@ function visitSelfTimes(slices: Slices, ran: number[], visit: (task: number, fro
 /** Sums up which tasks ran during the stalls of one thread. */
 class StallBlame {
   readonly #spans: SpanTable;
-  readonly #stalls: readonly number[];
+  readonly #stalls: Uint32Array;
   readonly #thread: number;
   /** Index in `#stalls` of the stall that {@link #ranNs} is for. */
   #at: number;
   readonly #ranNs = new Map<number, number>();
 
-  constructor(spans: SpanTable, stalls: readonly number[], first: number) {
+  constructor(spans: SpanTable, stalls: Uint32Array, first: number) {
     this.#spans = spans;
     this.#stalls = stalls;
     this.#thread = spans.thread[stalls[first]];
