@@ -125,7 +125,11 @@ function findingsByKey(
   identities: Identities,
 ): ReadonlyMap<string, readonly Finding[]> {
   const textOf = (location: SourceLocation | null): string => `${location?.file}:${location?.line}:${location?.column}`;
-  const siteAt = new Map(Array.from(sites, (site, source) => [textOf(sourceLocation(trace, source)), site]));
+  const siteAt = new Map<string, number | undefined>(findings.map(({ location }) => [textOf(location), undefined]));
+  for (let source = 0; source < sites.length && findings.length > 0; source++) {
+    const text = textOf(sourceLocation(trace, source));
+    if (siteAt.has(text)) siteAt.set(text, sites[source]);
+  }
   return Map.groupBy(findings, ({ rule, location, name }) => `${rule} ${siteAt.get(textOf(location))} ${identities.stableText(name)}`);
 }
 

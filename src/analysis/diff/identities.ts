@@ -15,8 +15,9 @@ export class Identities {
   readonly #commonTexts: ReadonlySet<string>;
 
   constructor(a: Trace, b: Trace) {
-    const ofA = new Set(a.strings);
-    this.#commonTexts = new Set(b.strings.filter((text) => ofA.has(text)));
+    const [fewer, more] = a.strings.length < b.strings.length ? [a.strings, b.strings] : [b.strings, a.strings];
+    const candidates = new Set(fewer);
+    this.#commonTexts = new Set(more.filter((text) => candidates.has(text)));
   }
 
   /** All numbers so far are smaller. */

@@ -35,33 +35,58 @@ const keys: readonly ((site: Site) => readonly unknown[])[] = [
 export function matchSources(a: Trace, b: Trace): readonly [Uint32Array, Uint32Array] {
   const numbersOfA = Uint32Array.from({ length: a.sources.count }, (_, source) => source);
   const numbersOfB = Uint32Array.from({ length: b.sources.count }, (_, source) => source && a.sources.count + source);
-  const unmatched = [sitesOf(a), sitesOf(b)];
+  const [ofA, ofB] = [unmatchedSites(a), unmatchedSites(b)];
   for (const keyOf of keys) {
-    const [groupsOfA, groupsOfB] = unmatched.map((sites) => Map.groupBy(sites, (site) => `${site.kind} ${keyOf(site).join(' ')}`));
-    for (const [key, inA] of groupsOfA) {
-      const inB = groupsOfB.get(key);
-      if (inB?.length !== inA.length) continue;
-      inA.forEach((site, at) => {
-        numbersOfB[inB[at].source] = site.source;
-        unmatched[0].delete(site);
-        unmatched[1].delete(inB[at]);
+    // A site is only of interest if the run with fewer sources has its key.
+    const textOf = (site: Site): string => `${site.kind} ${keyOf(site).join(' ')}`;
+    const isAFewer = a.sources.count < b.sources.count;
+    const ofFewer = groupSites(isAFewer ? ofA : ofB, textOf);
+    if (ofFewer.size === 0) break;
+    for (const [key, more] of groupSites(isAFewer ? ofB : ofA, textOf, ofFewer)) {
+      const [inA, inB] = isAFewer ? [ofFewer.get(key)!, more] : [more, ofFewer.get(key)!];
+      if (inB.length !== inA.length) continue;
+      inA.forEach((source, at) => {
+        numbersOfB[inB[at]] = source;
+        ofA.isMatched[source] = 1;
+        ofB.isMatched[inB[at]] = 1;
       });
     }
   }
   return [numbersOfA, numbersOfB];
 }
 
-function sitesOf({ sources, strings, header }: Trace): Set<Site> {
-  const sites = new Set<Site>();
-  let lastFunction = 0;
+interface UnmatchedSites {
+  readonly trace: Trace;
+  /** By source. */
+  readonly isMatched: Uint8Array;
+}
+
+function unmatchedSites(trace: Trace): UnmatchedSites {
+  return { trace, isMatched: new Uint8Array(trace.sources.count) };
+}
+
+/** @param only - has the keys that are wanted */
+function groupSites(sites: UnmatchedSites, keyOf: (site: Site) => string, only?: ReadonlyMap<string, unknown>): Map<string, SourceIndex[]> {
+  const groups = new Map<string, SourceIndex[]>();
+  for (const site of sitesOf(sites)) {
+    const key = keyOf(site);
+    const known = groups.get(key);
+    if (known !== undefined) known.push(site.source);
+    else if (only?.has(key) ?? true) groups.set(key, [site.source]);
+  }
+  return groups;
+}
+
+function* sitesOf({ trace: { sources, strings, header }, isMatched }: UnmatchedSites): Generator<Site, void> {
+  let [lastFunction, lastFile, file] = [0, -1, ''];
   for (let source = 1; source < sources.count; source++) {
     const kind = sources.kind[source];
-    if (siteKinds[kind] === 'unused') continue;
-    const line = sources.line[source];
     if (siteKinds[kind] === 'async function' || siteKinds[kind] === 'async generator') lastFunction = source;
+    if (siteKinds[kind] === 'unused' || isMatched[source] === 1) continue;
+    const line = sources.line[source];
     const anchor = `${strings[sources.name[lastFunction]]} ${line - sources.line[lastFunction]}`;
-    const file = strings[sources.file[source]].replace(header.cwd, '').replaceAll('\\', '/');
-    sites.add({ source, file, kind, name: strings[sources.name[source]], line, column: sources.column[source], anchor });
+    if (sources.file[source] !== lastFile) file = strings[sources.file[source]].replace(header.cwd, '').replaceAll('\\', '/');
+    lastFile = sources.file[source];
+    yield { source, file, kind, name: strings[sources.name[source]], line, column: sources.column[source], anchor };
   }
-  return sites;
 }
