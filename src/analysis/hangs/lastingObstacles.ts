@@ -23,31 +23,48 @@ export interface Obstacle {
   readonly count: number;
 }
 
-type ObstacleRows = readonly [start: Observation<ObstacleKind>, end?: Observation<'obstacleCleared'>];
+type ObstacleRows<Kind extends ObstacleKind = ObstacleKind> = readonly [
+  start: Observation<Kind>,
+  end: Observation<'obstacleCleared'> | undefined,
+];
 
 /** Less than a second, which is a common timeout. */
 const minPatienceNs = 8e8;
 /** Each takes a pass over the tasks. */
 const maxObstacles = 20;
 
-/** The rows of those that were not cleared, or only when their victim gave up. */
-export const openObstacles: (trace: Trace) => readonly ObstacleRows[] = oncePerTrace((trace) => {
+/** The rows of those of one kind that were not cleared, or only when their victim gave up. */
+export function openObstacles<Kind extends ObstacleKind>(trace: Trace, kind: Kind): readonly ObstacleRows<Kind>[] {
+  const { starts, ends } = openRows(trace);
+  return starts.filter((start) => start.kind === kind).map((start) => [start as Observation<Kind>, ends.get(start)]);
+}
+
+const openRows = oncePerTrace((trace) => {
   const { tasks } = trace;
-  const last = new Map<number, ObstacleRows>();
+  const starts = new Map<number, Observation<ObstacleKind>>();
+  const ends = new Map<Observation<ObstacleKind>, Observation<'obstacleCleared'>>();
   for (const row of observationsOf(trace, 'obstacleCleared', ...obstacleKinds)) {
     const key = tasks.thread[row.task] * 2 ** 32 + row.obstacle;
-    if (row.kind !== 'obstacleCleared') last.set(key, [row]);
-    else if (row.isAbandoned && last.has(key)) last.set(key, [last.get(key)![0], row]);
-    else last.delete(key);
+    if (row.kind !== 'obstacleCleared') starts.set(key, row);
+    else if (row.isAbandoned && starts.has(key)) ends.set(starts.get(key)!, row);
+    else starts.delete(key);
   }
-  return [...last.values()];
+  return { starts: [...starts.values()], ends };
 });
 
 /** Empty for an earlier part of a run. O(observations). */
 export const lastingObstacles: (trace: Trace) => readonly Obstacle[] = oncePerTrace((trace) => {
-  const lasting = openObstacles(trace).flatMap((rows) => obstacleOf(trace, rows) ?? []);
-  const groups = Map.groupBy(lasting, ({ kind, thread, source }) => `${kind} ${thread} ${source}`);
-  return Array.from(groups.values(), (alike) => ({ ...alike[0], count: alike.length })).slice(0, maxObstacles);
+  const groups = new Map<string, Obstacle & { count: number }>();
+  const { starts, ends } = openRows(trace);
+  for (const start of starts) {
+    const obstacle = obstacleOf(trace, [start, ends.get(start)]);
+    if (obstacle === null) continue;
+    const key = `${obstacle.kind} ${obstacle.thread} ${obstacle.source}`;
+    const known = groups.get(key);
+    if (known !== undefined) known.count++;
+    else if (groups.size < maxObstacles) groups.set(key, { ...obstacle });
+  }
+  return [...groups.values()];
 });
 
 function obstacleOf(trace: Trace, [{ kind, source, task, timeNs: fromNs }, end]: ObstacleRows): Obstacle | null {

@@ -7,7 +7,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 export interface Lock {
   readonly thread: ThreadIndex;
   /** In the order of their requests. */
-  readonly uses: LockUse[];
+  uses: LockUse[];
 }
 
 /** A time is infinite if that step has not happened. */

@@ -27,7 +27,10 @@ export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) =
   return trace.threads.flatMap((_, thread) => {
     if (incomplete.has(thread) || !reachesEnd(trace, thread)) return [];
     const acquired = replayAcquisitions(trace, thread, directOf.get(thread) ?? []);
-    return [...new Set([...acquired.values(), ...replayJobs(trace, thread, jobsOf.get(thread) ?? [], acquired)])];
+    const withJobs = new Set(replayJobs(trace, thread, jobsOf.get(thread) ?? [], acquired));
+    const locks = [...acquired.values()];
+    for (const lock of locks) withJobs.delete(lock);
+    return locks.concat([...withJobs]);
   });
 });
 
@@ -150,6 +153,8 @@ export function addUse(row: LockObservation, lock: Lock, kind: LockUse['kind']):
     grantedNs: never,
     releasedNs: never,
   };
-  lock.uses.push(use);
+  // Many locks have one use, and a list that has grown has room for 17.
+  if (lock.uses.length === 0) lock.uses = [use];
+  else lock.uses.push(use);
   return use;
 }

@@ -48,7 +48,7 @@ const maxHandlers = 100;
 /** Without the async functions that are still waiting. O(tasks × lines + observations + spans). */
 export const lastHandlersOf: (trace: Trace) => readonly LastHandler[] = oncePerTrace((trace) => {
   const { spans, tasks } = trace;
-  const own = openObstacles(trace).flatMap(([row, end]) => (row.kind === 'unansweredRequest' ? [[row, end] as const] : []));
+  const own = openObstacles(trace, 'unansweredRequest');
   const unanswered =
     own.length === 0
       ? []

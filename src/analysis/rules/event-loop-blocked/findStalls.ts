@@ -55,7 +55,7 @@ function createRequestTest(trace: Trace): (stall: SpanIndex) => boolean {
   const starts = new Set<string>();
   for (let span = 0; span < spans.count; span++)
     if (spans.kind[span] === spanCode.request && !threadHas(trace, spans.thread[span], 'level full')) starts.add(keyOf(span, 0));
-  return (stall) => starts.has(keyOf(stall, 0)) || starts.has(keyOf(stall, 1));
+  return (stall) => starts.size > 0 && (starts.has(keyOf(stall, 0)) || starts.has(keyOf(stall, 1)));
 }
 
 /** Longest first. O(spans). */

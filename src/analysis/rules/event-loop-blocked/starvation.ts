@@ -21,6 +21,12 @@ interface Rounds {
   repeats: number;
 }
 
+interface EarlyWaits {
+  readonly count: number;
+  readonly first: WaitIndex;
+  readonly last: WaitIndex;
+}
+
 const minRounds = 50;
 const maxTimers = 3;
 const minStartNs = 1e9;
@@ -84,26 +90,29 @@ export function findStarvedStart(trace: Trace): readonly Found[] {
     (thread) => trace.threads[thread].exitCode !== null && threadHas(trace, thread, 'all records'),
   );
   if (firsts.length === 0) return [];
-  const roundsOf = new Map(firsts.map((thread) => [thread, [] as WaitIndex[]]));
+  const roundsOf = new Map(firsts.map((thread) => [thread, { count: 0, first: -1, last: -1 }]));
   for (let wait = 0; wait < waits.count; wait++) {
     const thread = tasks.thread[waits.task[wait]];
-    if (waits.endNs.at(wait) <= (untilNs.get(thread) ?? Infinity)) roundsOf.get(thread)?.push(wait);
+    const rounds = roundsOf.get(thread);
+    if (rounds === undefined || !(waits.endNs.at(wait) <= (untilNs.get(thread) ?? Infinity))) continue;
+    if (rounds.count++ === 0) rounds.first = wait;
+    rounds.last = wait;
   }
   const found = [...roundsOf].flatMap(([thread, rounds]) => describeStart(trace, thread, rounds));
   return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
 }
 
-function describeStart(trace: Trace, thread: ThreadIndex, rounds: readonly WaitIndex[]): readonly Found[] {
+function describeStart(trace: Trace, thread: ThreadIndex, rounds: EarlyWaits): readonly Found[] {
   const { tasks, waits } = trace;
-  if (rounds.length < minRounds) return [];
-  const [fromNs, toNs] = [waits.startNs.at(rounds[0]), waits.endNs.at(rounds.at(-1)!)];
+  if (rounds.count < minRounds) return [];
+  const [fromNs, toNs] = [waits.startNs.at(rounds.first), waits.endNs.at(rounds.last)];
   const hasTimer = (): boolean => {
     for (let task = 0; task < tasks.count; task++)
       if (timerCodes.has(tasks.kind[task]) && tasks.thread[task] === thread && isPendingDuring(trace, task, fromNs, toNs)) return true;
     return false;
   };
-  if (toNs - fromNs < minStartNs || (toNs - fromNs) / rounds.length > maxRoundNs || !hasTimer()) return [];
-  const evidence = [{ kind: 'wait', index: rounds.at(-1)! }] as const;
+  if (toNs - fromNs < minStartNs || (toNs - fromNs) / rounds.count > maxRoundNs || !hasTimer()) return [];
+  const evidence = [{ kind: 'wait', index: rounds.last }] as const;
   const base = { severity: 'information', count: 1, evidence } as const;
   const loop = describeLoop(trace, thread, fromNs, toNs);
   return loop === null ? [] : [{ ...base, ...loop }];
