@@ -20,7 +20,10 @@ export function findBySource(trace: Trace, { files, line, body }: SourceRange, l
 function filesNamed({ strings, sources }: Trace, names: readonly string[]): Uint8Array {
   const wanted = new Set(names.map(normalizePath));
   const named = new Uint8Array(strings.length);
-  for (const file of new Set(sources.file)) if (wanted.has(normalizePath(strings[file]))) named[file] = 1;
+  for (let source = 0; source < sources.count; source++) {
+    const file = sources.file[source];
+    if (file !== sources.file[source - 1] && wanted.has(normalizePath(strings[file]))) named[file] = 1;
+  }
   return named;
 }
 

@@ -2,7 +2,8 @@
 
 import { orderByTime } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { TaskIndex } from '../../model/trace/indexes.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { Column, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { GrowingTrack } from '../tracks/growingTrack.ts';
 import type { Intervals, Track } from '../tracks/track.ts';
@@ -132,14 +133,13 @@ export class TaskGroup {
     const { tasks, slices, waits } = this.#source.trace;
     const rows: RowTracks[] = [];
     const rowOf = this.#rowsByTask(grouping);
-    const stack: number[] = [];
+    const stack = new IntegerColumn();
     for (const task of this.tasks) {
       const row = tracksAt(rows, rowOf(task));
-      for (let slice = tasks.lastSlice[task]; slice >= 0; slice = slices.previous[slice]) stack.push(slice);
-      while (stack.length > 0) row.slices.add(stack.pop()!);
-      for (let wait = tasks.lastWait[task]; wait >= 0; wait = waits.previous[wait]) stack.push(wait);
-      while (stack.length > 0) row.waits.add(stack.pop()!);
+      addChain(row.slices, slices.previous, tasks.lastSlice[task], stack);
+      addChain(row.waits, waits.previous, tasks.lastWait[task], stack);
     }
+    stack.clear();
     return rows;
   }
 
@@ -176,6 +176,16 @@ export class TaskGroup {
     this.#packing = null;
     if (!this.#packed().continues(before)) this.#tracks.packed = undefined;
   }
+}
+
+/** Adds `last` and the rows before it, the first one first. Overwrites `stack`. */
+function addChain(track: GrowingTrack, previous: Column<number>, last: number, stack: IntegerColumn): void {
+  let count = 0;
+  for (let row = last; row >= 0; row = previous[row]) {
+    if (count === stack.length) stack.push(0);
+    stack.set(count++, row);
+  }
+  while (count > 0) track.add(stack.at(--count));
 }
 
 function tracksAt(rows: RowTracks[], row: number): RowTracks {

@@ -50,6 +50,7 @@ function addTopLevel(builder: RowBuilder, index: TraceIndex, own: ThreadFunction
 }
 
 function addFunctions(builder: RowBuilder, index: TraceIndex, { thread, functions }: ThreadFunctions, level: number, limit: number): void {
+  if (functions.length === 0) return;
   const { lanes, threads } = index.trace;
   const earlier = builder.earlier?.trees.get(threads[thread].lane);
   const callers = findCallers(index, functions, earlier?.callers);

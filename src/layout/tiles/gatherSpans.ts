@@ -1,5 +1,6 @@
 // Collects the spans of a tile: garbage collection, stalls, measures and gaps on the row of their thread, activities in their lanes.
 
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { LaneIndex, SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
@@ -56,11 +57,11 @@ export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWi
 
 /** The spans on each visible row. A collapsed process has those of all its threads. */
 function spansByRow(index: TraceIndex, layout: RowLayout, window: TileWindow): ReadonlyMap<number, readonly number[]> {
-  const byRow = new Map<number, number[]>();
+  const byRow = new Map<number, IntegerColumn>();
   const gcRows = new Map<number, number>();
   const add = (row: number, span: SpanIndex): void => {
     if (!isVisible(window, row)) return;
-    if (!byRow.has(row)) byRow.set(row, []);
+    if (!byRow.has(row)) byRow.set(row, new IntegerColumn());
     byRow.get(row)!.push(span);
   };
   const addActivity = (span: SpanIndex, own: LaneIndex): void => {
@@ -79,7 +80,7 @@ function spansByRow(index: TraceIndex, layout: RowLayout, window: TileWindow): R
       if (kind[span] === gc && rows.gc !== rows.own) add(rows.gc, span);
     }
   }
-  return new Map(Array.from(byRow, ([row, spans]) => [row, longestPerPixel(index, window, spans)]));
+  return new Map(Array.from(byRow, ([row, spans]) => [row, longestPerPixel(index, window, spans.drain())]));
 }
 
 /** Returns `limit` spans, failed ones and then the longest, in their original order. */
@@ -123,7 +124,7 @@ export function endOfSpan(index: TraceIndex, span: SpanIndex): number {
   return Number.isNaN(end) ? Math.max(spans.startNs.at(span), threads[spans.thread[span]].replayedNs ?? header.durationNs) : end;
 }
 
-function longestPerPixel(index: TraceIndex, window: TileWindow, spans: readonly SpanIndex[]): number[] {
+function longestPerPixel(index: TraceIndex, window: TileWindow, spans: Uint32Array): number[] {
   const { startNs, kind, outcome } = index.trace.spans;
   const kept: number[] = [];
   /** By kind and outcome: the pixel of the last span kept, and its position in `kept`. */
@@ -135,6 +136,7 @@ function longestPerPixel(index: TraceIndex, window: TileWindow, spans: readonly 
     if (before?.cell !== cell) last.set(key, { cell, position: kept.push(span) - 1 });
     else if (lengthOf(index, span) > lengthOf(index, kept[before.position])) kept[before.position] = span;
   }
+  freeColumn(spans);
   return kept;
 }
 

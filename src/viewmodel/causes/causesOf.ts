@@ -131,7 +131,9 @@ const maxThreads = 256;
 function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'order' | 'orderSummary'> {
   const { trace } = clocks;
   const own = threadOfEvent(trace, event);
-  const all = concurrentRanges(clocks, event).map((range, index): ThreadOrder => {
+  const all = concurrentRanges(clocks, event);
+  const rowOf = (index: number): ThreadOrder => {
+    const range = all[index];
     const thread = trace.threads[index];
     const timeAt = (sequence: number): number => trace.events.timeNs.at(eventAt(thread, sequence));
     return {
@@ -143,8 +145,9 @@ function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'ord
       fromNs: range.before > 0 ? timeAt(range.before) : thread.startNs,
       toNs: range.after > 0 ? timeAt(thread.eventCount - range.after + 1) : thread.endNs || trace.header.durationNs,
     };
-  });
-  const shown = new Set(all.toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn) || b.concurrent - a.concurrent).slice(0, maxThreads));
+  };
+  const ranked = [...all.keys()].sort((a, b) => Number(b === own) - Number(a === own) || all[b].concurrent - all[a].concurrent);
+  const shown = new Set(ranked.slice(0, maxThreads));
   const total = all.reduce((sum, { concurrent }) => sum + concurrent, 0);
   const sentences = [
     total === 0
@@ -156,8 +159,9 @@ function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'ord
   ];
   return {
     order: foldThreads(trace)
-      .flatMap((band) => band.map((thread) => all[thread]))
-      .filter((row) => shown.has(row)),
+      .flat()
+      .filter((thread) => shown.has(thread))
+      .map(rowOf),
     orderSummary: sentences.filter(Boolean).join(' '),
   };
 }

@@ -6,14 +6,23 @@ import type { Lane, Trace } from '../../model/trace/trace.ts';
 import { displayName } from '../../text/displayName.ts';
 import type { Query } from './parseQuery.ts';
 
-const lowerCaseStrings = oncePerTrace((trace) => trace.strings.map((string) => displayName(string).toLowerCase()));
+/** With more strings, their copies would need much memory. */
+const maxCachedStrings = 250_000;
+const toLowerCase = (text: string): string => displayName(text).toLowerCase();
+const lowerCaseStrings = oncePerTrace((trace) => trace.strings.map(toLowerCase));
 
 /** By string: 1 if it contains all words. O(strings × words). */
 export function matchNames(trace: Trace, words: readonly string[]): Uint8Array {
-  const lowerCase = lowerCaseStrings(trace);
-  const matches = new Uint8Array(lowerCase.length);
-  for (let at = 0; at < lowerCase.length; at++) if (words.every((word) => lowerCase[at].includes(word))) matches[at] = 1;
+  const cached = trace.strings.length <= maxCachedStrings ? lowerCaseStrings(trace) : null;
+  const matches = new Uint8Array((cached ?? trace.strings).length);
+  if (words.length === 0) return matches.fill(1);
+  for (let at = 0; at < matches.length; at++) if (containsAll(cached?.[at] ?? toLowerCase(trace.strings[at]), words)) matches[at] = 1;
   return matches;
+}
+
+function containsAll(text: string, words: readonly string[]): boolean {
+  for (const word of words) if (!text.includes(word)) return false;
+  return true;
 }
 
 /** By source: 1 if it is at the location, or if there is no location. */
