@@ -37,7 +37,7 @@ const workers = {
 };
 
 /** Nobody sees a stack of these bundles, so short names only make the package smaller. */
-const withShortNames = ['compile', 'formats', 'mcpServer', 'store', 'transform', 'workers'];
+const withShortNames = ['compile', 'formats', 'helperMain', 'mcpServer', 'store', 'transform', 'workers'];
 
 /** As in a browser, TypeScript then neither loads modules of Node.js nor changes the process. */
 const compilerOptions = { define: { 'process.browser': 'true' } };

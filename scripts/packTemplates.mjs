@@ -12,8 +12,8 @@ const root = 'src/templates';
 const excluded = /(^|\/)node_modules\/|^template\.json$/;
 const binary = /\.(png|jpg|webp)$/;
 
-/** The best quality takes 15 times as long, for 9% less. */
-const brotliOptions = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } };
+/** Quality 9 is 15 times as fast, but 10% larger, and the package is close to its maximum size. */
+const brotliOptions = { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } };
 
 function readFile(path, source) {
   if (binary.test(path)) return { path, source };
