@@ -1,6 +1,6 @@
 // Invariant of live traces: an index refers to the same item after the trace has grown.
 
-import { indexes } from '../../src/analysis/time/orderByTime.ts';
+import { indexes } from '../../src/model/columns/orderByTime.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../src/model/trace/threadEvents.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 

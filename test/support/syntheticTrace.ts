@@ -1,6 +1,6 @@
 // Synthetic traces of any size, deterministic for a given seed.
 
-import { indexes } from '../../src/analysis/time/orderByTime.ts';
+import { indexes } from '../../src/model/columns/orderByTime.ts';
 import { siteKinds } from '../../src/model/facts/sites.ts';
 import { noCounters } from '../../src/model/trace/counters.ts';
 import { Times } from '../../src/model/trace/times.ts';

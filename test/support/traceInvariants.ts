@@ -1,7 +1,7 @@
 // Invariants of every trace, whatever was recorded.
 
-import { indexes } from '../../src/analysis/time/orderByTime.ts';
 import { selfTimes } from '../../src/analysis/time/selfTime.ts';
+import { indexes } from '../../src/model/columns/orderByTime.ts';
 import { slicesOf, waitsOf } from '../../src/model/trace/taskHistory.ts';
 import { adjacentEvent, threadOfEvent } from '../../src/model/trace/threadEvents.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';

@@ -1,7 +1,7 @@
 // Formats traces as text for golden comparisons. Times are in microseconds.
 
 import { tasksByLane } from '../../src/analysis/summary/totalsOfTrace.ts';
-import { indexes } from '../../src/analysis/time/orderByTime.ts';
+import { indexes } from '../../src/model/columns/orderByTime.ts';
 import { slicesOf, waitsOf } from '../../src/model/trace/taskHistory.ts';
 import { sequenceOfEvent, threadOfEvent, visitEvents } from '../../src/model/trace/threadEvents.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';

@@ -125,7 +125,7 @@ export class PathSearch {
     this.#chain = chain;
   }
 
-  /** Nor has a callback waited for its source while the thread slept, or ran other callbacks without polling. */
+  /** While its thread slept, or ran other callbacks without polling, a callback counts as ready. */
   #addUnpolled(block: SliceIndex, wait: WaitIndex, sinceNs: Nanoseconds): void {
     const trace = this.#trace;
     const fromNs = Math.min(sleepBefore(trace, block, sinceNs), unreadBefore(trace, block, wait));

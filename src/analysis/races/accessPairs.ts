@@ -1,5 +1,6 @@
 // Reads the recorded pairs of accesses to shared state, with the write that came between them.
 
+import { indexes, orderByTime } from '../../model/columns/orderByTime.ts';
 import { groupRows } from '../../model/columns/selectRows.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import type { AccessKind } from '../../model/kinds/accessKinds.ts';
@@ -7,7 +8,6 @@ import type { SliceIndex, SourceIndex, TaskIndex, ThreadIndex } from '../../mode
 import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { indexes, orderByTime } from '../time/orderByTime.ts';
 
 interface Access {
   readonly source: SourceIndex;

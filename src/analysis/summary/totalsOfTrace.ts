@@ -2,11 +2,11 @@
 
 import { isBackgroundIn } from '../../model/backgroundTask.ts';
 import { functionCodes, outcomeCode, spanCode, timerCodes } from '../../model/codes.ts';
+import { indexes, orderByTime } from '../../model/columns/orderByTime.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { GroupTotals, PendingTotals, RunTotals, StallTotals } from '../../model/trace/runTotals.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { indexes, orderByTime } from '../time/orderByTime.ts';
 import { readyLength, selfTimes, waitLength } from '../time/selfTime.ts';
 
 export function totalsOfTrace(trace: Trace): RunTotals {

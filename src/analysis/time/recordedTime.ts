@@ -1,11 +1,11 @@
 // The times for which threads have records. Counts and shares refer to these, not to the whole run.
 
 import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { sortTimes } from '../../model/columns/orderByTime.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { sortTimes } from './orderByTime.ts';
 
 type Run = Pick<RunTotals, 'header' | 'threads'>;
 

@@ -1,9 +1,9 @@
 // Counts the intervals that are open at the same time, at any zoom level. Intervals can be added in any order, and can end later.
 
-import { sortTimes } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { sortTimes } from '../../model/columns/orderByTime.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Intervals } from '../tracks/track.ts';
 import { resizeColumn } from '../tracks/trackBuilder.ts';

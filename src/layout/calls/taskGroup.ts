@@ -1,8 +1,8 @@
 // The tasks of one function on one thread, arranged in rows. Rows are built when they are first needed, and grow with the trace.
 
-import { orderByTime } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { orderByTime } from '../../model/columns/orderByTime.ts';
 import type { Column, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { GrowingTrack } from '../tracks/growingTrack.ts';

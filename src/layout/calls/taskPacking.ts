@@ -1,6 +1,6 @@
 // Packs the tasks of a group into few rows, so that only those on the last possible row overlap.
 
-import { indexes, orderByTime } from '../../analysis/time/orderByTime.ts';
+import { indexes, orderByTime } from '../../model/columns/orderByTime.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';

@@ -1,8 +1,8 @@
 // Indexes messages by sender and receiver thread, in the order of sending and of receipt.
 
-import { indexes, orderByTime } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { indexes, orderByTime } from '../../model/columns/orderByTime.ts';
 import type { Column, EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { Times } from '../../model/trace/times.ts';

@@ -1,6 +1,6 @@
 // The times in which threads existed.
 
-import { sortTimes } from '../../analysis/time/orderByTime.ts';
+import { sortTimes } from '../../model/columns/orderByTime.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Interval } from './threadGeometry.ts';

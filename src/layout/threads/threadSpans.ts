@@ -1,7 +1,7 @@
 // A thread's spans by start time. Spans may nest and overlap.
 
-import { indexes, orderByTime } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { indexes, orderByTime } from '../../model/columns/orderByTime.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 

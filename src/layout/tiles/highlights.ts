@@ -1,10 +1,10 @@
 // The times to highlight on each row, merged to the resolution of a tile.
 
-import { sortTimes } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { firstRows } from '../../model/columns/firstRows.ts';
 import { freeColumn, minFreedRows } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { sortTimes } from '../../model/columns/orderByTime.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { Times } from '../../model/trace/times.ts';
 import type { Nanoseconds } from '../../model/units.ts';

@@ -1,8 +1,8 @@
 // A track to which intervals are added in any order, and whose last intervals may not have ended yet.
 
-import { orderByTime } from '../../analysis/time/orderByTime.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { orderByTime } from '../../model/columns/orderByTime.ts';
 import type { Intervals, Track } from './track.ts';
 import { endOf } from './track.ts';
 import { TrackBuilder } from './trackBuilder.ts';

@@ -1,6 +1,7 @@
 // Creates the message table, and adds names and causes to the events of matched messages and connections.
 
 import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { sortRows } from '../../model/columns/orderByTime.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import type { MessageTable } from '../../model/trace/trace.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
@@ -8,7 +9,6 @@ import type { MatchedMessage } from '../matching/messageOperations.ts';
 import type { TypedArray } from '../rows/growableColumns.ts';
 import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import type { RunRows } from '../rows/runRows.ts';
-import { sortRows } from '../rows/sortRows.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
 import { keepRowIndexes } from './keepIndexes.ts';
 import { type PairedMessages, pairMessages } from './pairMessages.ts';

@@ -1,6 +1,7 @@
 // Keeps the indexes of rows in tables that are built again for each snapshot of a growing trace.
 
 import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { indexes } from '../../model/columns/orderByTime.ts';
 
 type PreviousIndex<Row> = (row: Row) => number | undefined;
 
@@ -32,9 +33,6 @@ export function keepRowIndexes(rows: Uint32Array, ...previousIndexes: readonly P
 
 /** Like {@link keepRowIndexes}, for rows that are objects. */
 export function keepIndexes<Row>(rows: readonly Row[], previousIndex: PreviousIndex<Row>): readonly Row[] {
-  const order = keepRowIndexes(
-    new Uint32Array(rows.length).map((_, row) => row),
-    (row) => previousIndex(rows[row]),
-  );
+  const order = keepRowIndexes(indexes(0, rows.length), (row) => previousIndex(rows[row]));
   return rows.map((_, index) => rows[order[index]]);
 }

@@ -1,7 +1,7 @@
 // The posts on the broadcast channels of one name, as columns.
 
 import { freeColumn } from '../../model/columns/freeColumn.ts';
-import { sortRows } from '../rows/sortRows.ts';
+import { sortRows } from '../../model/columns/orderByTime.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
 export class Posts {

@@ -1,7 +1,7 @@
 // Connects the endpoints of byte streams: those that name the same channel, such as IPC channels by the child process.
 
+import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import { sortIntoBuckets } from '../rows/sortRows.ts';
 import { type Connection, isComplete, machineOfSide, newSide, type StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 

@@ -1,7 +1,7 @@
 // A cursor over the writes or reads of one side of a stream. A write with named messages has a piece for each.
 
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
-import { sortRows } from '../rows/sortRows.ts';
+import { sortRows } from '../../model/columns/orderByTime.ts';
 import { operationCode } from './messageOperations.ts';
 import type { StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';

@@ -1,6 +1,6 @@
 // Lists the endpoints of all threads, with the sends and receives of each.
 
-import { sortIntoBuckets } from '../rows/sortRows.ts';
+import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import { operationCode, type ThreadMessages } from './messageOperations.ts';
 
 export interface ThreadEndpoint {

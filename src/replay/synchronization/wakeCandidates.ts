@@ -2,7 +2,7 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
-import { sortRows } from '../rows/sortRows.ts';
+import { sortRows } from '../../model/columns/orderByTime.ts';
 
 export interface SleepWindows {
   readonly startNs: Float64Array;

@@ -1,8 +1,8 @@
 // Groups the sleeps and notifies of all threads by the memory that they may use: same process, size of the buffer and offset.
 
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import type { TypedArray } from '../rows/growableColumns.ts';
-import { sortIntoBuckets } from '../rows/sortRows.ts';
 import type { BufferIdentities, SharingThread } from './identifyBuffers.ts';
 import type { ThreadSharing } from './threadSharing.ts';
 import type { WakeRows } from './wakeRows.ts';

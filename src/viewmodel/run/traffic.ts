@@ -1,9 +1,9 @@
 // Counts the messages between threads and untraced peers, and groups them until a small graph can show them.
 
 import { familyKey, familyName, inOrderOfCreation, livesOf, threadName } from '../../analysis/threadNames.ts';
-import { orderByTime } from '../../analysis/time/orderByTime.ts';
 import { grayHue, hueOfThread } from '../../layout/hue.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { orderByTime } from '../../model/columns/orderByTime.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';

@@ -1,9 +1,10 @@
 // Sorts the messages of a trace by their sender, receiver and name. Uses columns, because each message can have its own peer.
 
-import { indexes, sortTimes } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { indexes, sortTimes } from '../../model/columns/orderByTime.ts';
+import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { type Matching, transportTraits } from '../../model/kinds/transports.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -11,7 +12,6 @@ import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { transports, unmatchedReasons } from '../../model/vocabulary.ts';
-import { sortIntoBuckets } from '../../replay/rows/sortRows.ts';
 import { t } from '../../text/translate.ts';
 
 /** The index of a thread. Higher numbers are ends that are not in the trace. */

@@ -3,8 +3,8 @@
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { totalsOfTrace } from '../../../src/analysis/summary/totalsOfTrace.ts';
-import { indexes } from '../../../src/analysis/time/orderByTime.ts';
 import { loadTotals, loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { indexes } from '../../../src/model/columns/orderByTime.ts';
 import {
   anotherCallWaitsCondition,
   type DebugPosition,

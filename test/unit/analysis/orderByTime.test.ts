@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { indexes, orderByTime } from '../../../src/analysis/time/orderByTime.ts';
+import { indexes, orderByTime } from '../../../src/model/columns/orderByTime.ts';
 import { Times } from '../../../src/model/trace/times.ts';
 
 function compare(times: Float64Array): number[] {

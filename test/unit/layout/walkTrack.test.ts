@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { indexes } from '../../../src/analysis/time/orderByTime.ts';
 import { type Intervals, type Track, totalWeight, weightUntil } from '../../../src/layout/tracks/track.ts';
 import { walkTrack } from '../../../src/layout/tracks/walkTrack.ts';
+import { indexes } from '../../../src/model/columns/orderByTime.ts';
 import { Times } from '../../../src/model/trace/times.ts';
 import { buildTrack } from '../../support/buildTrack.ts';
 

@@ -1,6 +1,7 @@
 // Finds the moments at which a thread had the most operations of one kind in progress.
 
 import { outcomeCode, taskCode } from '../../../model/codes.ts';
+import { sortTimes } from '../../../model/columns/orderByTime.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
@@ -9,7 +10,6 @@ import { resourceOf, slicesOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { threadHas } from '../../coverage.ts';
-import { sortTimes } from '../../time/orderByTime.ts';
 
 /** `calls`: those of one async function, of which many have failed. */
 export type Resource = 'pool' | 'connections' | 'processes' | 'calls';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { sortRows } from '../../../src/replay/rows/sortRows.ts';
+import { sortRows } from '../../../src/model/columns/orderByTime.ts';
 
 it('property: sorts like a stable sort of an array', () => {
   fc.assert(
