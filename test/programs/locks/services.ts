@@ -40,7 +40,7 @@ export async function connectToDatabase(): Promise<{ query(text: string): Promis
 }
 
 export async function connectToRedis(): Promise<Record<'blpop' | 'rpush', (key: string, value: string) => Promise<void>>> {
-  const send = await start((message) => (message.includes('BLPOP') ? null : ':1\r\n'), /\n/g);
+  const send = await start((message) => (message.includes('BLPOP') && !message.includes('filled') ? null : ':1\r\n'), /\n/g);
   const command = (...items: readonly string[]): Promise<void> => send(`*${items.length}\r\n${items.map((item) => `$${item.length}\r\n${item}\r\n`).join('')}`);
   return { blpop: (key, timeout) => command('BLPOP', key, timeout), rpush: (key, value) => command('RPUSH', key, value) };
 }

@@ -2,13 +2,16 @@
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import { type Command, minBlockedNs } from '../../../model/trace/commands.ts';
+import type { EventIndex } from '../../../model/trace/indexes.ts';
 import { runOf } from '../../../model/trace/runs.ts';
+import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
 import { isOverdue } from '../../hangs/overdue.ts';
+import { wasIdle } from '../../path/idleTime.ts';
 import { callsOf, sourceOfCommand } from '../../services/commandCalls.ts';
 import { connectionsOf, endedAt, nameOf, sentAt, threadOf } from '../../services/commandFacts.ts';
 import { explainedBy } from '../../services/describeVictims.ts';
@@ -49,8 +52,18 @@ function findDelayed(trace: Trace, blocking: Command, commands: readonly Command
   if (delayed.length === 0) return [];
   const isStuck = endedAt(trace, blocking) === Number.POSITIVE_INFINITY;
   if (isStuck && !(reachesEnd(trace, thread) && isOverdue(trace, thread, sentAt(trace, delayed[0])))) return [];
+  if (!isStuck && isServedByOwnThread(trace, blocking) && !wasIdle(trace, thread, blocksFrom(delayed[0]), blocking.polledNs)) return [];
   const untilNs = isStuck ? seenUntil(trace, thread) || runOf(trace, thread).durationNs : blocking.polledNs;
   return [describe(trace, blocking, delayed, isStuck, untilNs - blocksFrom(delayed[0]))];
+}
+
+/** Such a server, as in a test, can't answer while the thread is busy. O(messages). */
+function isServedByOwnThread(trace: Trace, command: Command): boolean {
+  const { count, peer, send, receive } = trace.messages;
+  const isOwn = (event: EventIndex): boolean => event >= 0 && threadOfEvent(trace, event) === threadOf(trace, command);
+  for (let message = 0; message < count; message++)
+    if (command.peer !== 0 && peer[message] === command.peer && isOwn(send[message])) return isOwn(receive[message]);
+  return false;
 }
 
 function describe(trace: Trace, blocking: Command, delayed: readonly Command[], isStuck: boolean, ns: Nanoseconds): Found {
