@@ -13,20 +13,28 @@ function compute(ms) {
   for (const endMs = performance.now() + ms; performance.now() < endMs; ) statSync('.');
 }
 
-/** Each keeps the thread from polling for 800 ms. */
+/** Resolves right before the work, without a poll in between. */
+function rightBefore(work) {
+  return new Promise((resolve) => {
+    setImmediate(resolve);
+    setImmediate(work);
+  });
+}
+
+/** Each keeps the thread from polling for 800 ms, from when its promise resolves. */
 const withoutPolls = {
-  loop: () => compute(800),
-  async ticks() {
-    for (let step = 0; step < 200; step++) await new Promise((resolve) => process.nextTick(resolve)).then(() => compute(4));
-  },
-  timers: () => times(200, () => new Promise((resolve) => setTimeout(() => resolve(compute(4))))),
-  async messages() {
+  loop: () => rightBefore(() => compute(800)),
+  ticks: () =>
+    rightBefore(async () => {
+      for (let step = 0; step < 200; step++) await new Promise((resolve) => process.nextTick(resolve)).then(() => compute(4));
+    }),
+  timers: () => new Promise((resolve) => times(200, () => setTimeout(() => resolve(compute(4))))),
+  messages() {
     const { port1, port2 } = new MessageChannel();
     for (let job = 0; job < 200; job++) port2.postMessage(job);
-    await new Promise((resolve) => port1.on('message', (job) => (job === 199 ? resolve() : compute(4))));
-    port1.close();
+    return new Promise((resolve) => port1.on('message', (job) => resolve(job === 199 ? port1.close() : compute(4))));
   },
-  sleep: () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 800),
+  sleep: () => rightBefore(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 800)),
 };
 
 /** Each keeps the thread busy between its polls, without a pause of 50 ms. */
@@ -39,9 +47,8 @@ const withPolls = {
 async function readWhileBusy(work) {
   const client = await ioredis();
   await client.ping();
-  const both = Promise.all([client.blpop(jobs, 0.02), client.get('price')]);
-  void work();
-  await both;
+  await work();
+  await Promise.all([client.blpop(jobs, 0.02), client.get('price')]);
   client.disconnect();
 }
 
