@@ -36,8 +36,8 @@ const workers = {
   compareWorker: 'src/extension/compare/compareWorker.ts',
 };
 
-/** Nobody sees a stack of these bundles, so short names only make the package smaller. */
-const withShortNames = ['compile', 'formats', 'helperMain', 'mcpServer', 'store', 'transform', 'workers'];
+/** No stack of a traced program shows these bundles, and short names keep the package below its maximum size. */
+const withShortNames = ['commandLine', 'compile', 'extension', 'formats', 'helperMain', 'mcpServer', 'store', 'transform', 'workers'];
 
 /** As in a browser, TypeScript then neither loads modules of Node.js nor changes the process. */
 const compilerOptions = { define: { 'process.browser': 'true' } };

@@ -12,8 +12,8 @@ const root = 'src/templates';
 const excluded = /(^|\/)node_modules\/|^template\.json$/;
 const binary = /\.(png|jpg|webp)$/;
 
-/** Quality 9 is 15 times as fast, but 10% larger, and the package is close to its maximum size. */
-const brotliOptions = { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } };
+/** Quality 11 takes more than twice as long and saves 2%. Quality 9 is 8% larger, and the package is close to its maximum size. */
+const brotliOptions = { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } };
 
 function readFile(path, source) {
   if (binary.test(path)) return { path, source };
