@@ -6,6 +6,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { build } from 'esbuild';
 import { denseKinds } from '../support/dense/denseKinds.ts';
 import { type DenseKind, denseTrace } from '../support/dense/denseTrace.ts';
 import { commandLine, type SoakResult, workloads } from './soak.ts';
@@ -25,10 +26,12 @@ const maxMb = 500;
 /** By time, and as many by memory. */
 const worstCount = 6;
 
+const viewTrace = join(import.meta.dirname, '../../build/soak/viewTrace.mjs');
+
 /** The arguments of Node.js. The HTML export only copies the records; its page is the timeline. */
 const readers = {
   info: (trace: string) => [commandLine, 'info', trace],
-  timeline: (trace: string) => [join(workloads, 'viewTrace.ts'), trace],
+  timeline: (trace: string) => [viewTrace, trace],
   check: (trace: string) => [commandLine, 'check', trace],
   ndjson: (trace: string) => [commandLine, 'export', trace, '--format', 'ndjson', '-o', '-'],
   svg: (trace: string) => [commandLine, 'export', trace, '--format', 'svg', '-o', '-'],
@@ -65,6 +68,7 @@ function worstOf(usages: ReadonlyMap<DenseFile, Usage>): ReadonlySet<DenseFile> 
 }
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
+  await build({ entryPoints: [join(workloads, 'viewTrace.ts')], outfile: viewTrace, bundle: true, platform: 'node', format: 'esm' });
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-soak-'));
   const trace = join(folder, 'dense.ctrace');
   const read = ({ kind }: DenseFile, ...names: readonly Reader[]) => {

@@ -21,9 +21,7 @@ export function wakersOfFunction(trace: Trace, name: string): readonly string[] 
   const tasks = Array.from({ length: trace.tasks.count }, (_, task) => task);
   const [task, ...others] = tasks.filter((one) => trace.strings[trace.tasks.name[one]] === name);
   if (task === undefined || others.length > 0) throw new Error(`${others.length + 1} tasks are named ${name}`);
-  return waitsOf(trace, task)
-    .filter((wait) => trace.waits.source[wait] !== 0)
-    .map((wait) => wakerToText(trace, wait));
+  return [...waitsOf(trace, task)].filter((wait) => trace.waits.source[wait] !== 0).map((wait) => wakerToText(trace, wait));
 }
 
 function wakerToText(trace: Trace, wait: number): string {

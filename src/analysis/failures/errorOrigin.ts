@@ -128,8 +128,7 @@ function rejectedBefore(trace: Trace, task: TaskIndex): readonly TaskIndex[] {
   const { tasks, waits, aggregates } = trace;
   const hasFailed = (each: TaskIndex): boolean =>
     tasks.outcome[each] === outcomeCode.rejected && tasks.settleEvent[each] < tasks.settleEvent[task];
-  return waitsOf(trace, task)
-    .slice(-maxWaits)
+  return Array.from(waitsOf(trace, task).slice(-maxWaits))
     .reverse()
     .flatMap((wait) => {
       const row = aggregateOfWait(trace, wait);

@@ -1,6 +1,7 @@
 // Blocks: the slices at the bottom of a thread's stack. A thread runs one at a time, so they are the nodes of the graph of waits.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { type RowList, sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { lastSliceBy, lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -16,11 +17,10 @@ export interface Point {
 }
 
 /** By thread, in order of time. O(slices); the other functions are binary searches in the result. */
-export const blocksOf: (trace: Trace) => readonly (readonly SliceIndex[])[] = oncePerTrace((trace) => {
+export const blocksOf: (trace: Trace) => readonly RowList<SliceIndex>[] = oncePerTrace((trace) => {
   const { count, depth } = trace.slices;
-  const blocks = trace.threads.map((): SliceIndex[] => []);
-  for (let slice = 0; slice < count; slice++) if (depth[slice] === 0) blocks[threadOfSlice(trace, slice)].push(slice);
-  return blocks;
+  const blocksOfThread = sortIntoBuckets(count, trace.threads.length, (slice) => (depth[slice] === 0 ? threadOfSlice(trace, slice) : -1));
+  return trace.threads.map((_, thread) => blocksOfThread(thread));
 });
 
 export function threadOfSlice({ tasks, slices }: Trace, slice: SliceIndex): ThreadIndex {

@@ -8,6 +8,7 @@ import type { CommandHandler } from '../commandHandler.ts';
 import { revealSource } from '../editor/revealSource.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { workerLimits } from '../editor/workerLimits.ts';
 import type { RunsView } from '../runs/runsView.ts';
 import { traceFileOf } from '../runs/traceFileOf.ts';
 import { readSettings } from '../settings.ts';
@@ -53,7 +54,11 @@ async function showEvidence(timelines: Timelines, row: unknown): Promise<void> {
 async function compareInWorker(script: string, files: ComparedFiles): Promise<ShownComparison | null> {
   return withCancelableProgress(vscode.l10n.t('Comparing traces'), (signal, progress) => {
     const { ignoredRules } = readSettings(vscode.Uri.file(files.B));
-    const worker = new Worker(script, { name: 'compare', workerData: { files, ignoredRules } satisfies CompareRequest });
+    const worker = new Worker(script, {
+      name: 'compare',
+      resourceLimits: workerLimits,
+      workerData: { files, ignoredRules } satisfies CompareRequest,
+    });
     signal.addEventListener('abort', () => void worker.terminate());
     return new Promise<ShownComparison | null>((resolve, reject) => {
       worker.on('message', (message: CompareMessage) => {

@@ -5,6 +5,7 @@ import * as vscode from 'vscode';
 import { displayLanguage } from '../displayLanguage.ts';
 import { pathOf } from '../pathOf.ts';
 import { invariantsFileOf } from '../settings.ts';
+import { workerLimits } from './workerLimits.ts';
 import type { FromWorker, ToWorker } from './workerMessages.ts';
 
 /** Receives the state of a trace and the answers to a view's requests. */
@@ -96,6 +97,7 @@ export class OpenedTrace implements vscode.CustomDocument {
     if (this.#worker !== null) return;
     const worker = new Worker(this.#script, {
       name: 'timeline',
+      resourceLimits: workerLimits,
       workerData: { ...displayLanguage(), invariants: invariantsFileOf(this.uri) },
     });
     this.#worker = worker;

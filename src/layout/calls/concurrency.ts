@@ -1,9 +1,10 @@
 // Counts the intervals that are open at the same time, at any zoom level. Intervals can be added in any order, and can end later.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { freeColumn, minFreedRows } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { sortTimes } from '../../model/columns/orderByTime.ts';
+import { Times } from '../../model/trace/times.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Intervals } from '../tracks/track.ts';
 import { resizeColumn } from '../tracks/trackBuilder.ts';
@@ -32,10 +33,10 @@ export class Concurrency {
     for (let at = 0; at < starts.length; at++) starts[at] = start.at(unfinished.at(this.#openCount + at));
     let ended = 0;
     for (let at = 0; at < unfinished.length; at++) if (!Number.isNaN(end.at(unfinished.at(at)))) ended++;
+    const firstStartNs = this.#starts.merge(starts);
     const ends = new Float64Array(ended);
     if (ended > 0) this.#moveEnded(end, ends);
     this.#openCount = unfinished.length;
-    const firstStartNs = this.#starts.merge(starts);
     const firstEndNs = this.#ends.merge(ends);
     this.#recount(this.#starts.countBefore(Math.min(firstStartNs, firstEndNs)));
   }
@@ -63,11 +64,11 @@ export class Concurrency {
   }
 
   #recount(firstChanged: number): void {
-    const { times, count } = this.#starts;
-    if (this.#counts.length < count) this.#counts = resizeColumn(this.#counts, times.length);
+    const [starts, ends, { count }] = [this.#starts, this.#ends, this.#starts];
+    if (this.#counts.length < count) this.#counts = resizeColumn(this.#counts, count + this.#counts.length);
     const first = firstChanged - (firstChanged % blockSize);
-    for (let at = first, ended = this.#ends.countUpTo(times[first]); at < count; at++) {
-      while (ended < this.#ends.count && this.#ends.times[ended] <= times[at]) ended++;
+    for (let at = first, ended = ends.countUpTo(starts.at(first)); at < count; at++) {
+      while (ended < ends.count && ends.at(ended) <= starts.at(at)) ended++;
       this.#counts[at] = at + 1 - ended;
       const block = Math.floor(at / blockSize);
       this.#peaks[block] = Math.max(at % blockSize === 0 ? 0 : this.#peaks[block], this.#counts[at]);
@@ -76,30 +77,44 @@ export class Concurrency {
 }
 
 class SortedTimes {
-  times: Float64Array = new Float64Array(0);
   count = 0;
+  /** Packed if they are many, until more are added. */
+  #times = Times.view(new Float64Array(0));
+  /** What `#times` is a view of, with room for more; null while they are packed. */
+  #plain: Float64Array | null = null;
 
-  /** Returns the earliest new time. May keep `added`. */
+  at(position: number): Nanoseconds {
+    return this.#times.at(position);
+  }
+
+  /** Returns the earliest new time. `added` must not be used afterwards. */
   merge(added: Float64Array): Nanoseconds {
-    sortTimes(added);
-    if (this.count === 0) {
-      this.times = added;
-      this.count = added.length;
-      return added[0] ?? Infinity;
+    if (added.length === 0) return Infinity;
+    const [firstNs] = sortTimes(added);
+    const count = this.count + added.length;
+    if (this.count === 0 && count >= minFreedRows) {
+      this.#times = Times.of(added);
+      freeColumn(added);
+    } else {
+      this.#plain = this.count === 0 ? added : this.#mergeInto(this.#plain ?? this.#times.toArray(), added);
+      this.#times = Times.view(this.#plain);
     }
-    if (this.count + added.length > this.times.length) this.times = resizeColumn(this.times, 2 * this.count + added.length);
-    const { times } = this;
-    for (let old = this.count - 1, next = added.length - 1; next >= 0; )
-      times[old + next + 1] = old >= 0 && times[old] > added[next] ? times[old--] : added[next--];
-    this.count += added.length;
-    return added[0] ?? Infinity;
+    this.count = count;
+    return firstNs;
   }
 
   countBefore(timeNs: Nanoseconds): number {
-    return countBefore(this.count, (at) => this.times[at] < timeNs);
+    return countBefore(this.count, (at) => this.at(at) < timeNs);
   }
 
   countUpTo(timeNs: Nanoseconds): number {
-    return countBefore(this.count, (at) => this.times[at] <= timeNs);
+    return countBefore(this.count, (at) => this.at(at) <= timeNs);
+  }
+
+  #mergeInto(earlier: Float64Array, added: Float64Array): Float64Array {
+    const times = this.count + added.length > earlier.length ? resizeColumn(earlier, 2 * this.count + added.length) : earlier;
+    for (let old = this.count - 1, next = added.length - 1; next >= 0; )
+      times[old + next + 1] = old >= 0 && times[old] > added[next] ? times[old--] : added[next--];
+    return times;
   }
 }

@@ -1,5 +1,6 @@
 // Packs the tasks of a group into few rows, so that only those on the last possible row overlap.
 
+import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { indexes, orderByTime } from '../../model/columns/orderByTime.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
@@ -43,6 +44,7 @@ export class TaskPacking {
       this.#lastTask[row] = task;
       if (row < sharedRow) freeFromNs[row] = endOf(task);
     }
+    freeColumn(order);
     this.#count = tasks.length;
   }
 

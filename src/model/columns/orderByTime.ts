@@ -1,6 +1,7 @@
 // Sorts indexes by time with a radix sort, because a comparison sort takes seconds for millions of items.
 
 import type { Times } from '../trace/times.ts';
+import { freeColumn } from './freeColumn.ts';
 
 const digitBits = 11;
 const digitCount = 1 << digitBits;
@@ -29,7 +30,9 @@ export function orderByTime(times: Pick<Times, 'at'>, items: Uint32Array): Uint3
     distribute(from, to, unit);
     [from, to] = [to, from];
   }
-  return insertFractions(from.keys, from.items);
+  const ordered = insertFractions(from.keys, from.items);
+  for (const column of [from.keys, to.keys, to.items]) freeColumn(column);
+  return ordered;
 }
 
 /** The indexes of a column of times or offsets, in their order. See {@link orderByTime}. */

@@ -1,6 +1,7 @@
 // The slices and waits of a task.
 
 import { countBefore } from '../columns/binarySearch.ts';
+import type { RowList } from '../columns/selectRows.ts';
 import type { ResourceKind } from '../kinds/resourceKinds.ts';
 import { resourceKinds } from '../kinds/resourceKinds.ts';
 import type { Nanoseconds } from '../units.ts';
@@ -10,16 +11,18 @@ import type { Trace } from './trace.ts';
 
 /** Shorter lists are faster to build than to look up. */
 const minCachedRows = 16;
+/** A typed array is slower to create than an array, but needs half the memory. */
+const minTypedRows = 256;
 /** By table, then by the last row of a task. Each snapshot of a trace has its own table objects. */
-const cachedLists = new WeakMap<object, Map<number, readonly number[]>>();
+const cachedLists = new WeakMap<object, Map<number, RowList<number>>>();
 
 /** In order of time. O(slices of the task) for the first call. */
-export function slicesOf({ tasks, slices }: Pick<Trace, 'tasks' | 'slices'>, task: TaskIndex): readonly SliceIndex[] {
+export function slicesOf({ tasks, slices }: Pick<Trace, 'tasks' | 'slices'>, task: TaskIndex): RowList<SliceIndex> {
   return listUpTo(slices, tasks.lastSlice[task]!);
 }
 
 /** In order of time. O(waits of the task) for the first call. */
-export function waitsOf({ tasks, waits }: Trace, task: TaskIndex): readonly WaitIndex[] {
+export function waitsOf({ tasks, waits }: Trace, task: TaskIndex): RowList<WaitIndex> {
   return listUpTo(waits, tasks.lastWait[task]!);
 }
 
@@ -103,14 +106,14 @@ export function aggregateOfWait({ aggregates }: Trace, wait: WaitIndex): number 
   return aggregates.wait[row] === wait ? row : -1;
 }
 
-function listUpTo(table: { readonly previous: Column<number> }, last: number): readonly number[] {
+function listUpTo(table: { readonly previous: Column<number> }, last: number): RowList<number> {
   const cached = cachedLists.get(table);
   const known = cached?.get(last);
   if (known !== undefined) return known;
   let length = 0;
   for (let row = last; row >= 0; row = table.previous[row]!) length++;
   // A list that grows would leave twice its size as garbage.
-  const rows = new Array<number>(length);
+  const rows = length < minTypedRows ? new Array<number>(length) : new Uint32Array(length);
   for (let row = last; row >= 0; row = table.previous[row]!) rows[--length] = row;
   if (rows.length >= minCachedRows) cachedLists.set(table, (cached ?? new Map()).set(last, rows));
   return rows;

@@ -18,7 +18,7 @@ export function effectsOf(index: TraceIndex, selection: Selection, { step: own, 
   const { trace } = index;
   if (own.kind === 'event' && eventKinds[trace.events.kind[own.event]] === 'spawn') {
     const child = trace.threads.findIndex((thread) => trace.events.cause[eventAt(thread, 1)] === own.event);
-    return (blocksOf(trace)[child] ?? []).slice(0, 1).map((block) => resumeStep(trace, block));
+    return Array.from(blocksOf(trace)[child]?.slice(0, 1) ?? [], (block) => resumeStep(trace, block));
   }
   if (code === null) return [];
   const isLater = (step: ChainStep): boolean => {

@@ -6,6 +6,7 @@ import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';
 import type { LaneIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { activityOutcomes, outcomes } from '../../model/vocabulary.ts';
+import type { Selection } from '../../protocol/selection.ts';
 import type { Figure, LaneSummary, Ranking } from '../../protocol/statistics.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -108,23 +109,32 @@ function measureItems(
   items: ArrayLike<number>,
   nameOf: (item: number) => string,
 ): Measured {
-  const [starts, ends, durations] = [0, 1, 2].map(() => new Float64Array(items.length));
   const select = (at: number) => ({ kind, index: items[at] });
+  // The slices of a thread don't overlap.
+  const peak = { name: t('peak concurrency'), value: formatCount(kind === 'slice' ? 1 : peakOf(index, items.length, select)) };
+  const durations = new Float64Array(items.length);
   const longest = new BoundedHeap<number>(maxEntries);
   for (let at = 0; at < items.length; at++) {
-    [starts[at], ends[at]] = timeOf(index, select(at));
-    durations[at] = Math.max(0, ends[at] - starts[at]) || 0;
+    const [startNs, endNs] = timeOf(index, select(at));
+    durations[at] = Math.max(0, endNs - startNs) || 0;
     longest.offer(-durations[at], () => at);
   }
   const hue = index.hueOfLane[lane];
   const entries = longest.take().map((at) => {
-    const label = [{ text: nameOf(items[at]), select: select(at) }, { text: ` ${t('at {0}', formatInstant(starts[at]))}` }];
+    const [startNs] = timeOf(index, select(at));
+    const label = [{ text: nameOf(items[at]), select: select(at) }, { text: ` ${t('at {0}', formatInstant(startNs))}` }];
     return { label, note: [], ns: durations[at], hue };
   });
   const slowest: Ranking = { title: items.length > 1 ? t('Slowest') : t('Duration'), aside: '', state: 'waiting', entries, restNs: 0 };
-  // The slices of a thread don't overlap.
-  const peak = { name: t('peak concurrency'), value: formatCount(kind === 'slice' ? 1 : maxOverlap(starts, ends)) };
   const distribution = distributionOf(durations, select);
-  for (const column of [starts, ends, durations]) freeColumn(column);
+  freeColumn(durations);
   return { caveat: caveatOf(index.trace), hue, slowest, peak, durations: distribution, query: laneTerm(index.trace.lanes, lane) };
+}
+
+function peakOf(index: TraceIndex, count: number, select: (position: number) => Selection): number {
+  const [starts, ends] = [new Float64Array(count), new Float64Array(count)];
+  for (let at = 0; at < count; at++) [starts[at], ends[at]] = timeOf(index, select(at));
+  const peak = maxOverlap(starts, ends);
+  for (const column of [starts, ends]) freeColumn(column);
+  return peak;
 }

@@ -24,7 +24,7 @@ function describeCalls(trace: Trace): string[] {
   const calls = [...indexes(0, tasks.count)].filter((task) => tasks.id[task] !== 0);
   return calls.map((task) => {
     const kind = taskKinds[tasks.kind[task]];
-    const history = waitsOf(trace, task).map(
+    const history = [...waitsOf(trace, task)].map(
       (wait) => `${waitReasons[waits.reason[wait]]} ${place(waits.source[wait])} for ${tasks.id[waits.awaited[wait]] ?? 0}`,
     );
     return `${kind} ${outcomes[tasks.outcome[task]]} ${place(tasks.source[task])} in ${tasks.id[tasks.parent[task]]}: ${history}`;

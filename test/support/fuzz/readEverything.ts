@@ -37,8 +37,8 @@ function load(bytes: Uint8Array): Trace {
 }
 
 /** Requests each kind of answer that a timeline view can ask for. */
-async function view(bytes: Uint8Array): Promise<void> {
-  const source = (await openBytes(new Uint8Array(bytes).buffer, pause))();
+export async function view(bytes: ArrayBuffer): Promise<void> {
+  const source = (await openBytes(bytes, pause))();
   await source.whenComplete();
   const { durationNs, counts } = await source.overview();
   const { rows } = await source.rows(defaultRowOptions);
@@ -110,5 +110,5 @@ export const readers: Readonly<Record<string, (bytes: Uint8Array) => unknown>> =
   ndjson(bytes) {
     for (const _part of exportNdjson(load(bytes)));
   },
-  timeline: view,
+  timeline: (bytes) => view(new Uint8Array(bytes).buffer),
 };

@@ -12,6 +12,7 @@ import { defaultRowOptions, layoutRows, rowOfTask } from '../../../src/layout/ro
 import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { endOf } from '../../../src/layout/tracks/track.ts';
+import { minFreedRows } from '../../../src/model/columns/freeColumn.ts';
 import { outcomes } from '../../../src/model/vocabulary.ts';
 import { sampleTrace } from '../../support/sampleTrace.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
@@ -116,6 +117,21 @@ describe('rows of functions', () => {
       // Shrinking hundreds of intervals takes minutes.
       { endOnFailure: true },
     );
+  });
+
+  it('stays right when more intervals follow so many that their times were packed', () => {
+    const many = minFreedRows + 1;
+    const startAt = (at: number): number => (at < many ? 10 * at : 500 + at - many);
+    const intervals = { start: { at: startAt }, end: { at: (at: number) => startAt(at) + 25 } };
+    const concurrency = new Concurrency();
+    const peaksAfter = (from: number, to: number): readonly number[] => {
+      for (let at = from; at < to; at++) concurrency.add(at);
+      concurrency.update(intervals);
+      return [0, 500, 10 * many].map((fromNs) => concurrency.peakIn(fromNs, fromNs + 10));
+    };
+    expect(peaksAfter(0, many)).toEqual([1, 3, 2]);
+    expect(peaksAfter(many, many + 2)).toEqual([1, 5, 2]);
+    expect(peaksAfter(many + 2, many + 3)).toEqual([1, 6, 2]);
   });
 });
 

@@ -186,7 +186,7 @@ it('property: a large group that grows shows each slice on the row of its task, 
 function expectPackedRows({ trace, groups }: TraceIndex): void {
   const group = [...groups.values()].at(-1)!;
   for (const [row, tasks] of Map.groupBy(group.tasks, (task) => group.rowInGroup(task, 'packed'))) {
-    const slices = Uint32Array.from(tasks.flatMap((task) => slicesOf(trace, task))).sort();
+    const slices = Uint32Array.from(tasks.flatMap((task) => [...slicesOf(trace, task)])).sort();
     expect(group.trackOf('slices', row, 'packed')!.items.join()).toBe(slices.join());
     const overlapping = tasks.filter((task, at) => at > 0 && trace.tasks.createdNs.at(task) < taskEnd(trace, tasks[at - 1]));
     if (row < maxGroupRows - 1) expect(overlapping).toEqual([]);

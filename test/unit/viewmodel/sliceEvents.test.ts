@@ -36,7 +36,7 @@ describe('eventsOfSlice and messagesOfTask', () => {
   it('return the same messages for a task as for its slices', () => {
     for (let task = 0; task < tasks.count; task++) {
       const own = slicesOf(index.trace, task);
-      expect(messagesOfTask(index, task)).toEqual(own.flatMap((slice) => eventsOfSlice(index, slice).messages).slice(0, 200));
+      expect(messagesOfTask(index, task)).toEqual([...own].flatMap((slice) => eventsOfSlice(index, slice).messages).slice(0, 200));
     }
   });
 });

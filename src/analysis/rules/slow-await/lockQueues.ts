@@ -59,7 +59,7 @@ function waitsDuring(trace: Trace, hold: LockUse): readonly HeldWait[] {
   const own = waitsOf(trace, hold.holder);
   const first = countBefore(own.length, (at) => trace.waits.startNs.at(own[at]) < hold.grantedNs);
   const end = countBefore(own.length, (at) => trace.waits.endNs.at(own[at]) <= hold.releasedNs);
-  return own.slice(first, end).map((wait) => ({ hold, wait }));
+  return Array.from(own.slice(first, end), (wait) => ({ hold, wait }));
 }
 
 /** A holder that sleeps limits a rate on purpose. */
