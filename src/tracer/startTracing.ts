@@ -101,6 +101,8 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
       counters?.sample();
       return awaitsResponse || awaitsAnswer;
     },
+    notePoll: (hasTurned) => services?.notePoll(hasTurned),
+    pollDelayMs: () => services?.pollDelayMs(),
     hasProgramHooks: () => loading?.hasProgramHooks() !== false,
   });
   const stallDetector = new StallDetector(recorder);

@@ -10,6 +10,7 @@ const delayMs = 14;
 const watchDelayMs = 101;
 /** After a longer pause, the timer runs early. Otherwise the next sample of the utilization would spread much work over the pause. */
 const maxPauseNs = 300e6;
+const maxPollDelayMs = 3600e3;
 
 // Captured at startup, because the program may replace them.
 const { notify, waitAsync } = Atomics;
@@ -30,51 +31,108 @@ export interface FlushDependencies {
    * @returns whether to call it again even if the program is idle
    */
   afterActivity(hasTurned: boolean): boolean;
+  /** Called in place of {@link afterActivity} if there is nothing to write. At level `watch`, the program may have run all the same. */
+  notePoll(hasTurned: boolean): void;
+  /** How long the next call of either may wait; undefined if none is needed. */
+  pollDelayMs(): number | undefined;
   /** Whether the program has async hooks, which would see the two promises of a wait. An unreferenced timeout is then used instead. */
   hasProgramHooks(): boolean;
 }
 
 /**
  * Starts a timer that runs only while there are records to write or requests to check, so that it doesn't wake an idle program.
+ * In between, it runs when `pollDelayMs` asks for it.
  * @returns the timeout, which the caller must exclude from the trace
  */
-export function startFlushTimer(recorder: Recorder, { afterActivity, hasProgramHooks }: FlushDependencies): NodeJS.Timeout {
+export function startFlushTimer(recorder: Recorder, parts: FlushDependencies): NodeJS.Timeout {
   let isArmed = true;
   let lastRunNs = 0;
-  const onTimeout = (outcome: 'ok' | 'timed-out' = 'timed-out'): void => {
+  /** Of the current wait, if that was started only to note a poll; otherwise 0. */
+  let pollWaitMs = 0;
+  const onTimeout = (hasTurned: boolean): void => {
+    pollWaitMs = 0;
+    // Guarded, because they call Node.js functions that depend on what the program may have replaced.
+    if (isArmed) flush(hasTurned);
+    else guarded(() => parts.notePoll(hasTurned));
+    // More records are likely to follow.
+    if (isArmed) wait(flushDelayMs());
+    else guarded(waitForPoll);
+  };
+  const flush = (hasTurned: boolean): void => {
     let isNeeded = false;
-    // Guarded, because it calls Node.js functions that depend on what the program may have replaced.
     guarded(() => {
-      isNeeded = afterActivity(outcome === 'timed-out');
+      isNeeded = parts.afterActivity(hasTurned);
     });
     isArmed = isNeeded || recorder.hasUnwritten;
     if (isArmed) recorder.flush();
     else recorder.suspendBuffering();
     lastRunNs = recorder.clock.time;
-    // More records are likely to follow.
-    if (isArmed) start();
   };
-  const timeout: NodeJS.Timeout = setTimeout(() => {
-    // Linked to itself, it neither expires nor is scheduled. Restarting an expired timeout would create an async resource with a new id,
-    // which the program's own hooks would see. A scheduled one would keep the program running if Node.js miscounts its referenced
-    // timers, as it does after a stack overflow in `setTimeout`.
-    const links = timeout as unknown as Record<'_idleNext' | '_idlePrev', object>;
-    links._idleNext = links._idlePrev = timeout;
-    onTimeout();
-  }, delayMs).unref();
-  // Captured at startup, because the program may replace the method of the prototype.
-  const refresh = timeout.refresh.bind(timeout);
-  const start = (): void => {
+  const flushDelayMs = (): number => {
     const canWait = recorder.journal !== undefined && recorder.bufferBytes === 0 && recorder.clock.time - lastRunNs < maxPauseNs;
-    const waitMs = canWait ? watchDelayMs : delayMs;
-    if (cell === undefined || hasProgramHooks()) refresh();
-    else recorder.withoutRecording(() => Reflect.apply(then, waitAsync(cell, 0, 0, waitMs).value, [onTimeout]));
+    return canWait && cell !== undefined && !parts.hasProgramHooks() ? watchDelayMs : delayMs;
   };
+  const waitForPoll = (): void => {
+    // At level `full`, each callback starts the timer.
+    const allowedMs = recorder.journal === undefined ? undefined : parts.pollDelayMs();
+    if (allowedMs === undefined) return;
+    // Only by doubling, so that the durations stay rare.
+    let waitMs = watchDelayMs;
+    while (2 * waitMs <= allowedMs && 2 * waitMs <= maxPollDelayMs) waitMs *= 2;
+    wait(waitMs);
+    pollWaitMs = waitMs;
+  };
+  const { timeout, wait } = createWaits(recorder, parts.hasProgramHooks, onTimeout);
   recorder.requestFlush = (isUrgent) => {
-    if (!isArmed) start();
-    // Set last: `start` throws while V8 rejects the promise of a module that has thrown, and the caller then tries again (see promises.ts).
+    if (!isArmed && (pollWaitMs === 0 || pollWaitMs > flushDelayMs())) wait(flushDelayMs());
+    // Set last: `wait` throws while V8 rejects the promise of a module that has thrown, and the caller then tries again (see promises.ts).
     isArmed = true;
     if (isUrgent && cell !== undefined) notify(cell, 0);
   };
   return timeout;
+}
+
+interface Links {
+  _idleNext: Links | null;
+  _idlePrev: Links | null;
+  _idleTimeout: number;
+}
+
+/** Starts the first wait. A call of `wait` replaces the current one. */
+function createWaits(recorder: Recorder, hasProgramHooks: () => boolean, onEnd: (hasTimedOut: boolean) => void) {
+  /** The numbers of the current wait, of the last that has ended, and of the last that has used the timeout. */
+  let current = 1;
+  let ended = 0;
+  let ofTimeout = 1;
+  const end = (own: number, hasTimedOut: boolean): void => {
+    if (own !== current) return;
+    ended = own;
+    onEnd(hasTimedOut);
+  };
+  const timeout: NodeJS.Timeout = setTimeout(() => {
+    // An async hook may have restarted it right before this call.
+    if (links._idleNext) links._idleNext._idlePrev = links._idlePrev;
+    if (links._idlePrev) links._idlePrev._idleNext = links._idleNext;
+    // Linked to itself, it neither expires nor is scheduled. Restarting an expired timeout would create an async resource with a new id,
+    // which the program's own hooks would see. A scheduled one would keep the program running if Node.js miscounts its referenced
+    // timers, as it does after a stack overflow in `setTimeout`.
+    links._idleNext = links._idlePrev = links;
+    end(ofTimeout, true);
+  }, delayMs).unref();
+  const links = timeout as unknown as Links;
+  // Captured at startup, because the program may replace the method of the prototype.
+  const refresh = timeout.refresh.bind(timeout);
+  const wait = (waitMs: number): void => {
+    if (ended !== current && cell !== undefined) notify(cell, 0);
+    const own = ++current;
+    if (cell === undefined || hasProgramHooks()) {
+      ofTimeout = own;
+      links._idleTimeout = waitMs;
+      refresh();
+    } else {
+      const onOutcome = (outcome: 'ok' | 'timed-out'): void => end(own, outcome === 'timed-out');
+      recorder.withoutRecording(() => Reflect.apply(then, waitAsync(cell, 0, 0, waitMs).value, [onOutcome]));
+    }
+  };
+  return { timeout, wait };
 }

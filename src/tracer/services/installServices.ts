@@ -98,6 +98,21 @@ export class Services {
     });
   }
 
+  /** As {@link recordSlow}, if there is nothing to record. */
+  notePoll(hasTurned: boolean): void {
+    const { clock } = this.#parts.recorder;
+    clock.keepingReading(() => this.#polls.onTimer(clock.read(), hasTurned));
+  }
+
+  /** How long the next call of {@link notePoll} or {@link recordSlow} may wait; undefined if no command is pending. */
+  pollDelayMs(): number | undefined {
+    let latestNs = -1;
+    this.#open.forEach(({ waitingSinceNs }) => {
+      if (waitingSinceNs > latestNs) latestNs = waitingSinceNs;
+    });
+    return latestNs < 0 ? undefined : this.#polls.pauseMs(latestNs);
+  }
+
   #onFirstWrite(socket: NodeSocket, isList: boolean, data: unknown, encoding: unknown): void {
     const handle = socket._handle;
     if (!handle) return;

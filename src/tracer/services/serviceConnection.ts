@@ -38,6 +38,13 @@ export class ServiceConnection implements Conversation {
     return this.#decoder !== undefined;
   }
 
+  /** Since when no command has been sent or answered; −1 if none is pending. */
+  get waitingSinceNs(): number {
+    const { first, last } = this.#pending;
+    if (first === undefined) return -1;
+    return first.firstNs > last!.sentNs ? first.firstNs : last!.sentNs;
+  }
+
   /** To be called after a reading of the clock. */
   written(bytes: Buffer, length: number): void {
     try {
@@ -78,7 +85,7 @@ export class ServiceConnection implements Conversation {
     };
     this.#pending.add(command);
     commands.sent(this.#address, command);
-    if (oldest === undefined || oldest.statement?.role === 'blocking') recorder.requestFlush();
+    recorder.requestFlush();
   }
 
   answered(error: string, isInTransaction: boolean, rows: number): void {

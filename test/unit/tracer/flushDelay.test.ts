@@ -9,10 +9,13 @@ const { startFlushTimer } = await import('../../../src/tracer/recording/flushTim
 afterAll(() => waitAsync.mockRestore());
 
 /** Starts the timer of a thread that was last active at time 0, and waits for its first run. */
-async function idleThread(): Promise<Recorder> {
+async function idleThread(pollDelayMs?: number): Promise<Recorder> {
   const parts = { clock: { time: 0 }, journal: {}, bufferBytes: 0, hasUnwritten: false, suspendBuffering: vi.fn() };
   const recorder = { ...parts, withoutRecording: (body: () => unknown) => body() } as unknown as Recorder;
-  startFlushTimer(recorder, { afterActivity: () => false, hasProgramHooks: () => false });
+  waitAsync.mockClear();
+  // Only once, because the timers of all tests share their memory.
+  const delays = [pollDelayMs];
+  startFlushTimer(recorder, { afterActivity: () => false, notePoll() {}, pollDelayMs: () => delays.pop(), hasProgramHooks: () => false });
   await vi.waitUntil(() => parts.suspendBuffering.mock.calls.length > 0, { timeout: 10_000 });
   return recorder;
 }
@@ -25,6 +28,22 @@ it.each([
   recorder.clock.time = pauseMs * 1e6;
   recorder.requestFlush();
   expect(waitAsync.mock.lastCall?.[3]).toBe(waitMs);
+});
+
+it.each([
+  [0, 101],
+  [5000, 3232],
+])('while a pending command allows a pause of %d ms, the flush timer waits %d ms', async (allowedMs, waitMs) => {
+  await idleThread(allowedMs);
+  expect(waitAsync.mock.calls.map((call) => call[3])).toContain(waitMs);
+});
+
+it('activity ends a long pause of the flush timer', async () => {
+  const recorder = await idleThread(60_000);
+  const pause = waitAsync.mock.results.at(-1)!.value.value;
+  recorder.requestFlush();
+  expect(waitAsync.mock.lastCall?.[3]).toBe(101);
+  expect(await pause).toBe('ok');
 });
 
 it('an urgent flush, as for a closer look, ends the wait of the flush timer', async () => {
