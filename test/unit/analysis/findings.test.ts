@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
 import type { Finding } from '../../../src/analysis/findings/finding.ts';
 import type { RunManifest } from '../../../src/model/contract/launch.ts';
+import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, markKinds, spanKinds, taskKinds } from '../../../src/model/vocabulary.ts';
@@ -179,6 +180,26 @@ describe('collectFindings, for stalls', () => {
     expect(translateText(delayed.message)).toBe(
       'f blocked the event loop 2 times, for up to 300 ms (359 ms in total, 200 ms of it because the machine was busy).',
     );
+  });
+
+  it('counts a stall that several calls of the function share', () => {
+    const trace = replay(testManifest, [
+      segmentOf({}, (records) => {
+        records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('call', 'f', 2)]);
+        for (const [call, startNs] of [100e6, 1000e6, 1300e6, 1600e6].entries()) {
+          records.promise(0);
+          records.enter(startNs, 1);
+          records.exit(startNs + 300e6, call + 2);
+          if (call === 1 || call === 2) continue;
+          const [endNs, ns] = [startNs + 300e6, call === 0 ? 300e6 : 900e6];
+          records.span(endNs, stall, ns, ns, '');
+          records.observation(endNs, observationTypes.stallFrame.code, 2, [endNs - ns]);
+        }
+      }),
+    ]);
+    expect(collectFindings(trace).map(({ message }) => translateText(message))).toEqual([
+      'f blocked the event loop 2 times, for up to 900 ms (1.20 s in total).',
+    ]);
   });
 });
 

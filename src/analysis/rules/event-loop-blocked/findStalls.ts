@@ -100,15 +100,19 @@ export function findStalls(trace: Trace): readonly StallGroup[] {
   const blamed = stallsOf(trace).flatMap((stall) => {
     const source = stall.task < 0 ? 0 : trace.tasks.source[stall.task];
     const frames = framesOf(stall.span);
+    const isNotable = source !== 0 || stall.delays;
     if (
       source === 0 &&
-      (!stall.delays || (frames.length === 0 && (hasTests(trace, trace.spans.thread[stall.span]) || isInDevServer(trace, stall))))
+      frames.length === 0 &&
+      (!isNotable || hasTests(trace, trace.spans.thread[stall.span]) || isInDevServer(trace, stall))
     )
       return [];
     if (source !== 0 && frames.length > 0) knownFrames.set(source, frames);
-    return [{ ...stall, culprit: culpritOf(trace, stall, knownFrames.get(source) ?? frames) }];
+    return [{ ...stall, isNotable, culprit: culpritOf(trace, stall, knownFrames.get(source) ?? frames) }];
   });
-  return Array.from(Map.groupBy(blamed, ({ culprit }) => culprit.id).values(), (stalls) => ({
+  // A stall that several calls share has no task, but its samples add it to the others of their function.
+  const groups = [...Map.groupBy(blamed, ({ culprit }) => culprit.id).values()].filter((own) => own.some(({ isNotable }) => isNotable));
+  return groups.map((stalls) => ({
     ...stalls[0].culprit,
     severity: stalls.some(({ durationNs, waitedNs }) => durationNs - waitedNs >= noticeableNs) ? 'warning' : 'information',
     count: stalls.length,
