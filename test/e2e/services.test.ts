@@ -6,6 +6,7 @@ import { callsOf } from '../../src/analysis/services/commandCalls.ts';
 import { commandsOf, endedAt, hasFailed, nameOf, unreadFrom } from '../../src/analysis/services/commandFacts.ts';
 import { describeServiceWait, serviceWaitOf } from '../../src/analysis/services/serviceWaits.ts';
 import { createCheckReport } from '../../src/cli/check/checkReport.ts';
+import { aggregateOfWait } from '../../src/model/trace/taskHistory.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { type CaseOptions, checkBroker, checkClients, checkExplanation, checkFindings, recordCases } from '../support/serviceCases.ts';
@@ -17,6 +18,9 @@ function longestStep(trace: Trace, kind?: string) {
   const steps = createCheckReport(trace, null).criticalPath!.filter(({ what }) => what === (kind ?? what));
   return steps.reduce((a, b) => (b.ns > a.ns ? b : a));
 }
+
+const blockedLines = (trace: Trace) =>
+  collectFindings(trace).flatMap(({ rule, location }) => (rule === 'behind-blocking-command' ? [location?.line] : []));
 
 describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with Postgres and Redis', () => {
   let servers: readonly ServiceServer[] = [];
@@ -48,9 +52,8 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
 
   describe.each(['full', 'watch'] as const)('on a busy thread at level %s', (level) => {
     const withoutPolls = ['loop', 'messages', ...onlyThorough('ticks', 'timers', 'sleep')];
+    const onOwnThread = level === 'watch' ? ['ownServer'] : onlyThorough('ownServer');
     const withPolls = ['immediates', ...onlyThorough('files', 'intervals')];
-    const blockedLines = (trace: Trace) =>
-      collectFindings(trace).flatMap(({ rule, location }) => (rule === 'behind-blocking-command' ? [location?.line] : []));
 
     it.each(withoutPolls)('does not blame Redis if the thread does not poll: %s', async (name) => {
       const { trace } = await recordCases('busy', [name], { ...options, level });
@@ -64,6 +67,39 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
       const { trace } = await recordCases('busy', [name], { ...options, level });
       expect(blockedLines(trace)).toHaveLength(1);
     });
+
+    it.each(onOwnThread)('does not blame a server that shares the thread: %s', async (name) => {
+      const { trace } = await recordCases('busy', [name], { ...options, level });
+      expect(blockedLines(trace)).toEqual([]);
+    });
+  });
+
+  it('knows at level watch that a thread with short callbacks still polls', async () => {
+    const { trace } = await recordCases('busy', ['popBesideCallbacks'], { ...options, level: 'watch' });
+    const pop = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis BLPOP')!;
+    expect(unreadFrom(trace, pop)).toBe(endedAt(trace, pop));
+  });
+
+  it('finds the slow command of a request on a thread that is busy, but polls', async () => {
+    const { trace } = await recordCases('busy', ['requestBesideCallbacks'], options);
+    const messages = collectFindings(trace).flatMap(({ rule, message }) => (rule === 'slow-await' ? [translateText(message)] : []));
+    expect(messages).toContainEqual(expect.stringMatching(/^GET .* pop waited .* It waited for Redis BLPOP\.$/));
+  });
+
+  it('knows the line of a command that is answered during a closer look', async () => {
+    const { trace } = await recordCases('busy', ['blockAcrossStall'], { ...options, level: 'watch' });
+    expect(blockedLines(trace)).toEqual([expect.any(Number)]);
+  });
+
+  it('names a member of Promise.all only if it has settled last', async () => {
+    const { trace } = await recordCases('busy', ['besideChild'], options);
+    const pop = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis BLPOP')!;
+    const { wait } = callsOf(trace).byCommand.get(pop)!;
+    const [row, { firstMember, memberSettle }] = [aggregateOfWait(trace, wait), trace.aggregates];
+    // On a busy machine, Redis can take longer than the child.
+    const isLast = memberSettle[firstMember[row]]! > memberSettle[firstMember[row] + 1]!;
+    expect(serviceWaitOf(trace, wait)?.name).toBe(isLast ? 'Redis BLPOP' : undefined);
+    expect(createCheckReport(trace, null).criticalPath!.some(({ detail }) => detail === 'for Redis BLPOP')).toBe(isLast);
   });
 
   it('does not name a command for other work in the same wait', async () => {

@@ -11,15 +11,21 @@ import { busyTime } from './blocks.ts';
 
 /** Whether, for most of the time, the thread neither ran nor waited for a CPU. False if the run has a pause or gap there. O(spans + samples). */
 export function wasIdle(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
-  const { spans, counters } = trace;
+  if (isInterrupted(trace, thread, fromNs, toNs)) return false;
+  const runnable = findSeries(trace, [...trace.counters.series.keys()], 'runnable', (_, own) => own === thread);
+  const starvedNs = runnable.reduce((sum, series) => sum + integralOf(trace, series, fromNs, toNs), 0);
+  return Math.max(starvedNs, busyTime(trace, thread, fromNs, toNs)) < (toNs - fromNs) / 2;
+}
+
+/** Whether the run has a pause or gap in that time. O(spans). */
+export function isInterrupted(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
+  const { spans } = trace;
   for (let span = 0; span < spans.count; span++) {
     const kind = spanKinds[spans.kind[span]];
     if (!((kind === 'paused' || kind === 'gap') && spans.startNs.at(span) < toNs && spans.endNs.at(span) > fromNs)) continue;
     // A debugger that holds a peer makes the wait longer. A gap in the records of another run does not.
     const other = spans.thread[span];
-    if (kind === 'paused' ? mayBeInContact(trace, thread, other) : runOf(trace, thread) === runOf(trace, other)) return false;
+    if (kind === 'paused' ? mayBeInContact(trace, thread, other) : runOf(trace, thread) === runOf(trace, other)) return true;
   }
-  const runnable = findSeries(trace, [...counters.series.keys()], 'runnable', (_, own) => own === thread);
-  const starvedNs = runnable.reduce((sum, series) => sum + integralOf(trace, series, fromNs, toNs), 0);
-  return Math.max(starvedNs, busyTime(trace, thread, fromNs, toNs)) < (toNs - fromNs) / 2;
+  return false;
 }

@@ -72,7 +72,7 @@ export function answerThatEnded(trace: Trace, wait: WaitIndex): Command | undefi
   return undefined;
 }
 
-/** For the commands without an answer, and at level `watch`. Each wait gets at most one of them. */
+/** For the commands without an answer, and those that have spent any time at level `watch`. Each wait gets at most one of them. */
 function addByTime(trace: Trace, commands: readonly Command[], calls: Calls, add: (command: Command, call: UserCall) => void): void {
   const { waits, tasks } = trace;
   const long = longLibraryWaits(trace).filter((wait) => !isForCalls(trace, wait));
@@ -89,7 +89,8 @@ function addByTime(trace: Trace, commands: readonly Command[], calls: Calls, add
       endOfWait(trace, wait) > sentNs &&
       (wait === command.writer?.wait || waits.startNs.at(wait) <= sentNs + (command.writer === null ? maxResumeNs : 0));
     let wait: WaitIndex | undefined;
-    if (command.isAnswered && detailOf(trace, thread, endNs) !== 'full') wait = firstResumed(trace, byEnd, sentNs, endNs, isCandidate);
+    if (command.isAnswered && detailOf(trace, thread, sentNs, endNs) !== 'full')
+      wait = firstResumed(trace, byEnd, sentNs, endNs, isCandidate);
     else if (!command.isAnswered && comparisons < maxComparisons) {
       comparisons += long.length;
       wait = chooseWait(trace, command, long.filter(isCandidate), namesAt);

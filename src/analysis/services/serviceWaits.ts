@@ -14,6 +14,7 @@ import { seenUntil } from '../traceEnd.ts';
 import { answerThatEnded, callsOf } from './commandCalls.ts';
 import { endedAt, nameOf, sentAt, threadOf, unreadFrom } from './commandFacts.ts';
 import { endingTimer, endOfWait } from './libraryWaits.ts';
+import { mayBeServedByOwnThread } from './ownServers.ts';
 
 export interface ServiceWait {
   /** The one that has ended the wait, or else the last of its call. */
@@ -32,8 +33,9 @@ export interface ServiceWait {
 export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null {
   if (trace.commands === undefined || wait < 0) return null;
   const own = callsOf(trace).byWait.get(wait) ?? [];
-  const command = answerThatEnded(trace, wait) ?? own.at(-1);
-  if (command === undefined) return null;
+  const last = answerThatEnded(trace, wait);
+  const command = last ?? own.at(-1);
+  if (command === undefined || (last === undefined && isOutlasted(trace, wait, command))) return null;
   const fromNs = trace.waits.startNs.at(wait);
   const lastNs = seenUntil(trace, threadOf(trace, command)) || runOf(trace, threadOf(trace, command)).durationNs;
   const toNs = Math.min(endOfWait(trace, wait), lastNs);
@@ -58,6 +60,19 @@ export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null
     serverNs: unreadNs - firstNs,
     busyNs: endNs - unreadNs,
   };
+}
+
+/** For a command whose answer has not ended the wait: whether the trace shows that answer, so that the wait went on for something else. */
+function isOutlasted(trace: Trace, wait: WaitIndex, command: Command): boolean {
+  const endNs = endOfWait(trace, wait);
+  return command.settle >= 0 && endedAt(trace, command) <= endNs && (Number.isFinite(endNs) || aggregateOfWait(trace, wait) >= 0);
+}
+
+/** How much of a time range in a wait its command certainly had no answer, however busy the thread was. */
+export function unansweredTime(trace: Trace, wait: WaitIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
+  const command = serviceWaitOf(trace, wait)?.command;
+  if (command === undefined || mayBeServedByOwnThread(trace, command)) return 0;
+  return Math.max(0, Math.min(toNs, command.polledNs) - Math.max(fromNs, sentAt(trace, command)));
 }
 
 /** Smaller parts are not worth a word. */
@@ -101,6 +116,10 @@ export function commandOfStep(trace: Trace, { what, row, chain, startNs, endNs }
   if (kind !== 'io' && row.index !== chain.wait) return undefined;
   const [own, middleNs] = [callsOf(trace).byWait.get(chain.wait) ?? [], (startNs + endNs) / 2];
   const running = own[countBefore(own.length, (at) => sentAt(trace, own[at]) <= middleNs) - 1];
-  const isAnsweredInTime = running !== undefined && endedAt(trace, running) <= endOfWait(trace, chain.wait);
-  return isAnsweredInTime && endedAt(trace, running) >= middleNs ? nameOf(trace, running) : serviceWaitOf(trace, chain.wait)?.name;
+  const service = serviceWaitOf(trace, chain.wait);
+  if (running === undefined || endedAt(trace, running) < middleNs || endedAt(trace, running) > endOfWait(trace, chain.wait))
+    return service?.name;
+  // The path follows only the member of a combinator that has settled last.
+  const isOnPath = aggregateOfWait(trace, chain.wait) < 0 || running.connection === service?.command.connection;
+  return isOnPath ? nameOf(trace, running) : service?.name;
 }

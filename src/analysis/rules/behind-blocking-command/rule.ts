@@ -2,28 +2,32 @@
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import { type Command, minBlockedNs } from '../../../model/trace/commands.ts';
-import type { EventIndex } from '../../../model/trace/indexes.ts';
+import type { ThreadIndex } from '../../../model/trace/indexes.ts';
 import { runOf } from '../../../model/trace/runs.ts';
-import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
 import { isOverdue } from '../../hangs/overdue.ts';
+import { busyTime } from '../../path/blocks.ts';
 import { wasIdle } from '../../path/idleTime.ts';
 import { callsOf, sourceOfCommand } from '../../services/commandCalls.ts';
 import { connectionsOf, endedAt, nameOf, sentAt, threadOf } from '../../services/commandFacts.ts';
 import { explainedBy } from '../../services/describeVictims.ts';
+import { mayBeServedByOwnThread } from '../../services/ownServers.ts';
+import { unrecordedTime } from '../../time/unrecordedWork.ts';
 import { reachesEnd, seenUntil } from '../../traceEnd.ts';
 
 export const behindBlockingCommand: Rule = {
   name: 'behind-blocking-command',
   question: 'Which commands wait behind a blocking one?',
   help: [
-    'Redis answers the commands of a connection in their order. While one such as `BLPOP`, `BZPOPMIN` or `XREAD BLOCK` waits for data, it reads no further command from that connection. If the blocked command is the one that would supply the data, both wait forever.',
+    'Redis answers the commands of a connection in their order. While one such as `BLPOP`, `BZPOPMIN` or `XREAD BLOCK` waits for data, it reads no further command from that connection. If the command behind it is the one that would supply the data, both wait forever.',
     'Give each blocking command a connection of its own, for example with `duplicate()`.',
-    'The rule works [with any client](../services.md). It warns about a delay from 200 ms on, and reports an error if the command has had no answer for a second at the end. Time counts only until the thread has certainly polled its sockets, because an answer can also wait for a busy thread. On a thread that is never idle, the delay can therefore be understated: by about 30 ms at level `full` and 200 ms at `watch`, and by a few turns of the event loop. It is silent for `QUIT`, for a pipeline that contains both commands, and for the commands that a client sends by itself.',
+    'The rule works [with any client](../services.md). It warns about a delay from 200 ms on, and reports an error if the command has had no answer for a second at the end.',
+    'An answer can also wait for a busy thread. So the delay ends at the last time at which the thread certainly polled its sockets and found no answer. On a busy thread, that understates it by a few turns of the event loop, plus up to about 30 ms at level `full` or 200 ms at `watch`. If the thread was idle at first and then became busy, `watch` can miss up to an eighth of the delay instead.',
+    'The rule is silent for `QUIT`, for a pipeline that contains both commands, and for the commands that a client sends by itself. It also does not warn if the server runs on the same thread, as a mock does, and that thread was busy for most of the delay: the trace cannot tell whether such a server was blocked or had no time to answer.',
   ].join('\n\n'),
   severity: 'error',
   causes: 'hang',
@@ -52,18 +56,16 @@ function findDelayed(trace: Trace, blocking: Command, commands: readonly Command
   if (delayed.length === 0) return [];
   const isStuck = endedAt(trace, blocking) === Number.POSITIVE_INFINITY;
   if (isStuck && !(reachesEnd(trace, thread) && isOverdue(trace, thread, sentAt(trace, delayed[0])))) return [];
-  if (!isStuck && isServedByOwnThread(trace, blocking) && !wasIdle(trace, thread, blocksFrom(delayed[0]), blocking.polledNs)) return [];
+  const isOwn = !isStuck && mayBeServedByOwnThread(trace, blocking);
+  if (isOwn && !hadTimeToServe(trace, thread, blocksFrom(delayed[0]), blocking.polledNs)) return [];
   const untilNs = isStuck ? seenUntil(trace, thread) || runOf(trace, thread).durationNs : blocking.polledNs;
   return [describe(trace, blocking, delayed, isStuck, untilNs - blocksFrom(delayed[0]))];
 }
 
-/** Such a server, as in a test, can't answer while the thread is busy. O(messages). */
-function isServedByOwnThread(trace: Trace, command: Command): boolean {
-  const { count, peer, send, receive } = trace.messages;
-  const isOwn = (event: EventIndex): boolean => event >= 0 && threadOfEvent(trace, event) === threadOf(trace, command);
-  for (let message = 0; message < count; message++)
-    if (command.peer !== 0 && peer[message] === command.peer && isOwn(send[message])) return isOwn(receive[message]);
-  return false;
+/** At level `watch`, short callbacks have no slices, and only the utilization shows them. */
+function hadTimeToServe(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
+  const busyNs = busyTime(trace, thread, fromNs, toNs) + unrecordedTime(trace.threads[thread], fromNs, toNs);
+  return busyNs < (toNs - fromNs) / 2 && wasIdle(trace, thread, fromNs, toNs);
 }
 
 function describe(trace: Trace, blocking: Command, delayed: readonly Command[], isStuck: boolean, ns: Nanoseconds): Found {

@@ -8,8 +8,9 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { waitReasons } from '../../../model/vocabulary.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
-import { wasIdle } from '../../path/idleTime.ts';
+import { isInterrupted, wasIdle } from '../../path/idleTime.ts';
 import type { PathStep, WaitChain } from '../../path/pathSteps.ts';
+import { unansweredTime } from '../../services/serviceWaits.ts';
 import { waitLength } from '../../time/selfTime.ts';
 
 export interface SlowLine {
@@ -30,11 +31,20 @@ const ignoredHandles: readonly ResourceKind[] = ['signal', 'terminal', 'port', '
 const minLongestPart = 1 / 4;
 const maxWrappers = 8;
 
-/** The {@link dominantLine} of a path, if its thread was idle meanwhile. O(steps). */
+/** The {@link dominantLine} of a path, if its thread was idle meanwhile, or a server was certainly slow. O(steps). */
 export function slowestLine(trace: Trace, path: Iterable<PathStep>, minNs: Nanoseconds): SlowLine | null {
   const waited = Array.from(path, (step) => outsideWaitOf(trace, step)).filter((line) => line !== null);
   const line = dominantLine(trace, waited, minNs);
-  return line !== null && wasIdle(trace, trace.tasks.thread[trace.waits.task[line.cause]], line.startNs, line.endNs) ? line : null;
+  if (line === null) return null;
+  const [thread, { startNs, endNs }] = [trace.tasks.thread[trace.waits.task[line.cause]], line];
+  return wasIdle(trace, thread, startNs, endNs) || (hasSlowServer(trace, line) && !isInterrupted(trace, thread, startNs, endNs))
+    ? line
+    : null;
+}
+
+/** Whether the thread has polled in vain for the answer to a command during most of the longest wait. */
+export function hasSlowServer(trace: Trace, { chain, startNs, endNs }: SlowLine): boolean {
+  return unansweredTime(trace, chain.wait, startNs, endNs) > (endNs - startNs) / 2;
 }
 
 /** Adds up the waits at each line. Null unless one line took at least `minNs`, and twice as long as any other. */

@@ -7,7 +7,7 @@ import type { Nanoseconds } from '../../../model/units.ts';
 import { type SpanKind, spanKinds, waitReasons } from '../../../model/vocabulary.ts';
 import type { ActivityLink } from '../../activities/taskActivities.ts';
 import { extendChain, type WaitChain } from '../../path/pathSteps.ts';
-import { dominantLine, type SlowLine, withoutWrappers } from './slowestLine.ts';
+import { dominantLine, hasSlowServer, type SlowLine, withoutWrappers } from './slowestLine.ts';
 
 const maxWaits = 500;
 
@@ -21,7 +21,8 @@ export function slowestWatchedLine(trace: Trace, request: SpanIndex, calls: read
   const line = dominantLine(trace, found, minNs);
   if (line === null) return null;
   const timeIn = (...kinds: readonly SpanKind[]): Nanoseconds => timeInSpans(trace, request, kinds, line);
-  return timeIn('paused', 'gap') > 0 || timeIn('stall') >= (line.endNs - line.startNs) / 2 ? null : line;
+  const isStalled = timeIn('stall') >= (line.endNs - line.startNs) / 2 && !hasSlowServer(trace, line);
+  return timeIn('paused', 'gap') > 0 || isStalled ? null : line;
 }
 
 /** The waits of a task in a time range. Those for a known call are replaced by the waits of that call. */

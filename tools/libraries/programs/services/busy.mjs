@@ -1,8 +1,12 @@
 // Answers of Redis on a thread that is busy with something else.
 
+import { execFile } from 'node:child_process';
 import { pbkdf2 } from 'node:crypto';
+import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { createServer as createHttpServer, get } from 'node:http';
+import { createServer } from 'node:net';
 import { promisify } from 'node:util';
 import { MessageChannel } from 'node:worker_threads';
 import { ioredis, runCases, times, unique } from './setup.mjs';
@@ -66,7 +70,85 @@ async function blockWhileBusy(step) {
   client.disconnect();
 }
 
+/** Works in plain callbacks, which have no records at level `watch`. Returns the function that ends it. */
+function workInBackground(stepMs) {
+  let next;
+  const step = () => {
+    compute(stepMs);
+    next = setImmediate(step);
+  };
+  next = setImmediate(step);
+  return () => clearImmediate(next);
+}
+
+async function popBesideCallbacks() {
+  const client = await ioredis();
+  await client.ping();
+  const stop = workInBackground(2);
+  await client.blpop(jobs, 1.5);
+  stop();
+  client.disconnect();
+}
+
+/** A mock that needs some turns of the event loop for `BLPOP`, which take long only because of the client's work. */
+async function ownServer() {
+  const server = createServer((socket) => {
+    const names = [];
+    const answer = (turns) => {
+      if (names[0] === 'blpop' && turns < 30) return void setImmediate(answer, turns + 1);
+      socket.write(names.shift() === 'blpop' ? '*-1\r\n' : '+OK\r\n');
+      if (names.length > 0) answer(0);
+    };
+    socket.setNoDelay().on('data', (bytes) => {
+      for (const [, name] of String(bytes).matchAll(/\*\d+\r\n\$\d+\r\n(\w+)/g)) if (names.push(name.toLowerCase()) === 1) answer(0);
+    });
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const client = await ioredis({ port: server.address().port, enableReadyCheck: false, protocol: 2 });
+  await client.ping();
+  const stop = workInBackground(25);
+  const consume = async () => await client.blpop(jobs, 1);
+  const read = async () => await client.get('price');
+  await Promise.all([consume(), read()]);
+  stop();
+  client.disconnect();
+  server.close();
+}
+
 await runCases({
+  popBesideCallbacks,
+  ownServer,
+  async requestBesideCallbacks() {
+    const client = await ioredis();
+    await client.ping();
+    const pop = async (response) => {
+      const stop = workInBackground(2);
+      await client.blpop(jobs, 1);
+      stop();
+      response.end();
+    };
+    const server = createHttpServer((_, response) => pop(response));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const [response] = await once(get({ host: '127.0.0.1', port: server.address().port, agent: false }), 'response');
+    response.resume();
+    server.close();
+    client.disconnect();
+  },
+  async blockAcrossStall() {
+    const client = await ioredis();
+    await client.ping();
+    const consume = async () => await client.blpop(jobs, 1);
+    const read = async () => await client.get('price');
+    setTimeout(compute, 100, 300);
+    await Promise.all([consume(), read()]);
+    client.disconnect();
+  },
+  async besideChild() {
+    const client = await ioredis();
+    await client.ping();
+    await Promise.all([client.blpop(jobs, 0.6), promisify(execFile)('sleep', ['1.1'])]);
+    client.disconnect();
+  },
   ...Object.fromEntries(Object.entries(withoutPolls).map(([name, work]) => [name, () => readWhileBusy(work)])),
   ...Object.fromEntries(Object.entries(withPolls).map(([name, step]) => [name, () => blockWhileBusy(step)])),
   async besideHashing() {
