@@ -7,7 +7,6 @@ import { t, translateCount } from '../../text/translate.ts';
 import { grayHue } from '../hue.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { addCallRows } from './addCallRows.ts';
-import { type Callers, findCallers, flattenTree } from './callTree.ts';
 import { foldedRow } from './foldedRow.ts';
 import { compactSize, type RowBuilder, type RowSize } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';
@@ -52,27 +51,29 @@ function addTopLevel(builder: RowBuilder, index: TraceIndex, own: ThreadFunction
 function addFunctions(builder: RowBuilder, index: TraceIndex, { thread, functions }: ThreadFunctions, level: number, limit: number): void {
   if (functions.length === 0) return;
   const { lanes, threads } = index.trace;
-  const earlier = builder.earlier?.trees.get(threads[thread].lane);
-  const callers = findCallers(index, functions, earlier?.callers);
-  const chosen = functions.length > limit + 1 ? chooseFunctions(index, callers, limit, earlier?.chosen) : new Set(functions);
-  builder.choices.trees.set(threads[thread].lane, { callers, chosen });
+  const { trees, choices, earlier } = builder;
+  const { chosen } = choices;
+  trees.add(functions);
+  for (const lane of functions.length > limit + 1 ? chooseFunctions(index, functions, trees.callers, limit, earlier?.chosen) : functions)
+    chosen.add(lane);
   const listed = functions.filter((lane) => chosen.has(lane));
-  addTree(builder, index, listed, callers, level);
+  addTree(builder, index, listed, level);
   const rest = functions.filter((lane) => !chosen.has(lane));
   if (rest.length === 0) return;
   const label = t('{0} more functions', formatCount(rest.length));
   const names = rest.map((lane) => lanes[lane].name);
   builder.add({ ...foldedRow(rowKey('moreFunctions', threads[thread].lane), label, names), level }, 'nothing');
-  addTree(builder, index, rest, callers, level + 1);
+  addTree(builder, index, rest, level + 1);
 }
 
-function addTree(builder: RowBuilder, index: TraceIndex, functions: readonly LaneIndex[], callers: Callers, level: number): void {
+function addTree(builder: RowBuilder, index: TraceIndex, functions: readonly LaneIndex[], level: number): void {
   const { lanes, sources } = index.trace;
-  const byName = Map.groupBy(functions, (lane) => lanes[lane].name);
-  for (const { lane, depth, descendants } of flattenTree(functions, callers, maxDepth)) {
+  const isShared = new Map<string, boolean>();
+  for (const lane of functions) isShared.set(lanes[lane].name, isShared.has(lanes[lane].name));
+  for (const { lane, depth, descendants } of builder.trees.flatten(functions, maxDepth)) {
     const { name, source } = lanes[lane];
     const isReaction = /^(?:then|catch|finally)$/.test(name);
-    const label = isReaction || byName.get(name)!.length > 1 ? `${isReaction ? `.${name}()` : name} :${sources.line[source]}` : name;
+    const label = isReaction || isShared.get(name) ? `${isReaction ? `.${name}()` : name} :${sources.line[source]}` : name;
     const isCollapsed = descendants > 0 && builder.isCollapsed(lane, false);
     const facts = isCollapsed && { facts: `+${translateCount(descendants, 'function', 'functions')}` };
     addCallRows(builder, index, { lane, label, level: level + depth, collapsible: descendants > 0, ...facts });

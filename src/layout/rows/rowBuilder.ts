@@ -1,9 +1,10 @@
 // Collects rows from top to bottom, and drops those below a collapsed row.
 
-import type { LaneIndex } from '../../model/trace/indexes.ts';
 import { displayName } from '../../text/displayName.ts';
 import type { Row } from '../geometry.ts';
 import type { TraceIndex } from '../traceIndex.ts';
+import { CallTrees } from './callTree.ts';
+import { LaneMap } from './laneMap.ts';
 import type { RowChoices, RowContent, RowLayout, RowOptions } from './rowLayout.ts';
 
 export type RowSize = Pick<Row, 'height' | 'barTop' | 'barHeight'>;
@@ -20,7 +21,8 @@ export class RowBuilder implements RowLayout {
   readonly rows: Row[] = [];
   readonly contents: RowContent[] = [];
   readonly rowOfLane: Int32Array;
-  readonly hiddenBy: Map<LaneIndex, readonly number[]> = new Map();
+  readonly hiddenBy: LaneMap<readonly number[]>;
+  readonly trees: CallTrees;
   readonly choices: RowChoices;
   readonly earlier: RowChoices | undefined;
   readonly options: RowOptions;
@@ -33,7 +35,9 @@ export class RowBuilder implements RowLayout {
   constructor(index: TraceIndex, options: RowOptions, earlier?: RowChoices) {
     this.options = options;
     this.earlier = earlier;
-    this.choices = { trees: new Map(), defaults: new Map(earlier?.defaults) };
+    this.hiddenBy = new LaneMap(index.trace.lanes.length);
+    this.trees = new CallTrees(index, earlier?.callers);
+    this.choices = { callers: this.trees.callers, chosen: new Set(), defaults: new Map(earlier?.defaults) };
     this.#index = index;
     this.#toggled = new Set(options.toggled);
     this.rowOfLane = new Int32Array(index.trace.lanes.length).fill(-1);

@@ -4,6 +4,7 @@ import type { LaneIndex } from '../../model/trace/indexes.ts';
 import type { Grouping } from '../calls/taskGroup.ts';
 import type { Row } from '../geometry.ts';
 import type { Callers } from './callTree.ts';
+import type { LaneMap } from './laneMap.ts';
 
 export const maxPinnedRows = 4;
 
@@ -37,15 +38,16 @@ export interface RowLayout {
   /** By lane: the row with its label; for a hidden lane, the row of the nearest visible ancestor; −1 if there is none. */
   readonly rowOfLane: Int32Array;
   /** By hidden lane: the keys of the collapsed rows above it, outermost first. */
-  readonly hiddenBy: ReadonlyMap<LaneIndex, readonly number[]>;
+  readonly hiddenBy: Omit<LaneMap<readonly number[]>, 'set'>;
   readonly options: RowOptions;
   readonly choices: RowChoices;
 }
 
 /** What the next row list of a growing trace needs to keep its rows in place. */
 export interface RowChoices {
-  /** By the lane of a thread: its call tree, and the functions that are not folded. */
-  readonly trees: Map<LaneIndex, { readonly callers: Callers; readonly chosen: ReadonlySet<LaneIndex> }>;
+  readonly callers: Callers;
+  /** The functions that are not folded. */
+  readonly chosen: Set<LaneIndex>;
   /** By the key of a row that the user has toggled: whether it was collapsed before. A new default must not undo the user's choice. */
   readonly defaults: Map<number, boolean>;
 }

@@ -24,6 +24,11 @@ interface FirstScreen {
   readonly maxFunctions: number;
 }
 
+interface Ranked {
+  readonly lane: LaneIndex;
+  readonly score: number;
+}
+
 const root = codeOf(taskKinds, 'root');
 const maxListedThreads = 6;
 /** With more families, as in a test run, only the first thread is expanded. */
@@ -65,21 +70,32 @@ export function planFirstScreen({ trace }: TraceIndex, threads: readonly ThreadF
 /** At most `limit` functions: those that ran or waited longest, and their callers. */
 export function chooseFunctions(
   index: TraceIndex,
+  functions: readonly LaneIndex[],
   callers: Callers,
   limit: number,
   earlier?: ReadonlySet<LaneIndex>,
 ): ReadonlySet<LaneIndex> {
   const { runningNs, longestWaitNs } = index.sliceTracks.timesByLane(index);
   const rankBy = (timeOf: (lane: LaneIndex) => number) =>
-    Array.from(callers.keys(), (lane) => ({ lane, score: timeOf(lane) * (earlier?.has(lane) ? hysteresis : 1) })).sort(
-      (a, b) => b.score - a.score || a.lane - b.lane,
-    );
+    highestScores(functions, limit, (lane) => timeOf(lane) * (earlier?.has(lane) ? hysteresis : 1));
   const running = rankBy((lane) => runningNs[lane]);
   const waiting = rankBy((lane) => Math.max(longestWaitNs[lane], openWaitTime(index, lane))).filter(({ score }) => score > 0);
   const chosen = new Set<LaneIndex>();
   for (const { lane } of running.flatMap((each, rank) => [each, waiting[rank] ?? each]))
-    for (let at = lane; at >= 0 && !chosen.has(at) && chosen.size < limit; at = callers.get(at)!) chosen.add(at);
+    for (let at = lane; at >= 0 && !chosen.has(at) && chosen.size < limit; at = callers[at]) chosen.add(at);
   return chosen;
+}
+
+/** The first `limit` by score, then by lane. O(lanes × limit). */
+function highestScores(lanes: readonly LaneIndex[], limit: number, scoreOf: (lane: LaneIndex) => number): readonly Ranked[] {
+  const best: Ranked[] = [];
+  for (const lane of lanes) {
+    const score = scoreOf(lane);
+    const rank = best.findLastIndex((other) => (other.score - score || lane - other.lane) > 0) + 1;
+    if (rank < limit) best.splice(rank, 0, { lane, score });
+    if (best.length > limit) best.pop();
+  }
+  return best;
 }
 
 /** For how long the last call of a function has been waiting at an `await`. */
