@@ -103,7 +103,7 @@ export class GraphDraft {
   finish(): NodeGraph {
     const { event } = this.points;
     const timeNs = this.#timeNs;
-    const byTime = Array.from(timeNs.keys()).sort((a, b) => timeNs[a] - timeNs[b] || event.at(a) - event.at(b) || a - b);
+    const byTime = timeNs.map((_, point) => point).sort((a, b) => timeNs[a] - timeNs[b] || event.at(a) - event.at(b) || a - b);
     if (this.#ownNs.size > 0) this.#sortByOwnTime(byTime);
     const { points, indexOf } = this.#renumber(this.#causesFirst(byTime));
     const { nodes, texts, states, partitions } = this;
@@ -125,7 +125,7 @@ export class GraphDraft {
   }
 
   /** The clocks of two threads can differ by more than a message takes. A cause in a cycle, which only a corrupt trace has, is removed. */
-  #causesFirst(byTime: readonly number[]): readonly number[] {
+  #causesFirst(byTime: readonly number[]): Int32Array {
     const { node, cause } = this.points;
     const previous = new Int32Array(byTime.length);
     const last = new Int32Array(this.nodes.length).fill(-1);
@@ -135,7 +135,8 @@ export class GraphDraft {
     }
     const [open, done] = [1, 2];
     const status = new Uint8Array(byTime.length);
-    const order: number[] = [];
+    const order = new Int32Array(byTime.length);
+    let count = 0;
     const stack: number[] = [];
     for (const first of byTime) {
       if (status[first] !== done) stack.push(first);
@@ -145,7 +146,7 @@ export class GraphDraft {
         const needed = previous[point] >= 0 && status[previous[point]] !== done ? previous[point] : cause.at(point);
         if (needed < 0 || status[needed] === done) {
           status[point] = done;
-          order.push(stack.pop()!);
+          order[count++] = stack.pop()!;
         } else if (status[needed] !== open) stack.push(needed);
         else if (needed !== previous[point]) cause.set(point, -1);
         else {
@@ -160,7 +161,7 @@ export class GraphDraft {
   }
 
   /** Joins the sends of a broadcast: of one name, to different nodes, with nothing between them. */
-  #renumber(order: readonly number[]): { readonly points: Points; readonly indexOf: Int32Array } {
+  #renumber(order: Int32Array): { readonly points: Points; readonly indexOf: Int32Array } {
     const [draft, { name, to }] = [this.points, this.messages];
     const indexOf = new Int32Array(order.length);
     const [node, event, cause, detail] = Array.from({ length: 4 }, () => new Int32Array(order.length));

@@ -102,7 +102,7 @@ export function describeGaps(
   const expiredSamples = samplers[0]?.gaps.byReason.get('expired');
   if (expiredSamples !== undefined)
     gaps.push(`CPU usage and memory before ${seconds(expiredSamples.toNs)} were ${gapDescriptions.expired.text}.`);
-  for (const { pid, name } of untraced)
+  for (const { pid, name } of untraced.slice(0, maxGaps))
     gaps.push(
       `Process ${pid} (${name}) was not traced: the tracer could not be loaded into it, or could not write to the folder of the run.`,
     );
@@ -111,5 +111,6 @@ export function describeGaps(
   if (notes.length > maxNotes) gaps.push(`${notes.length - maxNotes} more notes from the tracer are in the trace as marks.`);
   if (threads.length === 0 && manifest.expired === undefined && manifest.excerpt === undefined && !live)
     gaps.push(`Nothing was recorded for ${manifest.command.join(' ') || 'the program'}.`);
-  return gaps.length <= maxGaps ? gaps : [...gaps.slice(0, maxGaps), `${gaps.length - maxGaps} more gaps are not listed.`];
+  const count = gaps.length + Math.max(0, untraced.length - maxGaps);
+  return count <= maxGaps ? gaps : [...gaps.slice(0, maxGaps), `${count - maxGaps} more gaps are not listed.`];
 }

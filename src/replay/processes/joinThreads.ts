@@ -96,9 +96,10 @@ class ShellChildren {
   /** `orphans`: the main threads without a known parent. O((spawns + orphans) × log spawns). */
   constructor(threads: readonly KnownThread[], orphans: readonly number[]) {
     this.#threads = threads;
+    const parentPids = new Set(orphans.map((child) => threads[child].header.parentPid));
+    const mayBeShell = ({ kind, id }: Spawn): boolean => kind === 'process' && id > 0 && parentPids.has(id);
     const shells = threads
-      .flatMap(({ replay }, thread) => replay.spawns.map((spawn): Shell => ({ thread, spawn, exited: [] })))
-      .filter(({ spawn }) => spawn.kind === 'process' && spawn.id > 0)
+      .flatMap(({ replay }, thread) => replay.spawns.filter(mayBeShell).map((spawn): Shell => ({ thread, spawn, exited: [] })))
       .sort((a, b) => a.spawn.timeNs - b.spawn.timeNs);
     this.#byPid = Map.groupBy(shells, ({ spawn }) => spawn.id);
     for (const child of orphans.toSorted((a, b) => this.#endOf(a) - this.#endOf(b))) {

@@ -1,5 +1,6 @@
 // The promises of one thread that combine others, such as those from `Promise.all`, and the waits for them.
 
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { TraceFormatError } from '../../model/errors.ts';
 import { aggregateModes } from '../../model/vocabulary.ts';
 import { ofAggregate, type PromiseRows } from '../rows/promiseRows.ts';
@@ -24,7 +25,10 @@ export class Aggregates {
   #seen = 1;
   /** Between earlier rows, some may have been removed. */
   #firstCertain = 0;
-  readonly #byPromise = new Map<number, Aggregate>();
+  /** By promise: its aggregate, as an offset in {@link #values}. */
+  readonly #byPromise = new Map<number, number>();
+  /** For each aggregate its mode, the number of its members, and their rows. Objects would need ten times the memory. */
+  readonly #values = new IntegerColumn();
   /** By row of the thread's waits. */
   readonly waits: Map<number, Aggregate> = new Map();
   /** Total number of members in {@link waits}. */
@@ -43,18 +47,21 @@ export class Aggregates {
   add(mode: number, promise: number, made: number): void {
     const { length, parent, site, enabledBy } = this.#promises;
     if (aggregateModes[mode] === undefined || !this.#promises.has(promise)) return;
-    const members: number[] = [];
+    const values = this.#values;
+    const offset = values.length;
+    values.push(mode);
+    values.push(0);
     if (length - made < this.#firstCertain) this.#promises.needsRemoved = true;
     for (let derived = Math.max(this.#seen, length - made); derived < length; derived++) {
       if (parent[derived] <= 0 || site[derived] !== 0) continue;
-      members.push(parent[derived]);
+      values.push(parent[derived]);
       enabledBy[derived] = ofAggregate;
       if (aggregateModes[mode] === 'race') this.#promises.isOptional[parent[derived]] = 1;
     }
     this.#seen = length;
     this.addedCount++;
-    // A copy has no room for further members.
-    this.#byPromise.set(promise, { mode, members: members.slice() });
+    values.set(offset + 1, values.length - offset - 2);
+    this.#byPromise.set(promise, offset);
   }
 
   /** Forgets all aggregates, after only `rows` of the promises were kept. */
@@ -63,16 +70,24 @@ export class Aggregates {
     this.#seen = next < 0 ? rows.length : next;
     this.#firstCertain = rows.length;
     this.#byPromise.clear();
+    this.#values.clear();
     this.waits.clear();
   }
 
+  /** O(members). */
   get(promise: number): Aggregate | undefined {
-    return this.#byPromise.get(promise);
+    const offset = this.#byPromise.size === 0 ? undefined : this.#byPromise.get(promise);
+    if (offset === undefined) return undefined;
+    const members = new Array<number>(this.#values.at(offset + 1));
+    for (let at = 0; at < members.length; at++) members[at] = this.#values.at(offset + 2 + at);
+    return { mode: this.#values.at(offset), members };
   }
 
   /** The pending members of those that have settled. O(members). */
   losers(isPending: (promise: number) => boolean): readonly number[] {
-    return [...this.#byPromise].flatMap(([promise, { members }]) => (isPending(promise) ? [] : members.filter(isPending)));
+    return Array.from(this.#byPromise.keys()).flatMap((promise) =>
+      isPending(promise) ? [] : this.get(promise)!.members.filter(isPending),
+    );
   }
 
   has(promise: number): boolean {
@@ -84,7 +99,7 @@ export class Aggregates {
    * @throws TraceFormatError if the waits so far have implausibly many members
    */
   waitFor(wait: number, promise: number): void {
-    const aggregate = this.#byPromise.size === 0 ? undefined : this.#byPromise.get(promise);
+    const aggregate = this.get(promise);
     if (aggregate === undefined) return;
     this.waits.set(wait, aggregate);
     this.#awaitedMembers += aggregate.members.length;
