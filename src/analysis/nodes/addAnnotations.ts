@@ -4,6 +4,7 @@ import { attempt } from '../../model/attempt.ts';
 import { parseCleanJson } from '../../model/texts/cleanText.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Annotation, NodeState } from '../../model/trace/nodes.ts';
+import { partitionGroups } from '../../model/trace/partitionGroups.ts';
 import { runsOf } from '../../model/trace/runs.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -135,6 +136,5 @@ function parseState(json: string): NodeState {
 }
 
 function parseGroups(json: string, draft: GraphDraft): number[][] {
-  const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
-  return listOf(attempt(() => parseCleanJson(json))).map((group) => listOf(group).map((name) => draft.nodeNamed(String(name))));
+  return partitionGroups(json).map((group) => group.map((name) => draft.nodeNamed(name)));
 }

@@ -25,6 +25,10 @@ const rowCosts = {
   sockets: 540,
   /** Rows that replay keeps as objects, such as sites, spans and endpoints. */
   objects: 540,
+  /** In addition to their own rows: requests for locks, obstacles, stalls and gaps, for which the rules keep objects. */
+  analyzed: 540,
+  /** That annotations mention, once for each thread. */
+  nodes: 1100,
   /** Rows that can get their own lane or finding, with its texts: functions, processes without records, errors and tests. */
   subjects: 2900,
 } as const;

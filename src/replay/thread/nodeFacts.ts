@@ -5,6 +5,7 @@ import { eventCode, markCode } from '../../model/codes.ts';
 import type { StoredValue } from '../../model/facts/fields.ts';
 import { type FieldsOf, type Observation, observationTypes } from '../../model/facts/observations.ts';
 import { type Annotation, annotationSteps } from '../../model/trace/nodes.ts';
+import { partitionGroups } from '../../model/trace/partitionGroups.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 const maxAddresses = 100;
@@ -23,6 +24,8 @@ export class NodeFacts {
   readonly annotations: Annotation[] = [];
   /** The number of annotations and addresses that were read, kept or not. */
   size = 0;
+  /** The names of all nodes that annotations mention. */
+  readonly mentioned: Set<string> = new Set();
   /** The number of malformed annotations, and what was wrong with the first. */
   readonly malformed = { count: 0, problem: '' };
 
@@ -72,6 +75,8 @@ export class NodeFacts {
     }
     if (step === 'name' || step === 'malformed') return;
     const node = isThread ? '' : name;
+    for (const each of step === 'partition' ? [node, ...partitionGroups(text).flat()] : [node, to])
+      if (each !== '') this.mentioned.add(each);
     if (this.#actors.size < 2 && (step === 'state' || step === 'send' || step === 'receive')) this.#actors.add(node);
     if (step === 'state' && this.#states.get(node) === text) return;
     if (step === 'state') this.#states.set(node, text);

@@ -3,7 +3,7 @@
 import { eventCode, markCode, outcomeCode, spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import { interruptedExitCode, type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
-import { observationTypes } from '../../model/facts/observations.ts';
+import { type ObservationKind, observationTypes, obstacleKinds } from '../../model/facts/observations.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import type { SamplerDescription } from '../../model/stored/machine.ts';
 import { counterScale } from '../../model/trace/counters.ts';
@@ -68,6 +68,8 @@ export interface ChildExit {
 
 const nameCode = observationTypes.messageName.code;
 const annotationCode = observationTypes.annotation.code;
+/** The observations for which the rules keep further objects. */
+const analyzedKinds: ReadonlySet<ObservationKind> = new Set(['lockRequested', 'poolUsed', 'jobQueued', 'leaseRequested', ...obstacleKinds]);
 const bytesBetweenChecks = 4096;
 /** Exit codes of Node.js when nothing is left to do. */
 const idleExitCodes: ReadonlySet<number> = new Set([0, unsettledExitCode]);
@@ -97,6 +99,8 @@ export class ThreadReplay implements Records {
   #alarms = 0;
   /** Number of tasks that were on the stack when it ended. */
   #runningAtEnd = 0;
+  /** Number of its stalls, gaps and observations of {@link analyzedKinds}. */
+  #analyzed = 0;
   readonly budget: RowBudget;
   readonly state: ThreadTasks;
   readonly spawns: Spawn[] = [];
@@ -214,6 +218,8 @@ export class ThreadReplay implements Records {
       entries: (this.#observations?.length ?? 0) + texts.strings.length + this.messages.size + this.sharing.size,
       sockets: this.messages.socketCount,
       objects: definitions + spans + this.ignoredCalls.length + this.childExits.length + this.node.size,
+      analyzed: this.#analyzed,
+      nodes: this.node.mentioned.size,
       subjects: groups.own.length + this.spawns.length + this.#alarms + this.activities.testCount,
     });
   }
@@ -437,6 +443,7 @@ export class ThreadReplay implements Records {
   #endGap(time: number, text: string): void {
     const { state } = this;
     this.spans.push(createSpan(spanCode.gap, state.nowNs, time, state.texts.intern(text), -1));
+    this.#analyzed++;
     this.activities.skipGap(state.nowNs, time);
     this.messages.forgetLastSend();
     this.node.skipGap();
@@ -590,6 +597,7 @@ export class ThreadReplay implements Records {
       this.spans.push(span);
       return;
     }
+    this.#analyzed++;
     this.#lastStallNs = endNs;
     this.utilization.addStall(startNs, endNs);
     this.#stalls.add(span, time, this.header?.threadId !== 0);
@@ -641,6 +649,7 @@ export class ThreadReplay implements Records {
     if (observation === null || this.node.take(observation) || this.#observations === undefined) return;
     if (observation.kind === 'command') return this.commands.take(observation, (id) => this.#ids.recorded(id));
     this.#observations.push(observation);
+    if (analyzedKinds.has(observation.kind)) this.#analyzed++;
     if (observation.kind !== 'ignoredPromise') return;
     const { source, task: caller, newer, alternatives } = observation;
     this.ignoredCalls.push({ source, caller, returnedNs: time, promise: this.state.promises.length - 1 - newer, alternatives });
