@@ -67,6 +67,19 @@ it.each([
   expect([isWhole(trace), describeNoFindings(trace)]).toEqual([false, 'No problems found in what was recorded']);
 });
 
+it.each([
+  ['held locks', denseKinds.observation['held locks']!, 650_000],
+  ['obstacles', denseKinds.observation.obstacles!, 650_000],
+  ['stalls', denseKinds.span.stalls!, 650_000],
+  ['partitions of 500 nodes', denseKinds.observation['nodes in partitions']!, 1500],
+])('%s count with the objects that the analyses keep for them', (_, kind, tooMany) => {
+  const isCut = (rows: number): boolean => {
+    const start = Array.from({ length: rows / scale }, (_, at) => kind.repeat(at, 0)).flat();
+    return !isWhole(traceOf({ start: () => start, repeat: () => [] }, 0));
+  };
+  expect([isCut(tooMany / 2.5), isCut(tooMany)]).toEqual([false, true]);
+});
+
 it('sleeps count more until they end, and sockets more than ports', () => {
   const isCut = (rows: number, ...records: RawRecord[]): boolean =>
     !isWhole(traceOf({ start: () => Array.from({ length: rows / scale }, () => records).flat(), repeat: () => [] }, 0));

@@ -1,5 +1,7 @@
 // Finds the code that has started many operations at once.
 
+import { IntegerColumn } from '../../../model/columns/integerColumn.ts';
+import { filterRows, groupRows, type RowList } from '../../../model/columns/selectRows.ts';
 import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { factsAt } from '../../../model/trace/sourceLocation.ts';
@@ -12,7 +14,7 @@ export interface FanOut {
   /** The line that starts the operations. */
   readonly source: SourceIndex;
   /** The operations, and their ancestors below the starter. */
-  readonly started: readonly TaskIndex[];
+  readonly started: RowList<TaskIndex>;
 }
 
 const fromClients: readonly ResourceKind[] = ['server', 'http request', 'http'];
@@ -21,10 +23,13 @@ const fromClients: readonly ResourceKind[] = ['server', 'http request', 'http'];
  * Finds the code that has started many operations at once: where the tree of their ancestors branches. Null unless one function of the user
  * has started most of them. A server's clients, for example, are not its choice. O(tasks).
  */
-export function findFanOut(trace: Trace, operations: readonly TaskIndex[]): FanOut | null {
+export function findFanOut(trace: Trace, operations: RowList<TaskIndex>): FanOut | null {
   const { tasks } = trace;
   const tree = withAncestors(trace, operations);
-  const forks = [...Map.groupBy(tree, (task) => tasks.parent[task])].filter(([parent, children]) => parent >= 0 && children.length > 1);
+  const childCounts = new Uint32Array(tasks.count);
+  for (const task of tree) if (tasks.parent[task] >= 0) childCounts[tasks.parent[task]]++;
+  const siblings = filterRows(tree, (task) => childCounts[tasks.parent[task]] > 1);
+  const forks = groupRows(siblings, (task) => tasks.parent[task]);
   // A recursive function, such as a crawler, branches a little in each of its calls.
   const widest = [...Map.groupBy(forks, ([parent]) => tasks.lane[parent]).values()].find(
     (own) => own.reduce((sum, [, children]) => sum + children.length - 1, 0) * 2 >= operations.length,
@@ -32,20 +37,20 @@ export function findFanOut(trace: Trace, operations: readonly TaskIndex[]): FanO
   if (widest === undefined) return null;
   const [starter, children] = widest.reduce((a, b) => (b[1].length > a[1].length ? b : a));
   const source = startingSource(trace, starter, children[children.length >> 1]);
-  return source === 0 ? null : { starter, source, started: tree.filter((task) => task > starter) };
+  return source === 0 ? null : { starter, source, started: filterRows(tree, (task) => task > starter) };
 }
 
-function withAncestors({ tasks }: Trace, leaves: readonly TaskIndex[]): readonly TaskIndex[] {
-  const tree = leaves.slice();
+function withAncestors({ tasks }: Trace, leaves: RowList<TaskIndex>): Uint32Array {
+  const tree = new IntegerColumn();
   const isListed = new Uint8Array(tasks.count);
-  for (const task of leaves) isListed[task] = 1;
-  for (const task of tree) {
-    const parent = tasks.parent[task];
-    if (parent < 0 || isListed[parent] === 1) continue;
-    isListed[parent] = 1;
-    tree.push(parent);
-  }
-  return tree;
+  const add = (task: TaskIndex): void => {
+    if (task < 0 || isListed[task] === 1) return;
+    isListed[task] = 1;
+    tree.push(task);
+  };
+  for (const task of leaves) add(task);
+  for (let at = 0; at < tree.length; at++) add(tasks.parent[tree.at(at)]);
+  return tree.drain();
 }
 
 function startingSource(trace: Trace, starter: TaskIndex, child: TaskIndex): SourceIndex {

@@ -1,7 +1,10 @@
 // Finds the moments at which a thread had the most operations of one kind in progress.
 
 import { outcomeCode, taskCode } from '../../../model/codes.ts';
+import { freeColumn } from '../../../model/columns/freeColumn.ts';
+import { IntegerColumn } from '../../../model/columns/integerColumn.ts';
 import { sortTimes } from '../../../model/columns/orderByTime.ts';
+import { filterRows, type RowList } from '../../../model/columns/selectRows.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
@@ -17,7 +20,7 @@ export type Resource = 'pool' | 'connections' | 'processes' | 'calls';
 export interface Peak {
   readonly resource: Resource;
   /** In the order of their rows. */
-  readonly operations: readonly TaskIndex[];
+  readonly operations: RowList<TaskIndex>;
   readonly atNs: Nanoseconds;
   readonly longestNs: Nanoseconds;
 }
@@ -38,33 +41,39 @@ export function findPeaks(trace: Trace): readonly Peak[] {
   const { tasks, lanes } = trace;
   const failures = new Uint32Array(lanes.length);
   for (let task = 0; task < tasks.count; task++) if (tasks.outcome[task] === outcomeCode.rejected) failures[tasks.lane[task]]++;
-  const groups = new Map<string, { readonly resource: Resource; readonly operations: TaskIndex[] }>();
+  const groups = new Map<string, { readonly resource: Resource; readonly operations: IntegerColumn }>();
   for (let task = 0; task < tasks.count; task++) {
     const lane = tasks.lane[task];
     const resource = failures[lane] >= minRejected ? 'calls' : limited[resourceOf(trace, task)];
     if (resource !== undefined)
       entryOf(groups, `${resource} ${resource === 'calls' ? lane : tasks.thread[task]}`, () => ({
         resource,
-        operations: [],
+        operations: new IntegerColumn(),
       })).operations.push(task);
   }
   return [...groups.values()]
-    .map(({ resource, operations }) => peakOf(trace, resource, operations))
+    .map(({ resource, operations }) => peakOf(trace, resource, operations.drain()))
     .filter(({ operations }) => operations.length >= minOperations)
     .sort((a, b) => Number(a.resource === 'calls') - Number(b.resource === 'calls') || b.operations.length - a.operations.length);
 }
 
-function peakOf(trace: Trace, resource: Resource, all: readonly TaskIndex[]): Peak {
-  const starts = new Float64Array(all.map((task) => trace.tasks.createdNs.at(task)));
-  const ends = new Float64Array(all.map((task) => endOf(trace, task)));
-  const sortedEnds = sortTimes(ends.slice());
+function peakOf(trace: Trace, resource: Resource, all: Uint32Array): Peak {
+  const { createdNs } = trace.tasks;
+  const [starts, ends] = [new Float64Array(all.length), new Float64Array(all.length)];
+  all.forEach((task, at) => {
+    starts[at] = createdNs.at(task);
+    ends[at] = endOf(trace, task);
+  });
+  sortTimes(starts);
+  sortTimes(ends);
   let [ended, most, atNs] = [0, 0, 0];
-  sortTimes(starts.slice()).forEach((startNs, started) => {
-    while (sortedEnds[ended] <= startNs) ended++;
+  starts.forEach((startNs, started) => {
+    while (ends[ended] <= startNs) ended++;
     if (started + 1 - ended > most) [most, atNs] = [started + 1 - ended, startNs];
   });
-  const operations = all.filter((_, at) => starts[at] <= atNs && atNs < ends[at]);
-  const longestNs = operations.reduce((longest, task) => Math.max(longest, endOf(trace, task) - trace.tasks.createdNs.at(task)), 0);
+  for (const column of [starts, ends]) freeColumn(column);
+  const operations = filterRows(all, (task) => createdNs.at(task) <= atNs && atNs < endOf(trace, task));
+  const longestNs = operations.reduce((longest, task) => Math.max(longest, endOf(trace, task) - createdNs.at(task)), 0);
   return { resource, operations, atNs, longestNs };
 }
 

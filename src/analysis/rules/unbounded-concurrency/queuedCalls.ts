@@ -69,7 +69,7 @@ function describe(trace: Trace, queue: Queue): readonly Found[] {
           : translatableText('{0} started so many calls that {1} waited for a connection to {2}, and {3}.', ...subject, harm),
       suggestion: translatableText('Start only as many calls as the agent or pool has connections, for example with p-limit.'),
       evidence: [{ kind: 'span', index: call }],
-      explains: fanOut.started.map((index) => ({ kind: 'task', index })),
+      explains: Array.from(fanOut.started, (index) => ({ kind: 'task', index })),
       related:
         caller.location === null || (caller.location.file === location?.file && caller.location.line === location.line)
           ? []

@@ -83,7 +83,7 @@ function harmOf(trace: Trace, peak: Peak): TranslatableText | null {
     const isLong = longestNs >= longQueueNs && idleTime(trace, trace.tasks.thread[operations[0]], atNs, atNs + longestNs) >= longQueueNs;
     return isLong ? translatableText('they took up to {0}', { ns: longestNs }) : null;
   }
-  const failed = operations.map((task) => outcomes[trace.tasks.outcome[task]] === 'rejected');
+  const failed = Array.from(operations, (task) => outcomes[trace.tasks.outcome[task]] === 'rejected');
   const isOverloaded = !failed.slice(0, 4).includes(true) && !failed.slice(-20).includes(false);
   return isOverloaded ? translatableText('{0} of them failed', { count: failed.filter(Boolean).length }) : null;
 }
@@ -132,8 +132,8 @@ function findingOf(
         ? translatableText('{0} started {1} at once.', capitalizedFunctionName(name), what)
         : translatableText('{0} started {1} at once, and {2}.', capitalizedFunctionName(name), what, harm),
     suggestion: unboundedConcurrency.suggestion,
-    evidence: operations.map((index) => ({ kind: 'task', index })),
-    explains: started.map((index) => ({ kind: 'task', index })),
+    evidence: Array.from(operations, (index) => ({ kind: 'task', index })),
+    explains: Array.from(started, (index) => ({ kind: 'task', index })),
     related: [],
   };
 }
