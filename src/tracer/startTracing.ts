@@ -1,18 +1,17 @@
 // Starts tracing a thread: writes its header, then installs all hooks and patches in the order of their dependencies.
 
-import { readlinkSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { syncBuiltinESMExports } from 'node:module';
-import { basename, dirname } from 'node:path';
+import { dirname } from 'node:path';
 import { threadId } from 'node:worker_threads';
-import type { LaunchContract, ThreadHeader } from '../model/contract/launch.ts';
-import { maskText } from '../model/texts/secrets.ts';
+import type { LaunchContract } from '../model/contract/launch.ts';
 import { installAttached } from './attach/installAttached.ts';
 import { installCalls } from './calls/installCalls.ts';
 import { Clock, nativeElapsedMs } from './clock.ts';
 import { createDebugging, isInspectorOpenAtStart } from './debugging/createDebugging.ts';
+import { describeThread } from './describeThread.ts';
 import { installGcSpans } from './eventLoop/gcSpans.ts';
-import { LoopCounters, readHeapLimitBytes } from './eventLoop/loopCounters.ts';
+import { LoopCounters } from './eventLoop/loopCounters.ts';
 import { StallDetector } from './eventLoop/stallDetector.ts';
 import { installLoading, type Loading } from './loading/installLoading.ts';
 import type { ModuleScope } from './loading/moduleScope.ts';
@@ -25,7 +24,7 @@ import { Listeners } from './messages/listeners.ts';
 import type { SharedMemoryTracker } from './messages/messageRecorder.ts';
 import { MessageNames } from './messages/names/messageNames.ts';
 import { stdioFileIds } from './messages/pipeIdentity.ts';
-import { followIdentity, readTitle } from './nodes/followIdentity.ts';
+import { followIdentity } from './nodes/followIdentity.ts';
 import { installAnnotations } from './nodes/installAnnotations.ts';
 import { withObstacles } from './obstacles/obstacleProbe.ts';
 import { Obstacles } from './obstacles/obstacles.ts';
@@ -54,12 +53,6 @@ import { Promises } from './tasks/promises.ts';
 import { installTimerCancels } from './tasks/timerCancels.ts';
 import { installTests } from './tests/installTests.ts';
 import { installLevels, type Levels } from './watch/installLevels.ts';
-
-/**
- * Maximum age of a clock reading that is reused. Between the reading and its reuse V8 only switches to the next microtask, which
- * takes about 1 µs, and at most 5 µs in 99% of cases. A garbage collection or another process can add to that.
- */
-const reusedReadingNs = 50_000;
 
 export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const externalPipes = launch.contract.externalPipes ?? stdioFileIds();
@@ -259,42 +252,4 @@ function load(recorder: Recorder, levels: Levels | undefined, contract: LaunchCo
     withoutRecording: (body) => recorder.withoutRecording(body),
     suppressRecording: () => recorder.suppressRecording(),
   });
-}
-
-function describeThread(launch: Launch, { clock, bufferBytes }: Recorder): ThreadHeader {
-  return {
-    runId: launch.contract.runId,
-    pid: process.pid,
-    parentPid: process.ppid,
-    threadId,
-    parentThreadId: launch.parentThreadId,
-    name: launch.workerName ?? basename(maskText(process.argv[1] ?? String(readTitle() ?? 'node'))),
-    nodeVersion: process.versions.node,
-    v8Version: process.versions.v8,
-    uvVersion: process.versions.uv,
-    osThread: readThreadId(),
-    ...readThreadPoolSize(),
-    ...(threadId === 0 ? { heapLimitBytes: readHeapLimitBytes() } : {}),
-    startNs: clock.time,
-    clockErrorNs: clock.alignmentErrorNs + reusedReadingNs,
-    writeMode: bufferBytes === 0 ? 'mapped' : 'buffered',
-    bufferBytes,
-  };
-}
-
-/** The Linux thread id in the PID namespace of the process; 0 if unknown. `/proc/thread-self` links to `<pid>/task/<tid>`. */
-function readThreadId(): number {
-  if (process.platform !== 'linux') return 0;
-  try {
-    return Number(basename(readlinkSync('/proc/thread-self'))) || 0;
-  } catch {
-    // /proc is missing or not readable.
-    return 0;
-  }
-}
-
-function readThreadPoolSize(): Pick<ThreadHeader, 'threadPoolSize'> {
-  const size = process.env.UV_THREADPOOL_SIZE;
-  // Only the number, because the value may be any text, and the environment must not be recorded.
-  return size === undefined ? {} : { threadPoolSize: String(Number.parseInt(size, 10)) };
 }
