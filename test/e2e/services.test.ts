@@ -61,6 +61,9 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
       const get = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis GET')!;
       expect(unreadFrom(trace, get)).toBeLessThan(endedAt(trace, get));
       expect(longestStep(trace).detail ?? '').not.toContain('Redis');
+      // `runCases` calls the case by a computed name.
+      const callers = Array.from(callsOf(trace).byWait.keys(), (wait) => trace.strings[trace.tasks.name[trace.waits.task[wait]!]!]);
+      expect(callers).not.toContain('runCases');
     });
 
     it.each(withPolls)('finds a blocked command while %s fill the time between polls', async (name) => {

@@ -11,7 +11,7 @@ import { findWaitCauses } from '../causes/waits.ts';
 import { detailOf } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { commandsOf, endedAt, nameOf, sentAt, threadOf } from './commandFacts.ts';
-import { endingTimer, endOfWait, isForCalls, isLibraryWait, isSleep, longLibraryWaits } from './libraryWaits.ts';
+import { calleeEndsOf, endingTimer, endOfWait, isForCalls, isLibraryWait, isSleep, longLibraryWaits } from './libraryWaits.ts';
 
 interface Calls {
   /** Its wait is −1 unless the task has waited for the command. */
@@ -112,7 +112,8 @@ function firstResumed(
   const { endNs } = trace.waits;
   for (let at = countBefore(byEnd.length, (each) => endNs.at(byEnd[each]) < answeredNs); at < byEnd.length; at++) {
     if (endNs.at(byEnd[at]) > untilNs) break;
-    if (isCandidate(byEnd[at])) return byEnd[at];
+    // A function that has ended since the answer may be what has resumed its caller.
+    if (isCandidate(byEnd[at]) && (calleeEndsOf(trace).get(byEnd[at]) ?? -1) < answeredNs) return byEnd[at];
   }
   return undefined;
 }

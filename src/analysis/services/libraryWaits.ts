@@ -1,10 +1,11 @@
 // The waits of the user's functions for libraries: those that can be for a command of a service, or for a connection.
 
 import { functionCodes, reasonCode, taskCode } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { type PendingPromise, pendingPromiseAt } from '../../model/trace/pendingPromise.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
-import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { namesPause } from '../../model/words.ts';
@@ -49,6 +50,23 @@ export function isForCalls(trace: Trace, wait: WaitIndex): boolean {
     if (memberTask[member] >= 0 && functionCodes.has(trace.tasks.kind[memberTask[member]])) return true;
   return false;
 }
+
+/**
+ * By long wait: when the last function ended that its task had called before it. Level `watch` does not know that a wait is for such a
+ * function if the call uses another name, as in `await handler()`. O(tasks × log waits).
+ */
+export const calleeEndsOf: (trace: Trace) => ReadonlyMap<WaitIndex, Nanoseconds> = oncePerTrace((trace) => {
+  const { tasks, waits } = trace;
+  const found = new Map<WaitIndex, Nanoseconds>();
+  for (let task = 0; task < tasks.count; task++) {
+    const endNs = tasks.settledNs.at(task);
+    if (!functionCodes.has(tasks.kind[task]) || tasks.parent[task] < 0 || !(endNs - tasks.createdNs.at(task) >= minLongNs)) continue;
+    const own = waitsOf(trace, tasks.parent[task]);
+    const wait = own[countBefore(own.length, (at) => waits.startNs.at(own[at]) < tasks.createdNs.at(task))];
+    if (wait !== undefined && endNs <= endOfWait(trace, wait)) found.set(wait, Math.max(endNs, found.get(wait) ?? 0));
+  }
+  return found;
+});
 
 /** Whether a timer of the user has ended it, or will. A race with such a timer is no sleep. */
 export function isSleep(trace: Trace, wait: WaitIndex): boolean {
