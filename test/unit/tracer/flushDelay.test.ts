@@ -1,5 +1,6 @@
 // How long the flush timer waits at level `watch`.
 
+import { createHook } from 'node:async_hooks';
 import { afterAll, expect, it, vi } from 'vitest';
 import type { Recorder } from '../../../src/tracer/recorder.ts';
 
@@ -50,4 +51,31 @@ it('an urgent flush, as for a closer look, ends the wait of the flush timer', as
   const recorder = await idleThread();
   recorder.requestFlush(true);
   expect(await waitAsync.mock.results.at(-1)!.value.value).toBe('ok');
+});
+
+it('if the program has async hooks, the flush timer pauses with its timeout, and they see no new resource', async () => {
+  const recorder = { clock: { time: 0 }, journal: {}, hasUnwritten: false, suspendBuffering() {} } as unknown as Recorder;
+  const [flushed, polled] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const delays = [60_000, 0];
+  let flushes = 0;
+  waitAsync.mockClear();
+  const startMs = performance.now();
+  const timeout = startFlushTimer(recorder, {
+    afterActivity() {
+      if (++flushes === 2) flushed.resolve();
+      return false;
+    },
+    notePoll: () => polled.resolve(),
+    pollDelayMs: () => delays.pop(),
+    hasProgramHooks: () => true,
+  });
+  const seen: object[] = [];
+  const hook = createHook({ init: (_id, _type, _trigger, resource) => void seen.push(resource) }).enable();
+  await polled.promise;
+  expect(performance.now() - startMs).toBeGreaterThan(90);
+  // This must end the second pause, which outlasts the test.
+  recorder.requestFlush();
+  await flushed.promise;
+  hook.disable();
+  expect([seen.includes(timeout), timeout.hasRef(), waitAsync.mock.calls.length]).toEqual([false, false, 0]);
 });
