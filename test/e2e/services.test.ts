@@ -22,6 +22,9 @@ function longestStep(trace: Trace, kind?: string) {
 const blockedLines = (trace: Trace) =>
   collectFindings(trace).flatMap(({ rule, location }) => (rule === 'behind-blocking-command' ? [location?.line] : []));
 
+const slowAwaits = (trace: Trace) =>
+  collectFindings(trace).flatMap(({ rule, message }) => (rule === 'slow-await' ? [translateText(message)] : []));
+
 describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with Postgres and Redis', () => {
   let servers: readonly ServiceServer[] = [];
   let options: CaseOptions;
@@ -74,6 +77,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     it.each(onOwnThread)('does not blame a server that shares the thread: %s', async (name) => {
       const { trace } = await recordCases('busy', [name], { ...options, level });
       expect(blockedLines(trace)).toEqual([]);
+      expect(slowAwaits(trace).join()).not.toContain('Redis');
     });
   });
 
@@ -83,10 +87,12 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     expect(unreadFrom(trace, pop)).toBe(endedAt(trace, pop));
   });
 
-  it('finds the slow command of a request on a thread that is busy, but polls', async () => {
-    const { trace } = await recordCases('busy', ['requestBesideCallbacks'], options);
-    const messages = collectFindings(trace).flatMap(({ rule, message }) => (rule === 'slow-await' ? [translateText(message)] : []));
-    expect(messages).toContainEqual(expect.stringMatching(/^GET .* pop waited .* It waited for Redis BLPOP\.$/));
+  it.each([
+    ['full', 'requestBesideCallbacks'],
+    ['watch', 'requestBesideStalls'],
+  ] as const)('finds the slow command of a request on a thread that is busy, but polls, at level %s', async (level, name) => {
+    const { trace } = await recordCases('busy', [name], { ...options, level });
+    expect(slowAwaits(trace)).toContainEqual(expect.stringMatching(/^GET .* pop waited .* It waited for Redis BLPOP\.$/));
   });
 
   it('knows the line of a command that is answered during a closer look', async () => {
@@ -103,6 +109,13 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     const isLast = memberSettle[firstMember[row]]! > memberSettle[firstMember[row] + 1]!;
     expect(serviceWaitOf(trace, wait)?.name).toBe(isLast ? 'Redis BLPOP' : undefined);
     expect(createCheckReport(trace, null).criticalPath!.some(({ detail }) => detail === 'for Redis BLPOP')).toBe(isLast);
+  });
+
+  it('does not presume at level watch that an early member has ended Promise.all', async () => {
+    const { trace } = await recordCases('busy', ['beforeTimer'], { ...options, level: 'watch' });
+    const pop = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis BLPOP')!;
+    // On a busy machine, a closer look can show the call.
+    expect(callsOf(trace).byCommand.has(pop)).toBe(pop.answered !== null);
   });
 
   it('does not name a command for other work in the same wait', async () => {

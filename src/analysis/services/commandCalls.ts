@@ -113,9 +113,17 @@ function firstResumed(
   for (let at = countBefore(byEnd.length, (each) => endNs.at(byEnd[each]) < answeredNs); at < byEnd.length; at++) {
     if (endNs.at(byEnd[at]) > untilNs) break;
     // A function that has ended since the answer may be what has resumed its caller.
-    if (isCandidate(byEnd[at]) && (calleeEndsOf(trace).get(byEnd[at]) ?? -1) < answeredNs) return byEnd[at];
+    if (!isCandidate(byEnd[at]) || (calleeEndsOf(trace).get(byEnd[at]) ?? -1) >= answeredNs) continue;
+    const isLate = endNs.at(byEnd[at]) > answeredNs + maxResumeNs;
+    return isLate && isForAll(trace, byEnd[at]) ? undefined : byEnd[at];
   }
   return undefined;
+}
+
+/** If such a wait ends late, another member has probably settled last. Level `watch` records no combinators, so this goes by the name. */
+function isForAll(trace: Trace, wait: WaitIndex): boolean {
+  const { awaitedName } = factsAt(trace, trace.waits.source[wait]);
+  return awaitedName === 'all' || awaitedName === 'allSettled';
 }
 
 /** A library serves its calls in their order, so of equal candidates it is the oldest. */

@@ -2,7 +2,6 @@
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import { type Command, minBlockedNs } from '../../../model/trace/commands.ts';
-import type { ThreadIndex } from '../../../model/trace/indexes.ts';
 import { runOf } from '../../../model/trace/runs.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
@@ -10,13 +9,10 @@ import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
 import { isOverdue } from '../../hangs/overdue.ts';
-import { busyTime } from '../../path/blocks.ts';
-import { wasIdle } from '../../path/idleTime.ts';
 import { callsOf, sourceOfCommand } from '../../services/commandCalls.ts';
 import { connectionsOf, endedAt, nameOf, sentAt, threadOf } from '../../services/commandFacts.ts';
 import { explainedBy } from '../../services/describeVictims.ts';
-import { mayBeServedByOwnThread } from '../../services/ownServers.ts';
-import { unrecordedTime } from '../../time/unrecordedWork.ts';
+import { hadTimeToServe, mayBeServedByOwnThread } from '../../services/ownServers.ts';
 import { reachesEnd, seenUntil } from '../../traceEnd.ts';
 
 export const behindBlockingCommand: Rule = {
@@ -60,12 +56,6 @@ function findDelayed(trace: Trace, blocking: Command, commands: readonly Command
   if (isOwn && !hadTimeToServe(trace, thread, blocksFrom(delayed[0]), blocking.polledNs)) return [];
   const untilNs = isStuck ? seenUntil(trace, thread) || runOf(trace, thread).durationNs : blocking.polledNs;
   return [describe(trace, blocking, delayed, isStuck, untilNs - blocksFrom(delayed[0]))];
-}
-
-/** At level `watch`, short callbacks have no slices, and only the utilization shows them. */
-function hadTimeToServe(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
-  const busyNs = busyTime(trace, thread, fromNs, toNs) + unrecordedTime(trace.threads[thread], fromNs, toNs);
-  return busyNs < (toNs - fromNs) / 2 && wasIdle(trace, thread, fromNs, toNs);
 }
 
 function describe(trace: Trace, blocking: Command, delayed: readonly Command[], isStuck: boolean, ns: Nanoseconds): Found {

@@ -7,11 +7,13 @@ import type { Nanoseconds } from '../../../model/units.ts';
 import { type SpanKind, spanKinds, waitReasons } from '../../../model/vocabulary.ts';
 import type { ActivityLink } from '../../activities/taskActivities.ts';
 import { extendChain, type WaitChain } from '../../path/pathSteps.ts';
+import { hadTimeToServe, mayBeServedByOwnThread } from '../../services/ownServers.ts';
+import { serviceWaitOf } from '../../services/serviceWaits.ts';
 import { dominantLine, hasSlowServer, type SlowLine, withoutWrappers } from './slowestLine.ts';
 
 const maxWaits = 500;
 
-/** Null if there is none, or if stalls explain most of the wait. O(spans). */
+/** Null if there is none, or if the thread's own work explains most of the wait. O(spans). */
 export function slowestWatchedLine(trace: Trace, request: SpanIndex, calls: readonly ActivityLink[], minNs: Nanoseconds): SlowLine | null {
   const fromNs = trace.spans.startNs.at(request);
   const found: SlowLine[] = [];
@@ -22,7 +24,14 @@ export function slowestWatchedLine(trace: Trace, request: SpanIndex, calls: read
   if (line === null) return null;
   const timeIn = (...kinds: readonly SpanKind[]): Nanoseconds => timeInSpans(trace, request, kinds, line);
   const isStalled = timeIn('stall') >= (line.endNs - line.startNs) / 2 && !hasSlowServer(trace, line);
-  return timeIn('paused', 'gap') > 0 || isStalled ? null : line;
+  return timeIn('paused', 'gap') > 0 || isStalled || hasBusyOwnServer(trace, request, line) ? null : line;
+}
+
+/** Whether the wait was for a server on the same thread, such as a mock, which had no time to answer. */
+function hasBusyOwnServer(trace: Trace, request: SpanIndex, { chain, startNs, endNs }: SlowLine): boolean {
+  const command = serviceWaitOf(trace, chain.wait)?.command;
+  if (command === undefined || !mayBeServedByOwnThread(trace, command)) return false;
+  return !hadTimeToServe(trace, trace.spans.thread[request], startNs, endNs);
 }
 
 /** The waits of a task in a time range. Those for a known call are replaced by the waits of that call. */

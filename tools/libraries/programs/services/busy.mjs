@@ -7,6 +7,7 @@ import { statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { createServer as createHttpServer, get } from 'node:http';
 import { createServer } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { MessageChannel } from 'node:worker_threads';
 import { ioredis, runCases, times, unique } from './setup.mjs';
@@ -90,6 +91,28 @@ async function popBesideCallbacks() {
   client.disconnect();
 }
 
+/** Handles one request with `handle`. */
+async function inRequest(handle) {
+  const server = createHttpServer((_, response) => handle(response));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const [response] = await once(get({ host: '127.0.0.1', port: server.address().port, agent: false }), 'response');
+  response.resume();
+  server.close();
+}
+
+async function requestBeside(stepMs, seconds) {
+  const client = await ioredis();
+  await client.ping();
+  const pop = async (response) => {
+    const stop = workInBackground(stepMs);
+    await client.blpop(jobs, seconds);
+    stop();
+    response.end();
+  };
+  await inRequest(pop);
+  client.disconnect();
+}
+
 /** A mock that needs some turns of the event loop for `BLPOP`, which take long only because of the client's work. */
 async function ownServer() {
   const server = createServer((socket) => {
@@ -106,11 +129,16 @@ async function ownServer() {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const client = await ioredis({ port: server.address().port, enableReadyCheck: false, protocol: 2 });
   await client.ping();
-  const stop = workInBackground(25);
   const consume = async () => await client.blpop(jobs, 1);
   const read = async () => await client.get('price');
-  await Promise.all([consume(), read()]);
-  stop();
+  await inRequest(async function serve(response) {
+    const stop = workInBackground(25);
+    const consumed = consume();
+    await read();
+    await consumed;
+    stop();
+    response.end();
+  });
   client.disconnect();
   server.close();
 }
@@ -118,20 +146,13 @@ async function ownServer() {
 await runCases({
   popBesideCallbacks,
   ownServer,
-  async requestBesideCallbacks() {
+  requestBesideCallbacks: () => requestBeside(2, 1),
+  requestBesideStalls: () => requestBeside(140, 1.4),
+  async beforeTimer() {
     const client = await ioredis();
     await client.ping();
-    const pop = async (response) => {
-      const stop = workInBackground(2);
-      await client.blpop(jobs, 1);
-      stop();
-      response.end();
-    };
-    const server = createHttpServer((_, response) => pop(response));
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    const [response] = await once(get({ host: '127.0.0.1', port: server.address().port, agent: false }), 'response');
-    response.resume();
-    server.close();
+    const popped = client.blpop(jobs, 0.15);
+    await Promise.all([popped, popped.then(() => sleep(20))]);
     client.disconnect();
   },
   async blockAcrossStall() {
