@@ -85,6 +85,8 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     const { trace } = await recordCases('busy', ['popBesideCallbacks'], { ...options, level: 'watch' });
     const pop = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis BLPOP')!;
     expect(unreadFrom(trace, pop)).toBe(endedAt(trace, pop));
+    // The function works between the write and its `await`.
+    expect(callsOf(trace).byCommand.get(pop)?.wait).toBeGreaterThanOrEqual(0);
   });
 
   it.each([

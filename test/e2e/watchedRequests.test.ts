@@ -28,7 +28,7 @@ describe('concurrent requests at level watch', () => {
     const found = collectFindings(trace)
       .filter(({ rule }) => rule === slowAwait.name)
       .map(({ message, location }) => `${translateText(message).split(' ')[1]} at ${lines[location!.line - 1].split('// ')[1]}`);
-    expect(found.sort()).toEqual(['/filling at /filling', '/hook at /hook', '/nested at /nested', '/returned at /returned']);
+    expect(found.sort()).toEqual(['/filling', '/hook', '/nested', '/returned', '/wrapped'].map((path) => `${path} at ${path}`));
   });
 
   it('have no causes if a callback without records has answered them', () => {

@@ -11,7 +11,7 @@ import { findWaitCauses } from '../causes/waits.ts';
 import { detailOf } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { commandsOf, endedAt, nameOf, sentAt, threadOf } from './commandFacts.ts';
-import { calleeEndsOf, endingTimer, endOfWait, isForCalls, isLibraryWait, isSleep, longLibraryWaits } from './libraryWaits.ts';
+import { endingTimer, endOfWait, isForCalls, isLibraryWait, isSleep, lastCalleesOf, longLibraryWaits } from './libraryWaits.ts';
 
 interface Calls {
   /** Its wait is −1 unless the task has waited for the command. */
@@ -82,12 +82,8 @@ function addByTime(trace: Trace, commands: readonly Command[], calls: Calls, add
   let comparisons = 0;
   for (const command of commands) {
     const [thread, sentNs, endNs] = [threadOf(trace, command), sentAt(trace, command), endedAt(trace, command)];
-    // A library can write before the function has begun to wait.
     const isCandidate = (wait: WaitIndex): boolean =>
-      !taken.has(wait) &&
-      tasks.thread[waits.task[wait]] === thread &&
-      endOfWait(trace, wait) > sentNs &&
-      (wait === command.writer?.wait || waits.startNs.at(wait) <= sentNs + (command.writer === null ? maxResumeNs : 0));
+      !taken.has(wait) && tasks.thread[waits.task[wait]] === thread && endOfWait(trace, wait) > sentNs && hadBegun(trace, wait, command);
     let wait: WaitIndex | undefined;
     if (command.isAnswered && detailOf(trace, thread, sentNs, endNs) !== 'full')
       wait = firstResumed(trace, byEnd, sentNs, endNs, isCandidate);
@@ -101,6 +97,16 @@ function addByTime(trace: Trace, commands: readonly Command[], calls: Calls, add
   }
 }
 
+/** Whether a wait is early enough for a command. A library can write before the function has begun to wait. */
+function hadBegun(trace: Trace, wait: WaitIndex, command: Command): boolean {
+  const { waits, tasks } = trace;
+  const [startNs, sentNs] = [waits.startNs.at(wait), sentAt(trace, command)];
+  if (command.writer !== null) return wait === command.writer.wait || startNs <= sentNs;
+  const runningSinceNs = waits.previous[wait] < 0 ? tasks.createdNs.at(waits.task[wait]) : waits.endNs.at(waits.previous[wait]);
+  // That the function was running is enough only if the time of the answer confirms it.
+  return startNs <= sentNs + maxResumeNs || (command.isAnswered && runningSinceNs <= sentNs);
+}
+
 function firstResumed(
   trace: Trace,
   byEnd: readonly WaitIndex[],
@@ -112,8 +118,10 @@ function firstResumed(
   const { endNs } = trace.waits;
   for (let at = countBefore(byEnd.length, (each) => endNs.at(byEnd[each]) < answeredNs); at < byEnd.length; at++) {
     if (endNs.at(byEnd[at]) > untilNs) break;
+    if (!isCandidate(byEnd[at])) continue;
     // A function that has ended since the answer may be what has resumed its caller.
-    if (!isCandidate(byEnd[at]) || (calleeEndsOf(trace).get(byEnd[at]) ?? -1) >= answeredNs) continue;
+    const callee = lastCalleesOf(trace).get(byEnd[at]);
+    if (callee !== undefined && trace.tasks.settledNs.at(callee) >= answeredNs) continue;
     const isLate = endNs.at(byEnd[at]) > answeredNs + maxResumeNs;
     return isLate && isForAll(trace, byEnd[at]) ? undefined : byEnd[at];
   }

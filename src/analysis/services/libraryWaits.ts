@@ -52,18 +52,19 @@ export function isForCalls(trace: Trace, wait: WaitIndex): boolean {
 }
 
 /**
- * By long wait: when the last function ended that its task had called before it. Level `watch` does not know that a wait is for such a
- * function if the call uses another name, as in `await handler()`. O(tasks × log waits).
+ * By wait: of the long calls that its task has made right before it, the one that ended last within it. Level `watch` does not know
+ * that a wait is for such a call if that uses another name, as in `await handler()`. O(tasks × log waits).
  */
-export const calleeEndsOf: (trace: Trace) => ReadonlyMap<WaitIndex, Nanoseconds> = oncePerTrace((trace) => {
+export const lastCalleesOf: (trace: Trace) => ReadonlyMap<WaitIndex, TaskIndex> = oncePerTrace((trace) => {
   const { tasks, waits } = trace;
-  const found = new Map<WaitIndex, Nanoseconds>();
+  const found = new Map<WaitIndex, TaskIndex>();
   for (let task = 0; task < tasks.count; task++) {
-    const endNs = tasks.settledNs.at(task);
-    if (!functionCodes.has(tasks.kind[task]) || tasks.parent[task] < 0 || !(endNs - tasks.createdNs.at(task) >= minLongNs)) continue;
+    const [startNs, endNs] = [tasks.createdNs.at(task), tasks.settledNs.at(task)];
+    if (!functionCodes.has(tasks.kind[task]) || tasks.parent[task] < 0 || !(endNs - startNs >= minLongNs)) continue;
     const own = waitsOf(trace, tasks.parent[task]);
-    const wait = own[countBefore(own.length, (at) => waits.startNs.at(own[at]) < tasks.createdNs.at(task))];
-    if (wait !== undefined && endNs <= endOfWait(trace, wait)) found.set(wait, Math.max(endNs, found.get(wait) ?? 0));
+    const wait = own[countBefore(own.length, (at) => waits.startNs.at(own[at]) < startNs)];
+    if (wait === undefined || endNs > endOfWait(trace, wait)) continue;
+    if (tasks.settledNs.at(found.get(wait) ?? task) <= endNs) found.set(wait, task);
   }
   return found;
 });

@@ -17,12 +17,22 @@ async function authorize() {
 async function fillCache() {
   await sleep(1100); // /filling
 }
+async function loadOrders() {
+  await sleep(600); // /wrapped
+}
+async function withRetry(work) {
+  return await work();
+}
 
 let cache;
 const routes = {
   '/returned': (response) => (async () => loadPrice())().then(() => response.end()),
   '/nested': async (response) => {
     await loadStock();
+    response.end();
+  },
+  '/wrapped': async (response) => {
+    await withRetry(loadOrders);
     response.end();
   },
   '/hook': (response) =>

@@ -26,7 +26,7 @@ export const slowAwait: Rule = {
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
-The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, and a sleep directly in a test or at top level. At level \`watch\`, it checks only requests, and only if the trace shows which calls handled them. If a call of a throttled thread may match by chance, the finding has no line.
+The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, and a sleep directly in a test or at top level. At level \`watch\`, it checks only requests, and only if the trace shows which calls handled them. If an \`await\` calls a function by another name, as in \`await handler()\`, the rule follows that call if the caller resumed within 1 ms of its end. If a call of a throttled thread may match by chance, the finding has no line.
 
 A busy thread can make any wait long. So at level \`full\`, the rule ignores a wait if the thread was busy for most of it. At level \`watch\`, it does so only if stalls fill most of it. At both levels, it still reports a wait for a [database or broker](../services.md) if the thread polled its sockets and found no answer for most of that time. If that server runs on the same thread, as a mock does, the rule ignores the wait at both levels if the thread was busy for most of it.`,
   severity: 'information',

@@ -1,17 +1,20 @@
 // Finds the `await` that accounts for most of a request at level `watch`, which has no critical path.
 
-import type { SpanIndex, TaskIndex } from '../../../model/trace/indexes.ts';
+import type { SpanIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { lastWaitEndedBy } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { type SpanKind, spanKinds, waitReasons } from '../../../model/vocabulary.ts';
 import type { ActivityLink } from '../../activities/taskActivities.ts';
 import { extendChain, type WaitChain } from '../../path/pathSteps.ts';
+import { isLibraryWait, lastCalleesOf } from '../../services/libraryWaits.ts';
 import { hadTimeToServe, mayBeServedByOwnThread } from '../../services/ownServers.ts';
 import { serviceWaitOf } from '../../services/serviceWaits.ts';
 import { dominantLine, hasSlowServer, type SlowLine, withoutWrappers } from './slowestLine.ts';
 
 const maxWaits = 500;
+/** Between the end of a call and the function that it resumes, there are only a few microtasks. */
+const maxReturnNs = 1e6;
 
 /** Null if there is none, or if the thread's own work explains most of the wait. O(spans). */
 export function slowestWatchedLine(trace: Trace, request: SpanIndex, calls: readonly ActivityLink[], minNs: Nanoseconds): SlowLine | null {
@@ -34,7 +37,7 @@ function hasBusyOwnServer(trace: Trace, request: SpanIndex, { chain, startNs, en
   return !hadTimeToServe(trace, trace.spans.thread[request], startNs, endNs);
 }
 
-/** The waits of a task in a time range. Those for a known call are replaced by the waits of that call. */
+/** The waits of a task in a time range. Those for a call are replaced by the waits of that call. */
 function innermostWaits(
   trace: Trace,
   task: TaskIndex,
@@ -50,7 +53,7 @@ function innermostWaits(
     if (!(endNs > fromNs)) break;
     if (waitReasons[waits.reason[wait]] !== 'await') continue;
     const chain = extendChain(trace, outer, wait);
-    const callee = waits.awaited[wait];
+    const callee = calleeOf(trace, wait);
     const isCall = callee >= 0 && tasks.parent[callee] === task && tasks.settledNs.at(callee) <= endNs;
     if (isCall) found.push(...innermostWaits(trace, callee, waitStartNs, endNs, chain, budget));
     // A call that returns a promise ends before the wait for it.
@@ -58,6 +61,13 @@ function innermostWaits(
     if (chain !== null) found.push({ chain: withoutWrappers(trace, chain), cause: wait, startNs, endNs, ns: endNs - startNs });
   }
   return found;
+}
+
+/** The call that a wait is for, or −1. One by another name counts if its caller has resumed as soon as it ended. */
+function calleeOf(trace: Trace, wait: WaitIndex): TaskIndex {
+  const { waits, tasks } = trace;
+  const last = isLibraryWait(trace, wait) ? lastCalleesOf(trace).get(wait) : undefined;
+  return last !== undefined && waits.endNs.at(wait) - tasks.settledNs.at(last) <= maxReturnNs ? last : waits.awaited[wait];
 }
 
 /** How much of the longest wait at a line lies in spans of the request's thread. */

@@ -86,7 +86,9 @@ async function popBesideCallbacks() {
   const client = await ioredis();
   await client.ping();
   const stop = workInBackground(2);
-  await client.blpop(jobs, 1.5);
+  const popped = client.blpop(jobs, 1.5);
+  compute(10);
+  await popped;
   stop();
   client.disconnect();
 }
