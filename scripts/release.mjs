@@ -15,6 +15,8 @@ import { runNpm } from './npmEnvironment.mjs';
 const out = resolve('build/release');
 /** No part of the npm package. Without `src`, the script `prepare` does not build dist/ again, which would delete the addons. */
 const notCopied = ['.git', 'build', 'node_modules', 'src', 'test', 'tools'];
+/** An earlier `npm pack` may have left an archive. @type {(name: string) => boolean} */
+const isCopied = (name) => !notCopied.includes(name) && !name.endsWith('.tgz');
 
 /** @type {(script: string, ...args: string[]) => void} */
 function runScript(script, ...args) {
@@ -33,8 +35,10 @@ function packExtension(baseUrl) {
 function packCommandLine() {
   const copy = mkdtempSync(join(tmpdir(), 'trace-concurrency-release-'));
   try {
-    for (const name of readdirSync('.')) if (!notCopied.includes(name)) cpSync(name, join(copy, name), { recursive: true });
-    const name = runNpm(['pack'], { cwd: copy, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim();
+    for (const name of readdirSync('.').filter(isCopied)) cpSync(name, join(copy, name), { recursive: true });
+    runNpm(['pack'], { cwd: copy });
+    // Not from the output of npm, which may include that of the script `prepare`.
+    const [name] = readdirSync(copy).filter((file) => file.endsWith('.tgz'));
     cpSync(join(copy, name), join(out, name));
     return join(out, name);
   } finally {
