@@ -54,7 +54,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
   });
 
   describe.each(['full', 'watch'] as const)('on a busy thread at level %s', (level) => {
-    const withoutPolls = ['loop', 'messages', ...onlyThorough('ticks', 'timers', 'sleep')];
+    const withoutPolls = ['loop', ...onlyThorough('messages', 'ticks', 'timers', 'sleep')];
     const onOwnThread = level === 'watch' ? ['ownServer'] : onlyThorough('ownServer');
     const withPolls = ['immediates', ...onlyThorough('files', 'intervals')];
 
@@ -120,8 +120,8 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     expect(callsOf(trace).byCommand.has(pop)).toBe(pop.answered !== null);
   });
 
-  it('does not name a command for other work in the same wait', async () => {
-    const { trace } = await recordCases('busy', ['besideHashing'], options);
+  it.each(onlyThorough('besideHashing'))('does not name a command for other work in the same wait: %s', async (name) => {
+    const { trace } = await recordCases('busy', [name], options);
     const wait = longestStep(trace, 'waited');
     expect([wait.name, wait.detail]).toEqual(['besideHashing', undefined]);
   });

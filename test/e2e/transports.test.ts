@@ -20,6 +20,7 @@ const soakOnly = byEffort(
     'movedPorts.mjs',
     'ipc.mjs advanced',
     'tunnels.mjs',
+    'workerStdio.mjs',
     'sharedServers.mjs',
     'loader.mjs',
     'clusterHttp.mjs',

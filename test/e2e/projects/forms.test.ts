@@ -34,6 +34,7 @@ async function runOwnTool({ tool, entry = 'app.ts', files }: Form, node: string)
 const soakOnly = byEffort(
   [
     'a child process',
+    'CommonJS by tsconfig.json',
     'decorators with metadata in ES modules',
     'CommonJS with subpath imports',
     'the target ES5 of a project that tsc only checks',

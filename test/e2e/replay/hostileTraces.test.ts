@@ -17,6 +17,8 @@ const soakOnly = byEffort(
   [
     'thousands of sleeps with thousands of tasks on the stack',
     'ports that are transferred in a circle',
+    'millions of endpoints that were opened in gaps',
+    'stalls that overlap all slices',
     'thousands of waits for a Promise.all of thousands of promises',
     'a function that is searched among all source locations again and again',
     'thousands of threads that one thread has started and joined',
