@@ -77,7 +77,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     it.each(onOwnThread)('does not blame a server that shares the thread: %s', async (name) => {
       const { trace } = await recordCases('busy', [name], { ...options, level });
       expect(blockedLines(trace)).toEqual([]);
-      expect(slowAwaits(trace).join()).not.toContain('Redis');
+      expect(slowAwaits(trace).filter((message) => /Redis|^GET/.test(message))).toEqual([]);
     });
   });
 
@@ -113,11 +113,17 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     expect(createCheckReport(trace, null).criticalPath!.some(({ detail }) => detail === 'for Redis BLPOP')).toBe(isLast);
   });
 
-  it('does not presume at level watch that an early member has ended Promise.all', async () => {
+  it('does not presume at level watch that an early answer has ended Promise.all or fetch', async () => {
     const { trace } = await recordCases('busy', ['beforeTimer'], { ...options, level: 'watch' });
-    const pop = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis BLPOP')!;
+    const pops = commandsOf(trace).filter((command) => nameOf(trace, command) === 'Redis BLPOP');
     // On a busy machine, a closer look can show the call.
-    expect(callsOf(trace).byCommand.has(pop)).toBe(pop.answered !== null);
+    expect(pops.map((pop) => callsOf(trace).byCommand.has(pop))).toEqual([pops[0]!.answered !== null, pops[1]!.answered !== null]);
+  });
+
+  it('does not count the time of a function that returns the promise of a command as queued', async () => {
+    const { trace } = await recordCases('busy', ['returnedLate'], { ...options, level: 'watch' });
+    const pop = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis BLPOP')!;
+    expect(serviceWaitOf(trace, callsOf(trace).byCommand.get(pop)?.wait ?? -1)?.queuedNs ?? 0).toBe(0);
   });
 
   it.each(onlyThorough('besideHashing'))('does not name a command for other work in the same wait: %s', async (name) => {

@@ -7,6 +7,7 @@ import type { EventIndex, SourceIndex, WaitIndex } from '../../model/trace/index
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { namesPause } from '../../model/words.ts';
 import { findWaitCauses } from '../causes/waits.ts';
 import { detailOf } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -80,21 +81,24 @@ function addByTime(trace: Trace, commands: readonly Command[], calls: Calls, add
   const namesAt = new Set([...calls.byWait].flatMap(([wait, own]) => own.map((each) => `${waits.source[wait]} ${nameOf(trace, each)}`)));
   const taken = new Set<WaitIndex>();
   let comparisons = 0;
-  for (const command of commands) {
+  const match = (command: Command, lateNs: number): void => {
     const [thread, sentNs, endNs] = [threadOf(trace, command), sentAt(trace, command), endedAt(trace, command)];
     const isCandidate = (wait: WaitIndex): boolean =>
       !taken.has(wait) && tasks.thread[waits.task[wait]] === thread && endOfWait(trace, wait) > sentNs && hadBegun(trace, wait, command);
     let wait: WaitIndex | undefined;
     if (command.isAnswered && detailOf(trace, thread, sentNs, endNs) !== 'full')
-      wait = firstResumed(trace, byEnd, sentNs, endNs, isCandidate);
+      wait = firstResumed(trace, byEnd, Math.min(lateNs, (endNs - sentNs) / 2), endNs, isCandidate);
     else if (!command.isAnswered && comparisons < maxComparisons) {
       comparisons += long.length;
       wait = chooseWait(trace, command, long.filter(isCandidate), namesAt);
     }
-    if (wait === undefined) continue;
+    if (wait === undefined) return;
     taken.add(wait);
     add(command, { task: waits.task[wait], wait });
-  }
+  };
+  // Waits that end right after an answer are given out first.
+  for (const command of commands) if (command.isAnswered) match(command, 0);
+  for (const command of commands) if (!calls.byCommand.has(command)) match(command, maxLateResumeNs);
 }
 
 /** Whether a wait is early enough for a command. A library can write before the function has begun to wait. */
@@ -110,28 +114,28 @@ function hadBegun(trace: Trace, wait: WaitIndex, command: Command): boolean {
 function firstResumed(
   trace: Trace,
   byEnd: readonly WaitIndex[],
-  sentNs: number,
+  lateNs: number,
   answeredNs: number,
   isCandidate: (wait: WaitIndex) => boolean,
 ): WaitIndex | undefined {
-  const untilNs = answeredNs + Math.max(maxResumeNs, Math.min(maxLateResumeNs, (answeredNs - sentNs) / 2));
+  const untilNs = answeredNs + Math.max(maxResumeNs, lateNs);
   const { endNs } = trace.waits;
   for (let at = countBefore(byEnd.length, (each) => endNs.at(byEnd[each]) < answeredNs); at < byEnd.length; at++) {
     if (endNs.at(byEnd[at]) > untilNs) break;
     if (!isCandidate(byEnd[at])) continue;
-    // A function that has ended since the answer may be what has resumed its caller.
+    // A function that has ended since the answer may be what has resumed its caller, and whatever resumes later.
     const callee = lastCalleesOf(trace).get(byEnd[at]);
-    if (callee !== undefined && trace.tasks.settledNs.at(callee) >= answeredNs) continue;
+    if (callee !== undefined && trace.tasks.settledNs.at(callee) >= answeredNs) return undefined;
     const isLate = endNs.at(byEnd[at]) > answeredNs + maxResumeNs;
-    return isLate && isForAll(trace, byEnd[at]) ? undefined : byEnd[at];
+    return isLate && endsByItself(trace, byEnd[at]) ? undefined : byEnd[at];
   }
   return undefined;
 }
 
-/** If such a wait ends late, another member has probably settled last. Level `watch` records no combinators, so this goes by the name. */
-function isForAll(trace: Trace, wait: WaitIndex): boolean {
-  const { awaitedName } = factsAt(trace, trace.waits.source[wait]);
-  return awaitedName === 'all' || awaitedName === 'allSettled';
+/** If such a wait ends late, something else has probably ended it. Level `watch` records no causes, so this goes by the name. */
+function endsByItself(trace: Trace, wait: WaitIndex): boolean {
+  const { awaitedName = '' } = factsAt(trace, trace.waits.source[wait]);
+  return ['all', 'allSettled', 'fetch', 'setTimeout'].includes(awaitedName) || namesPause(awaitedName);
 }
 
 /** A library serves its calls in their order, so of equal candidates it is the oldest. */

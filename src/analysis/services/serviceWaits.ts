@@ -9,11 +9,12 @@ import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
+import { detailOf } from '../coverage.ts';
 import type { PathStep } from '../path/pathSteps.ts';
 import { seenUntil } from '../traceEnd.ts';
 import { answerThatEnded, callsOf } from './commandCalls.ts';
 import { endedAt, nameOf, sentAt, threadOf, unreadFrom } from './commandFacts.ts';
-import { endingTimer, endOfWait } from './libraryWaits.ts';
+import { endingTimer, endOfWait, lastCalleesOf } from './libraryWaits.ts';
 import { mayBeServedByOwnThread } from './ownServers.ts';
 
 export interface ServiceWait {
@@ -51,7 +52,10 @@ export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null
   const start = own.find(({ role }) => role !== 'connect') ?? command;
   // A wait for other functions ends with their last command, which may be a small part of it.
   if (!isOwn && 2 * (endNs - sentNs) < toNs - fromNs) return null;
-  const queuedNs = isOwn && start === command ? sentNs - fromNs : 0;
+  // A function of another name that returns the library's promise has used the time until its end.
+  const callee = detailOf(trace, threadOf(trace, command), fromNs) === 'full' ? undefined : lastCalleesOf(trace).get(wait);
+  const calledNs = callee === undefined ? fromNs : within(trace.tasks.settledNs.at(callee));
+  const queuedNs = isOwn && start === command ? Math.max(0, sentNs - calledNs) : 0;
   return {
     command,
     name: nameOf(trace, command),

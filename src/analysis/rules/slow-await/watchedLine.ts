@@ -31,8 +31,8 @@ export function slowestWatchedLine(trace: Trace, request: SpanIndex, calls: read
 }
 
 /** Whether the wait was for a server on the same thread, such as a mock, which had no time to answer. */
-function hasBusyOwnServer(trace: Trace, request: SpanIndex, { chain, startNs, endNs }: SlowLine): boolean {
-  const command = serviceWaitOf(trace, chain.wait)?.command;
+function hasBusyOwnServer(trace: Trace, request: SpanIndex, { cause, startNs, endNs }: SlowLine): boolean {
+  const command = serviceWaitOf(trace, cause)?.command;
   if (command === undefined || !mayBeServedByOwnThread(trace, command)) return false;
   return !hadTimeToServe(trace, trace.spans.thread[request], startNs, endNs);
 }

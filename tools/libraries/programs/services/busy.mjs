@@ -134,6 +134,8 @@ async function ownServer() {
   const consume = async () => await client.blpop(jobs, 1);
   const read = async () => await client.get('price');
   await inRequest(async function serve(response) {
+    // A quick use makes `read` a helper, so a finding would be at its caller.
+    await read();
     const stop = workInBackground(25);
     const consumed = consume();
     await read();
@@ -155,6 +157,20 @@ await runCases({
     await client.ping();
     const popped = client.blpop(jobs, 0.15);
     await Promise.all([popped, popped.then(() => sleep(20))]);
+    // A call that ends a little after the answer to a command that nobody awaits.
+    const fetch = () => client.blpop(jobs, 0.15).then(() => sleep(20));
+    await fetch();
+    client.disconnect();
+  },
+  async returnedLate() {
+    const client = await ioredis();
+    await client.ping();
+    async function pop() {
+      await sleep(120);
+      return client.blpop(jobs, 0.15);
+    }
+    const handler = pop;
+    await handler();
     client.disconnect();
   },
   async blockAcrossStall() {
