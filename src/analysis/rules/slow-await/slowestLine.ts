@@ -29,7 +29,7 @@ export interface SlowLine {
 const ignoredHandles: readonly ResourceKind[] = ['signal', 'terminal', 'port', 'worker', 'server', 'http request', 'watcher'];
 /** If the longest wait is a smaller part of its line's time, the line is frequent, not slow. */
 const minLongestPart = 1 / 4;
-const maxWrappers = 8;
+export const maxWrappers = 8;
 
 /** The {@link dominantLine} of a path, if its thread was idle meanwhile, or a server was certainly slow. O(steps). */
 export function slowestLine(trace: Trace, path: Iterable<PathStep>, minNs: Nanoseconds): SlowLine | null {
@@ -37,14 +37,15 @@ export function slowestLine(trace: Trace, path: Iterable<PathStep>, minNs: Nanos
   const line = dominantLine(trace, waited, minNs);
   if (line === null) return null;
   const [thread, { startNs, endNs }] = [trace.tasks.thread[trace.waits.task[line.cause]], line];
-  return wasIdle(trace, thread, startNs, endNs) || (hasSlowServer(trace, line) && !isInterrupted(trace, thread, startNs, endNs))
+  return wasIdle(trace, thread, startNs, endNs) ||
+    (hasSlowServer(trace, line.chain.wait, line) && !isInterrupted(trace, thread, startNs, endNs))
     ? line
     : null;
 }
 
-/** Whether the thread has polled in vain for the answer to a command during most of the longest wait. */
-export function hasSlowServer(trace: Trace, { chain, startNs, endNs }: SlowLine): boolean {
-  return unansweredTime(trace, chain.wait, startNs, endNs) > (endNs - startNs) / 2;
+/** Whether the thread has polled in vain for the answer to the command of `wait` during most of the line's longest wait. */
+export function hasSlowServer(trace: Trace, wait: WaitIndex, { startNs, endNs }: SlowLine): boolean {
+  return unansweredTime(trace, wait, startNs, endNs) > (endNs - startNs) / 2;
 }
 
 /** Adds up the waits at each line. Null unless one line took at least `minNs`, and twice as long as any other. */

@@ -26,7 +26,7 @@ export function slowestWatchedLine(trace: Trace, request: SpanIndex, calls: read
   const line = dominantLine(trace, found, minNs);
   if (line === null) return null;
   const timeIn = (...kinds: readonly SpanKind[]): Nanoseconds => timeInSpans(trace, request, kinds, line);
-  const isStalled = timeIn('stall') >= (line.endNs - line.startNs) / 2 && !hasSlowServer(trace, line);
+  const isStalled = timeIn('stall') >= (line.endNs - line.startNs) / 2 && !hasSlowServer(trace, line.cause, line);
   return timeIn('paused', 'gap') > 0 || isStalled || hasBusyOwnServer(trace, request, line) ? null : line;
 }
 
