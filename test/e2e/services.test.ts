@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import { callsOf } from '../../src/analysis/services/commandCalls.ts';
-import { commandsOf, endedAt, hasFailed, nameOf, unreadFrom } from '../../src/analysis/services/commandFacts.ts';
+import { commandsOf, endedAt, hasFailed, nameOf, sentAt, unreadFrom } from '../../src/analysis/services/commandFacts.ts';
 import { describeServiceWait, serviceWaitOf } from '../../src/analysis/services/serviceWaits.ts';
 import { createCheckReport } from '../../src/cli/check/checkReport.ts';
 import { aggregateOfWait } from '../../src/model/trace/taskHistory.ts';
@@ -117,13 +117,17 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     const { trace } = await recordCases('busy', ['beforeTimer'], { ...options, level: 'watch' });
     const pops = commandsOf(trace).filter((command) => nameOf(trace, command) === 'Redis BLPOP');
     // On a busy machine, a closer look can show the call.
-    expect(pops.map((pop) => callsOf(trace).byCommand.has(pop))).toEqual([pops[0]!.answered !== null, pops[1]!.answered !== null]);
+    expect(pops.map((pop) => callsOf(trace).byCommand.has(pop))).toEqual([0, 1, 2].map((at) => pops[at]!.answered !== null));
   });
 
   it('does not count the time of a function that returns the promise of a command as queued', async () => {
     const { trace } = await recordCases('busy', ['returnedLate'], { ...options, level: 'watch' });
-    const pop = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis BLPOP')!;
-    expect(serviceWaitOf(trace, callsOf(trace).byCommand.get(pop)?.wait ?? -1)?.queuedNs ?? 0).toBe(0);
+    const [first, second] = commandsOf(trace)
+      .filter((command) => nameOf(trace, command) === 'Redis BLPOP')
+      .map((pop) => ({ pop, service: serviceWaitOf(trace, callsOf(trace).byCommand.get(pop)?.wait ?? -1) }));
+    expect(first!.service?.queuedNs ?? 0).toBe(0);
+    // On a busy machine, Redis can take longer than the sleep.
+    if (endedAt(trace, second!.pop) - sentAt(trace, second!.pop) < 400e6) expect(second!.service).toBeNull();
   });
 
   it.each(onlyThorough('besideHashing'))('does not name a command for other work in the same wait: %s', async (name) => {

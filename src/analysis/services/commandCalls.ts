@@ -135,7 +135,7 @@ function firstResumed(
 /** If such a wait ends late, something else has probably ended it. Level `watch` records no causes, so this goes by the name. */
 function endsByItself(trace: Trace, wait: WaitIndex): boolean {
   const { awaitedName = '' } = factsAt(trace, trace.waits.source[wait]);
-  return ['all', 'allSettled', 'fetch', 'setTimeout'].includes(awaitedName) || namesPause(awaitedName);
+  return ['', 'all', 'allSettled', 'then', 'fetch', 'setTimeout'].includes(awaitedName) || namesPause(awaitedName);
 }
 
 /** A library serves its calls in their order, so of equal candidates it is the oldest. */

@@ -53,8 +53,11 @@ export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null
   // A wait for other functions ends with their last command, which may be a small part of it.
   if (!isOwn && 2 * (endNs - sentNs) < toNs - fromNs) return null;
   // A function of another name that returns the library's promise has used the time until its end.
-  const callee = detailOf(trace, threadOf(trace, command), fromNs) === 'full' ? undefined : lastCalleesOf(trace).get(wait);
-  const calledNs = callee === undefined ? fromNs : within(trace.tasks.settledNs.at(callee));
+  const callee = detailOf(trace, threadOf(trace, command), fromNs, toNs) === 'full' ? undefined : lastCalleesOf(trace).get(wait);
+  const returnedNs = callee === undefined ? fromNs : within(trace.tasks.settledNs.at(callee));
+  // One that ends long after the command was sent has only run beside it.
+  const calledNs = returnedNs <= (sentNs + endNs) / 2 ? returnedNs : fromNs;
+  if (2 * (calledNs - fromNs) > toNs - fromNs) return null;
   const queuedNs = isOwn && start === command ? Math.max(0, sentNs - calledNs) : 0;
   return {
     command,

@@ -163,17 +163,20 @@ await runCases({
     // A call that ends a little after the answer to a command that nobody awaits.
     const fetch = () => client.blpop(jobs, 0.15).then(() => sleep(20));
     await fetch();
+    await new Promise((resolve) => fetch().then(resolve));
     client.disconnect();
   },
   async returnedLate() {
     const client = await ioredis();
     await client.ping();
-    async function pop() {
-      await sleep(120);
-      return client.blpop(jobs, 0.15);
+    async function pop(ms = 120, seconds = 0.15) {
+      await sleep(ms);
+      return client.blpop(jobs, seconds);
     }
     const handler = pop;
     await handler();
+    // The command is the smaller part of this wait.
+    await handler(500, 0.06);
     client.disconnect();
   },
   async blockAcrossStall() {
