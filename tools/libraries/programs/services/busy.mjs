@@ -86,9 +86,12 @@ async function popBesideCallbacks() {
   const client = await ioredis();
   await client.ping();
   const stop = workInBackground(2);
-  const popped = client.blpop(jobs, 1.5);
-  compute(10);
-  await popped;
+  const pop = () => {
+    const popped = client.blpop(jobs, 1.5);
+    compute(10);
+    return popped;
+  };
+  await pop();
   stop();
   client.disconnect();
 }
