@@ -18,6 +18,9 @@ export const commandRoles = [
 ] as const;
 export type CommandRole = (typeof commandRoles)[number];
 
-/** `failing`: an error has arrived, but the answer is not complete. `lost`: the connection was closed first. `unknown`: its decoding has ended. */
+/**
+ * `failing`: an error has arrived, but the answer is not complete. `lost`: the connection was closed first.
+ * `unknown`: its answer could not be followed or, if the record counts `answers`, does not show its outcome.
+ */
 export const commandSteps = ['sent', 'failing', 'succeeded', 'failed', 'lost', 'unknown'] as const;
 export type CommandStep = (typeof commandSteps)[number];

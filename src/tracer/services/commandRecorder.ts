@@ -29,7 +29,8 @@ export interface SentCommand {
   checkpoints: number;
   /** Of its last record. */
   polledNs: number;
-  error: string;
+  /** Empty if it has succeeded, and null if its answer does not say. */
+  error: string | null;
   rows: number;
   isInTransaction: boolean;
 }
@@ -108,7 +109,8 @@ export class CommandRecorder {
 
   #write(address: Address, command: SentCommand, step: CommandStep, site: number, position = 0, answers = 0): void {
     const recorder = this.#recorder;
-    const { statement, sentNs, ahead, firstNs, isInTransaction, rows, error } = command;
+    const { statement, sentNs, ahead, firstNs, isInTransaction, rows } = command;
+    const error = command.error ?? '';
     const { id, service } = address;
     address.peerId ||= recorder.intern(address.peer);
     command.id ||= ++this.#commands;

@@ -17,16 +17,20 @@ export const unnamed: Statement = { name: 'command', role: 'other' };
 export interface Conversation {
   /** `statement`: null for the housekeeping of a client, which is not recorded. */
   sent(statement: Statement | null): void;
-  /** The oldest command has its answer. `error`: a code, never a text of the server; empty if it succeeded. */
-  answered(error: string, isInTransaction: boolean, rows: number): void;
+  /** The oldest command has its answer. `error`: a code, never a text of the server; empty if it succeeded, and null if that can't be read. */
+  answered(error: string | null, isInTransaction: boolean, rows: number): void;
+  /** The client no longer waits for the oldest command, which has probably asked for no answer. */
+  abandoned(): void;
   /** The oldest command has failed, but its answer is not complete. */
   failing(): void;
   /** `offset`: of the last byte of a message, in the direction of its role. `parts`: what identifies it at both ends. */
   link(link: LinkKind, role: LinkRole, offset: number, parts: readonly string[]): void;
 }
 
-/** Both methods throw for bytes that they don't understand, and keep no reference to them. */
+/** Both methods throw as soon as they are not sure which command the bytes belong to, and keep no reference to them. */
 export interface Decoder {
+  /** Whether the pending commands certainly wait for their answers. Within an answer, a decoder may have missed its end. */
+  readonly isBetweenAnswers: boolean;
   written(bytes: Buffer, length: number): void;
   read(bytes: Buffer, length: number): void;
 }

@@ -37,6 +37,8 @@ export class PostgresDecoder implements Decoder {
   #isOpen = false;
   /** Whether the last command was not a simple query. */
   #isExtended = false;
+  /** How many commands have no answer. */
+  #unanswered = 0;
   #error = '';
   #rows = 0;
   readonly #out = new Frames({
@@ -54,10 +56,15 @@ export class PostgresDecoder implements Decoder {
     this.#conversation = conversation;
   }
 
+  /** Each message says what it is, so the end of an answer can't be missed between two of them. */
+  get isBetweenAnswers(): boolean {
+    return this.#in.isBetweenMessages;
+  }
+
   written(bytes: Buffer, length: number): void {
     if (this.#hasStarted) return this.#split(this.#out, clientTypes, bytes, length);
     this.#hasStarted = true;
-    this.#conversation.sent(connect);
+    this.#send(connect);
   }
 
   read(bytes: Buffer, length: number): void {
@@ -84,7 +91,7 @@ export class PostgresDecoder implements Decoder {
     switch (bytes[at]) {
       case type.query:
         this.#isExtended = false;
-        return this.#conversation.sent(readStatement(bytes, body, end, doubleQuote));
+        return this.#send(readStatement(bytes, body, end, doubleQuote));
       case type.parse:
         return this.#open(this.#prepare(bytes, body, end));
       case type.bind:
@@ -92,17 +99,24 @@ export class PostgresDecoder implements Decoder {
       case type.execute:
         return this.#open(unnamed);
       case type.call:
-        return this.#conversation.sent(unnamed);
+        return this.#send(unnamed);
       case type.close:
         return void (bytes[body] === type.sync && this.#prepared.delete(textOf(bytes, body + 1, endOfText(bytes, body + 1, end))));
       case type.sync:
-        if (!this.#isOpen) this.#conversation.sent(null);
+        if (!this.#isOpen) this.#send(null);
         this.#isOpen = false;
     }
   }
 
+  #send(statement: Statement | null): void {
+    // Before the Sync of another command, a query shares its ReadyForQuery, or is discarded after its error.
+    expect(!this.#isOpen);
+    this.#unanswered++;
+    this.#conversation.sent(statement);
+  }
+
   #open(statement: Statement): void {
-    if (!this.#isOpen) this.#conversation.sent(statement);
+    if (!this.#isOpen) this.#send(statement);
     this.#isOpen = this.#isExtended = true;
   }
 
@@ -124,10 +138,13 @@ export class PostgresDecoder implements Decoder {
     const kind = bytes[at];
     if (kind === type.dataRow) this.#rows++;
     else if (kind === type.error) this.#error = readSqlState(bytes, at + 5, end);
-    // During such a copy, the server ignores the Sync that was sent with it, and another one follows.
-    else if (kind === type.copyIn) this.#isOpen = this.#isExtended;
-    else if (kind === type.ready) {
-      expect(end - at === 6);
+    else if (kind === type.copyIn) {
+      // During such a copy, the server ignores each Sync: the one that was sent with it, and those of any commands behind it.
+      expect(this.#unanswered === 1);
+      this.#isOpen = this.#isExtended;
+    } else if (kind === type.ready) {
+      expect(end - at === 6 && this.#unanswered > (this.#isOpen ? 1 : 0));
+      this.#unanswered--;
       this.#conversation.answered(this.#error, bytes[at + 5] !== idle, this.#rows);
       this.#error = '';
       this.#rows = 0;

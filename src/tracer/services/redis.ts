@@ -5,13 +5,20 @@ import { type Conversation, type Decoder, expect, Queue, type Statement, unnamed
 import { redisError, redisStatement } from './redisCommands.ts';
 import { RespReader } from './respReader.ts';
 
-const type = { error: 45, bulkError: 33, list: 42, push: 62 };
+const type = { error: 45, bulkError: 33, list: 42, map: 37, push: 62 };
 /** The items of a command that are read, besides its verb: up to the keys of a script, or the options of a read. */
 const itemsOfVerb: ReadonlyMap<string, number> = new Map(
   Object.entries({ PUBLISH: 2, SPUBLISH: 2, CLIENT: 1, XREAD: 4, XREADGROUP: 8, EVAL: 20, EVALSHA: 20 }),
 );
+type Subscription = 'channels' | 'patterns' | 'shards';
 /** Each channel of such a command is confirmed by a message that starts with its verb. */
-const subscriptions: ReadonlySet<string> = new Set(['', 'P', 'S'].flatMap((kind) => [`${kind}SUBSCRIBE`, `${kind}UNSUBSCRIBE`]));
+const subscriptions: ReadonlyMap<string, Subscription> = new Map(
+  Object.entries({ channels: '', patterns: 'P', shards: 'S' }).flatMap(([kind, prefix]) =>
+    ['SUBSCRIBE', 'UNSUBSCRIBE'].map((verb) => [prefix + verb, kind as Subscription] as const),
+  ),
+);
+/** In place of the number of confirmations of a command that names no channel, and so ends all subscriptions of its kind. */
+const untilNone = -1;
 /** By the first item of a publication: the position of its channel. */
 const channelPositions: ReadonlyMap<string, number> = new Map(Object.entries({ message: 1, smessage: 1, pmessage: 2 }));
 /** After these, the server no longer answers each command once. */
@@ -21,7 +28,7 @@ const housekeeping: ReadonlySet<string> = new Set(['CLIENT SETINFO', 'CLIENT MAI
 
 interface Pending {
   readonly statement: Statement;
-  /** For a subscription. */
+  /** How many it still needs; 0 unless it changes subscriptions. */
   confirmations: number;
   readonly script: JobScript | undefined;
 }
@@ -45,9 +52,8 @@ export class RedisDecoder implements Decoder {
   /** As the commands so far leave it, and as their answers do. */
   #isQueuing = false;
   #isInTransaction = false;
-  #isSubscribed = false;
-  /** Whether the connection is known to speak RESP 3. */
-  #hasSeenPush = false;
+  readonly #subscribed: Record<Subscription, number> = { channels: 0, patterns: 0, shards: 0 };
+  #isResp3 = false;
   readonly #out: RespReader = new RespReader({
     wants: (index) => index <= this.#wantedItems && (index !== 1 || this.#wantedItems < 20),
     onItem: (index, text, length) => this.#onArgument(index, text, length),
@@ -65,6 +71,10 @@ export class RedisDecoder implements Decoder {
   constructor(conversation: Conversation) {
     this.#conversation = conversation;
     this.#jobs = new BullJobs(conversation);
+  }
+
+  get isBetweenAnswers(): boolean {
+    return this.#in.isBetweenMessages;
   }
 
   written(bytes: Buffer, length: number): void {
@@ -94,7 +104,7 @@ export class RedisDecoder implements Decoder {
     const statement: Statement = blocks === (role === 'blocking') ? this.#statement : { name, role: blocks ? 'blocking' : 'other' };
     this.#isQueuing = isInTransactionAfter(statement, this.#isQueuing);
     const script = name === 'EVAL' || name === 'EVALSHA' ? this.#jobs.scriptOf(items, offset) : undefined;
-    this.#pending.add({ statement, confirmations: subscriptions.has(name) ? this.#out.items - 1 || 1 : 0, script });
+    this.#pending.add({ statement, confirmations: subscriptions.has(name) ? this.#out.items - 1 || untilNone : 0, script });
     this.#conversation.sent(housekeeping.has(phrase) ? null : statement);
     if (items.length === 3 && (name === 'PUBLISH' || name === 'SPUBLISH'))
       this.#conversation.link('publication', 'put', offset, [items[1]!, items[2]!]);
@@ -108,11 +118,9 @@ export class RedisDecoder implements Decoder {
 
   /** In RESP 2, a push is a list like any other, but a subscriber has few other answers. */
   get #mayBePush(): boolean {
-    const kind = this.#in.type;
-    return (
-      kind === type.push ||
-      (kind === type.list && !this.#hasSeenPush && (this.#isSubscribed || (this.#pending.first?.confirmations ?? 0) > 0))
-    );
+    if (this.#in.type !== type.list || this.#isResp3) return this.#in.type === type.push;
+    const { channels, patterns, shards } = this.#subscribed;
+    return channels + patterns + shards > 0 || (this.#pending.first?.confirmations ?? 0) !== 0;
   }
 
   #wantsReplyItem(index: number): boolean {
@@ -126,29 +134,46 @@ export class RedisDecoder implements Decoder {
     this.#scalar = '';
     if (this.#mayBePush && this.#takePush(items, offset)) return;
     const pending = this.#pending.take();
-    expect(pending !== undefined);
-    if (pending.script !== undefined && !this.#isError) this.#jobs.onAnswer(pending.script, scalar, items, offset);
-    if (pending.statement.name === 'RESET') this.#isSubscribed = this.#hasSeenPush = false;
-    this.#isInTransaction = isInTransactionAfter(pending.statement, this.#isInTransaction);
+    // A transaction queues a subscription, and has its confirmations partly inside the answer to EXEC and partly after it.
+    expect(pending !== undefined && (pending.confirmations === 0 || this.#isError));
+    const { statement, script } = pending;
+    if (script !== undefined && !this.#isError) this.#jobs.onAnswer(script, scalar, items, offset);
+    if (!this.#isError) this.#followMode(statement);
+    if (!this.#isError || statement.role !== 'begin') this.#isInTransaction = isInTransactionAfter(statement, this.#isInTransaction);
     this.#conversation.answered(this.#isError ? redisError(scalar) : '', this.#isInTransaction, 0);
+  }
+
+  #followMode({ name }: Statement): void {
+    if (name === 'HELLO' || name === 'RESET') this.#isResp3 = this.#in.type === type.map;
+    if (name === 'RESET') this.#subscribed.channels = this.#subscribed.patterns = this.#subscribed.shards = 0;
   }
 
   /** @returns false if the message is an ordinary answer */
   #takePush(items: readonly string[], offset: number): boolean {
     const kind = items[0] ?? '';
     const channel = channelPositions.get(kind);
-    this.#hasSeenPush ||= this.#in.type === type.push;
     if (channel !== undefined && items.length === channel + 2) {
       this.#conversation.link('publication', 'take', offset, [items[channel]!, items[channel + 1]!]);
       return true;
     }
-    if (!subscriptions.has(kind.toUpperCase())) return this.#in.type === type.push;
-    this.#isSubscribed = items[2] !== '0';
+    const verb = kind.toUpperCase();
+    const subscription = subscriptions.get(verb);
+    if (subscription === undefined) return this.#in.type === type.push;
+    this.#confirm(verb, subscription, Number(items[2]));
+    return true;
+  }
+
+  /** `count`: of channels and patterns together, or else of sharded channels. */
+  #confirm(verb: string, kind: Subscription, count: number): void {
+    const subscribed = this.#subscribed;
+    subscribed[kind] = count - (kind === 'channels' ? subscribed.patterns : kind === 'patterns' ? subscribed.channels : 0);
+    expect(subscribed[kind] >= 0);
     const pending = this.#pending.first;
-    if (pending?.statement.name !== kind.toUpperCase() || --pending.confirmations > 0) return true;
+    // A server also ends subscriptions by itself, when their shard moves.
+    if (pending?.statement.name !== verb) return;
+    if (pending.confirmations === untilNone ? subscribed[kind] > 0 : --pending.confirmations > 0) return;
     this.#pending.take();
     this.#conversation.answered('', false, 0);
-    return true;
   }
 }
 

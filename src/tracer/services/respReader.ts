@@ -11,7 +11,8 @@ const shapes = { unknown: 0, line: 1, bulk: 2, list: 3, pairs: 4, attribute: 5 }
 const shapeOf = new Uint8Array(256);
 for (const [types, shape] of Object.entries({ '+-:_#,(': shapes.line, '$=!': shapes.bulk, '*~>': shapes.list, '%': shapes.pairs }))
   for (const type of types) shapeOf[type.charCodeAt(0)] = shape;
-shapeOf['|'.charCodeAt(0)] = shapes.attribute;
+const [attributeType, pushType] = ['|'.charCodeAt(0), '>'.charCodeAt(0)];
+shapeOf[attributeType] = shapes.attribute;
 
 export interface RespListener {
   /** Whether to read the item at this position of a list; at −1, a message that is no list. */
@@ -45,6 +46,10 @@ export class RespReader {
     this.#listener = listener;
   }
 
+  get isBetweenMessages(): boolean {
+    return this.#depth === 0 && this.#shape === shapes.unknown;
+  }
+
   push(bytes: Buffer, end: number): void {
     for (let at = 0; at < end; ) {
       if (this.#rest > 0) at = this.#readBulk(bytes, at, end);
@@ -56,13 +61,16 @@ export class RespReader {
 
   #start(type: number): void {
     this.#shape = shapeOf[type]!;
-    expect(this.#shape !== shapes.unknown);
+    // A push inside a list may or may not be one of its items.
+    expect(this.#shape !== shapes.unknown && (this.#depth === 0 || type !== pushType));
     if (this.#depth === 0) {
       this.type = type;
       this.items = 0;
     }
     this.#isWanted =
-      this.#depth === 0 ? this.#shape <= shapes.bulk && this.#listener.wants(-1) : this.#depth === 1 && this.#listener.wants(this.items);
+      this.#depth === 0
+        ? this.#shape <= shapes.bulk && this.#listener.wants(-1)
+        : this.#depth === 1 && this.type !== attributeType && this.#listener.wants(this.items);
     this.#number = 0;
     this.#isNegative = false;
     this.#text = '';
@@ -104,8 +112,9 @@ export class RespReader {
       return;
     }
     this.#report(this.#isNegative ? -1 : this.#number);
-    // An attribute precedes the value that it describes.
-    const count = this.#isNegative ? 0 : shape === shapes.list ? this.#number : 2 * this.#number + (shape === shapes.attribute ? 1 : 0);
+    // An attribute precedes the value that it describes. In a list, the two are one item.
+    const described = shape === shapes.attribute && this.#depth > 0 ? 1 : 0;
+    const count = this.#isNegative ? 0 : shape === shapes.list ? this.#number : 2 * this.#number + described;
     if (count === 0) return this.#endValue(at);
     this.#missing[this.#depth++] = count;
     this.#shape = shapes.unknown;
@@ -133,6 +142,6 @@ export class RespReader {
       if (this.#depth === 1) this.items++;
       if (--this.#missing[this.#depth - 1]! > 0) return;
     }
-    this.#listener.onMessage(this.#offset + last);
+    if (this.type !== attributeType) this.#listener.onMessage(this.#offset + last);
   }
 }

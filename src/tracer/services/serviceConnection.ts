@@ -88,19 +88,28 @@ export class ServiceConnection implements Conversation {
     recorder.requestFlush();
   }
 
-  answered(error: string, isInTransaction: boolean, rows: number): void {
-    const command = this.#pending.take();
-    expect(command !== undefined);
+  answered(error: string | null, isInTransaction: boolean, rows: number): void {
+    const command = this.#takeOldest();
     command.error = error;
     command.rows = rows;
     command.isInTransaction = isInTransaction;
     this.#answered.add(command);
     this.#answers++;
+  }
+
+  abandoned(): void {
+    this.#parts.commands.ended(this.#address, this.#takeOldest(), 'unknown', 0, 0, false);
+  }
+
+  #takeOldest(): SentCommand {
+    const command = this.#pending.take();
+    expect(command !== undefined);
     const next = this.#pending.first;
-    if (next === undefined) return;
+    if (next === undefined) return command;
     next.firstNs = this.#parts.recorder.clock.time;
     next.checkpoints = outdated;
     this.#parts.recorder.requestFlush();
+    return command;
   }
 
   failing(): void {
@@ -118,7 +127,8 @@ export class ServiceConnection implements Conversation {
       const command = this.#answered.take()!;
       const changesState = command.isInTransaction !== this.#isInTransaction;
       this.#isInTransaction = command.isInTransaction;
-      commands.ended(this.#address, command, command.error === '' ? 'succeeded' : 'failed', position, answers, changesState);
+      const step = command.error === '' ? 'succeeded' : command.error === null ? 'unknown' : 'failed';
+      commands.ended(this.#address, command, step, position, answers, changesState);
     }
     if (this.#isFailing) commands.ended(this.#address, this.#pending.first!, 'failing', answers - 1, answers, false);
     this.#answers = 0;
@@ -140,14 +150,15 @@ export class ServiceConnection implements Conversation {
   }
 
   /** `lost`: the connection is being closed. `unknown`: its bytes are not understood. */
-  end(step: Extract<CommandStep, 'lost' | 'unknown'>): void {
+  end(reason: Extract<CommandStep, 'lost' | 'unknown'>): void {
     const { recorder, commands } = this.#parts;
     if (this.#decoder === undefined) return;
+    const step = this.#decoder.isBetweenAnswers ? reason : 'unknown';
     this.#decoder = undefined;
     recorder.now();
     for (let command = this.#pending.take(); command !== undefined; command = this.#pending.take())
       commands.ended(this.#address, command, step, 0, 0, false);
-    const isClosed = step === 'lost';
+    const isClosed = reason === 'lost';
     if (this.#isInTransaction || !isClosed) recorder.observe('serviceEnded', 0, { connection: this.#address.id, isClosed }, true);
     if (!isClosed)
       recorder.note(`A connection to ${this.#address.service} had bytes that were not understood, so its later commands are missing.`);

@@ -6,6 +6,7 @@ import type { Conversation } from '../../../src/tracer/services/decoder.ts';
 import { protocolOf } from '../../../src/tracer/services/protocols.ts';
 import { readStatement } from '../../../src/tracer/services/sqlStatements.ts';
 import { backtick, doubleQuote } from '../../../src/tracer/services/sqlWords.ts';
+import { type Exchange, little, mongo, my, pg, resp } from '../../support/serviceBytes.ts';
 
 const nameOf = (text: string, quote = doubleQuote): string => readStatement(Buffer.from(text), 0, Buffer.byteLength(text), quote).name;
 
@@ -33,16 +34,7 @@ describe('the name of a statement', () => {
   });
 });
 
-type Exchange = readonly (readonly ['written' | 'read', string])[];
-
-const little = (value: number): string => Buffer.from(Int32Array.of(value).buffer).toString('latin1');
-const pg = (type: string, body = ''): string => type + [...little(body.length + 4)].reverse().join('') + body;
-const resp = (...items: string[]): string => `*${items.length}\r\n${items.map((item) => `$${item.length}\r\n${item}\r\n`).join('')}`;
-const my = (sequence: number, body: string): string => little(body.length | (sequence << 24)) + body;
-const bson = (fields: string): string => `${little(fields.length + 5)}${fields}\0`;
-const mongo = (id: number, to: number, fields: string): string =>
-  `${[26 + fields.length, id, to, 2013, 0].map(little).join('')}\0${bson(fields)}`;
-const myEof = my(3, '\xfe\0\0\x03\0');
+const myEof = '\xfe\0\0\x03\0';
 
 const exchanges: Readonly<Record<string, readonly [Exchange, readonly string[]]>> = {
   Postgres: [
@@ -68,7 +60,7 @@ const exchanges: Readonly<Record<string, readonly [Exchange, readonly string[]]>
       ['written', my(1, `${little(0x200)}${'\0'.repeat(28)}root\0`)],
       ['read', my(2, '\0\0\0\x02\0\0\0')],
       ['written', my(0, '\x03select a from t') + my(0, '\x03\0\x01delete from u')],
-      ['read', my(1, '\x01') + my(2, '\x03def') + myEof + my(4, '\0') + myEof + my(1, '\xff\x7a\x04#42S02secret')],
+      ['read', my(1, '\x01', '\x03def', myEof, '\0', myEof) + my(1, '\xff\x7a\x04#42S02secret')],
     ],
     ['connect', 'ok 0', 'SELECT t', 'DELETE u', 'ok 1 in transaction', 'error 1146 0 in transaction'],
   ],
@@ -88,8 +80,10 @@ function decode(exchange: Exchange, chunkBytes: number): readonly string[] {
   const log: string[] = [];
   const conversation: Conversation = {
     sent: (statement) => log.push(statement?.name ?? ''),
-    answered: (error, isInTransaction, rows) => log.push(`${error || 'ok'} ${rows}${isInTransaction ? ' in transaction' : ''}`),
+    answered: (error, isInTransaction, rows) =>
+      log.push(`${error === '' ? 'ok' : error} ${rows}${isInTransaction ? ' in transaction' : ''}`),
     failing: () => {},
+    abandoned: () => log.push('abandoned'),
     link: (_link, role, _offset, parts) => log.push(`${role} ${parts}`),
   };
   const first = Buffer.from(exchange[0]![1], 'latin1');
