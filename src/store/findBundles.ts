@@ -1,5 +1,6 @@
 // Chooses the bundles of a store that belong to a trace id or a time, and those of their peers.
 
+import { describeSystemError } from '../host/errors.ts';
 import { maxLoadedRecords } from '../model/trace/excerpt.ts';
 import { type BundleIndex, decodeIndex, maxIndexBytes } from './indexFile.ts';
 import { type BundleName, folders, keyPart, minuteOf, parseIndexKey } from './keys.ts';
@@ -33,7 +34,8 @@ const maxNamed = 20;
 /** Those that the query names come first. They may have more records than a trace can; peers are added only up to that limit. */
 export async function findBundles(store: ObjectStore, query: PullQuery, listener: PullListener): Promise<readonly FoundBundle[]> {
   const listed = await listBundles(store, query.range);
-  const read = createReader(store, listed.size, listener);
+  const failures: unknown[] = [];
+  const read = createReader(store, listed.size, listener, failures);
   const machines = query.machines.map(keyPart);
   const inRange = [...listed].filter(([, name]) => query.range === undefined || overlap(name, query.range));
   const present = new Set(inRange.map(([, { machine }]) => machine));
@@ -41,12 +43,20 @@ export async function findBundles(store: ObjectStore, query: PullQuery, listener
   if (absent.length > 0 && present.size > 0) listener.onWarning(`found no upload of ${listOf(absent)}, only of ${listOf([...present])}`);
   const candidates = inRange.filter(([, name]) => machines.length === 0 || machines.includes(name.machine));
   const found = query.traceId === undefined ? await read(candidates) : await findTraceId(candidates, query.traceId, read);
+  // An index that the store has, but did not deliver, may be the one that matches.
+  if (found.length === 0 && failures.length > 0) throw failures[0];
   if (found.length === 0) return [];
   const range = query.range ?? { fromMs: Math.min(...found.map(({ fromMs }) => fromMs)), toMs: Math.max(...found.map(({ toMs }) => toMs)) };
   // A bundle that answers a request is a peer, whatever the clock of its machine says.
   const slackMs = found.some(({ index }) => index.requests.size > 0) ? maxSkewMs : 0;
   const near = await read([...listed].filter(([, name]) => overlap(name, range, slackMs)));
   return withPeers(found, near, range, listener);
+}
+
+/** `key`: of the index or the sections of the bundle. */
+export function warnLeftOut(listener: PullListener, key: string, { machine, fromMs, toMs }: BundleName, error: unknown): void {
+  const [from, to] = [fromMs, toMs].map((ms) => new Date(ms).toISOString());
+  listener.onWarning(`${key} is left out, with the records from ${from} to ${to}: ${describeSystemError(error)}`, machine);
 }
 
 function listOf(machines: readonly string[]): string {
@@ -72,19 +82,25 @@ async function listBundles(store: ObjectStore, range: PullQuery['range']): Promi
 type Listed = readonly (readonly [key: string, name: BundleName])[];
 type Read = (listed: Listed) => Promise<readonly FoundBundle[]>;
 
-/** Reads each index once, and skips a damaged one. */
-function createReader(store: ObjectStore, total: number, listener: PullListener): Read {
+/** Reads each index once, and skips one that it can't read. `failures`: gets the errors of the store, except for expired objects. */
+function createReader(store: ObjectStore, total: number, listener: PullListener, failures: unknown[]): Read {
   const known = new Map<string, FoundBundle | null>();
   const readOne = async ([key, name]: Listed[number]): Promise<void> => {
-    const bytes = await store.get(key, maxIndexBytes);
-    const index = await decodeIndex(bytes).catch(() => null);
-    if (index === null) listener.onWarning(`${key}: expected an index in Parquet, found something else; it is skipped`, name.machine);
+    const skip = (error: unknown): void => warnLeftOut(listener, key, name, error);
+    const bytes = await store.get(key, maxIndexBytes).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ENOENT' && error.name !== 'NoSuchKey') failures.push(error);
+      skip(error);
+    });
+    const index = bytes && (await decodeIndex(bytes).catch(() => skip('expected an index in Parquet, found something else')));
     known.set(key, index ? { ...name, index } : null);
   };
   return async (listed) => {
     const missing = listed.filter(([key]) => !known.has(key));
     for (let at = 0; at < missing.length; at += readsAtOnce) {
+      const earlier = failures.length;
       await Promise.all(missing.slice(at, at + readsAtOnce).map(readOne));
+      // A store that delivers nothing is not asked for its whole index.
+      if (failures.length - earlier === readsAtOnce) throw failures.at(-1);
       listener.onProgress('searching', known.size, total);
     }
     return listed.flatMap(([key]) => known.get(key) ?? []);

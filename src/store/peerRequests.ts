@@ -9,6 +9,12 @@ export interface PeerRequest extends Contacts {
   readonly key: string;
 }
 
+export interface Polled {
+  readonly requests: readonly PeerRequest[];
+  /** Of the requests that could not be read. The next poll tries them again. */
+  readonly errors: readonly unknown[];
+}
+
 /** The wall clocks of two machines may differ by this much. */
 export const maxSkewMs = 300_000;
 const maxEntries = 1000;
@@ -42,15 +48,21 @@ export class RequestPoller {
     this.#startMs = startMs;
   }
 
-  /** Resolves with the requests of other runs that have appeared since the last call. One listing, and one read for each. */
-  async poll(isOwn: (key: string) => boolean, signal: AbortSignal): Promise<readonly PeerRequest[]> {
+  /** Resolves with the requests of other runs that no earlier call has returned. One listing, and one read for each. */
+  async poll(isOwn: (key: string) => boolean, signal: AbortSignal): Promise<Polled> {
     const keys: string[] = [];
     for await (const key of this.#store.list(folders.requests, folders.requests + minuteOf(Date.now() - maxSkewMs), signal)) keys.push(key);
     const isNew = (key: string): boolean => this.#seen?.has(key) === false || (this.#seen === undefined && timeOf(key) >= this.#startMs);
     const added = keys.filter((key) => isNew(key) && !isOwn(key)).slice(-maxReads);
     const read = await Promise.allSettled(added.map(async (key) => decodeRequest(key, await this.#store.get(key, maxBytes, signal))));
-    this.#seen = new Set(keys);
-    return read.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+    // The caller no longer waits for the result.
+    signal.throwIfAborted();
+    const unread = new Set(added.filter((_key, at) => read[at]!.status === 'rejected'));
+    this.#seen = new Set(keys.filter((key) => !unread.has(key)));
+    return {
+      requests: read.flatMap((result) => (result.status === 'fulfilled' ? result.value : [])),
+      errors: read.flatMap((result) => (result.status === 'rejected' ? [result.reason] : [])),
+    };
   }
 }
 

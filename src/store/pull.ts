@@ -5,7 +5,7 @@ import { describeSystemError } from '../host/errors.ts';
 import type { RecordedRun } from '../model/stored/recordedRun.ts';
 import { maxLoadedRecords } from '../model/trace/excerpt.ts';
 import { decodeBundle, maxBundleBytes } from './bundles.ts';
-import { type FoundBundle, findBundles, type PullListener, type PullQuery } from './findBundles.ts';
+import { type FoundBundle, findBundles, type PullListener, type PullQuery, warnLeftOut } from './findBundles.ts';
 import { joinBundles } from './joinBundles.ts';
 import { keyPart, sectionsKey } from './keys.ts';
 import type { ObjectStore } from './objectStore.ts';
@@ -73,18 +73,13 @@ function withProblems(run: RecordedRun, pullProblems: readonly string[]): Record
   };
 }
 
-/** Empty if the bundle is damaged, or has expired before its index. */
+/** Empty if the bundle can't be read, as when it is damaged or has expired before its index. */
 async function download(store: ObjectStore, bundle: FoundBundle, listener: PullListener): Promise<readonly RecordedRun[]> {
   const key = sectionsKey(bundle);
-  const skip = (error: unknown): readonly RecordedRun[] => {
-    listener.onWarning(`${key} is left out: ${describeSystemError(error)}`, bundle.machine);
-    return [];
-  };
-  const isMissing = (error: NodeJS.ErrnoException): boolean => error.code === 'ENOENT' || error.name === 'NoSuchKey';
-  const bytes = await store.get(key, maxBundleBytes).catch((error: Error) => (isMissing(error) ? error : Promise.reject(error)));
   try {
-    return bytes instanceof Error ? skip(bytes) : [decodeBundle(bytes)];
+    return [decodeBundle(await store.get(key, maxBundleBytes))];
   } catch (error) {
-    return skip(error);
+    warnLeftOut(listener, key, bundle, error);
+    return [];
   }
 }

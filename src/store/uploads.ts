@@ -83,9 +83,10 @@ class RunUploads implements Uploads {
     // The timer of the signal would not keep this process alive.
     const keepAlive = isLast ? setTimeout(() => {}, timeoutMs + 100) : undefined;
     this.#polling = untilAborted(this.#poller.poll(isOwn, signal), signal)
-      .then((requests) => {
-        this.#canPoll = true;
+      .then(({ requests, errors }) => {
         this.#answer(requests);
+        if (errors.length > 0) throw errors[0];
+        this.#canPoll = true;
       })
       .catch((error: unknown) => {
         if (this.#canPoll) this.#report('the requests of peers cannot be read', error);
