@@ -38,8 +38,9 @@ export const callsOf: (trace: Trace) => Calls = oncePerTrace((trace) => {
   const rest: Command[] = [];
   for (const command of commandsOf(trace)) {
     const { answered } = command;
-    if (answered === null) rest.push(command);
-    else {
+    if (answered === null) {
+      if (command.isFollowed) rest.push(command);
+    } else {
       const { task, wait } = answered;
       const covers = wait >= 0 && endOfWait(trace, wait) >= sentAt(trace, command);
       add(command, covers && entryOf(forService, wait, () => isForService(trace, wait)) ? answered : { task, wait: -1 });

@@ -25,6 +25,8 @@ export interface Command {
   readonly role: CommandRole;
   /** False while it is open, and if its connection was closed or not understood. */
   readonly isAnswered: boolean;
+  /** False if it has ended without an answer, but may have had one, or have asked for none. Its end is then no fact about the server. */
+  readonly isFollowed: boolean;
   /** Whether its connection is in a transaction after the answer. */
   readonly isInTransaction: boolean;
   /** How many rows a SQL server has returned. */

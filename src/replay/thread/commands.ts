@@ -79,7 +79,9 @@ export class Commands {
     if (step === 'sent' || step === 'failing') return;
     this.#open.delete(id);
     if (command.writer?.wait === -1) this.#findWait(command.writer);
-    command.isAnswered = step === 'succeeded' || step === 'failed';
+    command.isAnswered = step === 'succeeded' || step === 'failed' || record.answers > 0;
+    command.isFollowed = command.isAnswered || step === 'lost';
+    if (!command.isFollowed) command.polledNs = 0;
     command.rows = record.rows;
     command.isInTransaction = record.isInTransaction;
     const detail = this.#thread.texts.intern(step === 'lost' ? 'connection closed' : record.error);
@@ -93,7 +95,7 @@ export class Commands {
     const writer = step === 'sent' && ageNs === 0 ? this.#callOf(this.#thread.stack.task, timeNs) : null;
     const [peer, ahead] = [textOf(record.peer), textOf(record.ahead)];
     const answer = { isAnswered: false, isInTransaction: false, rows: 0, behindNs: 0, polledNs: 0, settle: -1, answered: null };
-    const command = { row, service, peer, connection, role, ahead, source, writer, ...answer };
+    const command = { row, service, peer, connection, role, ahead, source, writer, isFollowed: true, ...answer };
     this.#list.push(command);
     this.#open.set(id, command);
     return command;

@@ -1,0 +1,44 @@
+// What readers conclude from a command whose outcome is unknown.
+
+import { expect, it } from 'vitest';
+import { commandsOf } from '../../../src/analysis/services/commandFacts.ts';
+import { serviceWaitOf, unansweredTime } from '../../../src/analysis/services/serviceWaits.ts';
+import { observationTypes } from '../../../src/model/facts/observations.ts';
+import type { CommandStep } from '../../../src/model/kinds/serviceKinds.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
+import { unknownAwaited } from '../../../src/model/wire/records.ts';
+import { replay } from '../../../src/replay/replay.ts';
+import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
+
+const ms = 1e6;
+
+/** A function waits from 1 ms to 902 ms. A command lasts from 1 ms to 901 ms. */
+function traceWith(step: CommandStep, answers: number): Trace {
+  const { code, fields } = observationTypes.command;
+  const segment = segmentOf({}, (records) => {
+    records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2)]);
+    records.watchStart(0);
+    records.promise(0);
+    records.enter(1 * ms, 1);
+    records.suspend(1 * ms, records.tasks, 2, unknownAwaited);
+    records.turnEnd(1 * ms);
+    const command = { command: 1, connection: 1, service: 'MySQL', role: 'read', ageNs: 900 * ms, polledNs: 900 * ms } as const;
+    records.observation(901 * ms, code, 0, fields.encode({ ...command, step, answers }));
+    records.resume(902 * ms, records.tasks);
+    records.exit(902 * ms, records.tasks);
+  });
+  return replay({ ...testManifest, level: 'watch' }, [segment]);
+}
+
+const waitOf = (trace: Trace): number => trace.waits.count - 1;
+
+it('a command whose answer was not followed explains no wait, unlike one that was lost', () => {
+  const [lost, unknown] = [traceWith('lost', 0), traceWith('unknown', 0)];
+  expect(unansweredTime(lost, waitOf(lost), 0, Infinity)).toBe(899 * ms);
+  expect([serviceWaitOf(unknown, waitOf(unknown)), commandsOf(unknown)[0]!.polledNs]).toEqual([null, 0]);
+});
+
+it('a command whose answer hides its outcome is answered, and explains its wait', () => {
+  const trace = traceWith('unknown', 1);
+  expect(serviceWaitOf(trace, waitOf(trace))).toMatchObject({ command: { isAnswered: true }, serverNs: 900 * ms });
+});
