@@ -4,7 +4,15 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkBroker, checkClients, checkExplanation, checkFindings, explanations, serviceFolder } from '../support/serviceCases.ts';
+import {
+  checkBroker,
+  checkClients,
+  checkExplanation,
+  checkFindings,
+  checkOutcomes,
+  explanations,
+  serviceFolder,
+} from '../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startMariaDb, startMongoDb, startPostgres, startRedis } from '../support/serviceServers.ts';
 import { attempt, type SoakResult } from './soak.ts';
 
@@ -55,6 +63,7 @@ async function* checkAll(
     ioredis: [{}, { protocol: 2 }, { enableAutoPipelining: true }, { port: redisTls!.port, tls: ssl }, { path }],
     nodeRedis: [{}, { RESP: 2 }, { socket: { host, port: redisTls!.port, tls: true, ...ssl } }, { socket: { path } }],
     mysql: [{}, { ssl }, { socketPath: join(mysql!.folder, 'mysql.sock') }],
+    mariadb: [{}, { ssl }, { keepEof: true }, { pipelining: false }],
     mongodb: [{}],
   };
   for (const [name, clients] of Object.entries(variants))
@@ -63,7 +72,12 @@ async function* checkAll(
   yield await attempt('broker', () => checkBroker({ services, folder }));
   for (const name of Object.keys(explanations))
     yield await attempt(`explanation of ${name}`, () => checkExplanation(name, { services, folder }));
+  for (const name of casesOf('outcomes')) yield await attempt(`outcomes of ${name}`, () => checkOutcomes(name, { services, folder }));
   for (const program of ['transactions', 'loads'])
-    for (const [, name] of readFileSync(join(serviceFolder, `${program}.mjs`), 'utf8').matchAll(/^ {2}async (\w+)\(\) \{$/gm))
-      yield await attempt(name!, () => checkFindings(program, [name!], { services, folder }));
+    for (const name of casesOf(program)) yield await attempt(name, () => checkFindings(program, [name], { services, folder }));
+}
+
+function casesOf(program: string): readonly string[] {
+  const source = readFileSync(join(serviceFolder, `${program}.mjs`), 'utf8');
+  return Array.from(source.matchAll(/^ {2}async (\w+)\(\) \{$/gm), ([, name]) => name!);
 }

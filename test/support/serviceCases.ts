@@ -11,6 +11,7 @@ import { runTraced } from '../../src/host/launch/runTraced.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { LevelOption } from '../../src/model/contract/levels.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
+import { activityOutcomes } from '../../src/model/vocabulary.ts';
 import { translateText } from '../../src/text/translate.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -46,7 +47,7 @@ export async function recordCases(program: string, names: readonly string[], opt
     },
   });
   assert.ok(failure === null && (ended.code === 0 || ended.signal === 'SIGTERM'), output);
-  return { file, trace: loadTrace(file).trace };
+  return { file, output, trace: loadTrace(file).trace };
 }
 
 /** These inform about any program that waits long or is stopped, or about a slow machine. */
@@ -94,9 +95,10 @@ export async function checkExplanation(name: string, options: CaseOptions): Prom
 
 const sql = ['Postgres SELECT pg_class', 'Postgres SELECT pg_am', 'Postgres DELETE missing'];
 const redis = ['Redis SET', 'Redis GET', 'Redis INCR'];
+const mysql = ['MySQL SELECT engines', 'MySQL SELECT collations', 'MySQL DELETE missing'];
 const commandsOfClient: Readonly<Record<string, readonly string[]>> = {
   ...{ pgPool: sql, pgClient: sql, knex: sql, postgresJs: sql, ioredis: redis, nodeRedis: redis },
-  mysql: ['MySQL SELECT engines', 'MySQL SELECT collations', 'MySQL DELETE missing'],
+  ...{ mysql, mariadb: mysql },
   mongodb: ['MongoDB insert orders', 'MongoDB find users', 'MongoDB update stock'],
 };
 
@@ -114,6 +116,21 @@ export async function checkClients(clients: readonly string[], options: CaseOpti
   assert.deepEqual(found.sort(), expected.sort());
   assert.deepEqual(trace.header.gaps, []);
   assert.doesNotMatch(`${trace.strings.join()}${readFileSync(file, 'latin1')}`, /hush/i);
+}
+
+/** A case of outcomes.mjs must end with the commands that it prints, and have no other one that is not known to have succeeded. */
+export async function checkOutcomes(name: string, options: CaseOptions): Promise<void> {
+  const { trace, output } = await recordCases('outcomes', [name], options);
+  const expected = output.trim().split('\n');
+  const found = commandsOf(trace)
+    .filter(({ role }) => role !== 'connect')
+    .map((command) => `${nameOf(trace, command)}: ${activityOutcomes[trace.spans.outcome[command.span]!]}`);
+  assert.deepEqual(found.slice(-expected.length), expected);
+  assert.deepEqual(
+    found.slice(0, -expected.length).filter((line) => !line.endsWith(': succeeded')),
+    [],
+  );
+  assert.ok(!trace.strings.some((text) => text.includes('not understood')), 'the decoding has ended');
 }
 
 function waiterOf({ strings, tasks, waits }: Trace, wait: number): string {

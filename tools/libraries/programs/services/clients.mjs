@@ -1,6 +1,6 @@
 // Three functions use a client at once, each with a command of its own. Every text that a trace must not contain has the word "hush".
 
-import { ioredis, knexPool, mongodb, mysqlPool, nodeRedis, pgPool, postgresJs, runCases, times } from './setup.mjs';
+import { ioredis, knexPool, mariadbPool, mongodb, mysqlPool, nodeRedis, pgPool, postgresJs, runCases, times } from './setup.mjs';
 
 const options = JSON.parse(process.env.CLIENT_OPTIONS ?? '{}');
 const secret = ['hu', 'sh-7f3a'].join('');
@@ -77,6 +77,15 @@ await runCases({
   },
   async mysql() {
     const pool = await mysqlPool({ connectionLimit: 2, ...options });
+    await compete(
+      () => pool.query(`select engine from information_schema.engines where engine <> "${secret}"`),
+      () => pool.execute('select id from `information_schema`.`collations` where collation_name <> ?', [secret]),
+      () => pool.query('delete from missing where note = ?', [secret]),
+    );
+    await pool.end();
+  },
+  async mariadb() {
+    const pool = await mariadbPool({ connectionLimit: 2, ...options });
     await compete(
       () => pool.query(`select engine from information_schema.engines where engine <> "${secret}"`),
       () => pool.execute('select id from `information_schema`.`collations` where collation_name <> ?', [secret]),

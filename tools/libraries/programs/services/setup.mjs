@@ -24,6 +24,11 @@ export async function mysqlPool(options) {
   return createPool({ ...mysql, ...options });
 }
 
+export async function mariadbPool(options) {
+  const { createPool } = await import('mariadb');
+  return createPool({ ...mysql, ...options });
+}
+
 export async function ioredis(options) {
   const { default: Redis } = await import('ioredis');
   return new Redis({ ...redis, ...options });
