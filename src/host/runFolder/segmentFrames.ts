@@ -1,11 +1,12 @@
 // Finds the frames of a segment file, and joins them into larger ones, which are read when they are needed.
 
-import { fstatSync, readSync } from 'node:fs';
+import { fstatSync } from 'node:fs';
 import type { RecordedThread } from '../../model/stored/recordedRun.ts';
 import { checkSegmentHeader, type FrameHeader, frameHeaderBytes, readFrameHeader, segmentHeaderBytes } from '../../model/stored/segment.ts';
 import { absoluteTimeOf, firstCheckpoint } from '../../model/wire/absoluteTime.ts';
 import { type FileToRead, readPart, withDescriptor } from '../files/fileBytes.ts';
 import type { ListedSegment } from './runFolder.ts';
+import { readHeaderAt } from './settledHeader.ts';
 
 /** Maximum size of a joined frame, unless a single frame is larger. */
 const maxJoinedBytes = 1 << 20;
@@ -126,9 +127,10 @@ export function visitFrames(
 ): { readonly end: number; readonly incompleteBytes: number; readonly isUnused: boolean } {
   return withDescriptor(path, (file) => {
     const { size } = fstatSync(file);
-    const header = new Uint8Array(frameHeaderBytes);
     let at = from;
-    while (at < size && readSync(file, header, 0, frameHeaderBytes, at) === frameHeaderBytes) {
+    while (at < size) {
+      const header = readHeaderAt(file, at);
+      if (header.length < frameHeaderBytes) break;
       const frame = readFrameHeader(header, 0);
       if (frame === null) return { end: at, incompleteBytes: 0, isUnused: true };
       const end = at + frameHeaderBytes + frame.payloadBytes;

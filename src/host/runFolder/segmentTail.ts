@@ -1,6 +1,6 @@
 // Follows a segment while its thread writes it. Also returns new records of the open frame.
 
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync } from 'node:fs';
 import { TraceFormatError } from '../../model/errors.ts';
 import {
   checkSegmentHeader,
@@ -10,15 +10,17 @@ import {
   readFrameHeader,
   segmentHeaderBytes,
 } from '../../model/stored/segment.ts';
+import { readPart } from '../files/fileBytes.ts';
+import { readHeaderAt } from './settledHeader.ts';
 
 /** Threads never write longer frames, so a longer one means that the file is damaged. */
 const maxFrameBytes = 256 << 20;
 
-/** Frames are read in blocks of this size. A longer frame is read separately. */
-const blockBytes = 256 << 10;
-
 export interface NewFrames {
-  /** Each has complete records. An open frame is returned in several parts. */
+  /**
+   * Each has complete records. An open frame is returned in several parts, whose last one may have only the padding. Together, the parts
+   * have exactly the bytes of the finished file's frames, so a reader can continue in the packed trace at the same offset.
+   */
   readonly frames: readonly Frame[];
   /** Approximate number of unread bytes, which may include space that the thread has allocated but not used. */
   readonly unread: number;
@@ -50,67 +52,52 @@ export class SegmentTail {
    */
   read(maxBytes: number): NewFrames {
     const frames: Frame[] = [];
-    const size = fstatSync(this.#file).size;
-    if (this.#offset === 0 && !this.#readSegmentHeader(size)) return { frames, unread: 0 };
+    if (!this.hasStarted()) return { frames, unread: 0 };
     const until = this.#offset + maxBytes;
     while (this.#offset < until) {
-      const known = this.#readBlock(this.#offset, frameHeaderBytes);
-      const header = known.length < frameHeaderBytes ? null : readFrameHeader(known, 0);
-      this.#incompleteBytes = header === null && known.length < frameHeaderBytes ? known.length : 0;
-      if (header === null || (header.isOpen && header.payloadBytes === this.#deliveredBytes)) return { frames, unread: 0 };
-      if (!this.#readFrames(header, size, frames)) return { frames, unread: 0 };
+      const bytes = readHeaderAt(this.#file, this.#offset);
+      this.#incompleteBytes = bytes.length < frameHeaderBytes ? bytes.length : 0;
+      const header = bytes.length < frameHeaderBytes ? null : readFrameHeader(bytes, 0);
+      if (header === null || !this.#readFrame(header, frames)) return { frames, unread: 0 };
     }
-    return { frames, unread: Math.max(0, size - this.#offset) };
+    return { frames, unread: Math.max(0, fstatSync(this.#file).size - this.#offset) };
   }
 
-  /** Returns false if the header is not complete yet. */
-  #readSegmentHeader(size: number): boolean {
-    if (size < segmentHeaderBytes) return false;
-    const header = this.#readBlock(0, segmentHeaderBytes);
+  /** Whether the header of the segment has been written. @throws like {@link read} */
+  hasStarted(): boolean {
+    if (this.#offset > 0) return true;
+    const header = readHeaderAt(this.#file, 0);
     // A mapped file is allocated before its header is written.
-    if (header.every((byte) => byte === 0)) return false;
+    if (header.length < segmentHeaderBytes || header.every((byte) => byte === 0)) return false;
     checkSegmentHeader(header);
     this.#offset = segmentHeaderBytes;
     return true;
   }
 
-  /** Reads the frame of this header and the closed frames after it in the same block. @returns whether to continue reading */
-  #readFrames(first: FrameHeader, size: number, frames: Frame[]): boolean {
-    const { payloadBytes } = first;
+  /** Adds what is new in the frame. @returns whether it is complete, so that another one may follow */
+  #readFrame({ payloadBytes, records, isOpen }: FrameHeader, frames: Frame[]): boolean {
     if (payloadBytes > maxFrameBytes)
       throw new TraceFormatError('TRACE_DAMAGED', `byte ${this.#offset}: expected a frame, found one of more than 256 MB`);
-    const bytes = this.#readBlock(this.#offset, Math.max(frameHeaderBytes + payloadBytes, Math.min(blockBytes, size - this.#offset)));
-    for (let at = 0, header: FrameHeader | null = first; header !== null; ) {
-      const start = at + frameHeaderBytes;
-      const end = start + header.payloadBytes;
-      if (end > bytes.length) {
-        this.#incompleteBytes = at === 0 ? bytes.length : 0;
-        return at > 0;
+    // A header that lies on two pages is written in two steps, and has no count between them.
+    if (records === 0) return false;
+    const known = frameHeaderBytes + this.#deliveredBytes;
+    const newBytes = payloadBytes - this.#deliveredBytes;
+    if (newBytes > 0) {
+      const payload = readPart(this.#file, this.#offset + known, newBytes);
+      if (payload.length < newBytes) {
+        this.#incompleteBytes = known + payload.length;
+        return false;
       }
-      this.#deliver(header, bytes.subarray(start, end), frames);
-      if (header.isOpen) return false;
-      at = end;
-      this.#offset += end - start + frameHeaderBytes;
-      this.#deliveredBytes = 0;
-      this.#deliveredRecords = 0;
-      header = at + frameHeaderBytes <= bytes.length ? readFrameHeader(bytes, at) : null;
-      // The header of an open frame must be read before its records, so both are read again.
-      if (header?.isOpen) return true;
+      // The thread stores the count before the length, so a record can be counted in the part before its own.
+      frames.push({ records: Math.max(0, records - this.#deliveredRecords), payload });
+      this.#deliveredBytes = payloadBytes;
+      this.#deliveredRecords = records;
     }
+    if (isOpen) return false;
+    this.#offset += frameHeaderBytes + payloadBytes;
+    this.#deliveredBytes = 0;
+    this.#deliveredRecords = 0;
     return true;
-  }
-
-  #deliver({ records, payloadBytes }: FrameHeader, payload: Uint8Array, frames: Frame[]): void {
-    // A thread may pad a frame with zeros when it closes it.
-    if (records > this.#deliveredRecords)
-      frames.push({ records: records - this.#deliveredRecords, payload: payload.subarray(this.#deliveredBytes) });
-    this.#deliveredBytes = payloadBytes;
-    this.#deliveredRecords = records;
-  }
-
-  #readBlock(at: number, length: number): Uint8Array {
-    const bytes = new Uint8Array(length);
-    return bytes.subarray(0, readSync(this.#file, bytes, 0, length, at));
   }
 
   close(): void {

@@ -190,7 +190,9 @@ class RunTail {
   #readSegments(): number {
     let left = 0;
     const incomplete = new Set<string>();
-    for (const [name, segment] of this.#segments) {
+    // A thread completes a file before it starts the next one. A file that starts during this pass waits, so that it can't overtake.
+    const started = [...this.#segments].filter(([, segment]) => valueOrNull(() => segment?.hasStarted()) !== false);
+    for (const [name, segment] of started) {
       const thread = threadOf(name);
       if (segment === null || this.#stopped || this.#manifest === null || incomplete.has(thread)) continue;
       try {

@@ -76,6 +76,7 @@ export class SegmentFile {
 
   /**
    * Appends a frame whose length is a multiple of four. If that fails, the file is unchanged. Never throws.
+   * Its header comes last, because a reader can see the start of a write before its end, and would take the reserved zeros for records.
    * @param reserves - whether to reserve space after the frame again; if false, the frame may use the reserved space
    * @returns whether the frame was written
    */
@@ -83,8 +84,9 @@ export class SegmentFile {
     const isWritten = this.#attempt(() => {
       if (this.end === 0) this.#write(segmentHeader(), 0);
       const start = this.end === 0 ? segmentHeaderBytes : this.end;
-      this.#write(frame, start);
+      this.#write(frame.subarray(frameHeaderBytes), start + frameHeaderBytes);
       if (reserves) this.#write(zeros, start + frame.length);
+      this.#write(frame.subarray(0, frameHeaderBytes), start);
       this.end = start + frame.length;
     });
     if (!isWritten) this.release();

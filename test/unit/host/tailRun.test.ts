@@ -77,8 +77,9 @@ describe('tailRun', () => {
     await waitFor(() => payloads(name).length === 2);
     write(8, 3, 1, 2, 3, 0);
     write(20, openFrame | 1, 9);
-    await waitFor(() => payloads(name).length === 3);
-    expect(payloads(name)).toEqual([[1, 2], [3], [9]]);
+    await waitFor(() => payloads(name).flat().includes(9));
+    // The padding counts, because the view continues in the packed trace after as many bytes as it has got.
+    expect(payloads(name)).toEqual([[1, 2], [3], [0], [9]]);
   });
 
   it('reports all frames before the end, with the number of incomplete bytes of each segment', async () => {
