@@ -187,6 +187,11 @@ export class Recorder extends TaskRecorder {
     this.begin(6).observation(this.clock.time, observationTypes.messageName.code, 0, end === 0 ? [id] : [id, end]);
   }
 
+  announceMessage(endpoint: number, name: string): void {
+    const id = name === '' ? 0 : this.intern(name);
+    this.begin(6).observation(this.clock.time, observationTypes.messageAhead.code, 0, [endpoint, id]);
+  }
+
   /** Records a span that has just ended. */
   span(kind: number, startedAgoNs: number, durationNs: number, text: string): void {
     const short = truncate(text);

@@ -180,6 +180,11 @@ const rows = {
   tlsSession: { endpoint: 'number', session: 'number' },
   /** The call at the site has returned a promise, which is stored to be awaited elsewhere. */
   promiseKept: { promise: 'promise' },
+  /**
+   * A worker is about to post a message, and may be terminated before it can record the send. `name`: the id of a string, or 0.
+   * With the endpoint 0, that call has thrown. Replay turns it into the name of the send.
+   */
+  messageAhead: { endpoint: 'number', name: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -141,6 +141,7 @@ class PortMatching {
       sender = skipToNext(from.holders, from.sent, 'out')
     ) {
       const sendRow = sender.out[from.sent.row++];
+      if (from.sent.row === sender.out.length && sender.of.endpoints[sender.index].isLastSendUnsure === true) continue;
       this.#sinkOf(channel).sent(sender, sendRow, this.#undeliveredReason(to, sender.of.operations.timeNs[sendRow]), channel.facts);
     }
     for (

@@ -24,6 +24,8 @@ export interface MessageEndpoint {
   readonly opening?: Opening | undefined;
   /** Equal at both ends of a TLS connection, whatever relays it. */
   readonly session?: number;
+  /** Whether the thread ended within its last `postMessage`. Only a receive shows that the message has left. */
+  readonly isLastSendUnsure?: boolean;
 }
 
 /** The event with which one side opened a connection: the creation of a client's request, or the start of a server's callback. */

@@ -23,6 +23,8 @@ import {
 
 /** More than the tracer accepts in a thread. */
 const maxDistinctNames = 1000;
+/** Bounds the memory for a damaged trace. */
+const maxAhead = 100;
 
 interface OpenEndpoint {
   readonly code: number;
@@ -32,6 +34,7 @@ interface OpenEndpoint {
   closedNs: number | null;
   opening: Opening | undefined;
   session?: number;
+  isLastSendUnsure?: boolean;
   http: HttpName[];
   /** Number of messages so far, including those in gaps. */
   sent: number;
@@ -78,6 +81,8 @@ export class MessageOperationsBuilder {
   #isTaken = false;
   /** The row that the next name belongs to; −1 if there is none. */
   #lastSend = -1;
+  /** The announced messages without a send. There are several if a getter of one message posts another. */
+  readonly #ahead: { readonly endpoint: number; readonly name: string }[] = [];
 
   /** Number of rows, and the index of the next one. */
   get length(): number {
@@ -174,7 +179,7 @@ export class MessageOperationsBuilder {
   name(name: string, end: number): void {
     const row = this.#lastSend;
     const parts = this.#parts.get(row);
-    if (row < 0 || name.length > maxNameLength || parts?.length === maxNamesPerWrite) return;
+    if (row < 0 || name === '' || name.length > maxNameLength || parts?.length === maxNamesPerWrite) return;
     if (this.#distinctNames.size < maxDistinctNames) this.#distinctNames.add(name);
     else if (!this.#distinctNames.has(name)) return;
     if (end === 0) {
@@ -199,8 +204,24 @@ export class MessageOperationsBuilder {
     this.#links.push({ link, role, index, offset, key, name: name.slice(0, maxNameLength), timeNs, ownRow });
   }
 
+  /** See the observation `messageAhead`. */
+  announce(endpoint: number, name: string): void {
+    if (endpoint === 0) this.#ahead.pop();
+    else if (this.#ahead.length < maxAhead) this.#ahead.push({ endpoint, name });
+  }
+
+  /** At the end of the thread: returns the endpoint of an announced message that has no send; 0 if there is none. */
+  endAhead(): number {
+    const endpoint = this.#ahead.at(-1)?.endpoint ?? 0;
+    const known = this.#endpoints[this.#find(endpoint)];
+    if (known === undefined) return 0;
+    known.isLastSendUnsure = true;
+    return endpoint;
+  }
+
   forgetLastSend(): void {
     this.#lastSend = -1;
+    this.#ahead.length = 0;
   }
 
   /** `to`: the names of the same endpoint so far. */
@@ -236,6 +257,7 @@ export class MessageOperationsBuilder {
     this.#start[row] = start;
     this.#bytes[row] = bytes;
     this.#ordinal[row] = kind === 'send' || kind === 'write' ? of.sent++ : of.received++;
+    if (kind === 'send' && this.#ahead.at(-1)?.endpoint === endpoint) this.name(this.#ahead.pop()!.name, 0);
     if (moved.length > 0)
       this.#moved.add(
         row,

@@ -67,6 +67,7 @@ export interface ChildExit {
 }
 
 const nameCode = observationTypes.messageName.code;
+const aheadCode = observationTypes.messageAhead.code;
 const annotationCode = observationTypes.annotation.code;
 /** The observations for which the rules keep further objects. */
 const analyzedKinds: ReadonlySet<ObservationKind> = new Set(['lockRequested', 'poolUsed', 'jobQueued', 'leaseRequested', ...obstacleKinds]);
@@ -121,6 +122,8 @@ export class ThreadReplay implements Records {
   readonly #aborts: Aborts;
   readonly #stalls: Stalls = new Stalls(this.spans);
   readonly #promiseIds: IdToRow = new IdToRow();
+  /** The time of the last record before a checkpoint. That of a terminated worker has the later time at which its creator wrote it. */
+  #beforeCheckpointNs: number | undefined;
   #checkpointAt = 0;
   /** End of the last stall. */
   #lastStallNs = 0;
@@ -427,6 +430,7 @@ export class ThreadReplay implements Records {
 
   checkpoint(time: number, checkpoint: Checkpoint): void {
     const { state } = this;
+    this.#beforeCheckpointNs = state.nowNs;
     this.#ids.resumeFrom(checkpoint.strings, checkpoint.sites);
     this.sharing.resumeFrom(checkpoint.shared);
     this.counters.resumeFrom(checkpoint.series);
@@ -470,6 +474,8 @@ export class ThreadReplay implements Records {
   end(time: number, exitCode: number, lost: number): void {
     const { state } = this;
     state.suspendIterations();
+    const unsure = this.messages.endAhead();
+    if (unsure !== 0) this.send(this.#beforeCheckpointNs ?? state.nowNs, unsure, 0, []);
     state.nowNs = time;
     if (this.header?.omitsEnds === true && this.#isInCall()) this.#calledExit = true;
     this.#runningAtEnd += state.stack.depth;
@@ -639,6 +645,7 @@ export class ThreadReplay implements Records {
     this.state.nowNs = time;
     // Not decoded like the others, because there are some for each message.
     if (kind === nameCode) return void this.messages.name(this.#ids.recorded(Number(values[0])), Number(values[1]) || 0);
+    if (kind === aheadCode) return void this.messages.announce(Number(values[0]), this.#ids.recorded(Number(values[1])));
     if (kind === annotationCode) return this.node.annotate(values, this.#observedIds.site(site));
     const observation = decodeObservation(this.state, this.#observedIds, kind, site, values);
     if (observation?.kind === 'link')

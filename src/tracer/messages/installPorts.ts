@@ -33,7 +33,10 @@ export function installPorts(
   patchStructuredClone(ports, registerPatch);
 }
 
-/** If `postMessage` throws, for example because a value can't be cloned, nothing is sent or recorded. */
+/**
+ * If `postMessage` throws, for example because a value can't be cloned, nothing is sent. The send is therefore recorded afterwards.
+ * The receiver can terminate a worker before that, so a worker first announces its message.
+ */
 function patchPostMessage(
   ports: Ports,
   recorder: MessageRecorder,
@@ -41,7 +44,7 @@ function patchPostMessage(
   memory: SharedMemoryTracker,
   names: MessageNames | undefined,
 ): void {
-  const recordSend = (endpoint: number, time: number, args: readonly unknown[]): void => {
+  const recordSend = (endpoint: number, time: number, args: readonly unknown[], isAnnounced: boolean): void => {
     const value = args[0];
     const isThreadChannel = ports.isThreadChannel(endpoint);
     const code = isThreadChannel ? describeThreadMessage(value, ports, recorder) : 0;
@@ -50,7 +53,7 @@ function patchPostMessage(
     const message = code === 0 ? value : dataProperty(value, 'value');
     memory.sending(message);
     recorder.begin(moved.length * 2).send(time, endpoint, code, moved);
-    names?.record(names.ofValue(message), 0);
+    if (!isAnnounced) names?.record(names.ofValue(message), 0);
     ports.takeNewPorts(); // Discards the ports that Node creates to transfer a stream.
   };
   replaceFunction(workerThreads.MessagePort.prototype, 'postMessage', registerPatch, () => ({
@@ -58,9 +61,17 @@ function patchPostMessage(
       const endpoint = ports.endpointOf(port) ?? ports.recognize(port);
       if (endpoint === undefined) return Reflect.apply(target, port, args);
       const time = recorder.now();
-      const result = Reflect.apply(target, port, args);
-      guarded(() => recordSend(endpoint, time, args));
-      return result;
+      const isAnnounced = !workerThreads.isMainThread && !ports.isThreadChannel(endpoint);
+      if (isAnnounced) guarded(() => recorder.announceMessage(endpoint, names?.ofValue(args[0]) ?? ''));
+      let isSent = false;
+      try {
+        const result = Reflect.apply(target, port, args);
+        isSent = true;
+        guarded(() => recordSend(endpoint, time, args, isAnnounced));
+        return result;
+      } finally {
+        if (isAnnounced && !isSent) guarded(() => recorder.announceMessage(0, ''));
+      }
     },
   }));
 }

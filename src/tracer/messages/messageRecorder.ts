@@ -27,6 +27,8 @@ export interface MessageRecorder {
   note(text: string): void;
   /** See the observation `messageName`. */
   nameMessage(name: string, end: number): void;
+  /** See the observation `messageAhead`. */
+  announceMessage(endpoint: number, name: string): void;
   /** Writes out what is buffered. */
   flush(): void;
 }
