@@ -1,5 +1,8 @@
-// The one positional argument that `info` and `export` take: a trace.
+// The arguments that name a trace.
 
+import { existsSync } from 'node:fs';
+import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
+import { printNotice } from '../terminal/warnings.ts';
 import { UsageError } from './usageError.ts';
 
 /** @throws UsageError unless there is exactly one argument */
@@ -7,5 +10,15 @@ export function traceArgument(positionals: readonly string[]): string {
   const [trace, ...more] = positionals;
   if (trace === undefined) throw new UsageError('expected a .ctrace file or the folder of a run');
   if (more.length > 0) throw new UsageError(`expected one trace, found ${positionals.length}: ${positionals.join(' ')}`);
-  return trace;
+  return locateTrace(trace);
+}
+
+/** Returns `path`, or the folder of the last run that was to write this file and has not. It then says so on stderr. */
+export function locateTrace(path: string): string {
+  const run = findUnpackedRun(path);
+  if (run === null || (run.isRunning && existsSync(path))) return path;
+  printNotice(
+    `${path}: its last run ${run.isRunning ? 'has not ended' : 'ended without writing it'}; reading the records in ${run.folder}`,
+  );
+  return run.folder;
 }

@@ -48,7 +48,8 @@ export const checkSubcommand: Subcommand = {
 function check(parsed: ParsedOptions, installation: Installation): void {
   const { positionals, flags } = parsed;
   const range = parseTimeRange(parsed);
-  const path = isProcessId(traceArgument(positionals)) ? runArgument(positionals).folder : traceArgument(positionals);
+  const named = traceArgument(positionals);
+  const path = isProcessId(named) ? runArgument(positionals).folder : named;
   const [format, ...more] = flags;
   if (more.length > 0) throw new UsageError(`expected one format, found ${[...flags].map((flag) => `--${flag}`).join(' ')}`);
   const names = parsed.values.get('ignore')?.split(',') ?? [];

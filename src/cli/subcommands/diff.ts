@@ -1,6 +1,7 @@
 // `trace-concurrency diff`: reports how two runs of a program differ.
 
 import type { ParsedOptions } from '../arguments/options.ts';
+import { locateTrace } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
 import { createDiffReport, type DiffReport } from '../diff/diffReport.ts';
 import { diffLines, diffMarkdown } from '../diff/diffText.ts';
@@ -15,7 +16,7 @@ export const diffSubcommand: Subcommand = { help: diffHelp, options: { json: 'fl
 function diff({ positionals, flags }: ParsedOptions): void {
   if (positionals.length !== 2) throw new UsageError(`expected two traces, found ${positionals.length}`);
   if (flags.size > 1) throw new UsageError('expected one format, found --json --markdown');
-  const report = createDiffReport(positionals[0]!, positionals[1]!);
+  const report = createDiffReport(locateTrace(positionals[0]!), locateTrace(positionals[1]!));
   process.stdout.write(`${format(report, flags)}\n`);
   if (report.diverged) process.exitCode = exitCodes.diverged;
 }

@@ -5,6 +5,7 @@ import { packRun } from '../../host/traces/packRun.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { MergeError, type MergeInput, type MergeResult, mergeRuns } from '../../replay/machines/mergeRuns.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
+import { locateTrace } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
 import { mergeHelp } from '../machinesHelp.ts';
 import { refuseToReplace, writeOutput } from '../output/output.ts';
@@ -20,7 +21,7 @@ async function merge({ positionals, values }: ParsedOptions): Promise<void> {
   if (out === undefined) throw new UsageError('expected an output file: -o FILE.ctrace');
   refuseToReplace(positionals, out);
   await writeMerged(
-    positionals.map((name) => ({ name, run: readRecordedRun(name) })),
+    positionals.map((name) => ({ name, run: readRecordedRun(locateTrace(name)) })),
     out,
   );
 }

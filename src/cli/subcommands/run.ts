@@ -11,6 +11,7 @@ import { takeLifeline } from '../../host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
 import { RecordCount } from '../../host/runFolder/countRecords.ts';
 import type { RunPaths } from '../../host/runFolder/runFolder.ts';
+import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
 import { exitLike } from '../../host/system/endings.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
@@ -53,6 +54,9 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
   const stopProgress = parsed.flags.has('progress') ? showProgress(process.stderr) : undefined;
   const lifeline = await takeLifeline(process.env);
   const isQuiet = parsed.flags.has('quiet');
+  const killed = isQuiet || request.out === undefined ? null : findUnpackedRun(request.out);
+  if (killed?.isRunning === false)
+    printNotice(`${request.out}: its last run ended without writing it; those records stay in ${killed.folder}`);
   const onStart = (paths: RunPaths): void => {
     stopProgress?.started(paths);
     // Loaded while the program runs.

@@ -14,6 +14,7 @@ import type { ToolInputs, ToolName } from '../../protocol/agentTools.ts';
 import { defaultExploreSeconds } from '../../protocol/agentTools.ts';
 import { describeEmptyRun, missingFromAnalysis } from '../../report/missing.ts';
 import { formatDuration } from '../../text/format.ts';
+import { locateTrace } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
 import { withFindings } from '../check/checkReport.ts';
 import { checkRun } from '../check/checkRun.ts';
@@ -32,10 +33,11 @@ import { parseToolInput } from './toolInput.ts';
 
 const answers: { readonly [Name in ToolName]: (input: ToolInputs[Name], options: ToolOptions) => string | Promise<string> } = {
   record,
-  findings: ({ trace, offset = 0 }, options) => listFindings(trace ?? latestTrace(options), offset, options).text,
-  explain_wait: ({ trace, target }, options) => ask(trace ?? latestTrace(options), (index) => explainWait(index, target)),
-  find_concurrent: ({ trace, target }, options) => ask(trace ?? latestTrace(options), (index) => findConcurrent(index, target)),
-  compare: ({ traceA, traceB }, { ignoredRules }) => diffMarkdown(createDiffReport(traceA, traceB, ignoredRules)),
+  findings: ({ trace, offset = 0 }, options) => listFindings(locateTrace(trace ?? latestTrace(options)), offset, options).text,
+  explain_wait: ({ trace, target }, options) => ask(locateTrace(trace ?? latestTrace(options)), (index) => explainWait(index, target)),
+  find_concurrent: ({ trace, target }, options) =>
+    ask(locateTrace(trace ?? latestTrace(options)), (index) => findConcurrent(index, target)),
+  compare: ({ traceA, traceB }, { ignoredRules }) => diffMarkdown(createDiffReport(locateTrace(traceA), locateTrace(traceB), ignoredRules)),
   explore: exploreProgram,
 };
 

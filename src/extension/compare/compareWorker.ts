@@ -6,8 +6,8 @@ import { compareTraces } from '../../analysis/diff/compareTraces.ts';
 import type { RunName } from '../../analysis/diff/difference.ts';
 import type { ComparedTrace } from '../../analysis/diff/step.ts';
 import { loadForComparison } from '../../host/traces/loadTrace.ts';
+import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { bookmarkOf } from '../../viewmodel/bookmarks.ts';
-import { runFolderOf } from '../editor/traceOnDisk.ts';
 import type { CompareMessage, CompareRequest } from './shownComparison.ts';
 
 const { files, ignoredRules } = workerData as CompareRequest;

@@ -3,12 +3,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import type { LiveSource } from '../../protocol/liveSource.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
 import { openRun } from '../../viewmodel/openRun.ts';
 import { FollowedRun } from './followRun.ts';
-import { runFolderOf } from './traceOnDisk.ts';
 
 /** Creates a source for one view. Views don't share sources, because each has its own rows. */
 export type CreateSource = () => TimelineSource | LiveSource;

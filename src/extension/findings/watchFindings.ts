@@ -3,10 +3,10 @@
 import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
+import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
-import { runFolderOf } from '../editor/traceOnDisk.ts';
 import type { Settings } from '../parseSettings.ts';
 import type { Program } from '../programs/program.ts';
 import type { ActiveRun } from '../runs/activeRun.ts';

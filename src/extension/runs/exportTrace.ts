@@ -4,10 +4,10 @@ import { appendFileSync, existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
 import { createFolders } from '../../host/files/createFolders.ts';
+import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { viewElement } from '../../protocol/pageElements.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
-import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { pathOf } from '../pathOf.ts';
 import { runCommandLine } from '../runCommandLine.ts';
 

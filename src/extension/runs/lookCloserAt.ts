@@ -4,9 +4,9 @@ import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
 import { lookCloser } from '../../host/runFolder/lookCloser.ts';
 import { readManifest } from '../../host/traces/readRecordedRun.ts';
+import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { defaultLookNs } from '../../model/contract/levels.ts';
 import { formatDuration } from '../../text/format.ts';
-import { runFolderOf } from '../editor/traceOnDisk.ts';
 
 const messageMs = 5000;
 

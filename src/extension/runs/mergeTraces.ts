@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
+import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { chooseTracePath } from '../../host/traces/tracePath.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
-import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { pathOf } from '../pathOf.ts';
 import { runCommandLine } from '../runCommandLine.ts';
 import { nameOfRun, type RunsView } from './runsView.ts';

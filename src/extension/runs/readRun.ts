@@ -3,10 +3,10 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readManifest, readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { manifestFileName, type RunManifest } from '../../model/contract/launch.ts';
 import { countRecords } from '../../model/stored/recordedRun.ts';
-import { runFolderOf } from '../editor/traceOnDisk.ts';
 
 export interface ListedRun {
   /** Path of the `.ctrace` file, which does not exist for an unfinished run. */

@@ -3,9 +3,9 @@
 import { basename, dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
+import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { openTimeline } from '../editor/timelineEditor.ts';
-import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { pathOf } from '../pathOf.ts';
 import { completeStep } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';

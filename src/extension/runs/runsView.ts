@@ -3,13 +3,13 @@
 import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { liveWriters } from '../../host/runFolder/writers.ts';
+import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { timePrefix } from '../../host/traces/tracesFolder.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
 import { describeStatus, endingOf } from '../../report/ending.ts';
 import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { translatable } from '../../text/translate.ts';
-import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { pathOf } from '../pathOf.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
 import type { ActiveRuns } from './activeRuns.ts';

@@ -13,7 +13,7 @@ import {
   unlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import {
   manifestFileName,
   parseSegmentFileName,
@@ -27,6 +27,7 @@ import { checkReplaceable } from '../files/atomicFile.ts';
 import { createFolders } from '../files/createFolders.ts';
 import { withDescriptor } from '../files/fileBytes.ts';
 import { replaceFile } from '../system/fileEntries.ts';
+import { outFileName, runFolderOf } from '../traces/traceOnDisk.ts';
 import { makeTracesFolder, traceNameOf } from '../traces/tracesFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
@@ -64,13 +65,14 @@ export function makeRunFolderIn(traces: string, program: string, now: Date): Run
 
 /** Appends a number if the name is taken: two runs may start in the same second, and a killed run leaves its folder behind. */
 function createUnusedFolder(wanted: string, fixedFile: boolean): RunPaths {
-  const stem = wanted.endsWith('.ctrace') ? wanted.slice(0, -'.ctrace'.length) : `${wanted}.segments`;
+  const stem = runFolderOf(wanted);
   for (let attempt = 1; ; attempt++) {
     const folder = attempt === 1 ? stem : `${stem}-${attempt}`;
     const file = fixedFile ? wanted : `${folder}.ctrace`;
     if (!fixedFile && statSync(file, { throwIfNoEntry: false }) !== undefined) continue;
     try {
       mkdirSync(folder, { mode: 0o700 });
+      if (folder !== runFolderOf(file)) writeFileSync(join(folder, outFileName), basename(file), { flag: 'wx', mode: 0o600 });
       return { folder, file };
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { onlyThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, runCli, runNode, start, startCli, traces } from '../../unit/cli/commandLine.ts';
 
@@ -104,6 +105,29 @@ describe('run', () => {
 });
 
 describe('two runs with the same --out', () => {
+  it('are found by that path if the whole job is killed, and the last one counts', async () => {
+    const folder = makeFolder({ 'old.mjs': '', 'app.mjs': 'console.log("ready", process.pid); process.stdin.resume()' });
+    const runAndKill = async (...args) => {
+      const running = startCli(folder, 'run', '--out', 'a.ctrace', 'app.mjs', ...args);
+      const program = Number((await running.output('ready')).split(' ')[1]);
+      running.child.kill('SIGKILL');
+      process.kill(program, 'SIGKILL');
+      await expect.poll(() => isRunning(program)).toBe(false);
+      return (await running.ended).stderr;
+    };
+    const read = async () => {
+      const { stdout, stderr } = await runCli(folder, 'info', 'a.ctrace', '--json');
+      return [stdout && JSON.parse(stdout).command, stderr];
+    };
+    const notice = (place) => `trace-concurrency: a.ctrace: its last run ended without writing it; ${place}\n`;
+    await runAndKill('first');
+    expect(await read()).toEqual([['app.mjs', 'first'], notice('reading the records in a')]);
+    expect((await runCli(folder, 'run', '--out', 'a.ctrace', 'old.mjs')).stderr).toContain(notice('those records stay in a'));
+    expect(await read()).toEqual([['old.mjs'], '']);
+    expect(await runAndKill('second')).toBe('');
+    expect(await read()).toEqual([['app.mjs', 'second'], notice('reading the records in a-2')]);
+  });
+
   it('keep both traces if they run at the same time', async () => {
     const folder = makeFolder({ 'app.mjs': 'console.log("ready"); process.stdin.resume()', 'other.mjs': '' });
     const first = startCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
