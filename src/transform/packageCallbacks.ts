@@ -73,7 +73,10 @@ function comesFromPackage({ callee }: CallNode, bindings: Bindings, derivations:
 /** Surrounds the visit of the body, if the function is such a callback. */
 export function measureCallback(node: FunctionNode, body: Node, walk: Walk, visitBody: () => void): void {
   const name = walk.packageCallbacks.get(node);
-  if (name === undefined || walk.isLibrary(node) || !canBeBlock(body) || walk.statements.has(body)) return visitBody();
+  if (name === undefined || walk.isLibrary(node) || !canBeBlock(body) || walk.statements.has(body)) {
+    if (walk.statements.opensBodyOf(node)) walk.edits.insert(body.start, 'return ');
+    return visitBody();
+  }
   const { edits } = walk;
   const site = edits.site('call', name, node);
   const begin = `const ${G}m=${G}.M(\0);try{`;

@@ -78,14 +78,17 @@ export class StatementProbes {
     return this.#insertions.has(node);
   }
 
+  /** Whether the expression of this arrow function is put into a block. The code that visits it must then return its value. */
+  opensBodyOf(node: Node): boolean {
+    return isFunction(node) && this.#insertions.get(node)?.around === node.body;
+  }
+
   enter(node: Node): void {
     const insertion = this.#insertions.get(node);
     if (insertion === undefined) return;
     const { around, open, before } = insertion;
     this.#edits.insert(around.start, open);
     for (const { text, sites } of before) this.#edits.insert(around.start, text, ...sites);
-    // The probes of an async function turn its body into a block.
-    if (around !== node && isFunction(node) && !node.async) this.#edits.insert(around.start, 'return ');
   }
 
   leave(node: Node): void {
