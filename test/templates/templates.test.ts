@@ -12,7 +12,7 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import { readCatalog, type Template } from '../../src/scaffold/catalog.ts';
 import { translateText } from '../../src/text/translate.ts';
-import { isCausedBySlowMachine } from '../support/slowMachine.ts';
+import { untimedFindings } from '../support/anySpeed.ts';
 import { isThorough } from '../support/thorough.ts';
 import { checkSnippets } from './snippets.ts';
 import { isVerified, markAsVerified } from './verified.ts';
@@ -48,14 +48,11 @@ const alwaysTraced = ['rpc', 'raft', 'threads'];
 const catalog = readCatalog(join(root, 'dist/templates.json'));
 const changed = catalog.filter((template) => isThorough || !isVerified(template));
 
-/**
- * These examples cut connections on purpose, and one origin of `fetch` never responds. Those of `raft` and `fetch` also keep several
- * threads busy and write to the disk synchronously, which blocks their event loops on a slow machine.
- */
+/** These examples cut connections on purpose, and one origin of `fetch` never responds. */
 const intendedFindings: Readonly<Record<string, readonly string[]>> = {
   rpc: ['closed-by-peer'],
-  raft: ['closed-by-peer', 'event-loop-blocked'],
-  fetch: ['closed-by-peer', 'never-settled', 'event-loop-blocked'],
+  raft: ['closed-by-peer'],
+  fetch: ['closed-by-peer', 'never-settled'],
 };
 
 function countCode(source: string): number {
@@ -168,7 +165,9 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
       };
       // No check reads the waits, which are many.
       check(lines.filter((line) => !line.startsWith('{"type":"wait"')).map((line) => JSON.parse(line) as object));
-      const findings = collectFindings(loaded).filter((finding) => !isCausedBySlowMachine(finding));
+      // The soak also judges stalls that are warnings. Those count no time in which the thread has waited for a CPU.
+      const isBlocked = ({ rule, severity }) => isThorough && rule === 'event-loop-blocked' && severity !== 'information';
+      const findings = [...untimedFindings(loaded), ...collectFindings(loaded).filter(isBlocked)];
       const unintended = findings.filter(({ rule }) => !intendedFindings[id]?.includes(rule));
       expect(
         unintended.map(({ rule, location, message }) => `${rule} at ${location?.file}:${location?.line}: ${translateText(message)}`),
