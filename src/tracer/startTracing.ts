@@ -4,7 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname } from 'node:path';
 import { threadId } from 'node:worker_threads';
-import type { LaunchContract } from '../model/contract/launch.ts';
+import { defaultThresholds, type LaunchContract } from '../model/contract/launch.ts';
 import { installAttached } from './attach/installAttached.ts';
 import { installCalls } from './calls/installCalls.ts';
 import { Clock, nativeElapsedMs } from './clock.ts';
@@ -98,7 +98,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     pollDelayMs: () => services?.pollDelayMs(),
     hasProgramHooks: () => loading?.hasProgramHooks() !== false,
   });
-  const stallDetector = new StallDetector(recorder);
+  const stallDetector = new StallDetector(recorder, contract.thresholds?.stallNs ?? defaultThresholds.stallNs);
   recorder.endLastTurn = () => stallDetector.endTurn();
   const resources = new RecordedResources(recorder, stallDetector);
   resources.own.hideTimer(timeout);
@@ -109,6 +109,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
       ? undefined
       : installLevels({
           option: contract.level,
+          lookNs: contract.thresholds?.lookNs,
           folder: contract.folder,
           recorder,
           resources,

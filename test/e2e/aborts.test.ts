@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { noStalls } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { record } from './support/record.ts';
@@ -65,13 +66,10 @@ describe.each(nodes)('abort signals under Node $version', ({ path }) => {
 
   it('level watch records no aborts, and the program behaves the same when traced', async () => {
     const untraced = await run(path, ['aborts.mjs'], { cwd: folder });
-    const { trace, ...traced } = await record(['--level', 'watch', 'aborts.mjs'], { node: path, cwd: folder });
+    const { trace, ...traced } = await record(['--level', 'watch', 'aborts.mjs'], { node: path, cwd: folder, thresholds: noStalls });
     expect(traced).toEqual(untraced);
-    // A busy machine can stall the program. The thread then leaves level watch for a closer look.
     const lines = exportLines(trace);
-    const looks = lines.filter(({ type, kind }) => type === 'span' && kind === 'look');
-    expect(looks.filter(({ name }) => name !== 'stall')).toEqual([]);
-    const isInLook = (timeNs: number): boolean => looks.some(({ startNs, endNs }) => Number(startNs) <= timeNs && timeNs <= Number(endNs));
-    expect(abortsIn(lines).filter(({ timeNs }) => !isInLook(Number(timeNs)))).toEqual([]);
+    expect(lines.filter(({ type, kind }) => type === 'span' && kind === 'look')).toEqual([]);
+    expect(abortsIn(lines)).toEqual([]);
   });
 });

@@ -11,6 +11,7 @@ import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
 import { lookCloser } from '../../src/host/runFolder/lookCloser.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
+import { neverNs } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
 import { onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
@@ -73,7 +74,7 @@ it('the critical path has no wait for a callback that was scheduled at level wat
     file,
     'setTimeout(() => {\n  for (const start = Date.now(); Date.now() - start < 250; );\n  setTimeout(() => {}, 300);\n}, 50);',
   );
-  const trace = await startDirectly(nodes[0].path, file, { level: 'watch' }).trace;
+  const trace = await startDirectly(nodes[0].path, file, { level: 'watch', thresholds: { lookNs: neverNs } }).trace;
   expect(trace.header.level).toBe('mixed');
   expect([...criticalPath(trace)].filter(({ what, name }) => what === 'waited' && name === 'callback')).toEqual([]);
 });
@@ -92,7 +93,7 @@ setTimeout(() => {
 it.each(nodes)('stack traces during a closer look are those of the untraced program, under Node $version', async ({ path }) => {
   const file = join(makeFolder(), 'stacks.cjs');
   writeFileSync(file, stacksAfterStall);
-  const { stdout, trace } = await record(['--level', 'watch', file], { node: path });
+  const { stdout, trace } = await record(['--level', 'watch', file], { node: path, thresholds: { lookNs: neverNs } });
   expect(spansOf(await exportLines(trace), 'look')).not.toEqual([]);
   expect(stdout).toBe((await run(path, [file])).stdout);
 });

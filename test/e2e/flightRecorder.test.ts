@@ -15,8 +15,8 @@ import { codeOf, type SpanKind, spanKinds } from '../../src/model/vocabulary.ts'
 import { describeSpan } from '../../src/viewmodel/detail/describeSpan.ts';
 import { findMatches } from '../../src/viewmodel/search/findMatches.ts';
 import { parseQuery, type Query } from '../../src/viewmodel/search/parseQuery.ts';
+import { isTimed } from '../support/anySpeed.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
-import { isCausedBySlowMachine } from '../support/slowMachine.ts';
 import { byEffort, isThorough, onlyThorough } from '../support/thorough.ts';
 import { commandLine, makeFolder, type Running, runCli, start, startCli, traces } from '../unit/cli/commandLine.ts';
 import { programs } from './support/runs.ts';
@@ -99,8 +99,7 @@ describe('a program under register', () => {
     expect(describeSpan(index, found).facts).toContainEqual({ name: 'trace id', value: [{ text: traceId }] });
     expect(slow.strings.join()).not.toMatch(/secret|00f067aa0ba902b7/);
     expect(error.header.trigger).toMatchObject({ detail: expect.stringContaining('RangeError: no stock') });
-    // On a busy machine, the stall itself has mostly waited for a CPU when it is saved, and is then an information too.
-    const findings = collectFindings(stall).filter((finding) => finding.location?.line === 4 || !isCausedBySlowMachine(finding));
+    const findings = collectFindings(stall).filter((finding) => finding.location?.line === 4 || !isTimed(finding.rule));
     expect(findings.map(({ rule, location }) => `${rule} ${location?.line}`).join()).toBe('event-loop-blocked 4');
     expect((await runCli(cwd, 'find', traceId)).stdout).toMatch(/on-slow-request\.ctrace: GET \/slow, HTTP 200, /);
     server.child.kill('SIGURG');
@@ -115,9 +114,7 @@ describe('a program under register', () => {
       const server = startRegistered(cwd, '--keep 800ms --save-on stall=350ms');
       await expireStart(cwd, server);
       void request(server, path);
-      const findings = collectFindings(await savedOn(cwd, 'stall')).filter(
-        (each) => each.location?.line === line || !isCausedBySlowMachine(each),
-      );
+      const findings = collectFindings(await savedOn(cwd, 'stall')).filter((each) => each.location?.line === line || !isTimed(each.rule));
       expect(findings).toMatchObject([{ rule: 'event-loop-blocked', location: { line } }]);
     },
   );

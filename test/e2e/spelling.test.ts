@@ -1,11 +1,16 @@
 // The programs in test/programs/rules have the same findings if their identifiers get meaningless names.
 
+import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import { rules } from '../../src/analysis/rules/allRules.ts';
-import { checkRenamed, corpus } from '../support/ruleCorpus.ts';
-import { isCausedBySlowMachine } from '../support/slowMachine.ts';
+import { isTimed } from '../support/anySpeed.ts';
+import { freshTrace } from '../support/recordRuleProgram.ts';
+import { copyRenamed } from '../support/renamedRuleProgram.ts';
+import { announcedIn, corpus } from '../support/ruleCorpus.ts';
 import { byEffort } from '../support/thorough.ts';
+import { makeFolder } from './support/runs.ts';
 
 interface Exception {
   /** The kind of name that matters, which the help of the rule must mention. */
@@ -42,7 +47,15 @@ const usual = [
 
 it.each(byEffort<readonly string[]>(usual, corpus))('%s has the same rules at the same lines with other names', async (program) => {
   const { missed = [], unexpected = [] } = exceptions[program] ?? {};
-  expect(await checkRenamed(program, process.execPath, isCausedBySlowMachine)).toMatchObject({ missed, unexpected });
+  const folder = makeFolder();
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const findings = collectFindings(await freshTrace(program, { folder: copyRenamed(program, folder) }));
+  const actual = findings
+    .filter(({ rule }) => !isTimed(rule) || rule === dirname(program))
+    .map(({ location, rule }) => `${location?.line}: ${rule}`);
+  const expected = announcedIn(program).map((pattern) => pattern.split(': ', 2).join(': '));
+  expect(expected.filter((each) => !actual.includes(each))).toEqual(missed);
+  expect(actual.filter((each) => !expected.includes(each))).toEqual(unexpected);
 });
 
 it.each(Object.entries(exceptions))('the help of its rule names the exception of %s', (program, { name }) => {

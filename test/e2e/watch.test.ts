@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { countActivities, countRequests } from '../../src/report/activityCounts.ts';
+import { noStalls } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
 import { isThorough, onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
@@ -128,9 +129,11 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
 
   it('has the busy time of a last callback without async functions', async () => {
     const file = join(makeFolder(), 'spins.cjs');
-    writeFileSync(file, 'setTimeout(() => {\n  for (const start = Date.now(); Date.now() - start < 300; );\n}, 50);');
-    const { threads } = await startDirectly(path, file, { level: 'watch' }).trace;
-    expect(threads[0].unrecordedWork.reduce((sum, { ns }) => sum + ns, 0)).toBeGreaterThan(200e6);
+    const spin = 'for (const start = Date.now(); Date.now() - start < 150; );';
+    writeFileSync(file, `setTimeout(() => {\n  ${spin}\n  performance.mark('working');\n  ${spin}\n}, 50);`);
+    const { threads, events, strings } = await startDirectly(path, file, { level: 'watch' }).trace;
+    const workingNs = events.timeNs.at([...events.name].indexOf(strings.indexOf('working')));
+    expect(threads[0].unrecordedWork.filter(({ fromNs, toNs }) => fromNs < workingNs && workingNs < toNs)).toHaveLength(1);
   });
 
   it.each<readonly [string, string]>([
@@ -140,7 +143,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
   ])('writes nothing for a turn that has short calls and %s', async (_what, statement) => {
     const file = join(makeFolder(), 'turns.mjs');
     writeFileSync(file, `let rest = 20_000;\nasync function step() {\n  ${statement}\n  if (--rest > 0) setImmediate(step);\n}\nstep();`);
-    const { header } = await startDirectly(path, file, { level: 'watch' }).trace;
+    const { header } = await startDirectly(path, file, { level: 'watch', thresholds: noStalls }).trace;
     expect(header.records).toBeLessThan(10_000);
   });
 

@@ -7,9 +7,11 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { beforeAll, expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { longWaitNs } from '../../src/analysis/hangs/overdue.ts';
 import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
 import { testsOf } from '../../src/analysis/tests.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { env } from '../support/runners/checkRunner.ts';
@@ -36,7 +38,8 @@ async function recordUntilKilled(source: string, level: string): Promise<Trace> 
   const args = [commandLine, 'run', '--quiet', '--level', level, '--out', 'a.ctrace', 'app.mjs'];
   const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
   const [pid] = await once(child.stdout, 'data');
-  await setTimeout(1000);
+  // Shorter waits are not reported, and a later end changes nothing.
+  await setTimeout(longWaitNs / 1e6);
   process.kill(Number(pid), 'SIGKILL');
   await once(child, 'close');
   return loadTrace(join(cwd, 'a.ctrace')).trace;
@@ -64,9 +67,10 @@ it.each(levels.flatMap((level) => loops.map(([name, source]) => ({ name, source,
         ? /^main kept timers and I\/O from running for .* this line went on without a turn of the event loop\.$/
         : /^The event loop had not run for .* when the process was stopped\.$/;
     expect(messagesOf(trace)).toEqual([expect.stringMatching(message)]);
-    // That loop has records, so its path goes on.
-    if (name !== 'of awaits')
-      expect(Math.max(0, ...Array.from(criticalPath(trace), ({ endNs }) => endNs))).toBeLessThan(trace.header.durationNs - 500e6);
+    // That loop has records, so its path goes on. No wait explains the time of the others.
+    if (name === 'of awaits') return;
+    const loop = Array.from(exportNdjson(trace), (line) => JSON.parse(line)).findLast(({ kind }) => kind === 'gap');
+    expect(Math.max(0, ...Array.from(criticalPath(trace), ({ endNs }) => endNs))).toBeLessThanOrEqual(Math.ceil(loop.startNs + 0.5));
   },
 );
 

@@ -3,7 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Ending, programs, run, runTraced } from '../e2e/support/runs.ts';
-import { corpus, corpusFolder, findingsOf } from '../support/ruleCorpus.ts';
+import { untimedFindings } from '../support/anySpeed.ts';
+import { freshTrace } from '../support/recordRuleProgram.ts';
+import { corpus, corpusFolder } from '../support/ruleCorpus.ts';
 import type { SoakResult } from './soak.ts';
 
 const node = process.execPath;
@@ -40,8 +42,9 @@ async function checkRules(): Promise<SoakResult> {
     const symptoms = announced.some((rule) => ['deadlock', 'resource-exhausted', 'exited-early', 'never-settled'].includes(rule))
       ? ['exited-early', 'never-settled']
       : [];
-    const allowed = [...announced, ...symptoms, 'event-loop-blocked', 'slow-await'];
-    for (const { rule } of await findingsOf(program, node, 'watch')) if (!allowed.includes(rule)) wrong.push(`${rule} in ${program}`);
+    const allowed = [...announced, ...symptoms];
+    for (const { rule } of untimedFindings(await freshTrace(program, { level: 'watch' })))
+      if (!allowed.includes(rule)) wrong.push(`${rule} in ${program}`);
   }
   return {
     text: `rules: ${corpus.length} programs, false findings at watch: ${wrong.join(', ') || 'none'}`,

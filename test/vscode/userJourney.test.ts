@@ -140,9 +140,12 @@ describe('packaged extension', () => {
     await timeline.locator('.timeline').focus();
     for (let i = 0; i < 4; i++) await workbench.page.keyboard.press('w');
     await expect.poll(() => visibleRange(timeline), pollOptions).not.toBe(whole);
-    // The view is saved shortly after the last change.
-    await workbench.page.waitForTimeout(1000);
-    const before = await visibleRange(timeline);
+    // A timer of the page saves the view after the last change. A later timer with a longer delay runs after that one.
+    let before = '';
+    for (let now = await visibleRange(timeline); now !== before; now = await visibleRange(timeline)) {
+      before = now;
+      await timeline.locator('.timeline').evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 150))));
+    }
     await workbench.open('report.ts');
     await workbench.command('Trace Concurrency: Open Latest Timeline');
     await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(before);

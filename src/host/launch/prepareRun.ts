@@ -22,7 +22,7 @@ import { rememberRun } from '../traces/runHistory.ts';
 
 export interface RecordingOptions
   extends Pick<RunManifest, 'command' | 'cwd' | 'adopted'>,
-    Pick<LaunchContract, 'isDebugged' | 'replacesTool' | 'replacesOldNode'> {
+    Pick<LaunchContract, 'isDebugged' | 'replacesTool' | 'replacesOldNode' | 'thresholds'> {
   readonly environment: NodeJS.ProcessEnv;
   readonly level: LaunchContract['level'];
   /** Default: `mapped`, or `buffered` where that is not supported. */
@@ -70,6 +70,7 @@ export function prepareRun(
     writeMode: options.writeMode ?? 'mapped',
     limits: options.limits ?? defaultLimits,
     ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),
+    ...(options.thresholds === undefined ? {} : { thresholds: options.thresholds }),
     ...(options.isDebugged === true ? { isDebugged: true } : {}),
     ...(options.replacesTool === true ? { replacesTool: true } : {}),
     ...(options.replacesOldNode === true ? { replacesOldNode: true } : {}),

@@ -53,6 +53,8 @@ export interface LaunchContract {
   /** `mapped` falls back to `buffered` on platforms where mapping is not available. */
   readonly writeMode: WriteMode;
   readonly limits: RecordingLimits;
+  /** Only tests set it. Absent ones have their {@link defaultThresholds}. */
+  readonly thresholds?: Partial<Thresholds>;
   /** Set if the program runs in a copy of a folder. Source files are recorded with their paths in the original. */
   readonly copy?: { readonly folder: string; readonly original: string };
   /** Whether the program runs under a debugger. */
@@ -72,6 +74,16 @@ export interface LaunchContract {
   /** Set if the launcher has loaded the tracer into a running program. `launcher` and `program` are pids. */
   readonly attached?: { readonly launcher: number; readonly program: number; readonly usesLiveEdit: boolean };
 }
+
+/** The durations that decide what the tracer records. A test changes them, so that its result does not depend on the machine's speed. */
+export interface Thresholds {
+  /** Minimum duration of a stall: the time of a callback and the microtasks after it. */
+  readonly stallNs: number;
+  /** Duration of a closer look that a thread takes by itself. */
+  readonly lookNs: number;
+}
+
+export const defaultThresholds: Thresholds = { stallNs: 50e6, lookNs: 1e9 };
 
 /** Limits of a recording; null means unlimited. */
 export interface RecordingLimits {

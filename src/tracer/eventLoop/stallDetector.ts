@@ -7,8 +7,6 @@ import type { Recorder } from '../recorder.ts';
 /** Captured at startup, because the program may replace it. Time that the event loop has waited for events, in milliseconds. */
 const idleMs: () => number = Object.getOwnPropertyDescriptor(performance.nodeTiming, 'idleTime')?.get ?? (() => 0);
 
-/** Minimum duration of a stall: the time of a callback and the microtasks after it. */
-export const stallNs = 50e6;
 /** A longer stall causes a closer look. Shorter ones are common on a busy machine. */
 const noticeableNs = 200e6;
 /** Minimum interval between two readings of the idle time, which keeps their cost negligible. */
@@ -23,6 +21,7 @@ export interface StallListener {
 
 export class StallDetector {
   listener: StallListener | undefined;
+  readonly stallNs: number;
   readonly #recorder: Recorder;
   /** Start of the current turn; 0 while the main script runs, which is not a turn of the event loop. */
   #start = 0;
@@ -30,7 +29,8 @@ export class StallDetector {
   #idleNs = 0;
   #idleReadAt = 0;
 
-  constructor(recorder: Recorder) {
+  constructor(recorder: Recorder, stallNs: number) {
+    this.stallNs = stallNs;
     this.#recorder = recorder;
   }
 
@@ -52,10 +52,10 @@ export class StallDetector {
     const start = this.#start;
     this.#start = time;
     const idleBefore = this.#idleNs;
-    if (!this.readIdleTime(time) || start === 0 || lastActive - start <= stallNs) return;
+    if (!this.readIdleTime(time) || start === 0 || lastActive - start <= this.stallNs) return;
     const waitedNs = Math.max(0, this.#idleNs - idleBefore - idleSinceNs);
     const blockedNs = lastActive - start - waitedNs;
-    if (blockedNs > stallNs) this.record(time, start, blockedNs);
+    if (blockedNs > this.stallNs) this.record(time, start, blockedNs);
   }
 
   endTurn(): void {

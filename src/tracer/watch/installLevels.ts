@@ -21,6 +21,7 @@ import { Turns } from './turns.ts';
 
 interface Dependencies {
   readonly option: Exclude<LevelOption, 'full'>;
+  readonly lookNs: number | undefined;
   readonly folder: string;
   readonly recorder: Recorder;
   readonly resources: RecordedResources;
@@ -44,7 +45,7 @@ export function installLevels(dependencies: Dependencies): Levels {
   const turns = new Turns(recorder, stallDetector, addon);
   const awaitedCalls = new AwaitedCalls();
   const journal = new Journal(recorder, turns, awaitedCalls);
-  const policy = new LevelPolicy(option, recorder.clock.time);
+  const policy = new LevelPolicy(option, recorder.clock.time, dependencies.lookNs);
   const setHooks = (isEnabled: boolean): void => (isEnabled ? enableHooks(dependencies) : disableHooks(dependencies));
   const levels = new LevelSwitch({ recorder, policy, journal, turns, folder, setHooks, hasProgramHooks });
   // The calls of `Atomics` are the only ones that have records at level `watch`.

@@ -1,5 +1,6 @@
 // Decides at which level a thread records: `full` until that is expensive, and a closer look on demand or within a budget.
 
+import { defaultThresholds } from '../../model/contract/launch.ts';
 import type { LevelOption, LookReason } from '../../model/contract/levels.ts';
 
 /** `full`: the thread has never been at `watch`. A reason: it takes a closer look. */
@@ -13,8 +14,7 @@ const maxRecordsPerSecond = 100_000;
 
 /** Automatic looks take at most this part of the time, apart from a burst. A look at most doubles the CPU time while it lasts. */
 const lookShare = 0.05;
-const lookNs = second;
-const maxBurstNs = 3 * lookNs;
+const maxBurstLooks = 3;
 
 /** All times are those of the clock. */
 export class LevelPolicy {
@@ -26,10 +26,13 @@ export class LevelPolicy {
   #recordsBefore = 0;
   #reason: LookReason = 'stall';
   #lookUntilNs = 0;
-  #budgetNs = maxBurstNs;
+  readonly #lookNs: number;
+  #budgetNs: number;
   #budgetAtNs = 0;
 
-  constructor(option: Exclude<LevelOption, 'full'>, startNs: number) {
+  constructor(option: Exclude<LevelOption, 'full'>, startNs: number, lookNs: number = defaultThresholds.lookNs) {
+    this.#lookNs = lookNs;
+    this.#budgetNs = maxBurstLooks * lookNs;
     this.isFull = option === 'auto';
     this.#startNs = this.#secondStartNs = startNs;
   }
@@ -45,7 +48,8 @@ export class LevelPolicy {
   /** Starts a look, unless the thread has full detail anyway or the budget is used up. @returns whether it did */
   lookCloser(reason: LookReason, timeNs: number): boolean {
     if (this.isFull || timeNs < Math.max(this.#lookUntilNs, this.demandedUntilNs)) return false;
-    this.#budgetNs = Math.min(maxBurstNs, this.#budgetNs + (timeNs - this.#budgetAtNs) * lookShare);
+    const lookNs = this.#lookNs;
+    this.#budgetNs = Math.min(maxBurstLooks * lookNs, this.#budgetNs + (timeNs - this.#budgetAtNs) * lookShare);
     this.#budgetAtNs = timeNs;
     if (this.#budgetNs < lookNs) return false;
     this.#budgetNs -= lookNs;

@@ -1,6 +1,6 @@
 // The turns of the event loop at level `watch`, and the stalls among them. The addon counts turns; without it, an async hook does.
 
-import { type StallDetector, stallNs } from '../eventLoop/stallDetector.ts';
+import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { TurnCounter } from '../recording/mapping.ts';
@@ -33,7 +33,7 @@ export class Turns {
   start(hasProgramHooks: boolean): void {
     this.#isOn = true;
     this.#callbackNs = this.#recorder.clock.time;
-    this.#busyNs ??= this.#addon?.countTurns(this.count.buffer, stallNs, () => this.#endLongTurn());
+    this.#busyNs ??= this.#addon?.countTurns(this.count.buffer, this.#stalls.stallNs, () => this.#endLongTurn());
     if (this.isExact) return;
     this.#setHook ??= createCallbackHook(() => this.#startHookedTurn());
     this.#setHook(true, hasProgramHooks);
@@ -54,9 +54,9 @@ export class Turns {
     this.#callbackNs = time;
     if (this.#busyNs === undefined) return;
     this.#stalls.readIdleTime(time);
-    if (passedNs <= stallNs) return;
+    if (passedNs <= this.#stalls.stallNs) return;
     const blockedNs = Math.min(passedNs, this.#busyNs());
-    if (blockedNs > stallNs) this.#stalls.record(time, time - blockedNs, blockedNs);
+    if (blockedNs > this.#stalls.stallNs) this.#stalls.record(time, time - blockedNs, blockedNs);
   }
 
   /** Ends the last turn, at any level. */

@@ -18,7 +18,11 @@ export interface DirectRun {
   readonly trace: Promise<Trace>;
 }
 
-export function startDirectly(node: string, file: string, options: Pick<RecordingOptions, 'level' | 'writeMode'>): DirectRun {
+export function startDirectly(
+  node: string,
+  file: string,
+  options: Pick<RecordingOptions, 'level' | 'writeMode' | 'thresholds'>,
+): DirectRun {
   const folder = makeFolder();
   const preload = join(root, 'dist/preload.cjs');
   const { manifest, contract } = prepareRun(folder, { command: [file], cwd: root, environment: process.env, preload, ...options });

@@ -3,8 +3,14 @@
 import { join } from 'node:path';
 import { parseOptions } from '../../../src/cli/arguments/options.ts';
 import { readRecordingOptions, recordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
-import { runTraced } from '../../../src/host/launch/runTraced.ts';
+import { type RunRequest, runTraced } from '../../../src/host/launch/runTraced.ts';
 import { makeFolder, programs, root, type TracedEnding } from './runs.ts';
+
+interface RecordOptions extends Pick<RunRequest, 'thresholds'> {
+  readonly node: string;
+  readonly cwd?: string;
+  readonly env?: NodeJS.ProcessEnv;
+}
 
 /**
  * For tests of the tracer and of traces. Tests of signals, standard input and the messages of `run` need `runTraced` of runs.ts.
@@ -12,7 +18,7 @@ import { makeFolder, programs, root, type TracedEnding } from './runs.ts';
  */
 export async function record(
   args: readonly string[],
-  { node, cwd = programs, env = process.env }: { readonly node: string; readonly cwd?: string; readonly env?: NodeJS.ProcessEnv },
+  { node, cwd = programs, env = process.env, thresholds }: RecordOptions,
 ): Promise<TracedEnding> {
   const parsed = parseOptions(args, recordingOptions, true);
   const [first, ...rest] = parsed.positionals;
@@ -24,6 +30,7 @@ export async function record(
     command: [first, ...rest],
     cwd,
     environment: env,
+    ...(thresholds && { thresholds }),
     // The launcher would start any other Node.js once more, to ask for its version.
     node: node === process.execPath ? undefined : node,
     out: trace,

@@ -11,10 +11,10 @@ import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { readCatalog } from '../../../src/scaffold/catalog.ts';
 import { commandLine, exportLinesOf, makeFolder, root, runTraced } from '../../e2e/support/runs.ts';
-import { checkProgram, corpus, corpusFolder } from '../../support/ruleCorpus.ts';
+import { checkAtAnySpeed } from '../../support/recordRuleProgram.ts';
+import { corpus, corpusFolder } from '../../support/ruleCorpus.ts';
 import { checkRunner } from '../../support/runners/checkRunner.ts';
 import { jest, mocha, nodeTest, playwright, vitest } from '../../support/runners/setups.ts';
-import { isCausedBySlowMachine } from '../../support/slowMachine.ts';
 import { workloads } from '../soak.ts';
 import { runnersFolder, templatesFolder } from './emulator.ts';
 
@@ -70,7 +70,7 @@ describe('the rule corpus', () => {
   const hasFinding = (program: string): boolean => readFileSync(join(corpusFolder, program), 'utf8').includes('// finds: ');
   const firstOfEachRule = Array.from(Map.groupBy(corpus.filter(hasFinding), dirname).values(), ([first]) => first);
   it.each(process.env.ARM_CORPUS === 'all' ? corpus : firstOfEachRule)('%s', async (program) => {
-    const { missed, unexpected } = await checkProgram(program, node, isCausedBySlowMachine);
+    const { missed, unexpected } = await checkAtAnySpeed(program, node);
     expect([...missed, ...unexpected], JSON.stringify({ missed, unexpected })).toEqual([]);
   });
 });

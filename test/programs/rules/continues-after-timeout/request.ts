@@ -1,4 +1,5 @@
 // A timeout without Promise.race, around a request. The server answers the first one only after the second.
+// trace-concurrency-ignore-file slow-await -- the first request is meant to be slow
 import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';

@@ -5,6 +5,7 @@ import { stat } from 'node:fs/promises';
 import { promisify } from 'node:util';
 
 async function hash(password: string): Promise<void> {
+  // trace-concurrency-ignore slow-await -- the hash is meant to be slow
   await promisify(pbkdf2)(password, 'salt', 300_000, 64, 'sha512');
 }
 

@@ -1,0 +1,112 @@
+// The tracer records each kind of observation. The rules are judged on stored traces, which can't show that it still does.
+
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { lifelineOf } from '../../src/host/launch/lifeline.ts';
+import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
+import { valueOrNull } from '../../src/host/valueOrNull.ts';
+import { observationKinds } from '../../src/model/facts/observations.ts';
+import { RecordReader } from '../../src/model/wire/readRecords.ts';
+import { noStalls } from '../support/anySpeed.ts';
+import { recordRuleProgram } from '../support/recordRuleProgram.ts';
+import { storedPathOf } from '../support/storedRuleTraces.ts';
+import { makeFolder, programs, root } from './support/runs.ts';
+
+/** Each is recorded at the same lines as in the stored trace of the program. */
+const inCorpus = {
+  'not-awaited/awaitedLater.ts': ['ignoredPromise'],
+  'read-await-write/example.ts': ['secondAccess'],
+  'context-lost/listenerAndBatch.ts': ['missingContext', 'foreignContext'],
+  'uncaught-exception/example.ts': ['errorFrame'],
+  'answered-twice/example.ts': ['secondAnswer', 'handleCreated'],
+  'closed-by-peer/example.ts': ['connectionClosed', 'connectionFailed', 'callFailed'],
+  'closed-by-peer/exit.ts': ['writeCutOff'],
+  'close-waits/example.ts': ['serverClosing'],
+  'keeps-process-open/libraryWatcher.ts': ['watchRequested', 'handlesOpen'],
+  'continues-after-timeout/example.ts': ['handlesReleased'],
+  'resource-exhausted/drainedPool.ts': ['lockRequested', 'lockGranted', 'lockReleased', 'poolUsed'],
+  'resource-exhausted/releasedByCallback.ts': ['lockGrantedToCallback'],
+  'deadlock/nestedThen.cjs': ['jobQueued', 'jobReturned'],
+  'deadlock/namedJob.ts': ['jobStarted'],
+  'deadlock/ownQueue.ts': ['nestedJobQueued'],
+  'resource-exhausted/skippedRelease.cjs': ['leaseRequested', 'leaseGranted', 'callbackSkipped'],
+  'resource-exhausted/unreadOutput.ts': ['unreadOutput'],
+  'resource-exhausted/unreadResponse.ts': ['unreadResponse', 'callRepeated'],
+  'resource-exhausted/unreadFetch.ts': ['pausedResponse'],
+  'never-settled/openInput.ts': ['openInput'],
+  'never-settled/unansweredRequest.ts': ['unansweredRequest'],
+  'never-settled/streams.mjs': ['unreadTransform', 'obstacleCleared'],
+  'never-settled/stuckStreams.mjs': ['stuckWrite', 'unreadStream'],
+  'late-listener/example.ts': ['lateListener'],
+  'ignored-backpressure/example.ts': ['bufferOverfilled'],
+  'flag-left-set/shapes.mjs': ['flagLeft', 'flagTested', 'flagChanged', 'promiseKept'],
+  'out-of-memory/worker.mjs': ['workerOutOfMemory'],
+  'unbounded-concurrency/queuedCalls.ts': ['callsQueued'],
+};
+
+const inOtherFacts = [
+  'lockLimitReached',
+  'timedSleep',
+  'callbackCalled',
+  'serviceEnded',
+  'listening',
+  'messageName',
+  'messageAhead',
+  ...(process.platform === 'win32' ? [] : ['processTitle']),
+];
+
+/** By test file: the kinds that need more than a program, and whose results it asserts. */
+const inOtherTests = {
+  'e2e/packageTime.test.ts': ['stallFrame', 'stallPackage'],
+  'e2e/nodes.test.ts': ['annotation'],
+  'e2e/services.test.ts': ['command', 'link'],
+  'e2e/merge.test.ts': ['tlsSession'],
+  'e2e/watch.test.ts': ['omittedRequests'],
+};
+
+const onlyInOlderTraces = ['unfinishedWrite'];
+
+/** `kind` and `kind line`, for each observation in the records. */
+function factsIn(path) {
+  const facts = new Set();
+  for (const { frames } of readRecordedRun(path).threads) {
+    const lines = [0];
+    const records = {
+      sourceFile: (_path, sites) => lines.push(...sites.map(({ line }) => line)),
+      observation: (_time, kind, site) => facts.add(observationKinds[kind]).add(`${observationKinds[kind]} ${lines[site]}`),
+    };
+    const [reader, visitor] = [new RecordReader(), new Proxy(records, { get: (known, name) => known[name] ?? (() => {}) })];
+    for (const { payload } of frames) reader.read(payload, visitor);
+  }
+  return facts;
+}
+
+/** Stops the program when it has recorded these facts, however long that takes. */
+async function expectFacts(program, expected, options = {}) {
+  const [cwd, stop] = [makeFolder(), new AbortController()];
+  const ended = recordRuleProgram(program, cwd, { ...options, thresholds: noStalls, lifeline: lifelineOf(stop.signal) });
+  onTestFinished(async () => {
+    stop.abort();
+    await ended;
+    rmSync(cwd, { recursive: true, force: true });
+  });
+  const missing = () => {
+    const facts = valueOrNull(() => factsIn([join(cwd, 'run.ctrace'), join(cwd, 'run')].find(existsSync)));
+    return expected.filter((fact) => !facts?.has(fact));
+  };
+  await expect.poll(missing, { interval: 100 }).toEqual([]);
+}
+
+it.each(Object.entries(inCorpus))('the tracer records in %s: %j', async (program, kinds) => {
+  const stored = [...factsIn(storedPathOf(program))].filter((fact) => kinds.includes(fact.split(' ')[0]));
+  await expectFacts(program, [...kinds, ...stored]);
+});
+
+it('the tracer records the facts that no rule program has', () => expectFacts('otherFacts.mjs', inOtherFacts, { folder: programs }));
+
+it('each kind of observation has a live test', () => {
+  const tested = [...Object.values(inCorpus), inOtherFacts, ['processTitle'], ...Object.values(inOtherTests), onlyInOlderTraces].flat();
+  expect(observationKinds.filter((kind) => !tested.includes(kind))).toEqual([]);
+  expect(Object.keys(inOtherTests).filter((file) => !existsSync(join(root, 'test', file)))).toEqual([]);
+});

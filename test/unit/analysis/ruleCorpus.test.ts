@@ -1,0 +1,36 @@
+// The stored traces of the programs in test/programs/rules have exactly the findings that their comments announce, of all rules.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
+import { root } from '../../e2e/support/runs.ts';
+import { corpus, judge } from '../../support/ruleCorpus.ts';
+import { storedFolder, storedPathOf, storedProject, storedTrace } from '../../support/storedRuleTraces.ts';
+import { byEffort, onlyThorough } from '../../support/thorough.ts';
+import { changesByMerging, unrelatedKinds } from '../../support/unrelatedRuns.ts';
+
+const others = byEffort(['with a gap, at level watch, without an end'] as const, unrelatedKinds);
+
+it.each(corpus)('the stored trace of %s has exactly the findings that its comments announce', (program) => {
+  const trace = storedTrace(program);
+  expect(judge(program, collectFindings(trace))).toMatchObject({ missed: [], unexpected: [] });
+  const changes = changesByMerging(readRecordedRun(storedPathOf(program)), trace, others, ['first', ...onlyThorough('last')]);
+  expect(changes, 'after a merge with an unrelated run').toEqual([]);
+});
+
+it('each stored trace belongs to a program, and names no real machine', () => {
+  const stored = readdirSync(storedFolder, { recursive: true }).filter((name) => name.endsWith('.ctrace'));
+  expect(stored.map((name) => join(storedFolder, name)).sort()).toEqual(corpus.map(storedPathOf).sort());
+  const realPaths = [root, homedir(), tmpdir()].filter((path) => path.length > 1 && !storedProject.startsWith(path));
+  for (const path of corpus.map(storedPathOf)) {
+    expect(readRecordedRun(path).manifest).toMatchObject({ cwd: `${storedProject}/run`, machine: { hostname: 'example' } });
+    const text = readFileSync(path, 'latin1');
+    expect(
+      realPaths.filter((real) => text.includes(`${real}/`)),
+      path,
+    ).toEqual([]);
+  }
+});
