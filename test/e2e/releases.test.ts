@@ -3,8 +3,18 @@
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type Fields, firstRelease, missingFields, readJson, releasedInfo, releasesFolder, secondRelease } from '../support/releases.ts';
-import { commandLine, type Ending, makeFolder, programs, run } from './support/runs.ts';
+import {
+  type Fields,
+  firstRelease,
+  missingFields,
+  readJson,
+  releasedInfo,
+  releasedLines,
+  releasesFolder,
+  secondRelease,
+  storeRelease,
+} from '../support/releases.ts';
+import { commandLine, type Ending, exportLinesOf, makeFolder, programs, run } from './support/runs.ts';
 
 /** A folder with the programs of the fixtures. */
 function makeProject(): string {
@@ -17,11 +27,11 @@ function makeProject(): string {
 const call = (cwd: string, ...args: readonly string[]): Promise<Ending> => run(process.execPath, [commandLine, ...args], { cwd });
 
 describe('a program for an earlier release', () => {
-  it('finds the fields of both releases in run --json', async () => {
+  it('finds the fields of the releases in run --json', async () => {
     const { stderr } = await call(makeProject(), 'run', '--json', '--level', 'full', 'app.mjs');
     // Stalls and findings depend on the load of the machine.
     const fields = { stalls: [], findings: [] };
-    for (const release of [firstRelease, secondRelease])
+    for (const release of [firstRelease, secondRelease, storeRelease])
       expect(missingFields({ ...readJson<Fields>(release, 'full.run.json'), ...fields }, JSON.parse(stderr))).toEqual([]);
   });
 
@@ -60,9 +70,10 @@ describe('a program for an earlier release', () => {
     },
   );
 
-  it('finds the fields of check --json', async () => {
-    const { stdout } = await call(secondRelease, 'check', 'full.ctrace', '--json');
-    expect(missingFields(readJson(secondRelease, 'full.check.json'), JSON.parse(stdout))).toEqual([]);
+  it.each(['65a7b36e', '108ee9d4'])('finds the fields of check --json of %s', async (commit) => {
+    const release = join(releasesFolder, commit);
+    const { stdout } = await call(release, 'check', 'full.ctrace', '--json');
+    expect(missingFields(readJson(release, 'full.check.json'), JSON.parse(stdout))).toEqual([]);
   });
 
   it('pauses and resumes a run of the first release with stop and start', async () => {
@@ -92,6 +103,18 @@ describe('what a release has stored', () => {
     ]);
     expect(searched.stderr).toMatch(/^No recorded request.*Traces searched: 8\n$/);
     expect(readFileSync(join(cwd, 'run.html'), 'utf8')).toContain('id="trace"');
+  });
+
+  it('is pulled from a store, with all that its release pulled', async () => {
+    const cwd = makeProject();
+    cpSync(join(storeRelease, 'store'), join(cwd, 'store'), { recursive: true });
+    const pulled = await call(cwd, 'pull', 'store', '--trace-id', '5'.repeat(32), '-o', 'a.ctrace');
+    expect(pulled).toMatchObject({ code: 0, stderr: 'Merged 1 run of 1 machine into a.ctrace\n' });
+    for (const type of ['task', 'wait', 'message', 'span']) {
+      const released = releasedLines('108ee9d4/pulled').filter((line) => line.type === type);
+      expect(released).not.toEqual([]);
+      expect(exportLinesOf(join(cwd, 'a.ctrace'), type)).toMatchObject(released);
+    }
   });
 
   it('replays the failure of a schedule', async () => {

@@ -7,6 +7,8 @@ import { gunzipSync } from 'node:zlib';
 export const releasesFolder: string = join(import.meta.dirname, '../fixtures/releases');
 export const firstRelease: string = join(releasesFolder, '6ffe40f');
 export const secondRelease: string = join(releasesFolder, '65a7b36e');
+/** The first release with a store. */
+export const storeRelease: string = join(releasesFolder, '108ee9d4');
 
 /** The released commits. */
 export const releases: readonly string[] = readdirSync(releasesFolder).filter((name) => /^[\da-f]+$/.test(name));
