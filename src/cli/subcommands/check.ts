@@ -21,7 +21,7 @@ import { type CheckReport, withFindings } from '../check/checkReport.ts';
 import { checkRun } from '../check/checkRun.ts';
 import { checkLines } from '../check/checkText.ts';
 import { checkMarkdown } from '../check/markdown.ts';
-import { sarifLog, sourceRoot, uriOf } from '../check/sarif.ts';
+import { readSource, sarifLog, sourceRoot, uriOf } from '../check/sarif.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { checkHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
@@ -87,7 +87,13 @@ function sarifOf(report: CheckReport, { header, sources, strings }: Trace, versi
   // The first file that was loaded is usually the program.
   const file = sources.count > 1 ? strings[sources.file[1]!]! : header.command[0]!;
   const rootUrl = pathToFileURL(root).href.replace(/\/?$/, '/');
-  return sarifLog(report, { version, root: rootUrl, uriOf: (each) => uriOf(each, root), program: { file, line: 1, column: 1 } });
+  return sarifLog(report, {
+    version,
+    root: rootUrl,
+    uriOf: (each) => uriOf(each, root),
+    textOf: (uri) => readSource(uri, root),
+    program: { file, line: 1, column: 1 },
+  });
 }
 
 /** @throws UsageError if the option names no line with waits, or the trace allows no prediction */

@@ -125,7 +125,10 @@ describe('check', () => {
             },
           },
         ],
-        partialFingerprints: { 'finding/v1': expect.stringMatching(/^[\da-f]+:\d+$/) },
+        partialFingerprints: {
+          'finding/v1': expect.stringMatching(/^[\da-f]+:\d+$/),
+          primaryLocationLineHash: expect.stringMatching(/^[\da-f]{12,16}:1$/),
+        },
       });
     }
     const fingerprints = results.map((result: { partialFingerprints: object }) => JSON.stringify(result.partialFingerprints));
