@@ -81,6 +81,10 @@ Options (must come before the program)
   --no-output    Do not record what the program prints, nor the messages of
                  its errors. Includes --no-names
   --no-names     Do not record the names of messages, nor annotations
+  --record-arguments
+                 Record all arguments of other programs than Node.js, which can
+                 contain passwords. Default: only the program, its subcommand
+                 and the names of its options
   --write-mode mapped|buffered
                  If the program is killed, "mapped" loses no records, and
                  "buffered" loses up to 64 KiB per thread. Default: mapped, or
@@ -126,9 +130,8 @@ Options
   --live-edit  Also record functions that are already loaded, where V8 can
                replace them. Blocks the process for seconds, and may crash it
 
---level, --no-output, --no-names, --write-mode, --keep, --limit, --rate,
---save-on and
---paused work as for "run".
+--level, --no-output, --no-names, --record-arguments, --write-mode, --keep,
+--limit, --rate, --save-on and --paused work as for "run".
 `;
 
 export const infoHelp: string = `Usage: trace-concurrency info TRACE [--json]

@@ -30,6 +30,8 @@ export interface Settings {
   readonly recordOutput: boolean;
   /** Whether to record the names of messages, and annotations. */
   readonly recordNames: boolean;
+  /** Whether to record the values in the commands of other programs than Node.js. */
+  readonly recordArguments: boolean;
   /** The file with the invariants, relative to the workspace folder; empty if not set. */
   readonly invariants: string;
   /** The number of schedules that a search for a failure tries. */
@@ -58,6 +60,7 @@ export function parseSettings(getValue: (name: string) => unknown): Settings {
     startPaused: getValue('startPaused') === true,
     recordOutput: getValue('recordOutput') !== false,
     recordNames: getValue('recordNames') !== false,
+    recordArguments: getValue('recordArguments') === true,
     invariants: text('invariants'),
     exploreRuns: asCount(getValue('explore.runs')) || defaultRuns,
     exploreInPlace: getValue('explore.inPlace') === true,

@@ -1,8 +1,9 @@
 // Readable names for functions and classes, as shown in a trace.
 
 import type { SiteFacts } from '../model/facts/sites.ts';
-import { maskUrls } from '../model/texts/secrets.ts';
-import { is, type Node, unwrap } from './syntax.ts';
+import { testCalls } from '../model/testRunners.ts';
+import { maskName, maskUrls } from '../model/texts/secrets.ts';
+import { is, type Node, type NodeOf, unwrap } from './syntax.ts';
 
 const anonymous = '<anonymous>';
 
@@ -44,15 +45,27 @@ function assignedName(parent: Node, source: string): string {
 export function factsOfCallback(node: Node & Named, parent: Node, source: string): SiteFacts {
   const isPassed = is(parent, 'CallExpression', 'OptionalCallExpression', 'NewExpression') && unwrap(parent.callee) !== node;
   if (!isPassed || nameOfNode(node, parent, source) !== anonymous) return {};
-  const [first] = parent.arguments;
-  return { passedTo: calleeName(parent.callee), ...(is(first, 'StringLiteral') && { event: firstLine(first.value) }) };
+  const topic = topicOf(parent);
+  return { passedTo: calleeName(parent.callee), ...(topic && { event: firstLine(topic.value) }) };
+}
+
+const addsListener = /(?:^|\.)(?:on|once|(?:add|prepend)\w*(?:Listener|Hook))$/;
+const declaresTest = new RegExp(`(?:^|\\.)(?:${Object.values(testCalls).join('|')})(?:\\.|$)`);
+const route = /^[/*]\S*$/;
+
+/** The first argument, if it names an event, a test or a route. Any other literal is data, such as a key or the name of a lock. */
+function topicOf(call: { readonly callee: Node; readonly arguments: readonly Node[] }): NodeOf<'StringLiteral'> | undefined {
+  const [first] = call.arguments;
+  if (!is(first, 'StringLiteral')) return undefined;
+  const callee = calleeName(call.callee);
+  return addsListener.test(callee) || declaresTest.test(callee) || route.test(first.value) ? first : undefined;
 }
 
 function passedName(node: Node, parent: Node, source: string, keyword: string): string | null {
   if (!is(parent, 'CallExpression', 'OptionalCallExpression', 'NewExpression')) return null;
   if (unwrap(parent.callee) === node) return `(${keyword} …)()`;
-  const first = parent.arguments[0];
-  const topic = is(first, 'StringLiteral') ? `${firstLine(source.slice(first.start, first.end))}, ` : '';
+  const first = topicOf(parent);
+  const topic = first ? `${firstLine(source.slice(first.start, first.end))}, ` : '';
   return `${is(parent, 'NewExpression') ? 'new ' : ''}${calleeName(parent.callee)}(${topic}${keyword} …)`;
 }
 
@@ -125,6 +138,6 @@ function keyName(key: Node, computed: boolean, source: string): string {
 const maxKeyLength = 60;
 
 function firstLine(text: string): string {
-  const line = maskUrls(text.split(/[\n\r]/, 1)[0]!);
+  const line = maskName(text.split(/[\n\r]/, 1)[0]!);
   return line.length <= maxKeyLength ? line : `${line.slice(0, maxKeyLength)}…`;
 }

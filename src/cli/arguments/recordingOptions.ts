@@ -19,6 +19,7 @@ export const recordingOptions: OptionKinds = {
   paused: 'flag',
   'no-output': 'flag',
   'no-names': 'flag',
+  'record-arguments': 'flag',
 };
 
 /** The default of `--keep` with `--save-on`. */
@@ -28,7 +29,10 @@ const savedNs = 30e9;
 export function readRecordingOptions({
   values,
   flags,
-}: ParsedOptions): Pick<RunRequest, 'level' | 'writeMode' | 'limits' | 'startPaused' | 'recordsOutput' | 'recordsNames'> {
+}: ParsedOptions): Pick<
+  RunRequest,
+  'level' | 'writeMode' | 'limits' | 'startPaused' | 'recordsOutput' | 'recordsNames' | 'recordsArguments'
+> {
   const level = parseLevel(values.get('level') ?? defaultLevel);
   if (level === undefined) throw new UsageError(`unknown level "${values.get('level')}", expected one of ${levelOptions.join(', ')}`);
   const quantity = readQuantity.bind(null, { values });
@@ -46,6 +50,7 @@ export function readRecordingOptions({
     startPaused: flags.has('paused'),
     recordsOutput: !flags.has('no-output'),
     recordsNames: !flags.has('no-names'),
+    recordsArguments: flags.has('record-arguments'),
   };
 }
 

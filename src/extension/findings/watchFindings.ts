@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
+import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
@@ -51,5 +52,5 @@ function traceExists(file: string): boolean {
 
 /** Identifies a program by its working directory and its command, which traces contain without secrets. */
 export function keyOf({ args, cwd }: Pick<Program, 'args' | 'cwd'>): string {
-  return JSON.stringify([cwd, ...maskCommand(args)]);
+  return JSON.stringify([cwd, ...outlineCommand(maskCommand(args))]);
 }

@@ -6,17 +6,17 @@ import { defaultLevel } from '../../model/contract/levels.ts';
 import { parseCount, parseDuration, parseSize } from '../../model/texts/quantities.ts';
 import type { Settings } from '../parseSettings.ts';
 
-type RecordingSettings = Pick<Settings, 'level' | 'limits' | 'startPaused' | 'recordOutput' | 'recordNames'>;
+type RecordingSettings = Pick<Settings, 'level' | 'limits' | 'startPaused' | 'recordOutput' | 'recordNames' | 'recordArguments'>;
 
 export interface Recording {
-  readonly options: Pick<AutoRecording, 'level' | 'limits' | 'startPaused' | 'recordsOutput' | 'recordsNames'>;
+  readonly options: Pick<AutoRecording, 'level' | 'limits' | 'startPaused' | 'recordsOutput' | 'recordsNames' | 'recordsArguments'>;
   /** The same for the command line, for example `['--keep', '30s', '--paused']`. */
   readonly args: readonly string[];
   /** The limits with invalid values, which are ignored. */
   readonly invalid: readonly (keyof Settings['limits'])[];
 }
 
-export function recordingOf({ level, limits, startPaused, recordOutput, recordNames }: RecordingSettings): Recording {
+export function recordingOf({ level, limits, startPaused, recordOutput, recordNames, recordArguments }: RecordingSettings): Recording {
   const parsed = { keep: parseDuration(limits.keep), limit: parseSize(limits.limit), rate: parseCount(limits.rate) };
   const given = (['keep', 'limit', 'rate'] as const).filter((name) => limits[name] !== '');
   return {
@@ -26,6 +26,7 @@ export function recordingOf({ level, limits, startPaused, recordOutput, recordNa
       startPaused,
       recordsOutput: recordOutput,
       recordsNames: recordNames,
+      recordsArguments: recordArguments,
     },
     args: [
       ...(level === defaultLevel ? [] : ['--level', level]),
@@ -33,6 +34,7 @@ export function recordingOf({ level, limits, startPaused, recordOutput, recordNa
       ...(startPaused ? ['--paused'] : []),
       ...(recordOutput ? [] : ['--no-output']),
       ...(recordNames ? [] : ['--no-names']),
+      ...(recordArguments ? ['--record-arguments'] : []),
     ],
     invalid: given.filter((name) => parsed[name] === null),
   };

@@ -5,7 +5,8 @@ import type { LaunchContract, ProcessIdentity } from '../../model/contract/launc
 /** Environment variable with an {@link AutoRecording} as JSON. A recorded program removes it. */
 export const autoVariable = 'TRACE_CONCURRENCY_AUTO';
 
-export interface AutoRecording extends Pick<LaunchContract, 'level' | 'limits' | 'recordsOutput' | 'recordsNames' | 'replacesTool'> {
+export interface AutoRecording
+  extends Pick<LaunchContract, 'level' | 'limits' | 'recordsOutput' | 'recordsNames' | 'recordsArguments' | 'replacesTool'> {
   /** The folder with the built bundles. */
   readonly dist: string;
   /** The folder for traces. */

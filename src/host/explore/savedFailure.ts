@@ -4,6 +4,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { parseScheduleFile, type ScheduleFile, scheduleExtension, scheduleFileVersion } from '../../model/schedule/scheduleFile.ts';
+import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { describeSystemError, HostError, reportAsUnwritable } from '../errors.ts';
 import { writePrivateFile } from '../files/atomicFile.ts';
@@ -30,11 +31,13 @@ export function prepareSchedulePath(cwd: string, out: string | undefined, progra
 
 /** `failure.command` is not masked yet. @throws HostError OUTPUT_UNWRITABLE */
 export function saveFailure(path: string, failure: Omit<ScheduleFile, 'version' | 'runId'>): void {
-  const file: ScheduleFile = { version: scheduleFileVersion, runId: makeRunId(), ...failure, command: maskCommand(failure.command) };
+  const masked = maskCommand(failure.command);
+  const command = failure.isProgram ? masked : outlineCommand(masked);
+  const file: ScheduleFile = { version: scheduleFileVersion, runId: makeRunId(), ...failure, command };
   reportAsUnwritable(path, () => writePrivateFile(path, [Buffer.from(`${JSON.stringify(file)}\n`)]));
   const history = openCacheFolder(process.env);
   // A masked command would not work.
-  if (history !== null && String(file.command) === String(failure.command)) rememberRun(history, file);
+  if (history !== null && String(masked) === String(failure.command)) rememberRun(history, { ...file, command: masked });
 }
 
 /** @throws HostError INPUT_MISSING, TraceFormatError */

@@ -11,6 +11,7 @@ import {
 } from '../../model/contract/launch.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { formatVersion } from '../../model/stored/container.ts';
+import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
 import { pauseRecording } from '../runFolder/pauseAndResume.ts';
@@ -35,6 +36,10 @@ export interface RecordingOptions
   readonly recordsOutput?: boolean | undefined;
   /** Whether to record the names of messages, and annotations. Default: true, but never without the output. */
   readonly recordsNames?: boolean | undefined;
+  /** Whether to record the values in the commands of other programs than Node.js. Default: false. */
+  readonly recordsArguments?: boolean | undefined;
+  /** `command` if the program may be another one than Node.js. Default: `program`. */
+  readonly kind?: 'program' | 'command';
   /** Set if `cwd` is a copy of a folder. The trace then refers to the original. */
   readonly original?: Pick<RunManifest, 'command' | 'cwd'>;
   /** Default: {@link describeMachine}. */
@@ -66,6 +71,7 @@ export function prepareRun(
     nodeOptions: nodeOptions ?? null,
     recordsOutput: options.recordsOutput ?? true,
     recordsNames: options.recordsOutput !== false && options.recordsNames !== false,
+    ...(options.recordsArguments === true ? { recordsArguments: true } : {}),
     linkSecret: options.environment[linkSecretVariable] || makeSecret(),
     writeMode: options.writeMode ?? 'mapped',
     limits: options.limits ?? defaultLimits,
@@ -74,17 +80,18 @@ export function prepareRun(
     ...(options.replacesTool === true ? { replacesTool: true } : {}),
     ...(options.replacesOldNode === true ? { replacesOldNode: true } : {}),
   };
-  rememberRun(contract.cache, manifest);
+  // Only the user can read the history, so it keeps the values that Run Again needs.
+  rememberRun(contract.cache, { ...manifest, command: maskCommand((options.original ?? options).command) });
   return { manifest, contract };
 }
 
-function describeRun({ command, cwd, level, adopted, machine }: RecordingOptions): RunManifest {
+function describeRun({ command, cwd, level, adopted, machine, kind, recordsArguments }: RecordingOptions): RunManifest {
   return {
     version: formatVersion,
     runId: makeRunId(),
     startedAt: new Date().toISOString(),
     origin: String(process.hrtime.bigint()),
-    command: maskCommand(command),
+    command: kind === 'command' && recordsArguments !== true ? outlineCommand(maskCommand(command)) : maskCommand(command),
     cwd,
     level,
     machine: machine ?? describeMachine(),

@@ -4,6 +4,7 @@ import { appendFileSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
+import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 /** One JSON array per run: its id, folder and command. */
@@ -31,8 +32,9 @@ export function findRecordedCommand(folder: string, trace: RecordedCommand): rea
   if (line === undefined) return null;
   const [, cwd = '', ...command] = JSON.parse(line) as readonly string[];
   // Readers have cleaned the texts of the trace.
-  const isSame = JSON.stringify([cwd, ...command].map(cleanText)) === JSON.stringify([trace.cwd, ...trace.command]);
-  return isSame ? command : null;
+  const isInTrace = (words: readonly string[]): boolean =>
+    JSON.stringify([cwd, ...words].map(cleanText)) === JSON.stringify([trace.cwd, ...trace.command]);
+  return isInTrace(command) || isInTrace(outlineCommand(command)) ? command : null;
 }
 
 function readLines(file: string): readonly string[] {

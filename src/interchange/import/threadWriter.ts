@@ -5,7 +5,7 @@ import type { ThreadHeader } from '../../model/contract/launch.ts';
 import { observationTypes } from '../../model/facts/observations.ts';
 import type { RecordedThread } from '../../model/stored/recordedRun.ts';
 import type { Frame } from '../../model/stored/segment.ts';
-import { maskText, maskUrls } from '../../model/texts/secrets.ts';
+import { maskName, maskText } from '../../model/texts/secrets.ts';
 import { annotationSteps, maxNameLength } from '../../model/trace/nodes.ts';
 import { maxFixedRecordBytes, RecordWriter } from '../../model/wire/recordWriter.ts';
 import { importLimits } from './importError.ts';
@@ -39,7 +39,7 @@ const none: readonly number[] = [];
 
 function storedText(text: string): string {
   const short = text.length > importLimits.textLength ? `${text.slice(0, importLimits.textLength - 1)}…` : text;
-  return (mayHaveSecret.test(short) ? maskText(short) : maskUrls(short)).slice(0, importLimits.textLength);
+  return (mayHaveSecret.test(short) ? maskText(short) : maskName(short)).slice(0, importLimits.textLength);
 }
 
 /** Times must not decrease from call to call. */

@@ -48,6 +48,8 @@ export interface LaunchContract {
   readonly recordsOutput: boolean;
   /** Whether to record the names of messages, and annotations. Absent means no. */
   readonly recordsNames?: boolean;
+  /** Whether to record the values in the commands of other programs than Node.js. Absent means no. */
+  readonly recordsArguments?: boolean;
   /** The key of the hashes by which messages are linked through brokers and proxies. Never to be stored. Without it, none are linked. */
   readonly linkSecret?: string;
   /** `mapped` falls back to `buffered` on platforms where mapping is not available. */

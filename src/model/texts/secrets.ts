@@ -21,34 +21,13 @@ function isSecret(name: string): boolean {
 const token =
   /\b(?:gh[opsru]_|github_pat_|glpat-|npm_|sk_live_|sk_test_|sk-proj-|sk-ant-|AKIA|AIza|xox[abprs]-|eyJ[\w-]{10,400}\.eyJ)[\w.-]{10,4000}|(?<=\b[Bb]earer )[\w.~+/-]{16,4000}=*/g;
 
-interface Client {
-  /** Of the program, or of its subcommand. */
-  readonly name: RegExp;
-  /** The options, and a `=` after them. */
-  readonly options: RegExp;
-  /** Whether the secret can be the next argument. */
-  readonly separate: boolean;
-}
-
-/** Programs with options that certainly contain a secret, although their names do not say so. */
-const clients: readonly Client[] = [
-  { name: /^(?:mysql|mariadb)[\w-]*$/, options: /^-p/, separate: false },
-  { name: /^mongo\w*$/, options: /^-p/, separate: true },
-  { name: /^redis-cli$/, options: /^-a/, separate: true },
-  { name: /^(?:sqlcmd|bcp)$/, options: /^-P/, separate: true },
-  { name: /^(?:login|sshpass)$/, options: /^-p/, separate: true },
-  { name: /^ssh$/, options: /(?!)/, separate: false },
-  // Options without a value can come before the letter: `-su ada:x`.
-  { name: /^curl$/, options: /^-(?:[fgikLnsSv]*[uUb]|-(?:proxy-)?user(?:=|$))/, separate: true },
-];
-
-/** @param command - a program and its arguments. An argument can be a command line itself, as in `sh -c` */
+/**
+ * Masks the values whose names say that they are secrets. `outlineCommand` does not depend on names.
+ * @param command - a program and its arguments. An argument can be a command line itself, as in `sh -c`
+ */
 export function maskCommand(command: readonly string[]): readonly string[] {
   const maskNext = createWordMask();
-  const isCmd = /(?:^|[\\/])cmd(?:\.exe)?$/i.test(command[0] ?? '');
   return command.map((argument, index) => {
-    const ofCmd = isCmd && /^\/[ck]$/i.test(command[index - 1] ?? '') ? maskCmdLine(argument) : undefined;
-    if (ofCmd !== undefined) return ofCmd;
     const masked = maskNext(argument);
     // In a command line, a space ends the value of `TOKEN=a b`. In other arguments, it is a part of the value.
     const isCommandLine = !argument.startsWith('-') && (index === 0 || /^[-/][a-z]{0,4}c$/i.test(command[index - 1]!));
@@ -72,8 +51,6 @@ const fieldName = /(?<![\w-])([\w-]{1,40})[\\"']*\s*:\s*/g;
 const fieldValue = /(?:\\?"[^"]*"|'[^']*')[^\s"',}]*|\*{3}(?!\S)|[^"'\r\n}\s](?:[^"'\r\n}]*[^"'\r\n}\s])?/y;
 /** Most words have none of these, and need no pattern but those of URLs. Compiling the others would delay the start of the program. */
 const separator = /[\s"'=:]/;
-/** The commands whose arguments assign variables. */
-const setter = /(?:^|[&;(@])(?:set|export|env)$/i;
 /** Quotes can be nested so deep. Only hostile texts have more. */
 const maxDepth = 8;
 
@@ -82,19 +59,12 @@ export function maskText(text: string): string {
   return maskNested(text, 0);
 }
 
-/** For `cmd.exe /s /c`, a line is in quotes as a whole, and its quotes and operators can be escaped with `^`. Undefined if it has no secret. */
-function maskCmdLine(line: string): string | undefined {
-  const inner = line.replace(/^"(.*)"$/s, '$1');
-  const mayMask = (plain: string): string | undefined => (maskText(plain) === plain ? undefined : `"${maskText(plain)}"`);
-  return mayMask(inner.replaceAll(/\^{1,8}(?=[^\w^])/g, '')) ?? mayMask(inner.replaceAll('^', ''));
-}
-
 function maskNested(text: string, depth: number): string {
-  if (!separator.test(text) || !/[-=:]/.test(text)) return maskUrls(text);
+  if (!separator.test(text) || !/[-=:]/.test(text)) return maskName(text);
   if (depth > maxDepth) return mask;
   const joinedLines = text.replaceAll(/\\\r?\n/g, '');
   // URLs and fields come first, because their secrets can contain quotes, which would change the words after them.
-  const masked = maskFields(maskUrls(joinedLines)).replaceAll(word, createWordMask(depth));
+  const masked = maskFields(maskName(joinedLines)).replaceAll(word, createWordMask(depth));
   return masked === joinedLines ? text : masked;
 }
 
@@ -112,45 +82,21 @@ function maskFields(text: string): string {
 
 /** Returns a function that masks the words of one command line in their order, because a secret can follow the name of its option. */
 function createWordMask(depth = 0): (word: string) => string {
-  let client: Client | undefined;
-  let isOption = false;
-  let setsVariable = false;
   let isSecretNext = false;
   return (argument) => {
     const quote = /^(["'])[^"']*\1$/.exec(argument)?.[1] ?? '';
     const text = quote === '' ? argument : argument.slice(1, -1);
-    const wasOption = isOption;
-    const isVariable = setsVariable;
-    setsVariable = setter.test(text) || (isVariable && /^-|=/.test(text) && !/[;&|]$/.test(text));
     const isValue = isSecretNext && !/^(?:--[a-z][a-z-]*(?:=|$)|-[a-z]$)/i.test(text);
-    isOption = /^-/.test(text);
     const option = optionName.exec(text)?.[1] ?? '';
-    const start = client?.options.exec(text)?.[0];
-    isSecretNext = !isValue && ((isSecret(option) && !flagName.test(option)) || (client?.separate === true && start === text));
+    isSecretNext = !isValue && isSecret(option) && !flagName.test(option);
     if (isValue) return mask;
-    const variable = isVariable ? maskQuotedVariable(argument) : undefined;
-    if (variable !== undefined) return variable;
-    if (start !== undefined && text !== start) return quote + start + mask + quote;
-    if (!wasOption) client = findClient(text) ?? client;
-    const assigned = quote !== '' && isOption ? maskAssignment(maskUrls(text)) : undefined;
+    const assigned = quote !== '' && text.startsWith('-') ? maskAssignment(maskName(text)) : undefined;
     return assigned === undefined ? maskWord(argument, depth) : quote + assigned + quote;
   };
 }
 
-/** In `export "TOKEN=a b";`, the value ends with the quotes. Undefined if the word assigns no secret. */
-function maskQuotedVariable(argument: string): string | undefined {
-  const match = /^(["'])([^"']*)\1([;&|)]*)$/.exec(argument);
-  const masked = match === null ? undefined : maskAssignment(match[2]!);
-  return masked === undefined ? undefined : match![1] + masked + match![1] + match![3];
-}
-
-function findClient(path: string): Client | undefined {
-  const program = path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1).replace(/\.(?:exe|cmd|bat)$/i, '');
-  return clients.find(({ name }) => name.test(program));
-}
-
 function maskWord(argument: string, depth: number): string {
-  const text = maskUrls(argument);
+  const text = maskName(argument);
   if (!separator.test(text)) return text;
   if (text.match(word)?.[0] !== text) return maskNested(text, depth + 1);
   return maskAssignment(text) ?? maskQuoted(maskFields(text), depth);
@@ -207,4 +153,13 @@ export function maskUrls(text: string): string {
     )
     .replaceAll(userAndPassword, `://${mask}@`)
     .replaceAll(parameter, (all, start: string, name: string) => (isSecret(name) ? start + mask : all));
+}
+
+/** A query or a fragment with parameters. */
+const query = /[?#][^\s"'?#=]*=[^\s"']*/g;
+
+/** As {@link maskUrls}, and also masks the value of each parameter of a query or fragment, whatever its name: `/back?code=***`. */
+export function maskName(text: string): string {
+  const masked = maskUrls(text);
+  return masked.includes('=') ? masked.replaceAll(query, (parameters) => parameters.replaceAll(/=[^&]+/g, `=${mask}`)) : masked;
 }

@@ -1,7 +1,7 @@
 // Records the program's calls of performance.mark and performance.measure as marks and spans.
 
 import { performance } from 'node:perf_hooks';
-import { maskUrls } from '../../model/texts/secrets.ts';
+import { maskName } from '../../model/texts/secrets.ts';
 import { codeOf, markKinds, spanKinds } from '../../model/vocabulary.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
@@ -51,5 +51,5 @@ function describeEntry(entry: Entry): string {
 }
 
 function nameEntry({ name }: Entry): string {
-  return maskUrls(name);
+  return maskName(name);
 }

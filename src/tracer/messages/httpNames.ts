@@ -212,8 +212,10 @@ function urlOf(request: IncomingRequest | undefined): string | undefined {
   return typeof original === 'string' ? original : request?.url;
 }
 
-/** The path without the query string. A request to a proxy has a complete URL, which can contain a password. */
+/** The path without the query string and the fragment. A request to a proxy has a complete URL, which can contain a password. */
 export function withoutSecrets(path = ''): string {
   const query = path.indexOf('?');
-  return maskUrls(query < 0 ? path : path.slice(0, query));
+  const start = query < 0 ? path : path.slice(0, query);
+  const fragment = start.indexOf('#');
+  return maskUrls(fragment < 0 ? start : start.slice(0, fragment));
 }

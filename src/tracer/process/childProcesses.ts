@@ -5,6 +5,7 @@ import { optionsFromEnvFiles } from '../../model/contract/envFiles.ts';
 import { type LaunchContract, launchVariable } from '../../model/contract/launch.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { refusesPreload } from '../../model/contract/permission.ts';
+import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { externalPipesOfChild } from '../messages/pipeIdentity.ts';
 import { bindingWithoutWarning, processHandles } from '../patching/bindingWithoutWarning.ts';
@@ -23,6 +24,9 @@ interface ProcessHandle {
 /** @returns the environment as `name=value` pairs; includes the tracer if the command supports the preload */
 type AddTracer = (options: SpawnOptions) => string[];
 
+/** @returns the command line as it is recorded */
+type Describe = (options: SpawnOptions) => string;
+
 interface SpawnOptions {
   readonly file?: unknown;
   readonly args?: unknown;
@@ -37,8 +41,9 @@ interface SpawnOptions {
  */
 export function installChildProcesses(recorder: Recorder, contract: LaunchContract, registerPatch: RegisterPatch): void {
   const addTracer: AddTracer = (options) => addTracerToPairs(options, contract);
-  guarded(() => patchSpawn(recorder, addTracer, registerPatch));
-  guarded(() => patchSpawnSync(recorder, addTracer, registerPatch));
+  const describe: Describe = (options) => describeCommand(options, contract.recordsArguments === true);
+  guarded(() => patchSpawn(recorder, addTracer, describe, registerPatch));
+  guarded(() => patchSpawnSync(recorder, addTracer, describe, registerPatch));
   replaceFunction(process, 'execve', registerPatch, (execve) => ({
     apply(_target, self: unknown, args: unknown[]) {
       recorder.flush();
@@ -52,7 +57,7 @@ export function installChildProcesses(recorder: Recorder, contract: LaunchContra
   }));
 }
 
-function patchSpawn(recorder: Recorder, addTracer: AddTracer, registerPatch: RegisterPatch): void {
+function patchSpawn(recorder: Recorder, addTracer: AddTracer, describe: Describe, registerPatch: RegisterPatch): void {
   replaceFunction(processHandles(), 'spawn', registerPatch, (spawn) => ({
     apply(_target, handle: ProcessHandle, args: unknown[]) {
       if (recorder.isSuppressed) return Reflect.apply(spawn, handle, args as never[]) as unknown;
@@ -68,7 +73,7 @@ function patchSpawn(recorder: Recorder, addTracer: AddTracer, registerPatch: Reg
         handle,
         isOptions ? [withEnvironment(options, envPairs)] : args.slice(0, 3).concat([envPairs], args.slice(4)),
       );
-      if (error === 0) guarded(() => recordSpawn(recorder, time, handle, describeCommand(options)));
+      if (error === 0) guarded(() => recordSpawn(recorder, time, handle, describe(options)));
       return error;
     },
   }));
@@ -111,7 +116,7 @@ interface SyncResult {
 }
 
 /** Patches the native function that `spawnSync`, `execSync` and `execFileSync` call. Only `process.binding` gives access to it. */
-function patchSpawnSync(recorder: Recorder, addTracer: AddTracer, registerPatch: RegisterPatch): void {
+function patchSpawnSync(recorder: Recorder, addTracer: AddTracer, describe: Describe, registerPatch: RegisterPatch): void {
   const binding = bindingWithoutWarning('spawn_sync');
   replaceFunction(binding, 'spawn', registerPatch, (spawn) => ({
     apply(_target, self: unknown, args: [SpawnOptions]) {
@@ -122,7 +127,7 @@ function patchSpawnSync(recorder: Recorder, addTracer: AddTracer, registerPatch:
       guarded(() => {
         const { pid = 0, status, signal, error } = result;
         if (pid === 0) return;
-        const command = describeCommand(options);
+        const command = describe(options);
         recorder.begin(command.length).spawnProcess(time, pid, command);
         recordExit(recorder, pid, status, signal);
         if (error === undefined) noteKilled(recorder, pid, command, signal);
@@ -137,8 +142,11 @@ function withEnvironment(options: SpawnOptions, envPairs: readonly string[]): Sp
   return Object.assign(Object.create(Object.getPrototypeOf(options) as object | null), options, { envPairs });
 }
 
-function describeCommand(options: SpawnOptions): string {
-  return maskCommand(commandOf(options)).join(' ').slice(0, maxCommandLength);
+function describeCommand(options: SpawnOptions, recordsArguments: boolean): string {
+  const command = commandOf(options);
+  return (recordsArguments || options.file === process.execPath ? maskCommand(command) : outlineCommand(command))
+    .join(' ')
+    .slice(0, maxCommandLength);
 }
 
 function commandOf({ file, args }: SpawnOptions): readonly string[] {

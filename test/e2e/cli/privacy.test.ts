@@ -13,14 +13,17 @@ const listsModes = `
 
 /** Words starting with `secret` are in places where their context shows what they are; words starting with `plain` are not. */
 const holdsSecrets = `
-  import { execFileSync, fork, spawn } from 'node:child_process';
+  import { execFileSync, fork, spawn, spawnSync } from 'node:child_process';
   import { once } from 'node:events';
   import { readFileSync, writeFileSync } from 'node:fs';
   import http from 'node:http';
   import { BroadcastChannel, Worker } from 'node:worker_threads';
   if (process.argv[2] === 'child') process.exit();
-  await once(spawn('whoami', ['--password=secretA', '--api-key', 'secretB', 'mysql://ada:secretC@db/x', 'plainA']), 'exit');
-  execFileSync('sh', ['-c', 'API_TOKEN=secretD true --secret "secretE secretF" plainB']);
+  await once(spawn('whoami', ['--password=secretA', '--api-key', 'secretB', 'mysql://ada:secretC@db/x', '--plainA']), 'exit');
+  spawnSync('whoami', ['--requirepass', 'secretT', '-storepass', 'secretU', 'u:secretV@tcp(h)/db', 'jdbc:oracle:thin:u/secretW@h']);
+  performance.mark('/plainJ?code=secretX');
+  await navigator.locks?.request('secretY', async () => { await 0; });
+  execFileSync('sh', ['-c', 'SSHPASS=secretD true --secret "secretE secretF" --plainB']);
   await once(fork(process.argv[1], ['child', '--token', 'secretG', 'plainC']), 'exit');
   await once(new Worker('0', { eval: true, name: 'plainD --token secretH', argv: ['plainE'] }), 'exit');
   await once(new Worker(new URL('worker.mjs?token=secretI', import.meta.url)), 'exit');
@@ -33,6 +36,7 @@ const holdsSecrets = `
   const path = 'http://ada:secretN@host/plainH?token=secretO';
   const [response] = await once(http.get({ port: server.address().port, path, headers: { cookie: 'secretP' } }), 'response');
   await once(response.resume(), 'end');
+  await once((await once(http.get({ port: server.address().port, path: '/plainK#secretZ' }), 'response'))[0].resume(), 'end');
   server.close();
 `;
 
@@ -51,8 +55,21 @@ describe('the trace of a program with secrets', () => {
     await runCli(folder, 'export', 'a.ctrace', '--format', 'ndjson', '-o', 'a.ndjson');
     expect(wordsIn(join(folder, 'a.ctrace'), /secret[A-Z]/g)).toEqual([]);
     const plain = wordsIn(join(folder, 'a.ctrace'), /plain[A-Z]/g);
-    expect(plain).toEqual(expect.arrayContaining(['plainA', 'plainB', 'plainD', 'plainF', 'plainH', 'plainI']));
+    expect(plain).toEqual(expect.arrayContaining(['plainA', 'plainB', 'plainD', 'plainF', 'plainH', 'plainI', 'plainJ', 'plainK']));
     expect(wordsIn(join(folder, 'a.ndjson'), /plain[A-Z]/g)).toEqual(plain);
+  });
+});
+
+describe('the trace of a program with secrets in commands that are not Node.js', () => {
+  const spawns = `require('node:child_process').spawnSync('whoami', ['--name', 'plainA', '--token', 'secretA'])`;
+  it.each([
+    { options: [], words: [] },
+    { options: ['--record-arguments'], words: ['plainA', 'plainB'] },
+  ])('contains $words with the options $options', async ({ options, words }) => {
+    const folder = makeFolder({ 'app.cjs': spawns });
+    const command = ['sh', '-c', `NAME=plainB "${process.execPath}" app.cjs`];
+    expect(await runCli(folder, 'run', '--quiet', ...options, '--out', 'a.ctrace', '--', ...command)).toMatchObject({ code: 0 });
+    expect(wordsIn(join(folder, 'a.ctrace'), /(?:plain|secret)[A-Z]/g)).toEqual(words);
   });
 });
 

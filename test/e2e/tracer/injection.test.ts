@@ -136,9 +136,9 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
       expect(lines.map((line) => [line.name, ...line.fields.slice(1)])).toEqual([
         ['spawnThread', 'three'],
         ['threadExited', 3],
-        ['spawnProcess', 'sh -c exit 4'],
+        ['spawnProcess', 'sh -c exit ***'],
         ['processExited', 4, ''],
-        ['spawnProcess', 'sh -c kill -9 $$'],
+        ['spawnProcess', 'sh -c kill *** ***'],
         ['processExited', 0, 'SIGKILL'],
       ]);
     });

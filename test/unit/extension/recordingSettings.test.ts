@@ -7,7 +7,7 @@ import { parseSettings } from '../../../src/extension/parseSettings.ts';
 import { type Recording, recordingOf } from '../../../src/extension/runs/recordingSettings.ts';
 
 const recordingFor = (values: Readonly<Record<string, unknown>>): Recording => recordingOf(parseSettings((name) => values[name]));
-const all = { level: 'watch', keep: '1.5m', limit: '500 MB', rate: '200k', startPaused: true, recordOutput: false };
+const all = { level: 'watch', keep: '1.5m', limit: '500 MB', rate: '200k', startPaused: true, recordOutput: false, recordArguments: true };
 
 describe('recordingOf', () => {
   it('returns no arguments when nothing is set', () => {
@@ -15,7 +15,19 @@ describe('recordingOf', () => {
   });
 
   it('returns an option for each setting', () => {
-    const args = ['--level', 'watch', '--keep', '1.5m', '--limit', '500 MB', '--rate', '200k', '--paused', '--no-output'];
+    const args = [
+      '--level',
+      'watch',
+      '--keep',
+      '1.5m',
+      '--limit',
+      '500 MB',
+      '--rate',
+      '200k',
+      '--paused',
+      '--no-output',
+      '--record-arguments',
+    ];
     expect(recordingFor(all)).toMatchObject({ args, invalid: [] });
   });
 

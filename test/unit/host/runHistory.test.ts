@@ -19,6 +19,12 @@ it('findOwnCommand returns the command of a remembered run, exactly as it was ru
   if (process.platform !== 'win32') expect(statSync(join(folder, 'history.ndjson')).mode & 0o777).toBe(0o600);
 });
 
+it('findOwnCommand returns the values that the trace of another program than Node.js omits', () => {
+  const folder = makeTemporaryFolder();
+  rememberRun(folder, { ...run, command: ['make', '-j', '4'] });
+  expect(findRecordedCommand(folder, { ...trace, command: ['make', '-j', '***'] })).toEqual(['make', '-j', '4']);
+});
+
 it.each([
   ['an unknown run', { ...trace, runId: 'a' }],
   ['another command', { ...trace, command: ['rm', '-r', '.'] }],

@@ -7,20 +7,18 @@ import { maskCommand, maskText, maskUrls } from '../../../src/model/texts/secret
 /** Splits at single spaces, so that a command is easy to read. `_` stands for a space within an argument. */
 const split = (line: string): readonly string[] => line.split(' ').map((argument) => argument.replaceAll('_', ' '));
 
-describe('maskCommand', () => {
-  it.each([
-    ['"npm.cmd ^"run^" ^"--password^" ^"x^" ^"--token=y^""', '"npm.cmd "run" "--password" *** "--token=***""'],
-    ['".bin\\a.cmd ^^^"--password^^^" ^^^"x^^^""', '".bin\\a.cmd "--password" ***"'],
-    ['""C:\\my bin\\mysql.cmd" "-px" "shop""', '""C:\\my bin\\mysql.cmd" "-p***" "shop""'],
-    ['node a.js --password ^"x^ y^" ^"--token=x^&y^"', '"node a.js --password *** "--token=***""'],
-    ['"set "TOKEN=x y" && npm i a@^^1.2"', '"set "TOKEN=***" && npm i a@^^1.2"'],
-    ['"@set "TOKEN=x y"& export -n A=1 "KEY_TOKEN=x y"; a"', '"@set "TOKEN=***"& export -n A=1 "KEY_TOKEN=***"; a"'],
-    ['"a --pass^word x"', '"a --password ***"'],
-    ['"a.cmd ^"plain^""', '"a.cmd ^"plain^""'],
-  ])('masks the line %s of cmd.exe', (line, expected) => {
-    expect(maskCommand(['C:\\Windows\\system32\\cmd.exe', '/d', '/s', '/c', line]).at(-1)).toBe(expected);
+/** In microseconds, the least of three runs. It is at least one tick of the coarsest clock, which is that of Windows. */
+function cpuTimeOf(texts: readonly string[]): number {
+  const times = [1, 2, 3].map(() => {
+    const before = process.cpuUsage();
+    for (const text of texts) maskCommand([text]);
+    const { user, system } = process.cpuUsage(before);
+    return user + system;
   });
+  return Math.max(16_000, Math.min(...times));
+}
 
+describe('maskCommand', () => {
   it.each([
     ['app.ts --password=x --port=80', 'app.ts --password=*** --port=80'],
     ['app.ts --password x --port 80', 'app.ts --password *** --port 80'],
@@ -34,8 +32,9 @@ describe('maskCommand', () => {
     ['curl -H Authorization:_Bearer_x -H Accept:_text/html', 'curl -H Authorization:_*** -H Accept:_text/html'],
     ['app.ts --password:"x"y', 'app.ts --password:***'],
     ['curl -d {"user":"ada","password":"x"}', 'curl -d {"user":"ada","password":***}'],
-    ['psql postgres://ada:x@db/shop?sslkey=y&limit=1', 'psql postgres://***@db/shop?sslkey=y&limit=1'],
-    ['curl https://x@github.com/a?access-token=y&page=2#top', 'curl https://***@github.com/a?access-token=***&page=2#top'],
+    ['psql postgres://ada:x@db/shop?sslkey=y&limit=1', 'psql postgres://***@db/shop?sslkey=***&limit=***'],
+    ['curl https://x@github.com/a?access-token=y&page=2#top', 'curl https://***@github.com/a?access-token=***&page=***'],
+    ['app.ts https://host/back?code=x /back#code=y', 'app.ts https://host/back?code=*** /back#code=***'],
     ['git clone ssh://git@github.com/a', 'git clone ssh://git@github.com/a'],
     ['npm --//registry.npmjs.org/:_authToken=x', 'npm --//registry.npmjs.org/:_authToken=***'],
     ['app.ts --auth x --jwt=y', 'app.ts --auth *** --jwt=***'],
@@ -53,26 +52,6 @@ describe('maskCommand', () => {
     expect(maskCommand(split(line))).toEqual(split(masked));
   });
 
-  it.each([
-    ['mysql -uroot -px shop', 'mysql -uroot -p*** shop'],
-    ['/usr/bin/mysqldump -p shop', '/usr/bin/mysqldump -p shop'],
-    ['docker exec db mariadb -px', 'docker exec db mariadb -p***'],
-    ['docker run --name mysql -p3306:3306 image', 'docker run --name mysql -p3306:3306 image'],
-    ['mongosh -u root -p x', 'mongosh -u root -p ***'],
-    ['redis-cli -a x get k', 'redis-cli -a *** get k'],
-    ['sqlcmd -U sa -P x', 'sqlcmd -U sa -P ***'],
-    ['curl -u ada:x -b sid=y --user=ada:z --user-agent me', 'curl -u *** -b *** --user=*** --user-agent me'],
-    ['curl -su ada:x -sSuada:x -so out', 'curl -su *** -sSu*** -so out'],
-    ['C:\\bin\\mysql.exe -px', 'C:\\bin\\mysql.exe -p***'],
-    ['docker login -u ada -p x', 'docker login -u ada -p ***'],
-    ['docker run -p 80:80 image', 'docker run -p 80:80 image'],
-    ['sshpass -p x ssh -p 22 host', 'sshpass -p *** ssh -p 22 host'],
-    ['psql -p5432 -p 5432', 'psql -p5432 -p 5432'],
-    ['node server.js -p8080', 'node server.js -p8080'],
-  ])('masks the secret options of known programs: %s', (line, masked) => {
-    expect(maskCommand(split(line))).toEqual(split(masked));
-  });
-
   it('masks names with underscores', () => {
     const command = (secret: string): readonly string[] => [
       'npm',
@@ -85,9 +64,13 @@ describe('maskCommand', () => {
   });
 
   it('masks a command line within an argument', () => {
-    const line = `TOKEN=x node a.js --password "y 'z" && mysql -p'v w' < "in put.sql"`;
-    expect(maskCommand(['sh', '-c', line])).toEqual(['sh', '-c', 'TOKEN=*** node a.js --password *** && mysql -p*** < "in put.sql"']);
-    expect(maskText(`sh -c "mysql -px shop" --token`)).toBe(`sh -c "mysql -p*** shop" --token`);
+    const line = `TOKEN=x node a.js --password "y 'z" && mysql --password='v w' < "in put.sql"`;
+    expect(maskCommand(['sh', '-c', line])).toEqual([
+      'sh',
+      '-c',
+      'TOKEN=*** node a.js --password *** && mysql --password=*** < "in put.sql"',
+    ]);
+    expect(maskText(`sh -c "mysql --pwd=x shop" --token`)).toBe(`sh -c "mysql --pwd=*** shop" --token`);
   });
 
   it.each([
@@ -106,7 +89,6 @@ describe('maskCommand', () => {
     ['PASSWORD=a b c', 'PASSWORD=***'],
     ['app "--password=a b c" in', 'app "--password=***" in'],
     [`app "--token" "x" '--key' 'y' "in"`, `app "--token" *** '--key' *** "in"`],
-    ['"mysql" "-px"', '"mysql" "-p***"'],
     ['app --token \\\n x --key=\\\r\ny', 'app --token  *** --key=***'],
     ['postgres://ada:1/b@db/shop', 'postgres://***@db/shop'],
     ['https://ada:a#b?c@host/a', 'https://***@host/a'],
@@ -166,28 +148,14 @@ describe('maskCommand', () => {
     );
   });
 
-  it('takes linear time', () => {
-    for (const part of [
-      'a-',
-      '"',
-      "'",
-      'a:',
-      '://',
-      '--key=',
-      '?a',
-      '\\',
-      'a ',
-      '\\"',
-      'key: ',
-      '&[a',
-      'token1',
-      'a=',
-      '//a:',
-      '://a:',
-      ',a=',
-    ])
-      maskCommand([part.repeat(100_000)]);
-  }, 10_000);
+  it.each(['a-', '"', "'", 'a:', '://', '--key=', '?a', '?a=', '\\', 'a ', '\\"', 'key: ', '&[a', 'token1', 'a=', '//a:', '://a:', ',a='])(
+    'does work in proportion to the length of a text of %j',
+    (part) => {
+      // The same number of characters in both. If the work were quadratic, the long text would take 64 times as much.
+      const short = cpuTimeOf(Array.from({ length: 64 }, () => part.repeat(500)));
+      expect(cpuTimeOf([part.repeat(64 * 500)]) / short).toBeLessThan(12);
+    },
+  );
 });
 
 describe('maskUrls', () => {

@@ -31,6 +31,11 @@ describe('transform, for the sites of async functions', () => {
 describe('transform, for the sites of async functions without a name', () => {
   it.each([
     ["app.get('/items', check, async () => 1);", "app.get('/items', async …)"],
+    ["navigator.locks.request('user 17', async () => 1);", 'locks.request(async …)'],
+    ["cache.wrap('session', async () => 1);", 'cache.wrap(async …)'],
+    ["exec('/bin/mysql -px', async () => 1);", 'exec(async …)'],
+    ["lines.once('line', async () => 1);", "lines.once('line', async …)"],
+    ["t.test('adds', async () => 1);", "t.test('adds', async …)"],
     ['this.pool?.run(`warm up`, (async () => 1) as Work);', 'pool.run(async …)'],
     ['class A extends B { close() { super.run(function* () {}, async function* () {}); } }', 'run(async …)'],
     ['class A { #pool = make(); close() { this.#pool.run(async () => 1); } }', '#pool.run(async …)'],
