@@ -2,6 +2,7 @@
 
 import { retriesOf } from '../analysis/calls/retries.ts';
 import { omittedRequests } from '../analysis/requests/omittedRequests.ts';
+import { hasOutcome } from '../model/trace/hasOutcome.ts';
 import type { LaneIndex, SpanIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { activityOutcomes, spanKinds } from '../model/vocabulary.ts';
@@ -75,7 +76,10 @@ export function activityFacts(
   const { spans = [], failed = 0 } = activities.lanes.get(lane) ?? {};
   const areSamples = spanKinds[trace.spans.kind[spans[0]]] === 'request' && omittedRequests(trace).count > 0;
   if (areSamples) return failed === 0 ? t('{0} recorded', formatCount(spans.length)) : t('{0} failed', formatCount(failed));
-  if (spans.length === 1) return t(activityOutcomes[trace.spans.outcome[spans[0]]]);
+  if (spans.length === 1) {
+    const outcome = activityOutcomes[trace.spans.outcome[spans[0]]];
+    return hasOutcome(trace.spans.kind[spans[0]], outcome) ? t(outcome) : trace.strings[trace.spans.detail[spans[0]]];
+  }
   if (failed === 0) return `×${formatCount(spans.length)}`;
   const { byCall } = retriesOf(trace);
   const retries = byCall.size === 0 ? 0 : spans.filter((span) => byCall.has(span)).length;

@@ -3,6 +3,7 @@
 import type { Tile } from '../../src/layout/geometry.ts';
 import { grayHue } from '../../src/layout/hue.ts';
 import { type SpanShape, spanTraits } from '../../src/model/kinds/spanKinds.ts';
+import { hasOutcome } from '../../src/model/trace/hasOutcome.ts';
 import { type ActivityOutcome, activityOutcomes, nameOf, spanKinds } from '../../src/model/vocabulary.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Theme } from '../theme/theme.ts';
@@ -27,6 +28,7 @@ export function drawSpans(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scal
       width: Math.max(right - left, 1),
       hue: scale.rows[row[i]]?.hue ?? grayHue,
       name: tile.names[name[i]],
+      kind: kind[i],
       outcome: activityOutcomes[outcome[i]],
     };
     painters[spanShape(kind[i])](ctx, box, theme, scale);
@@ -59,6 +61,7 @@ interface Box {
 interface SpanBox extends Box {
   readonly name: string;
   readonly hue: number;
+  readonly kind: number;
   readonly outcome: ActivityOutcome;
 }
 
@@ -75,7 +78,11 @@ const textPadding = 6;
 const minNamedWidth = 40;
 const minNamedHeight = 14;
 
-function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height, name, outcome, hue }: SpanBox, theme: Theme): void {
+export function spanLabel(kind: number, outcome: ActivityOutcome, name: string): string {
+  return hasOutcome(kind, outcome) ? `${outcomeSigns[outcome]} ${name}` : name;
+}
+
+function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height, name, kind, outcome, hue }: SpanBox, theme: Theme): void {
   const hasFailed = outcome === 'failed';
   ctx.fillStyle = hasFailed ? theme.alarm : theme.hues[hue].fill;
   // The line at the start separates activities that follow each other.
@@ -89,7 +96,7 @@ function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height,
   setFont(ctx, `11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   ctx.fillStyle = theme.foreground;
-  ctx.fillText(fitText(ctx, `${outcomeSigns[outcome]} ${name}`, width - 2 * textPadding), left + textPadding, top + height / 2);
+  ctx.fillText(fitText(ctx, spanLabel(kind, outcome, name), width - 2 * textPadding), left + textPadding, top + height / 2);
 }
 
 const dotStep = 4;

@@ -30,6 +30,8 @@ view can show it. The file may be packed with gzip.
   -o, --out FILE    The trace to write
   --format shiviz   A log with vector clocks, such as that of GoVector or TLC
   --format otlp     OpenTelemetry spans as JSON, JSON Lines or protobuf
+  --format jaeger   The JSON that the UI of Jaeger downloads
+  --format zipkin   Spans of Zipkin as JSON, version 2
   --format chrome   The Trace Event Format of Chrome
                     Default: detected from the content
   --parser RE       For a log: a regular expression with the groups host, clock

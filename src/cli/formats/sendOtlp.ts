@@ -78,7 +78,7 @@ async function post(body: Uint8Array<ArrayBuffer>, { url, headers }: Receiver): 
     const type = response.headers.get('content-type')?.toLowerCase() ?? '';
     if (response.ok && type.startsWith('text/html')) return { problem: 'expected an answer of OTLP, found a web page', isTransient: false };
     if (response.ok) return { partialSuccess: partialSuccessIn(bytes, type) };
-    const message = textIn(attempt(() => decodeProtobuf(bytes, otlpMessages.status).message)).slice(0, 200);
+    const message = errorMessageIn(bytes).slice(0, 200);
     const after = response.headers.get('retry-after') ?? '';
     const afterMs = /^\d+$/.test(after) ? Number(after) * 1000 : Math.max(0, Date.parse(after) - Date.now());
     const problem = `HTTP ${response.status}${message && `: ${message}`}`;
@@ -90,6 +90,14 @@ async function post(body: Uint8Array<ArrayBuffer>, { url, headers }: Receiver): 
       name === 'TimeoutError' ? `no answer within ${timeoutMs / 1000} s` : textIn(code ?? message) || 'the request has failed';
     return { problem, isTransient: true };
   }
+}
+
+/** The message of a `Status`, which a receiver or a proxy before it may send as JSON, whatever the encoding of the request. */
+function errorMessageIn(bytes: Uint8Array): string {
+  const status =
+    attempt((): unknown => JSON.parse(new TextDecoder().decode(bytes))) ?? attempt(() => decodeProtobuf(bytes, otlpMessages.status));
+  const { message, error } = objectIn(status);
+  return textIn(message ?? objectIn(error).message ?? error);
 }
 
 /** A receiver should answer in the encoding of the request, but a rejection must not pass for a success if it does not. */

@@ -2,7 +2,7 @@
 
 import { makeRunId } from '../../host/launch/prepareRun.ts';
 import { packRun } from '../../host/traces/packRun.ts';
-import { importFormats, importLabels } from '../../model/stored/imported.ts';
+import { fileFormatLabels, fileFormats } from '../../interchange/importFormats.ts';
 import { formatQuantity } from '../../text/format.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { UsageError } from '../arguments/usageError.ts';
@@ -25,8 +25,8 @@ async function importFile({ positionals, values }: ParsedOptions, installation: 
   const [out, given, parser, delimiter] = ['out', 'format', 'parser', 'delimiter'].map((name) => values.get(name));
   if (out === undefined) throw new UsageError('expected an output file: -o FILE.ctrace');
   refuseToReplace([path], out);
-  const format = importFormats.find((known) => known === given);
-  if (format !== given) throw new UsageError(`unknown format "${given}", expected ${importFormats.join(', ')}`);
+  const format = fileFormats.find((known) => known === given);
+  if (format !== given) throw new UsageError(`unknown format "${given}", expected ${fileFormats.join(', ')}`);
   if ((format ?? 'shiviz') !== 'shiviz' && (parser ?? delimiter) !== undefined)
     throw new UsageError('--parser and --delimiter apply only to --format shiviz');
   const result = loadFormats(installation).importPath(path, { runId: makeRunId(), format, parser, delimiter });
@@ -35,6 +35,6 @@ async function importFile({ positionals, values }: ParsedOptions, installation: 
   await writeOutput(out, packRun(run), 0o600);
   const origin = run.manifest.imported!;
   const counts = `${formatQuantity(events, 'event')} and ${formatQuantity(messages, 'message')} of ${formatQuantity(run.threads.length, 'node')}`;
-  for (const line of [`Imported ${counts} (${importLabels[origin.format]}) into ${out}`, ...origin.notes])
+  for (const line of [`Imported ${counts} (${fileFormatLabels[result.format]}) into ${out}`, ...origin.notes])
     process.stderr.write(`${printable(line)}\n`);
 }

@@ -19,12 +19,14 @@ const maxPending = 8;
 
 /** Lines without line breaks. Each section starts with an empty line; empty sections are omitted. */
 export function summaryLines(summary: Summary, style: TextStyle): readonly string[] {
-  const callbacks = summary.functions.filter((row) => !isFunction(row));
+  // An imported trace has no tasks.
+  const functions = summary.imported === undefined ? summary.functions : [];
+  const callbacks = functions.filter((row) => !isFunction(row));
   return [
     ...overviewLines(summary, style),
     ...threadSection(summary, style),
     ...machineSection(summary.machine, style),
-    ...functionSection('Tasks by function', summary.functions.filter(isFunction), maxFunctions, style),
+    ...functionSection('Tasks by function', functions.filter(isFunction), maxFunctions, style),
     ...functionSection('Runtime callbacks', callbacks, maxCallbacks, style),
     ...messageSection(summary.transports, style),
     ...stallSection(summary.stalls, style),
@@ -67,7 +69,7 @@ function exitText({ ended, durationNs, imported, runs }: Summary, colors: Colors
   return `${colors[hasEndedWell(ended) ? 'good' : 'bad'](printable(describeExit(ended)))} after ${duration}`;
 }
 
-function threadSection({ threads, level }: Summary, style: TextStyle): readonly string[] {
+function threadSection({ threads, level, imported }: Summary, style: TextStyle): readonly string[] {
   const hasGaps = threads.some(({ recordedNs, lifetimeNs }) => recordedNs < lifetimeNs);
   const columns: Column[] = [
     { title: 'Threads', align: 'left', cut: 'end' },
@@ -85,7 +87,14 @@ function threadSection({ threads, level }: Summary, style: TextStyle): readonly 
     `${level === 'full' ? '' : '≥ '}${formatDuration(thread.runningNs)}`,
     formatPercent(thread.recordedNs > 0 ? thread.runningNs / thread.recordedNs : 0),
   ]);
-  return section(columns, rows, maxThreadRows, style);
+  // The last two columns are about running, which an imported trace does not know.
+  const end = imported === undefined ? columns.length : -2;
+  return section(
+    columns.slice(0, end),
+    rows.map((row) => row.slice(0, end)),
+    maxThreadRows,
+    style,
+  );
 }
 
 function isFunction({ kind }: FunctionSummary): boolean {

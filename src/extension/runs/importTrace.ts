@@ -36,10 +36,16 @@ export async function openAnyTrace(file: vscode.Uri, context: vscode.ExtensionCo
 
 async function offerParser(file: vscode.Uri, context: vscode.ExtensionContext, error: string | null, value = ''): Promise<void> {
   const change = vscode.l10n.t('Change Parser…');
+  // An error about a file in another format can't be mended with a parser.
+  const actions =
+    error === null || value !== '' || error.includes('--parser') || /\.(?:log|txt|out)(?:\.gz)?$/.test(file.path) ? [change] : [];
   const answer = await (error === null
     ? vscode.window.showInformationMessage(vscode.l10n.t('The layout of the lines in this log was guessed.'), change)
     : // An error quotes the file, and a notification would turn its Markdown into links to commands.
-      vscode.window.showErrorMessage(error.replace(/^trace-concurrency: import: | \(see "[^"]*"\)$/g, '').replaceAll('](', '] ('), change));
+      vscode.window.showErrorMessage(
+        error.replace(/^trace-concurrency: import: | \(see "[^"]*"\)$/g, '').replaceAll('](', '] ('),
+        ...actions,
+      ));
   if (answer !== change) return;
   const prompt = vscode.l10n.t('A regular expression with the groups host, clock and event');
   const parser = await vscode.window.showInputBox({ prompt, value, ignoreFocusOut: true });

@@ -4,6 +4,8 @@ import { ImportError, importLimits, lineAt, quote } from './importError.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
+type Visit = (object: JsonObject, place: () => string) => void;
+
 export function objectIn(value: unknown): JsonObject {
   return typeof value === 'object' && value !== null ? (value as JsonObject) : {};
 }
@@ -17,8 +19,19 @@ export function textIn(value: unknown): string {
  * Visits each object from the offset `from` on, up to a `]` or the end. Lines that start with something else are skipped.
  * `visit` gets a function that names the place of the object. Returns the notes about what was left out. @throws ImportError
  */
-export function visitObjects(text: string, from: number, visit: (object: JsonObject, place: () => string) => void): readonly string[] {
-  const next = /[^\s,]/g;
+export function visitObjects(text: string, from: number, visit: Visit): readonly string[] {
+  return visitEach(text, from, /[^\s,]/g, visit);
+}
+
+/** As {@link visitObjects}, for all objects of a text that are in no other object, however its lists are nested. */
+export function visitAllObjects(text: string, visit: Visit): readonly string[] {
+  const notes = visitEach(text, 0, /[^\s,[\]]/g, visit);
+  const isOpen = notes.length === 0 && text.trimStart().startsWith('[') && !text.trimEnd().endsWith(']');
+  return isOpen ? ['The file is cut off: its list has no end.'] : notes;
+}
+
+/** `next`: finds the next sign that is not skipped. */
+function visitEach(text: string, from: number, next: RegExp, visit: Visit): readonly string[] {
   const notes: string[] = [];
   let [skipped, firstSkipped, count] = [0, 0, 0];
   next.lastIndex = from;
@@ -40,6 +53,23 @@ export function visitObjects(text: string, from: number, visit: (object: JsonObj
     next.lastIndex = end;
   }
   return skipped === 0 ? notes : [...notes, `Left out: lines that are not JSON objects (${skipped}), first ${lineAt(text, firstSkipped)}.`];
+}
+
+/** The names of the first 100 fields of the first object, also if it is cut off or invalid. O(length of the object). */
+export function firstFields(text: string): readonly string[] {
+  const fields: string[] = [];
+  let [depth, start, name] = [0, -1, ''];
+  for (let at = Math.max(0, text.indexOf('{')); at < text.length && fields.length < 100; at++) {
+    const sign = text[at];
+    if (start >= 0) {
+      if (sign === '\\') at++;
+      else if (sign === '"') [name, start] = [depth === 1 ? text.slice(start, at) : '', -1];
+    } else if (sign === '"') start = at + 1;
+    else if (sign === ':' && depth === 1) fields.push(name);
+    else if (sign === '{') depth++;
+    else if (sign === '}' && --depth === 0) break;
+  }
+  return fields;
 }
 
 function parseObject(text: string, start: number, end: number): JsonObject {

@@ -23,13 +23,13 @@ export interface OtlpSpan {
   readonly events: readonly { readonly timeNs: bigint; readonly name: string }[];
 }
 
-type Place = () => string;
+export type Place = () => string;
 
 const base64Digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** Null if the object is no request for traces. Also reads what generic protobuf printers and Tempo write. @throws ImportError */
+/** Null if the object is no request for traces. Also reads what generic protobuf printers, Tempo and Jaeger write. @throws ImportError */
 export function spansOfRequest(request: JsonObject, place: Place): readonly OtlpSpan[] | null {
-  const resources = fieldOf(request, 'resourceSpans') ?? request.batches;
+  const resources = fieldOf(request, 'resourceSpans') ?? request.batches ?? fieldOf(objectIn(request.result), 'resourceSpans');
   if (resources === undefined) return null;
   return listIn(resources, place).flatMap((resource) => {
     const attributes = listIn(objectIn(resource.resource).attributes, place);
@@ -38,8 +38,12 @@ export function spansOfRequest(request: JsonObject, place: Place): readonly Otlp
     const instance = attribute('service.instance.id') || `${attribute('host.name')} ${attribute('process.pid')}`.trim();
     return listIn(fieldOf(resource, 'scopeSpans') ?? fieldOf(resource, 'instrumentationLibrarySpans'), place)
       .flatMap(({ spans }) => listIn(spans, place))
-      .map((span) => ({ service, instance, ...readSpan(span, () => `${place() && `${place()}, `}span ${quote(span.name)}`) }));
+      .map((span) => ({ service, instance, ...readSpan(span, placeOfSpan(place, span.name)) }));
   });
+}
+
+export function placeOfSpan(place: Place, name: unknown): Place {
+  return () => `${place() && `${place()}, `}span ${quote(name)}`;
 }
 
 function readSpan(span: JsonObject, place: Place): Omit<OtlpSpan, 'service' | 'instance'> {
@@ -68,13 +72,13 @@ function fieldOf(object: JsonObject, name: string): unknown {
   return object[name] ?? object[name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)];
 }
 
-function listIn(value: unknown, place: Place): readonly JsonObject[] {
+export function listIn(value: unknown, place: Place): readonly JsonObject[] {
   if (Array.isArray(value ?? [])) return ((value ?? []) as readonly unknown[]).map(objectIn);
   throw new ImportError(place(), 'a list', quote(value));
 }
 
 /** A number, or a name such as `SPAN_KIND_SERVER`. */
-function codeIn(value: unknown, codes: Readonly<Record<string, number>>): number {
+export function codeIn(value: unknown, codes: Readonly<Record<string, number>>): number {
   return Number(textIn(value)) || Number(codes[textIn(value).split('_').at(-1)!.toLowerCase()]) || 0;
 }
 
@@ -91,4 +95,18 @@ function timeIn(object: JsonObject, name: string, place: Place): bigint {
   const text = textIn(fieldOf(object, name) ?? 0);
   if (/^\d{1,20}$/.test(text)) return BigInt(text);
   throw new ImportError(place(), `nanoseconds since 1970 as ${name}`, quote(fieldOf(object, name)));
+}
+
+/** Jaeger and Zipkin may omit the zeros at the start of an id. */
+export function paddedIdIn(object: JsonObject, name: string, digits: number, place: Place): string {
+  const text = textIn(object[name]);
+  if (text.length <= digits && /^[\da-f]+$/i.test(text)) return text.toLowerCase().padStart(digits, '0');
+  throw new ImportError(place(), `up to ${digits} hexadecimal digits as ${name}`, quote(object[name]));
+}
+
+/** Returns nanoseconds. */
+export function microsecondsIn(object: JsonObject, name: string, place: Place): bigint {
+  const { 1: whole, 2: fraction = '' } = /^(\d{1,16})(?:\.(\d+))?$/.exec(textIn(object[name])) ?? [];
+  if (whole !== undefined) return BigInt(whole + fraction.padEnd(3, '0').slice(0, 3));
+  throw new ImportError(place(), `microseconds as ${name}`, quote(object[name]));
 }

@@ -1,9 +1,11 @@
 // Imports the Trace Event Format of Chrome: slices and async events become spans, instant events marks, and flows messages.
 
+import { activityCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import { isSecret, mask } from '../../model/texts/secrets.ts';
 import { checkCount, ImportError, importLimits, leftOut, quote } from './importError.ts';
 import { type JsonObject, objectIn, textIn, visitObjects } from './jsonObjects.ts';
-import type { Imported } from './threadWriter.ts';
+import type { Imported, SpanEnd } from './threadWriter.ts';
 import { type Moment, TimedDraft } from './timedDraft.ts';
 
 type Role = 'slice' | 'begin' | 'end' | 'mark' | 'flowStart' | 'flowStep' | 'flowEnd';
@@ -20,7 +22,12 @@ interface Entry extends Moment {
   /** Connects a begin with its end, or the steps of a flow. */
   readonly key: string;
   readonly durationNs: number;
+  /** Its short arguments: `path: big.ts, lines: 17`. */
+  readonly detail: string;
 }
+
+const maxArgumentLength = 120;
+const maxArguments = 8;
 
 /** The array may lack its end. @throws ImportError */
 export function readChrome(text: string, runId: string): Imported {
@@ -39,7 +46,8 @@ export function readChrome(text: string, runId: string): Imported {
     if (!Number.isFinite(us)) throw new ImportError(place(), 'microseconds in the field "ts"', quote(event.ts));
     if (Number.isNaN(originUs)) originUs = Math.floor(us);
     const [thread, timeNs, durationNs] = [draft.threadOf(pid, tid), Math.round((us - originUs) * 1000), Math.round(durationUs * 1000)];
-    const entry = { thread, timeNs, durationNs, role, name: textIn(event.name), key: keyOf(event, role) };
+    const detail = role === 'slice' || role === 'begin' || role === 'end' ? shortArguments(event.args).join(', ') : '';
+    const entry = { thread, timeNs, durationNs, detail, role, name: textIn(event.name), key: keyOf(event, role) };
     checkCount(entries.push(entry), 2 * importLimits.events, 'entries');
     // The second form of flows is a field of a slice.
     if (event.bind_id !== undefined && (event.flow_in || event.flow_out))
@@ -60,6 +68,21 @@ export function readChrome(text: string, runId: string): Imported {
   };
 }
 
+/** Also those one level down, where Chrome puts most of them. */
+function shortArguments(args: unknown, isNested = false): readonly string[] {
+  if (Array.isArray(args)) return [];
+  const texts = Object.entries(objectIn(args)).flatMap(([name, value]) => {
+    if (typeof value === 'object') return isNested ? [] : shortArguments(value, true);
+    return value === '' ? [] : [`${name}: ${isSecret(name) ? mask : value}`];
+  });
+  return texts.filter((text) => text.length <= maxArgumentLength && !text.includes('\n')).slice(0, maxArguments);
+}
+
+function endOf(...entries: readonly Entry[]): SpanEnd {
+  const details = entries.map(({ detail }) => detail).filter(Boolean);
+  return { outcome: activityCode.unknown, detail: details.join(', '), traceId: '' };
+}
+
 function keyOf({ ph, pid, tid, cat, name, id, id2, scope }: JsonObject, role: Role): string {
   if (role === 'slice' || role === 'mark') return '';
   if (ph === 'B' || ph === 'E') return `stack ${textIn(pid)} ${textIn(tid)}`;
@@ -75,13 +98,13 @@ function addEntries(draft: TimedDraft, entries: Entry[]): number {
   let unpaired = 0;
   for (const entry of entries.sort((a, b) => a.timeNs - b.timeNs)) {
     const { role, key, name, timeNs } = entry;
-    if (role === 'slice') draft.span(entry, timeNs + entry.durationNs, name);
+    if (role === 'slice') draft.span(entry, timeNs + entry.durationNs, name, endOf(entry));
     else if (role === 'mark') draft.mark(entry, name);
     else if (role === 'begin') entryOf(open, key, () => []).push(entry);
     else if (role === 'end') {
       const begin = open.get(key)?.pop();
       if (begin === undefined) unpaired++;
-      else draft.span(begin, timeNs, begin.name);
+      else draft.span(begin, timeNs, begin.name, endOf(begin, entry));
     } else {
       const before = flows.get(key);
       if (role !== 'flowStart' && before !== undefined) draft.message(before, entry, before.name);

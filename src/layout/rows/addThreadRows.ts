@@ -77,9 +77,10 @@ function roleOf(trace: Trace, thread: ThreadIndex): string {
   return file === null || file === threadName(trace, thread) ? t('worker') : `${t('worker')} · ${file}`;
 }
 
-/** The share of their recorded time in which the threads ran. It is a lower bound at level `watch`. */
+/** The share of their recorded time in which the threads ran. It is a lower bound at level `watch`, and unknown for imported threads. */
 function busyShare(index: TraceIndex, threads: readonly ThreadIndex[]): string {
   const { trace } = index;
+  if (threads.some((thread) => runOf(trace, thread).imported)) return '';
   const busyNs = threads.reduce((sum, thread) => sum + busyTimeOf(index, thread), 0);
   const share = busyNs / (threads.reduce((sum, thread) => sum + recordedTime(trace, [thread]), 0) || 1);
   return threads.every((thread) => threadHas(trace, thread, 'level full'))

@@ -3,10 +3,10 @@
 import type { Fields } from '../olderLayouts/converter.ts';
 import { asText, asTexts, fail } from './manifestFields.ts';
 
-/** By the value of `--format`. */
+/** The formats that a manifest can name. A further one would change its layout. */
 export const importLabels = { shiviz: 'ShiViz', otlp: 'OTLP', chrome: 'Chrome JSON' } as const;
 export type ImportFormat = keyof typeof importLabels;
-export const importFormats = Object.keys(importLabels) as readonly ImportFormat[];
+const importFormats = Object.keys(importLabels) as readonly ImportFormat[];
 
 export interface ImportOrigin {
   readonly format: ImportFormat;

@@ -11,7 +11,7 @@ const tokenCount = /^(?:max|min|num)[-_].*tokens$/i;
 /** Options without a value, such as `--no-password`. */
 const flagName = /^(?:no|ask|with|without)-/;
 
-function isSecret(name: string): boolean {
+export function isSecret(name: string): boolean {
   if (name === '') return false;
   const words = name.replaceAll(/([a-z\d])([A-Z])/g, '$1-$2');
   return secretName.test(words) && !tokenCount.test(words);

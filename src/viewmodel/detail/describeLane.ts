@@ -6,6 +6,7 @@ import { isLevel, spanName } from '../../layout/spanName.ts';
 import { busyTimeOf } from '../../layout/threads/busyTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { runOf } from '../../model/trace/runs.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
@@ -62,7 +63,7 @@ function threadFacts(index: TraceIndex, thread: ThreadIndex): Detail['facts'] {
   return [
     fact('pid', `${pid} · ${t('thread {0}', String(threadId))}`),
     fact(t('lifetime'), t('{0}, starting at {1}', formatDuration(alive), formatInstant(startNs))),
-    fact(t('ran'), describeBusyTime(index, thread, alive)),
+    ...(runOf(trace, thread).imported ? [] : [fact(t('ran'), describeBusyTime(index, thread, alive))]),
     ...osThreadFacts(index, thread),
     ...levelFacts(index, thread),
     fact(t('events'), formatCount(eventCount)),

@@ -9,6 +9,7 @@ import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { throttledCallNs } from '../../model/contract/levels.ts';
+import { hasOutcome } from '../../model/trace/hasOutcome.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
@@ -52,7 +53,8 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
 /** The first lines about a request or test. */
 export function activityLead(index: TraceIndex, span: SpanIndex): Phrase[][] {
   const traceId = index.trace.strings[index.trace.spans.traceId[span]];
-  return [outcomePhrases(index, span), ...retryLead(index, span), ...(traceId === '' ? [] : [[{ text: `${t('trace id')} ${traceId}` }]])];
+  const lines = [outcomePhrases(index, span), ...retryLead(index, span), traceId === '' ? [] : [{ text: `${t('trace id')} ${traceId}` }]];
+  return lines.filter((line) => line.length > 0);
 }
 
 function retryLead({ trace }: TraceIndex, span: SpanIndex): Phrase[][] {
@@ -71,9 +73,11 @@ function packageFacts({ trace }: TraceIndex, span: SpanIndex): Description['fact
   return library === undefined ? [] : [fact(t('package'), `${library.name} · ${formatDuration(library.ns)}`)];
 }
 
-/** Of a request or test: `failed · 503`. */
+/** Of a request or test: `failed · 503`. Of an imported slice: its arguments, if it has any. */
 function outcomePhrases({ trace: { spans, strings } }: TraceIndex, span: SpanIndex): Phrase[] {
-  return [{ text: [t(activityOutcomes[spans.outcome[span]]), strings[spans.detail[span]]].filter(Boolean).join(' · ') }];
+  const outcome = activityOutcomes[spans.outcome[span]];
+  const text = [hasOutcome(spans.kind[span], outcome) && t(outcome), strings[spans.detail[span]]].filter(Boolean).join(' · ');
+  return text === '' ? [] : [{ text }];
 }
 
 function levelFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {
@@ -90,11 +94,13 @@ function describeDetail({ trace }: TraceIndex, level: SpanIndex): string {
 }
 
 function activityFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {
-  const { lane, source, traceId } = index.trace.spans;
+  const { kind, lane, outcome, source, traceId } = index.trace.spans;
   if (lane[span] < 0) return [];
   const location = sourcePhrases(index.trace, source[span], '');
+  const value = outcomePhrases(index, span);
+  const name = hasOutcome(kind[span], activityOutcomes[outcome[span]]) ? t('outcome') : t('details');
   return [
-    { name: t('outcome'), value: outcomePhrases(index, span) },
+    ...(value.length > 0 ? [{ name, value }] : []),
     ...(traceId[span] === 0 ? [] : [fact(t('trace id'), index.trace.strings[traceId[span]])]),
     ...(location.length > 0 ? [{ name: t('source'), value: location }] : []),
   ];

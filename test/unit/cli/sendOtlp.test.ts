@@ -60,3 +60,11 @@ it.each([
   const result = await sendTo([200, { 'content-type': type }, Buffer.from(body)]);
   expect(result).toMatchObject({ accepted, problems: [expect.stringMatching(problem)] });
 });
+
+it.each([
+  ['JSON', Buffer.from('{"code":3,"message":"no key"}')],
+  ['JSON, in the field error', Buffer.from('{"error":{"message":"no key"}}')],
+  ['protobuf', Buffer.concat([Buffer.of(0x08, 3, 0x12, 6), Buffer.from('no key')])],
+])('shows the message of an error in %s', async (_, body) => {
+  expect(await sendTo([400, {}, body])).toMatchObject({ problems: ['HTTP 400: no key'] });
+});

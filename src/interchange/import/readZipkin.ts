@@ -1,0 +1,63 @@
+// Imports the JSON of version 2 of Zipkin, by converting its spans into those of OTLP.
+
+import { otlpSpanKinds, otlpStatuses } from '../otlpProtobuf.ts';
+import { checkCount, importLimits, leftOut } from './importError.ts';
+import { type JsonObject, objectIn, textIn, visitAllObjects } from './jsonObjects.ts';
+import { codeIn, listIn, microsecondsIn, type OtlpSpan, type Place, paddedIdIn, placeOfSpan } from './otlpSpans.ts';
+import { SpanSet } from './spanSet.ts';
+import type { Imported } from './threadWriter.ts';
+
+/** `text`: a list of spans, or a list of such lists. @throws ImportError */
+export function readZipkin(text: string, runId: string): Imported {
+  const found: OtlpSpan[] = [];
+  let untimed = 0;
+  const notes = visitAllObjects(text, (span, place) => {
+    const read = readSpan(span, placeOfSpan(place, span.name));
+    if (read.startNs === 0n) untimed++;
+    else checkCount(found.push(read), importLimits.events, 'spans');
+  });
+  const spans = new SpanSet();
+  for (const span of separateSharedSpans(withInstances(found))) spans.add(span);
+  return spans.convert(runId, [...notes, ...leftOut(untimed, 'span', 'without a timestamp')]);
+}
+
+function readSpan(span: JsonObject, place: Place): OtlpSpan {
+  const [endpoint, tags] = [objectIn(span.localEndpoint), objectIn(span.tags)];
+  const traceId = paddedIdIn(span, 'traceId', 32, place);
+  const startNs = span.timestamp == null ? 0n : microsecondsIn(span, 'timestamp', place);
+  const hasFailed = 'error' in tags && String(tags.error) !== 'false';
+  return {
+    service: textIn(endpoint.serviceName) || 'unknown service',
+    instance: textIn(endpoint.ipv4 ?? endpoint.ipv6),
+    traceId,
+    key: traceId + paddedIdIn(span, 'id', 16, place),
+    parent: /^0*$/.test(textIn(span.parentId)) ? null : traceId + paddedIdIn(span, 'parentId', 16, place),
+    links: [],
+    name: textIn(span.name),
+    kind: codeIn(span.kind, otlpSpanKinds) || (span.shared === true ? otlpSpanKinds.server : 0),
+    startNs,
+    endNs: span.duration == null ? 0n : startNs + microsecondsIn(span, 'duration', place),
+    status: hasFailed ? otlpStatuses.error : codeIn(tags['otel.status_code'], otlpStatuses),
+    statusText: hasFailed && tags.error !== 'true' ? textIn(tags.error) : '',
+    events: listIn(span.annotations, place).map((each) => ({ timeNs: microsecondsIn(each, 'timestamp', place), name: textIn(each.value) })),
+  };
+}
+
+/** An address is optional in each span, so it tells instances apart only if a service has several. */
+function withInstances(spans: readonly OtlpSpan[]): readonly OtlpSpan[] {
+  return [...Map.groupBy(spans, ({ service }) => service).values()].flatMap((own) =>
+    new Set(own.map(({ instance }) => instance).filter(Boolean)).size > 1 ? own : own.map((span) => ({ ...span, instance: '' })),
+  );
+}
+
+/** The server of a call can share the id of its client. It then becomes a child of the client, and the parent of the spans in its process. */
+function separateSharedSpans(spans: readonly OtlpSpan[]): readonly OtlpSpan[] {
+  const clients = new Set(spans.filter(({ kind }) => kind === otlpSpanKinds.client).map(({ key }) => key));
+  const isShared = ({ kind, key }: OtlpSpan): boolean => kind === otlpSpanKinds.server && clients.has(key);
+  const keyIn = ({ service, instance }: OtlpSpan, key: string | null): string => `${key}\n${service}\n${instance}`;
+  const shared = new Set(spans.filter(isShared).map((span) => keyIn(span, span.key)));
+  return spans.map((span) => {
+    if (isShared(span)) return { ...span, key: keyIn(span, span.key), parent: span.key };
+    return shared.has(keyIn(span, span.parent)) ? { ...span, parent: keyIn(span, span.parent) } : span;
+  });
+}
