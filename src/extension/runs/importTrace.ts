@@ -7,6 +7,7 @@ import { createFolders } from '../../host/files/createFolders.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
 import { runCommandLine } from '../runCommandLine.ts';
+import { mayNeedParser } from './mayNeedParser.ts';
 
 /** As in the selector of the editor in package.json. */
 export const importedExtensions: string[] = ['log', 'txt', 'out', 'json', 'jsonl', 'ndjson', 'pb', 'binpb', 'gz'];
@@ -36,9 +37,7 @@ export async function openAnyTrace(file: vscode.Uri, context: vscode.ExtensionCo
 
 async function offerParser(file: vscode.Uri, context: vscode.ExtensionContext, error: string | null, value = ''): Promise<void> {
   const change = vscode.l10n.t('Change Parser…');
-  // An error about a file in another format can't be mended with a parser.
-  const actions =
-    error === null || value !== '' || error.includes('--parser') || /\.(?:log|txt|out)(?:\.gz)?$/.test(file.path) ? [change] : [];
+  const actions = value !== '' || mayNeedParser(file.path, error ?? '') ? [change] : [];
   const answer = await (error === null
     ? vscode.window.showInformationMessage(vscode.l10n.t('The layout of the lines in this log was guessed.'), change)
     : // An error quotes the file, and a notification would turn its Markdown into links to commands.

@@ -27,15 +27,16 @@ const otherFormats: readonly (readonly [fields: string, name: string, advice?: s
 export function detectFormat(text: string): FileFormat {
   // The text of a logged event can contain any of these names, but such a log does not start like JSON.
   const startsLikeJson = /^\s*(?:(?:\[\s*){0,2}\{\s*"|\[\s*[{\]])/.test(text);
-  const fields = startsLikeJson ? firstFields(text) : [];
+  const isLog = !startsLikeJson && /^\S+ \{".*\d\} *$/m.test(text.slice(0, 1 << 16));
+  // A copied text can start with a comment, or with the fence of a code block.
+  const fields = startsLikeJson || (!isLog && /^[^\n{]*\n\s*(?:\[\s*){0,2}\{\s*"/.test(text)) ? firstFields(text) : [];
   const has = (names: string): boolean => names.split(' ').every((name) => fields.includes(name));
   if (has('traceID spans') || has('data errors total') || (has('data') && /"spanID"\s*:/.test(text))) return 'jaeger';
   if (has('traceId id') && !has('binaryAnnotations') && !has('ph')) return 'zipkin';
   const name = (startsLikeJson ? /"(resource_?[Ss]pans|batches|traceEvents|ph)"\s*:/ : /^\{"(resourceSpans|traceEvents)":/m).exec(
     text,
   )?.[1];
-  if (name !== undefined && (startsLikeJson || !/^\S+ \{".*\d\} *$/m.test(text.slice(0, 1 << 16))))
-    return name === 'traceEvents' || name === 'ph' ? 'chrome' : 'otlp';
+  if (name !== undefined && !isLog) return name === 'traceEvents' || name === 'ph' ? 'chrome' : 'otlp';
   const other = otherFormats.find(([names]) => has(names));
   if (other !== undefined) throw new ImportError('', expected, other[1], other[2]);
   if (String(fields) === 'log' && /"entries"\s*:/.test(text)) throw new ImportError('', expected, 'an HTTP Archive (HAR)');

@@ -22,7 +22,9 @@ export function readShiviz(text: string, runId: string, options: ShivizOptions):
   const all = readExecutions(text, syntax);
   const executions = all.filter(({ events }) => events.host.length > 0);
   if (executions.length === 0) {
-    const expected = syntax.isGuessed ? 'OTLP, Chrome JSON, or lines with a host and its vector clock' : 'lines that match the parser';
+    const expected = syntax.isGuessed
+      ? 'OTLP, the JSON of Jaeger, Zipkin or Chrome, or lines with a host and its vector clock'
+      : 'lines that match the parser';
     const first = /\S.*/.exec(text.slice(syntax.start));
     const place = first === null ? '' : lineAt(text, syntax.start + first.index);
     throw new ImportError(place, expected, quote(first?.[0]), 'describe the lines of a log with --parser');

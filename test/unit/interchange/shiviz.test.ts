@@ -90,7 +90,7 @@ describe('the import of a ShiViz log', () => {
     [`${log}a {"a":3}\nforgot b\n`, /^line 7: expected at least 1 for "b".*line 5, found 0/],
     [log.replace('"b":1}', '"b":one}'), /^line 3: expected a vector clock .*, found "/],
     [`title\n${log}`, /^expected a clock in the first or in the last line.*--parser/],
-    ['hello\n', /^line 1: expected OTLP, Chrome JSON, or lines .*found "hello"/],
+    ['hello\n', /^line 1: expected OTLP, the JSON of Jaeger, Zipkin or Chrome, or lines .*found "hello"/],
     [Array.from({ length: 1001 }, (_, at) => `h${at} {"h${at}":1}\nx\n`).join(''), /^expected at most 1,000 hosts/],
   ])('refuses wrong log %# with the place and the cause', (content, error) => {
     expect(() => imported(content)).toThrow(error);

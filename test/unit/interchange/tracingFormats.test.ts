@@ -83,6 +83,7 @@ describe('the import of Jaeger and Zipkin', () => {
 
   it.each([
     [JSON.stringify([client, server, { ...client, timestamp: undefined }]), /1 span without a timestamp/],
+    [`# From the UI\n${jaeger}`, /lines that are not JSON objects \(1\), first line 1/],
     [zipkin.slice(0, -1), /cut off/],
   ])('says what file %# lacks', (content, note) => {
     expect(imported(content).header.gaps.at(-1)).toMatch(note);
