@@ -7,6 +7,7 @@ import { createFolders } from '../../host/files/createFolders.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
 import { runCommandLine } from '../runCommandLine.ts';
+import { mayNeedParser } from './mayNeedParser.ts';
 
 /** As in the selector of the editor in package.json. */
 export const importedExtensions: string[] = ['log', 'txt', 'out', 'json', 'jsonl', 'ndjson', 'pb', 'binpb', 'gz'];
@@ -36,10 +37,14 @@ export async function openAnyTrace(file: vscode.Uri, context: vscode.ExtensionCo
 
 async function offerParser(file: vscode.Uri, context: vscode.ExtensionContext, error: string | null, value = ''): Promise<void> {
   const change = vscode.l10n.t('Change Parser…');
+  const actions = value !== '' || mayNeedParser(file.path, error ?? '') ? [change] : [];
   const answer = await (error === null
     ? vscode.window.showInformationMessage(vscode.l10n.t('The layout of the lines in this log was guessed.'), change)
     : // An error quotes the file, and a notification would turn its Markdown into links to commands.
-      vscode.window.showErrorMessage(error.replace(/^trace-concurrency: import: | \(see "[^"]*"\)$/g, '').replaceAll('](', '] ('), change));
+      vscode.window.showErrorMessage(
+        error.replace(/^trace-concurrency: import: | \(see "[^"]*"\)$/g, '').replaceAll('](', '] ('),
+        ...actions,
+      ));
   if (answer !== change) return;
   const prompt = vscode.l10n.t('A regular expression with the groups host, clock and event');
   const parser = await vscode.window.showInputBox({ prompt, value, ignoreFocusOut: true });
