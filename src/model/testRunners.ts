@@ -35,6 +35,9 @@ export const testCalls = {
   teardown: 'after(?:Each|All)?',
 } as const;
 
+/** In the name of a test, between the titles of its suites and its own. */
+export const titleSeparator = ' › ';
+
 const none = { hasGlobals: false, commands: [], internals: [], evaluators: [], coverage: [] };
 
 export const testRunners: readonly TestRunner[] = [

@@ -51,6 +51,7 @@ import { RecordedResources } from './tasks/asyncResources.ts';
 import { installPromiseHooks } from './tasks/promiseHooks.ts';
 import { Promises } from './tasks/promises.ts';
 import { installTimerCancels } from './tasks/timerCancels.ts';
+import { ExpectedErrors } from './tests/expectedErrors.ts';
 import { installTests } from './tests/installTests.ts';
 import { installLevels, type Levels } from './watch/installLevels.ts';
 
@@ -138,10 +139,11 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   attempt('performance marks', () => installPerformanceMarks(recorder, registerPatch, contract.recordsOutput, currentSite));
   const recordIdentity = attempt('titles and addresses', () => followIdentity(recorder, contract.recordsNames === true));
   const repeatAnnotations = contract.recordsNames ? attempt('annotations', () => installAnnotations(recorder, currentSite)) : undefined;
+  const expected = new ExpectedErrors(recorder);
   attempt('failures', () =>
-    installFailureMarks(recorder, registerPatch, createFailureHandlers(loading, obstacles), contract.recordsOutput),
+    installFailureMarks(recorder, registerPatch, createFailureHandlers(loading, obstacles, expected), contract.recordsOutput),
   );
-  attempt('tests', () => loading && installTests(recorder, resources, loading, contract.recordsOutput));
+  attempt('tests', () => loading && installTests(recorder, resources, loading, expected, contract.recordsOutput));
   // Each step causes garbage collections, so a debugger that steps through their observer would never get to its end.
   if (!contract.isDebugged) attempt('garbage collections', () => installGcSpans(recorder));
   attempt('child processes', () => installChildProcesses(recorder, contract, registerPatch));
@@ -223,8 +225,9 @@ const untracedMemory: SharedMemoryTracker = { sending: () => {}, startingWorker:
 
 const tracerFolders = ({ folder, cache, preload }: LaunchContract): readonly string[] => [folder, cache, dirname(preload)];
 
-function createFailureHandlers(loading: Loading | undefined, obstacles: Obstacles): FailureHandlers {
+function createFailureHandlers(loading: Loading | undefined, obstacles: Obstacles, expected: ExpectedErrors): FailureHandlers {
   return {
+    beforeMark: (event) => expected.beforeListeners(event),
     beforeEnd: () => obstacles.recordChanges(),
     needsIdleEvent: () => loading?.unsettled.hasSuspended === true,
     onIdle: () => loading?.unsettled.print(),

@@ -1,5 +1,6 @@
 // Runs the sample project with all supported test runners, their versions, pools, compilers and coverage providers.
 
+import { checkJudgement, judgedRunners } from '../support/runners/checkJudgement.ts';
 import { checkRunner } from '../support/runners/checkRunner.ts';
 import { checkSelection } from '../support/runners/checkSelection.ts';
 import { ensureRunners } from '../support/runners/packages.ts';
@@ -39,4 +40,7 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
     for (const [name, setup] of Object.entries(variants)) yield attempt(`${runner}, ${name}`, () => checkRunner(setup, packages));
     yield attempt(`${runner}, test at the cursor`, () => checkSelection(Object.values(variants)[0], packages));
   }
+  for (const [name, runner] of Object.entries(judgedRunners))
+    yield attempt(`${name}, failed tests and hooks`, () => checkJudgement(runner, ensureRunners('current')));
+  yield attempt('Jest 29, failed tests and hooks', () => checkJudgement(judgedRunners.Jest, ensureRunners('previous')));
 }

@@ -12,13 +12,15 @@ import { threadOfEvent, visitEvents } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { isAlarm, taskCodesOf } from '../../model/vocabulary.ts';
+import { hasOwnTests } from '../activities/runningTests.ts';
 import { threadHas } from '../coverage.ts';
 import { type Evidence, type Finding, findingId } from '../findings/finding.ts';
-import { hasSucceeded, isProvokedByTest } from '../findings/provoked.ts';
+import { hasSucceeded } from '../findings/provoked.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { causalChain } from './causalChain.ts';
 import { type ErrorOrigin, findOrigin } from './errorOrigin.ts';
+import { isExpectedError } from './expectedErrors.ts';
 
 /** Kinds of tasks that start a turn of the event loop. */
 const turnKinds = taskCodesOf('callback');
@@ -61,7 +63,7 @@ function findOccurrences(trace: Trace): readonly Occurrence[] {
     let rejectedTasks: number[] = [];
     let reported = 0;
     const add = (kind: FailureKind, event: EventIndex, failed: TaskIndex): void => {
-      const isExpected = workerErrors.isHandledByCreator(thread, event) || isProvokedByTest(trace, thread, events.timeNs.at(event));
+      const isExpected = workerErrors.isHandledByCreator(thread, event) || isExpectedError(trace, thread, event);
       found.push({ ...findOrigin(trace, failed, events.source[event]), kind, event, failed, isExpected });
     };
     visitEvents(threads[thread], (event) => {
@@ -150,8 +152,9 @@ class WorkerErrors {
   isHandledByCreator(thread: ThreadIndex, event: EventIndex): boolean {
     const { threads } = this.#trace;
     const { threadId, creator, exitCode } = threads[thread];
-    // A worker that continues has a listener of its own, as those of test runners do.
-    if (threadId === 0 || creator < 0 || !exitCode || !threadHas(this.#trace, creator, 'whole life')) return false;
+    // A worker that continues has a listener of its own. That of a test runner is terminated later, which also sets an exit code.
+    if (threadId === 0 || hasOwnTests(this.#trace, thread) || creator < 0 || !exitCode || !threadHas(this.#trace, creator, 'whole life'))
+      return false;
     return !this.#keysOf(creator, event).some((key) => this.#inThreads.has(key));
   }
 

@@ -37,13 +37,13 @@ import { unhandledRejection } from './unhandled-rejection/rule.ts';
 /** The most important first. */
 export const rules: readonly Rule[] = [
   // The run failed.
+  testFailed,
   outOfMemory,
   deadlock,
   behindBlockingCommand,
   sharedTransaction,
   transactionLeftOpen,
   resourceExhausted,
-  testFailed,
   uncaughtException,
   unhandledRejection,
   lateListener,

@@ -180,6 +180,12 @@ const rows = {
   tlsSession: { endpoint: 'number', session: 'number' },
   /** The call at the site has returned a promise, which is stored to be awaited elsewhere. */
   promiseKept: { promise: 'promise' },
+  /** The next uncaught error or unhandled rejection goes to a listener that a test has added, or to one that listens only once. */
+  errorExpected: {},
+  /** A test runner has reported an error that belongs to no test, and was created at the site. `isHook`: whether `name` is that of a hook. */
+  suiteFailed: { name: 'text', isHook: 'flag', error: 'text' },
+  /** The function of the test that started last has returned. It was called at that start, so the tasks since then are its own. */
+  testReturned: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -1,12 +1,12 @@
 // Finds where an error was created or a call was made, without running code of the program or changing what it can observe.
 
-import { isAbsolute } from 'node:path';
+import { dirname, isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isInPackage } from '../../model/userCode.ts';
 import { util } from '../patching/nodeUtil.ts';
 import type { CallSites } from './callSites.ts';
 import type { LoadedSources } from './loadedSources.ts';
-import { readSourceMap, type SourceMapLookup } from './sourceMap.ts';
+import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
 import type { Frame } from './stackCorrector.ts';
 import { findMessageEnd, framesTextOf, parseFrames, parseSyntaxErrorExcerpt } from './stackText.ts';
 
@@ -124,15 +124,19 @@ export class ErrorPlaces {
     const file = script.startsWith('file:') ? fileURLToPath(script) : script;
     if (!isAbsolute(file) && this.#files.get(script) === undefined) return undefined;
     const name = simpleName(qualifiedName);
-    const map = this.#mapOf(script, file);
+    const map = this.#mapOf(script, file, isFormatted);
     const original = map?.find(line, column);
     if (map !== undefined && isHelperFrame(qualifiedName, original === undefined)) return undefined;
     // Compilers that replace a file while it is loaded also map the positions in the text.
     return original === undefined || (isFormatted && original.file === file) ? { file, line, column, name } : { ...original, name };
   }
 
-  #mapOf(script: string, file: string): SourceMapLookup | undefined {
-    const comment = this.#files.mapCommentOf(script);
+  #mapOf(script: string, file: string, isFormatted: boolean): SourceMapLookup | undefined {
+    const [separate, comment] = [this.#files.separateMapOf(script), this.#files.mapCommentOf(script)];
+    // The tool that keeps a map apart applies it to the text of each stack.
+    if (separate !== undefined && isFormatted) return undefined;
+    if (separate !== undefined && separate.length <= maxMapLength && !this.#maps.has(file))
+      this.#maps.set(file, parseSourceMap(separate, dirname(file)));
     if (comment !== undefined && !this.#maps.has(file)) this.#maps.set(file, readSourceMap(comment, file, maxMapLength));
     return this.#maps.get(file);
   }

@@ -74,6 +74,8 @@ export class LoadedSources {
   readonly #bySite: LoadedFile[] = [];
   /** By name: the end of files without edits, from the comment that contains or names their source map, if any. */
   readonly #mapComments = new Map<string, string | undefined>();
+  /** By name: the source maps, as JSON, that a tool keeps apart from its code. */
+  readonly #separateMaps = new Map<string, string>();
 
   add(path: string, url: string | undefined, loaded: LoadedSource): void {
     const file = new LoadedFile(url ?? pathToFileURL(path).href, loaded);
@@ -86,6 +88,14 @@ export class LoadedSources {
     const start = source.lastIndexOf('//# sourceMappingURL=');
     const comment = start === -1 ? undefined : source.slice(start);
     this.#mapComments.set(path, comment).set(url, comment);
+  }
+
+  addSeparateMap(path: string, url: string, json: string): void {
+    this.#separateMaps.set(path, json).set(url, json);
+  }
+
+  separateMapOf(name: string): string | undefined {
+    return this.#separateMaps.get(name);
   }
 
   /** Whether the program has loaded the file, with or without edits. */

@@ -90,6 +90,7 @@ export class SourcePipeline implements PrepareDependencies {
     if (isInPackage(path) || this.#isScheduler(path)) return undefined;
     this.#triggers.beforeUserCode(globalThis);
     this.#triggers.beforeSource(source);
+    if (request.sourceMap !== undefined) this.#instrumenting.files.addSeparateMap(path, url, request.sourceMap);
     const code = this.#attempt(path, () => instrument(request, this.#instrumenting), source);
     if (code === undefined) this.#instrumenting.files.addUnedited(path, url, source);
     return code;

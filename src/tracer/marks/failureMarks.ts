@@ -13,6 +13,8 @@ import type { Recorder } from '../recorder.ts';
 export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 'onIdle' | 'onUnhandledRejection'> {
   /** Called before the last record of a thread that has run out of work. */
   beforeEnd(): void;
+  /** Called before the mark of an error, with the event whose listeners will get it. */
+  beforeMark(event: 'uncaughtException' | 'unhandledRejection'): void;
   /** Called for an uncaught exception or a fatal rejection, before the program's listeners. */
   onFailure(error: unknown): void;
   /** Returns where an error was created, and then the callers; empty if unknown. */
@@ -51,6 +53,7 @@ export function installFailureMarks(
     if (stack.length > 1) for (let depth = 0; depth < stack.length; depth++) recorder.observe('errorFrame', stack[depth]!, { depth });
   };
   patchMethod(process, '_fatalException', registerPatch, (_self, args, proceed) => {
+    guarded(() => handlers.beforeMark('uncaughtException'));
     guarded(() => recordFailure(args[1] === true ? 'unhandledRejection' : 'uncaughtException', args[0]));
     guarded(() => handlers.onFailure(args[0]));
     prepareForFatalException(recorder);
@@ -66,6 +69,7 @@ export function installFailureMarks(
       endRecording(recorder, process.exitCode ?? code);
     },
     onUnhandledRejection: (reason) => {
+      guarded(() => handlers.beforeMark('unhandledRejection'));
       guarded(() => recordFailure('unhandledRejection', reason));
       guarded(() => handlers.onUnhandledRejection(reason));
     },

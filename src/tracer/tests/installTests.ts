@@ -4,16 +4,25 @@ import { inPackages, runnerNamed } from '../../model/testRunners.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import type { Recorder } from '../recorder.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
+import { watchAva } from './ava.ts';
+import type { ExpectedErrors } from './expectedErrors.ts';
 import { watchJest } from './jest.ts';
 import { watchMocha } from './mocha.ts';
 import { watchNodeTest } from './nodeTest.ts';
 import { watchPlaywright } from './playwright.ts';
+import { watchTap } from './tap.ts';
 import { TestRecorder } from './testRecorder.ts';
 import { watchVitest } from './vitest.ts';
 
-export function installTests(recorder: Recorder, resources: AsyncResources, loading: Loading, recordsMessages: boolean): void {
+export function installTests(
+  recorder: Recorder,
+  resources: AsyncResources,
+  loading: Loading,
+  expected: ExpectedErrors,
+  recordsMessages: boolean,
+): void {
   const { triggers } = loading;
-  const tests = new TestRecorder(recorder, loading.placeOf, recordsMessages);
+  const tests = new TestRecorder(recorder, loading.placeOf, expected, recordsMessages);
   triggers.add(inPackages(runnerNamed('vitest').evaluators.slice(0, 1)), () =>
     triggers.onUserCode((globals) => watchVitest(globals, tests)),
   );
@@ -21,4 +30,6 @@ export function installTests(recorder: Recorder, resources: AsyncResources, load
   watchNodeTest(resources, tests, loading.registerPatch);
   watchMocha(loading, tests);
   watchPlaywright(loading, tests);
+  watchAva(loading, tests);
+  watchTap(resources, tests, loading.registerPatch);
 }

@@ -18,6 +18,7 @@ interface JestTest extends Block {
 
 interface JestState {
   readonly currentlyRunningTest: JestTest | null;
+  readonly unhandledErrors: unknown[];
   readonly hasFocusedTests: boolean;
   readonly testNamePattern?: RegExp | null;
 }
@@ -30,17 +31,34 @@ export function watchJest(globals: object, tests: TestRecorder): void {
   const start = (test: JestTest): void => tests.start(test, titlesOf(test));
   const end = (test: JestTest): void => {
     const failure = test.invocations <= Number(Reflect.get(globals, Symbol.for('RETRY_TIMES'))) ? 'retried' : 'failed';
-    tests.end(test, test.errors.length === 0 ? 'succeeded' : failure, test.errors.flat().find(Boolean));
+    tests.end(test, test.errors.length === 0 ? 'succeeded' : failure, errorOf(test.errors[0]));
   };
+  const state = getSymbolProperty(globals, 'JEST_STATE_SYMBOL') as JestState | undefined;
+  if (state !== undefined) watchAfterAll(state.unhandledErrors, tests);
   const handlers: Handler[] | undefined = Reflect.get(globals, Symbol.for('EVENT_HANDLERS'));
   if (handlers !== undefined) return watchEvents(handlers, { test_started: start, test_done: end });
   // Jest 29 keeps its handlers private.
-  const state = getSymbolProperty(globals, 'JEST_STATE_SYMBOL') as JestState | undefined;
   if (state === undefined) return;
   observeProperty(state, 'currentlyRunningTest', (test, previous) => {
     if (previous) end(previous);
     if (test && isSelected(test, state)) start(test);
   });
+}
+
+/** Jest adds the errors of all other hooks to their tests. In this list, only that of an `afterAll` hook is a pair. */
+function watchAfterAll(errors: unknown[], tests: TestRecorder): void {
+  if (Object.hasOwn(errors, 'push')) return;
+  const push = (...added: unknown[]): number => {
+    guarded(() => Array.isArray(added[0]) && tests.failHook([], 'afterAll', errorOf(added[0])));
+    return Reflect.apply(Object.getPrototypeOf(errors).push, errors, added);
+  };
+  Object.defineProperty(errors, 'push', { value: push, configurable: true, writable: true });
+}
+
+/** A timeout is only a text, so its place is where the test or hook is defined. */
+function errorOf(entry: unknown): unknown {
+  const [thrown, definition] = Array.isArray(entry) ? entry : [entry];
+  return typeof thrown === 'string' ? { message: thrown, frames: definition?.stack } : (thrown ?? definition);
 }
 
 /** Wraps a handler instead of adding one, because Jest awaits each of them. */

@@ -9,6 +9,7 @@ import type { TestRecorder } from './testRecorder.ts';
 
 interface Runnable {
   readonly type: 'test' | 'hook';
+  readonly title: string;
   titlePath(): readonly string[];
 }
 
@@ -39,8 +40,17 @@ function listenTo(runner: EventEmitter, tests: TestRecorder): void {
   });
   for (const [event, outcome] of Object.entries(outcomeOfEvent)) {
     runner.prependListener(event, (runnable: Runnable, error: unknown) =>
-      // After a `beforeEach` hook has failed, its test has no further events.
-      guarded(() => tests.end((runnable.type === 'hook' && current) || runnable, outcome, error)),
+      guarded(() => {
+        if (runnable.type !== 'hook') tests.end(runnable, outcome, error);
+        // After a `beforeEach` hook has failed, its test has no further events.
+        else if (current && tests.isRunning(current)) tests.end(current, outcome, error);
+        else if (outcome === 'failed') tests.failHook(runnable.titlePath().slice(0, -1), kindOfHook(runnable), error);
+      }),
     );
   }
+}
+
+/** `before all` for `"before all" hook: connect in "shop"`. */
+function kindOfHook({ title }: Runnable): string {
+  return /^"(.*?)" hook/.exec(title)?.[1] ?? title;
 }

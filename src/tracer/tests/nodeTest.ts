@@ -14,7 +14,11 @@ interface NodeTest {
   readonly passed: boolean;
   readonly skipped: boolean;
   readonly isTodo: boolean;
-  readonly error: Error | null;
+  readonly error: (Error & { readonly failureType?: string }) | null;
+  readonly reportedType?: string;
+  /** This and the next are set for hooks. */
+  readonly hookType?: string;
+  readonly parentTest?: NodeTest;
 }
 
 export function watchNodeTest(resources: AsyncResources, tests: TestRecorder, registerPatch: RegisterPatch): void {
@@ -31,7 +35,19 @@ export function watchNodeTest(resources: AsyncResources, tests: TestRecorder, re
     observeMethod(prototype, 'getReportDetails', registerPatch, (test: NodeTest) =>
       tests.end(test, outcomeOf(test), test.error?.cause ?? test.error),
     );
+    observeMethod(prototype, 'fail', registerPatch, (failed: NodeTest, error: NodeTest['error']) => {
+      if (failed.error === null) failOutsideOfTests(failed, error, tests);
+    });
   });
+}
+
+/** The error of a hook that runs for a test becomes that of the test. */
+function failOutsideOfTests(failed: NodeTest, error: NodeTest['error'], tests: TestRecorder): void {
+  const { hookType, parentTest: owner } = failed;
+  if (owner === undefined) {
+    if (failed.reportedType === 'suite' && error?.failureType === 'testCodeFailure') tests.failSuite(titlesOf(failed), error.cause);
+  } else if ((hookType === 'before' || hookType === 'after') && !tests.isRunning(owner))
+    tests.failHook(titlesOf(owner), hookType, error?.cause ?? error);
 }
 
 function outcomeOf({ passed, skipped, isTodo }: NodeTest): ActivityOutcome {

@@ -1,5 +1,6 @@
 // Observes the internals of a test runner without changing what it does.
 
+import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { Module } from '../patching/nodeModules.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
@@ -40,4 +41,12 @@ export function observeMethod<Self, Argument>(
 /** The exports of a CommonJS module; undefined if the program has not loaded it. */
 export function exportsOf<Exports>(url: string): Exports | undefined {
   return Reflect.get(Module, '_cache')[fileURLToPath(url)]?.exports;
+}
+
+/** The exports of an ES module that the program has evaluated. */
+export function namespaceOf<Exports>(url: URL): Exports {
+  const [path, require] = [fileURLToPath(url), createRequire(url)];
+  const exports: Exports = require(path);
+  delete require.cache[path];
+  return exports;
 }

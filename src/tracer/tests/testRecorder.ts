@@ -1,26 +1,36 @@
 // Records the start and the end of tests as activities.
 
+import { titleSeparator } from '../../model/testRunners.ts';
 import { maskUrls } from '../../model/texts/secrets.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
-import type { Activity, ActivityResult } from '../activity.ts';
+import type { Activity } from '../activity.ts';
+import type { ErrorPlace } from '../loading/errorPlaces.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import { ErrorSites } from '../marks/failureMarks.ts';
-import { util } from '../patching/nodeUtil.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
+import type { ExpectedErrors } from './expectedErrors.ts';
+import { failureText } from './failureText.ts';
 
-const maxMessageLength = 200;
+/** An error, or what a runner reports in its place. */
+interface ReportedError extends Partial<Error> {
+  /** A stack that does not start with the message. */
+  readonly frames?: string;
+  readonly place?: ErrorPlace;
+}
 
 /** Tests are identified by the runner's own objects. Records are flushed at once, because runners kill their workers. */
 export class TestRecorder {
   readonly #recorder: Recorder;
   readonly #placeOf: Loading['placeOf'];
+  readonly #expected: ExpectedErrors;
   readonly #recordsMessages: boolean;
   readonly #sites: ErrorSites;
   readonly #running = new WeakMap<object, Activity>();
 
-  constructor(recorder: Recorder, placeOf: Loading['placeOf'], recordsMessages: boolean) {
+  constructor(recorder: Recorder, placeOf: Loading['placeOf'], expected: ExpectedErrors, recordsMessages: boolean) {
+    this.#expected = expected;
     this.#recorder = recorder;
     this.#placeOf = placeOf;
     this.#recordsMessages = recordsMessages;
@@ -30,8 +40,18 @@ export class TestRecorder {
   /** `titles`: of the enclosing suites and of the test. Does nothing if the test is running. */
   start(test: object, titles: readonly string[]): void {
     if (this.#running.has(test)) return;
-    this.#running.set(test, this.#recorder.startActivity('test', maskUrls(titles.join(' › '))));
+    this.#expected.beforeTest();
+    this.#running.set(test, this.#recorder.startActivity('test', nameOf(titles)));
     this.#recorder.flush();
+  }
+
+  /** For a runner that calls the function of a test right after {@link start}: to be called when that has returned. */
+  returned(): void {
+    this.#recorder.observe('testReturned', 0, {});
+  }
+
+  isRunning(test: object): boolean {
+    return this.#running.has(test);
   }
 
   /** Whether the worker has no more tests to run. Its runner may then kill it as soon as it has answered. */
@@ -51,14 +71,36 @@ export class TestRecorder {
     this.#recorder.flush();
   }
 
+  /** For a hook whose failure the runner attributes to no running test. `titles`: of the enclosing suites. */
+  failHook(titles: readonly string[], hook: string, error: unknown): void {
+    this.#failOutside([...titles, hook], true, error);
+  }
+
+  /** For any other error outside of tests, such as that of a file that does not load. */
+  failSuite(titles: readonly string[], error: unknown): void {
+    this.#failOutside(titles, false, error);
+  }
+
+  #failOutside(titles: readonly string[], isHook: boolean, error: unknown): void {
+    let { detail, site } = { detail: '', site: 0 };
+    guarded(() => {
+      ({ detail, site } = this.#describe(error));
+    });
+    this.#recorder.observe('suiteFailed', site, { name: nameOf(titles), isHook, error: detail });
+    this.#recorder.flush();
+  }
+
   /** Unlike elsewhere in the tracer, getters of the error may run: the runner reads the same properties for its report. */
-  #describe(error: unknown): Pick<ActivityResult, 'detail' | 'site'> {
-    const { message, stack }: Partial<Error> = typeof error === 'string' ? { message: error } : Object(error);
-    const place = this.#placeOf({ message, stack }, this.#recordsMessages);
-    const text = this.#recordsMessages && typeof message === 'string' ? message.trimStart().split('\n', 1)[0]! : '';
+  #describe(error: unknown): { detail: string; site: number } {
+    const { message, stack, frames, place: given }: ReportedError = typeof error === 'string' ? { message: error } : Object(error);
+    const place = given ?? this.#placeOf(frames === undefined ? { message, stack } : { message: '', stack: frames }, this.#recordsMessages);
     return {
-      detail: maskUrls(util.stripVTControlCharacters(text)).slice(0, maxMessageLength),
+      detail: this.#recordsMessages && typeof message === 'string' ? failureText(message) : '',
       site: place === undefined || isInPackage(place.file) ? 0 : this.#sites.siteOf(place),
     };
   }
+}
+
+function nameOf(titles: readonly string[]): string {
+  return maskUrls(titles.join(titleSeparator));
 }

@@ -15,7 +15,7 @@ export const answeredTwice: Rule = {
   help: [
     'Code tried to answer an HTTP request whose response had already ended. The client only gets the first answer. The second one is lost, or throws `ERR_HTTP_HEADERS_SENT`.',
     'Typical causes are a missing `return` after an error response, and a timeout that answers while the handler is still working.',
-    'The rule covers `node:http` and `node:https`, and frameworks that pass the second answer on to them. On a busy server, the place of the first answer is recorded only for some requests. The rule is silent during passing tests of a successful run.',
+    'The rule covers `node:http` and `node:https`, and frameworks that pass the second answer on to them. On a busy server, the place of the first answer is recorded only for some requests. The rule is silent during passing tests.',
   ].join('\n\n'),
   severity: 'warning',
   suggestion: translatableText('Return after the first answer, or check headersSent before the second one.'),

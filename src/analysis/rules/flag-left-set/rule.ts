@@ -7,7 +7,7 @@ import { nameOfSource, sourceLocation } from '../../../model/trace/sourceLocatio
 import type { Trace } from '../../../model/trace/trace.ts';
 import { isUserSource } from '../../../model/userCode.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
-import { isProvokedByTest } from '../../findings/provoked.ts';
+import { isInFailedTest, isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
 import { isOverdue } from '../../hangs/overdue.ts';
@@ -48,7 +48,9 @@ function describe(trace: Trace, history: readonly Row[]): readonly Found[] {
   const last = history.at(-1)!;
   if (left === undefined || last.kind !== 'flagTested') return [];
   const thread = trace.tasks.thread[left.task];
-  if (!reachesEnd(trace, thread) || isProvokedByTest(trace, thread, left.timeNs)) return [];
+  // What a passing test leaves behind can be why a later one fails.
+  if (!reachesEnd(trace, thread) || (isProvokedByTest(trace, thread, left.timeNs) && !isInFailedTest(trace, thread, last.timeNs)))
+    return [];
   const sinceNs = history.findLast(({ kind }) => kind !== 'flagTested')!.timeNs;
   const isError = left.exit === 'throw' || left.exit === 'caught';
   // Other code may be about to reset it, most likely after a `return`.

@@ -1,4 +1,4 @@
-// The rule `test-failed`: tests that failed or never finished.
+// The rule `test-failed`: tests and hooks that failed, and tests that never finished.
 
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
@@ -6,9 +6,11 @@ import { programThreadOf, runOf } from '../../../model/trace/runs.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
+import { isPartOf } from '../../activities/runningTests.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { type OpenWait, testsByRun, testsOf, waitsAtEndOf } from '../../tests.ts';
+import { findFailedSuites } from './failedSuites.ts';
 
 /** After Ctrl+C. */
 const interruptedExitCode = 130;
@@ -16,22 +18,38 @@ const interruptedExitCode = 130;
 export const testFailed: Rule = {
   name: 'test-failed',
   question: 'Which tests failed or hung?',
-  help: 'The test runner reported a test as failed, or the test was still running when its thread ended. The related locations show where functions that started during the test were still waiting.',
+  help: 'The test runner reported a test, a hook or a suite as failed, or a test was still running when its thread ended. The finding is at the line where the error was created, and has the values that an assertion compared. The related locations show where functions that started during the test were still waiting.',
   severity: 'error',
   suggestion: null,
   find(trace) {
-    const tests = testsOf(trace).filter((test) => isProblem(trace, test));
+    const suites = findFailedSuites(trace);
+    const tests = withoutEnclosing(
+      trace,
+      testsOf(trace).filter((test) => isProblem(trace, test)),
+    );
     const waits = waitsAtEndOf(trace, tests);
     const found = tests.map((test) => describeTest(trace, test, waits.get(test) ?? []));
     const fixed = new Map(Array.from(testsByRun(trace), ([run, own]) => [run, findFixed(trace, run, own)]));
     const isFixed = ({ name, evidence }: Found): boolean =>
       fixed.get(programThreadOf(trace, trace.spans.thread[evidence[0].index]))!.has(name);
-    return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => {
+    const ofTests = Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => {
       const first = alike.every(isFixed) ? asFixed(alike[0]) : alike[0];
       return alike.length === 1 ? first : { ...first, count: alike.length, evidence: alike.flatMap(({ evidence }) => evidence) };
     });
+    return [...suites, ...ofTests];
   },
 };
+
+/** Drops a test that has no error of its own, and failed with one of its subtests. `tests`: by start. */
+function withoutEnclosing(trace: Trace, tests: readonly SpanIndex[]): readonly SpanIndex[] {
+  const { spans } = trace;
+  const hasFailedPart = (test: SpanIndex, from: number): boolean => {
+    for (let at = from; at < tests.length && spans.startNs.at(tests[at]) <= spans.endNs.at(test); at++)
+      if (spans.outcome[tests[at]] === spans.outcome[test] && isPartOf(trace, tests[at], test)) return true;
+    return false;
+  };
+  return tests.filter((test, at) => spans.source[test] !== 0 || !hasFailedPart(test, at + 1));
+}
 
 /** The names whose last test has passed, as in watch mode after a fix. None if the run has failed, because names need not be unique. */
 function findFixed(trace: Trace, run: ThreadIndex, tests: readonly SpanIndex[]): ReadonlySet<string> {
@@ -86,7 +104,7 @@ function describeTest(trace: Trace, test: SpanIndex, waits: readonly OpenWait[])
   };
 }
 
-/** `error` is the first line of a message, which can announce the next ones with a colon. */
+/** In older traces, `error` is only the first line of a message, which can announce the next ones with a colon. */
 function failureText(name: string, error: string): TranslatableText {
   return error === ''
     ? translatableText('Test "{0}" failed.', name)

@@ -35,6 +35,8 @@ const usesAsyncFunction = /\/node_modules\/(?:rolldown-)?vite\//;
 export function installEvaluated(dependencies: EvaluatedDependencies): void {
   const { triggers, registerPatch } = dependencies;
   let newestContext: WeakRef<object> | undefined;
+  /** The path of the last script that the instrumenter was given. It notes its own failures. */
+  let offered: string | undefined;
   const instrument: InstrumentEvaluated = (source, scriptName, format) => {
     let code: string | undefined;
     guarded(() => {
@@ -42,6 +44,7 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
       if (request === undefined) return;
       const sourceMap = findVitestMap(newestContext?.deref(), scriptName) ?? findVitestMap(globalThis, scriptName);
       code = dependencies.instrument({ ...request, sourceMap }) ?? request.source;
+      offered = request.path;
     });
     return code;
   };
@@ -50,7 +53,9 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
   const noteScript = (source: unknown, scriptName: unknown): void => {
     // The tools also evaluate code of their own, which has no file.
     const what = toRequest(source, scriptName, 'commonjs')?.path ?? (hasVmHook || !isAnonymous(scriptName) ? undefined : 'a script');
-    if (what !== undefined && typeof source === 'string' && !source.includes(runtimeGlobal) && mayHaveAsyncFunctions(source))
+    const isHandled = what === offered;
+    offered = undefined;
+    if (what !== undefined && !isHandled && typeof source === 'string' && !source.includes(runtimeGlobal) && mayHaveAsyncFunctions(source))
       dependencies.noteUninstrumented(what, 'it runs through node:vm');
   };
   let isObserved = false;

@@ -1,0 +1,94 @@
+// Finds the tests that were running at a time, and the one whose function has started a task.
+
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { titleSeparator } from '../../model/testRunners.ts';
+import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { byThread, observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { testsByRun, testsOf } from '../tests.ts';
+
+interface Timeline {
+  /** By start. */
+  readonly tests: readonly SpanIndex[];
+  /** For each test: the latest end so far. */
+  readonly reachNs: readonly Nanoseconds[];
+}
+
+/** Limits the work for a trace in which thousands of tests overlap. */
+const maxSearchedTests = 1000;
+const maxAncestors = 1000;
+
+const timelinesOfRuns = oncePerTrace((trace) => toTimelines(trace, testsByRun(trace)));
+const timelinesOfThreads = oncePerTrace((trace) =>
+  toTimelines(
+    trace,
+    Map.groupBy(testsOf(trace), (test) => trace.spans.thread[test]),
+  ),
+);
+const returnsByThread = oncePerTrace((trace) => byThread(trace, observationsOf(trace, 'testReturned')));
+
+function toTimelines(trace: Trace, groups: ReadonlyMap<ThreadIndex, readonly SpanIndex[]>): ReadonlyMap<ThreadIndex, Timeline> {
+  return new Map(
+    Array.from(groups, ([key, tests]) => {
+      let latestNs = 0;
+      return [key, { tests, reachNs: tests.map((test) => (latestNs = Math.max(latestNs, endOf(trace, test)))) }];
+    }),
+  );
+}
+
+function endOf({ spans }: Trace, test: SpanIndex): Nanoseconds {
+  return Number.isNaN(spans.endNs.at(test)) ? Number.POSITIVE_INFINITY : spans.endNs.at(test);
+}
+
+export function hasOwnTests(trace: Trace, thread: ThreadIndex): boolean {
+  return timelinesOfThreads(trace).has(thread);
+}
+
+/** `run`: its main thread. */
+export function testsOfRunAt(trace: Trace, run: ThreadIndex, timeNs: Nanoseconds): readonly SpanIndex[] {
+  return runningAt(trace, timelinesOfRuns(trace).get(run), timeNs);
+}
+
+export function testsOfThreadAt(trace: Trace, thread: ThreadIndex, timeNs: Nanoseconds): readonly SpanIndex[] {
+  return runningAt(trace, timelinesOfThreads(trace).get(thread), timeNs);
+}
+
+/** O(log tests + the tests that started since the oldest running one). */
+function runningAt(trace: Trace, timeline: Timeline | undefined, timeNs: Nanoseconds): readonly SpanIndex[] {
+  if (timeline === undefined) return [];
+  const { tests, reachNs } = timeline;
+  const end = startedUntil(trace, tests, timeNs);
+  const first = countBefore(end, (at) => reachNs[at] < timeNs);
+  return tests.slice(Math.max(first, end - maxSearchedTests), end).filter((test) => endOf(trace, test) >= timeNs);
+}
+
+function startedUntil({ spans }: Trace, tests: readonly SpanIndex[], timeNs: Nanoseconds): number {
+  return countBefore(tests.length, (at) => spans.startNs.at(tests[at]) <= timeNs);
+}
+
+/** The test whose function has created the task or one of its ancestors before it returned; −1 if that is not recorded. */
+export function callingTestOf(trace: Trace, task: TaskIndex): SpanIndex {
+  const { tasks, spans } = trace;
+  const returns = returnsByThread(trace).get(tasks.thread[task]) ?? [];
+  const tests = timelinesOfThreads(trace).get(tasks.thread[task])?.tests ?? [];
+  for (let at = task, step = 0; at >= 0 && step < maxAncestors && returns.length > 0; at = tasks.parent[at], step++) {
+    const createdNs = tasks.createdNs.at(at);
+    const test = tests[startedUntil(trace, tests, createdNs) - 1];
+    if (test === undefined) break;
+    const returned = returns[countBefore(returns.length, (each) => returns[each].timeNs < spans.startNs.at(test))];
+    if (returned !== undefined && createdNs <= returned.timeNs) return test;
+  }
+  return -1;
+}
+
+/** Whether `part` is a subtest of `whole`, directly or not. */
+export function isPartOf(trace: Trace, part: SpanIndex, whole: SpanIndex): boolean {
+  const { spans, strings } = trace;
+  return (
+    spans.thread[part] === spans.thread[whole] &&
+    spans.startNs.at(whole) <= spans.startNs.at(part) &&
+    strings[spans.name[part]].startsWith(strings[spans.name[whole]] + titleSeparator)
+  );
+}

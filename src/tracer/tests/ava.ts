@@ -1,0 +1,59 @@
+// Follows the tests and hooks of AVA through the classes in its worker.
+
+import type { Loading } from '../loading/installLoading.ts';
+import { guarded, patchMethod } from '../patching/patchMethod.ts';
+import { namespaceOf, observeMethod } from './observe.ts';
+import type { TestRecorder } from './testRecorder.ts';
+
+interface AvaError extends Error {
+  /** Such as `t.is()`. */
+  readonly assertion?: string;
+  readonly assertionStack?: string;
+  readonly formattedDetails?: readonly { readonly label: string; readonly formatted: string }[];
+}
+
+interface Runnable {
+  readonly title: string;
+  readonly isHook: boolean;
+  /** `inline`: an attempt of `t.try`, whose failure the test may discard. */
+  readonly metadata: { readonly type: string; readonly failing?: boolean; readonly inline?: boolean };
+  readonly assertError?: AvaError;
+}
+
+export function watchAva({ triggers, registerPatch }: Loading, tests: TestRecorder): void {
+  triggers.add(/\/node_modules\/ava\/lib\/worker\/base\.js$/, (url) => {
+    const prototypeIn = (file: string): object => namespaceOf<{ readonly default: typeof Object }>(new URL(file, url)).default.prototype;
+    let isPatched = false;
+    triggers.onUserCode(() => {
+      if (isPatched) return;
+      isPatched = true;
+      observeMethod(prototypeIn('../runner.js'), 'onRunComplete', registerPatch, (_runner, runnable: Runnable) => end(runnable, tests));
+      patchMethod(prototypeIn('../test.js'), 'callFn', registerPatch, (self, _args, proceed) => {
+        const test = self as Runnable;
+        if (test.isHook || test.metadata.inline) return proceed();
+        guarded(() => tests.start(test, [test.title]));
+        // It catches the errors of the test.
+        const result = proceed();
+        guarded(() => tests.returned());
+        return result;
+      });
+    });
+  });
+}
+
+function end(runnable: Runnable, tests: TestRecorder): void {
+  const { assertError, isHook, metadata } = runnable;
+  const error = assertError && toError(assertError);
+  if (!isHook) tests.end(runnable, Boolean(error) === Boolean(metadata.failing) ? 'succeeded' : 'failed', error);
+  else if (error) tests.failHook([], metadata.type, error);
+}
+
+/** AVA wraps what a test throws, and keeps the values of an assertion apart from its message. */
+function toError({ message, stack, cause, assertion, assertionStack, formattedDetails = [] }: AvaError): unknown {
+  if (cause instanceof Error && assertion === undefined) return cause;
+  const details = formattedDetails.map(({ label, formatted }) => `${label}\n${formatted}`).join('\n');
+  return {
+    message: [message, details].filter(Boolean).join('\n\n'),
+    frames: assertionStack || (cause as Error | undefined)?.stack || stack,
+  };
+}

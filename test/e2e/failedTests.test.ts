@@ -1,0 +1,58 @@
+// What is reported about a test run: failed tests and hooks come first, and the errors that passing tests provoke are information.
+
+import { expect, it } from 'vitest';
+import { checkJudgement, errorsOf, judgedRunners, recordProject } from '../support/runners/checkJudgement.ts';
+import { ensureRunners } from '../support/runners/packages.ts';
+import { root } from './support/runs.ts';
+
+const errorsOfProgram = async (lines: readonly string[], files = {}): Promise<readonly string[]> =>
+  errorsOf(await recordProject(['app.mjs'], root, { 'app.mjs': lines.join('\n'), ...files }));
+
+it.each(['node:test', 'Mocha', 'AVA', 'tap'] as const)('%s: a failed hook and test come before what a passing test provokes', (name) =>
+  checkJudgement(judgedRunners[name], name === 'node:test' ? root : ensureRunners('current')),
+);
+
+it('Vitest 3: a failed hook and test come first, and no file is listed as not instrumented', () =>
+  checkJudgement(judgedRunners.Vitest, ensureRunners('oldest')));
+
+it("Vitest: a failed beforeAll is an error, and so is a passing test's rejection that reaches the runner", async () => {
+  const lines = [
+    "import { beforeAll, describe, it } from 'vitest';",
+    "describe('shop', () => { beforeAll(() => { throw new Error('no database'); }); it('loads', () => {}); });",
+    "it('leaks', () => new Promise((resolve) => { Promise.reject(new Error('leaked')); setImmediate(resolve); }));",
+    "it('listens', () => new Promise((resolve) => { process.once('unhandledRejection', resolve); Promise.reject(new Error('wanted')); }));",
+  ];
+  expect(errorsOf(await recordProject(judgedRunners.Vitest.args, root, { 'a.test.mjs': lines.join('\n') }))).toEqual([
+    'error a.test.mjs:2 Hook "shop › beforeAll" failed: no database',
+    expect.stringMatching(/^error a.test.mjs:3 .*leaked/),
+    expect.stringMatching(/^information a.test.mjs:4 .*wanted/),
+  ]);
+});
+
+it('a failed subtest is reported without the test around it, and a passing one is judged by itself', async () => {
+  const lines = [
+    "import { spawnSync } from 'node:child_process'; import { test } from 'node:test';",
+    "test('outer', async (t) => {",
+    "  await t.test('passes', () => { spawnSync(process.execPath, ['crash.cjs']); });",
+    "  await t.test('fails', () => { throw new Error('wrong'); });",
+    '});',
+  ];
+  expect(await errorsOfProgram(lines, { 'crash.cjs': "throw new Error('wanted');" })).toEqual([
+    'error app.mjs:4 Test "outer › fails" failed: wrong',
+    'information crash.cjs:1 Uncaught error: Error: wanted',
+  ]);
+});
+
+it('under an unknown runner that succeeds, only an error that nothing was prepared for is a warning', async () => {
+  const lines = [
+    "import { spawnSync } from 'node:child_process';",
+    "spawnSync(process.execPath, ['crash.cjs']);",
+    "await new Promise((resolve) => { process.once('uncaughtException', resolve); setImmediate(() => { throw new Error('awaited'); }); });",
+    "process.on('uncaughtException', () => {}); setImmediate(() => { throw new Error('swallowed'); });",
+  ];
+  expect(await errorsOfProgram(lines, { 'crash.cjs': "throw new Error('wanted');" })).toEqual([
+    'warning app.mjs:4 Uncaught error: Error: swallowed',
+    'information app.mjs:3 Uncaught error: Error: awaited',
+    'information crash.cjs:1 Uncaught error: Error: wanted',
+  ]);
+});
