@@ -12,6 +12,12 @@ it.each(['node:test', 'Mocha', 'AVA', 'tap'] as const)('%s: a failed hook and te
   checkJudgement(judgedRunners[name], name === 'node:test' ? root : ensureRunners('current')),
 );
 
+it('Mocha: a failure in CommonJS has its line, although the runner shortens the paths of its stack', async () => {
+  const files = { 'a.cjs': "it('adds', () => {\n  throw new Error('wrong');\n});" };
+  const trace = await recordProject(['node_modules/mocha/bin/mocha.js', '--timeout=0', 'a.cjs'], ensureRunners('current'), files);
+  expect(errorsOf(trace)).toEqual(['error a.cjs:2 Test "adds" failed: wrong']);
+});
+
 it('Vitest 3: a failed hook and test come first, and no file is listed as not instrumented', () =>
   checkJudgement(judgedRunners.Vitest, ensureRunners('oldest')));
 

@@ -20,6 +20,9 @@ const outcomeOfEvent: Readonly<Record<string, ActivityOutcome>> = {
   retry: 'retried',
 };
 
+/** Errors as they were thrown. Before the runner reports one, it makes the paths in its stack relative. */
+const unfiltered = new WeakMap<object, object>();
+
 export function watchMocha({ triggers, registerPatch }: Loading, tests: TestRecorder): void {
   triggers.add(/\/node_modules\/mocha\/lib\/mocha\.c?js$/, (url) => {
     let isPatched = false;
@@ -28,6 +31,10 @@ export function watchMocha({ triggers, registerPatch }: Loading, tests: TestReco
       if (prototype === undefined) return;
       isPatched = true;
       observeMethod(prototype, 'run', registerPatch, (runner: EventEmitter) => listenTo(runner, tests));
+      observeMethod(prototype, 'fail', registerPatch, (_runner, _runnable, error) => {
+        const thrown: Partial<Error> = Object(error);
+        if (!unfiltered.has(thrown)) unfiltered.set(thrown, { message: thrown.message, stack: thrown.stack });
+      });
     });
   });
 }
@@ -39,8 +46,9 @@ function listenTo(runner: EventEmitter, tests: TestRecorder): void {
     guarded(() => tests.start(test, test.titlePath()));
   });
   for (const [event, outcome] of Object.entries(outcomeOfEvent)) {
-    runner.prependListener(event, (runnable: Runnable, error: unknown) =>
+    runner.prependListener(event, (runnable: Runnable, reported: object) =>
       guarded(() => {
+        const error = unfiltered.get(reported) ?? reported;
         if (runnable.type !== 'hook') tests.end(runnable, outcome, error);
         // After a `beforeEach` hook has failed, its test has no further events.
         else if (current && tests.isRunning(current)) tests.end(current, outcome, error);

@@ -25,15 +25,15 @@ export function observeProperty<Owner extends object, Key extends keyof Owner>(
   });
 }
 
-/** Calls `beforeCall` with the receiver and the first argument. */
+/** Calls `beforeCall` with the receiver and the first two arguments. */
 export function observeMethod<Self, Argument>(
   owner: object,
   name: string,
   registerPatch: RegisterPatch,
-  beforeCall: (self: Self, argument: Argument) => void,
+  beforeCall: (self: Self, argument: Argument, second: unknown) => void,
 ): void {
   patchMethod(owner, name, registerPatch, (self, args, proceed) => {
-    guarded(() => beforeCall(self as Self, args[0] as Argument));
+    guarded(() => beforeCall(self as Self, args[0] as Argument, args[1]));
     return proceed();
   });
 }
