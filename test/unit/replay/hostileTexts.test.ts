@@ -7,8 +7,8 @@ import { codeOf, httpMarks, markKinds, spanKinds, transports } from '../../../sr
 import { replay } from '../../../src/replay/replay.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
-/** Clears the screen (in two encodings), sets the title, and reverses the following characters. */
-const hostile = 'a\u001b[2J\u009b2J\u001b]0;title\u0007\u202eb\u2066\u2028';
+/** Clears the screen (in two encodings), sets the title, reverses the following characters, and begins another title. */
+const hostile = 'a\u001b[2J\u009b2J\u001b]0;title\u0007\u202eb\u2066\u2028\u001b]0;title';
 const unsafe = /[^\P{Cc}\t\n\r]|\p{Bidi_Control}|[\u2028\u2029]/u;
 
 function hostileRecords(text: string) {

@@ -52,6 +52,14 @@ it('the last line of a report of failed tests is not quoted', () => {
   expect([failedActivity('request'), failedActivity('test')].map((trace) => storyOf(trace).lastOutput?.text)).toEqual(['last', undefined]);
 });
 
+it('the last output has no escape codes, and a line with nothing else is skipped', () => {
+  const lines = ['\x1b]8;;file:///a\x07\x1b[1;32mready\x1b[0m\x1b]8;;\x1b\\\x1b(B', '\x1b[?25h'];
+  const trace = runOf((records) => {
+    for (const line of lines) records.mark(600, codeOf(markKinds, 'stdout'), line);
+  });
+  expect(storyOf(trace).lastOutput?.text).toBe('ready');
+});
+
 it.each([
   ['A waited for a child process', `init(t,Timeout) before(t) init(c,PROCESSWRAP) after(t) ${long} before(c) a after(c)`],
   ['A ran', `init(t,TickObject) init(u,TickObject) before(t) ${long} after(t) before(u) a after(u)`],
