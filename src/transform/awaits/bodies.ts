@@ -19,6 +19,9 @@ export interface Body {
   readonly variables: Map<string, CallNode>;
   readonly values: Set<string>;
   readonly awaited: Set<string>;
+  /** The variables that get a property, and those that synchronous code returns. One in both may be a promise with methods of its own. */
+  readonly extended: Set<string>;
+  readonly returned: Set<string>;
   /** What may be a lock: the receivers of `acquire`, `name()` for its result, and `name=` for a flag or counter that was raised. */
   readonly held: Set<string>;
   /** Of the calls that are neither awaited nor destructured. */
@@ -47,7 +50,9 @@ export function isHarmless({ callee }: CallNode): boolean {
   return harmless.some((pattern) => pattern.test(name));
 }
 
-export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry }: Context): void {
+export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry, isAsync }: Context): void {
+  if (is(node, 'AssignmentExpression') && is(node.left, 'MemberExpression')) body.extended.add(variableOf(node.left.object));
+  if (is(node, 'ReturnStatement') && node.argument && !isAsync) body.returned.add(variableOf(node.argument));
   if (is(node, 'Identifier')) {
     if (use === 'value') body.values.add(node.name);
   } else if (is(node, 'CallExpression')) {
@@ -71,6 +76,11 @@ export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry }:
   } else if (switchedBy(node, true) !== '') body.held.add(`${switchedBy(node, true)}=`);
 }
 
+function variableOf(node: Node): string {
+  const inner = unwrap(node);
+  return is(inner, 'Identifier') ? inner.name : '';
+}
+
 /** The flag or counter that `this.isBusy = true` or `inFlight++` turns on, or that the opposite turns off. Empty for other code. */
 export function switchedBy(node: Node, isOn: boolean): string {
   if (is(node, 'UpdateExpression')) return node.operator === (isOn ? '++' : '--') ? calleeName(node.argument) : '';
@@ -86,10 +96,11 @@ export function noteDestructuring(call: CallNode, parent: Node, { calls, otherNa
 }
 
 export function suspectCalls(
-  { isSuspect, awaitsItems, calls, variables, values, awaited, otherNames }: Body,
+  { isSuspect, awaitsItems, calls, variables, values, awaited, extended, returned, otherNames }: Body,
   asyncNames: ReadonlySet<string>,
 ): [Node, SiteUse][] {
-  for (const [name, call] of variables) if (values.has(name) && !awaited.has(name)) calls.set(call, 'used as value');
+  const isMeantAsPromise = (name: string): boolean => awaited.has(name) || (extended.has(name) && returned.has(name));
+  for (const [name, call] of variables) if (values.has(name) && !isMeantAsPromise(name)) calls.set(call, 'used as value');
   for (const [call, kind] of calls) {
     const item = kind === 'used as value' && !awaitsItems ? mappedCall(call) : undefined;
     if (item !== undefined) calls.set(item, kind);

@@ -22,6 +22,8 @@ export function findIgnoredCalls(program: Node, source: string): ReadonlyMap<Nod
       calls: new Map(),
       variables: new Map(),
       values: new Set(),
+      extended: new Set(),
+      returned: new Set(),
       awaited: new Set(),
       held: new Set(),
       otherNames: new Set(),

@@ -3,7 +3,7 @@
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { declaredNames } from '../declarations.ts';
-import { closest, contains, type Path, reaches, scopeOf, statementOf } from '../sharedState/paths.ts';
+import { closest, contains, exitOf, type Path, reaches, scopeOf, statementOf } from '../sharedState/paths.ts';
 import { type FunctionNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { addExitProbes, type Exit, findDuty, forEachPath, functionOf, probeCall } from './exits.ts';
@@ -78,7 +78,7 @@ export class Flags {
     const walk = this.#walk;
     const owner = functionOf(set.path);
     const text = ({ target }: Use): string => walk.source.slice(target.start, target.end);
-    if (owner === undefined || isLocal(set, owner) || !tests.some((test) => guards(test, set, owner, walk.source))) return;
+    if (owner === undefined || isResult(set) || isLocal(set, owner) || !tests.some((test) => guards(test, set, owner, walk.source))) return;
     const opposite = set.step === 'up' ? 'down' : set.step === 'word' ? 'word' : 'reset';
     const later = changes.filter(({ path }) => contains(owner.node, path.node) && path.node.start > set.path.node.end);
     const resets = later.filter(
@@ -94,7 +94,10 @@ export class Flags {
     const site = walk.edits.site('call', text(set), set.path.node);
     walk.statements.add('before', statementOf(set.path), { text: `try{var ${state}=[${this.#operandsOf(set)}]}catch{}`, sites: [] });
     for (const path of paths) walk.statements.add('before', statementOf(path), { text: `try{if(${state})${state}=0}catch{}`, sites: [] });
-    const exits = duty.exits.filter(({ at, probe }) => probe !== 'before' || at.node.start > set.path.node.start);
+    const isMeantToStay = paths.every((path) => isRollback(path, owner));
+    const exits = duty.exits
+      .filter(({ at, probe }) => probe !== 'before' || at.node.start > set.path.node.start)
+      .filter(({ kind }) => !isMeantToStay || kind === 'throw');
     addExitProbes({ ...duty, exits }, `f${set.path.node.start}`, walk, (exit, operands) => ({
       text: `if(${state}){${probeCall('flagLeft', `\0,${operands},\0,${state}[0],${state}[1],${Number(set.step === 'up')}`)};${state}=0}`,
       sites: [walk.edits.site('call', text(set), exit.at.node), siteOfName(), site],
@@ -176,6 +179,31 @@ function changeAt(path: Path): Change | undefined {
   const step =
     node.operator === '+=' ? 'up' : node.operator === '-=' ? 'down' : isFalsy ? 'reset' : is(value, 'StringLiteral') ? 'word' : 'set';
   return { path, ...placeAt(node.left), step };
+}
+
+/** A flag is set before the work that it stands for. What is stored after an `await` is the result of that work. */
+function isResult({ path: { node } }: Change): boolean {
+  return is(node, 'AssignmentExpression') && is(unwrap(node.right), 'AwaitExpression');
+}
+
+/** Whether the reset takes the change back after a failure: in a `catch` block, or in a branch that gives up before further work. */
+function isRollback(reset: Path, owner: Path): boolean {
+  if (functionOf(reset)?.node !== owner.node) return false;
+  for (let at = reset; at.node !== owner.node; at = at.parent!) {
+    const { node } = at.parent!;
+    if (is(node, 'CatchClause')) return true;
+    if (is(node, 'IfStatement') && at.node !== node.test && exitOf(at.node) !== undefined && awaitsAfter(node, owner)) return true;
+  }
+  return false;
+}
+
+function awaitsAfter(statement: Node, owner: Path): boolean {
+  let isFound = false;
+  forEachPath(owner, ({ node }) => {
+    isFound ||= is(node, 'AwaitExpression') && node.start > statement.end;
+    return !isFunction(node);
+  });
+  return isFound;
 }
 
 /** Each call has its own. */

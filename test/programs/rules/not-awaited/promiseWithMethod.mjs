@@ -1,0 +1,20 @@
+// A function adds a method to a promise and returns it, which an await would prevent. One that keeps the promise has missed its result.
+async function download() {
+  await null;
+  return { size: 1 };
+}
+
+function beginDownload(controller) {
+  const transfer = download();
+  transfer.cancel = () => controller.abort();
+  return transfer;
+}
+
+function labelDownload() {
+  const file = download(); // finds: not-awaited: download() is not awaited: its promise is used instead of its result.
+  file.label = 'report';
+}
+
+beginDownload(new AbortController());
+labelDownload();
+await new Promise((resolve) => setImmediate(resolve));
