@@ -14,6 +14,7 @@ import { getSymbolProperty } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { Watchdog } from '../recording/mapping.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
+import { followDatagramServers } from './datagramServers.ts';
 import type { HandleOrigins } from './handleOrigins.ts';
 import { followHandles } from './handleOrigins.ts';
 import { OpenHandles } from './openHandles.ts';
@@ -51,7 +52,7 @@ export function installStacks(dependencies: StackDependencies): StackRecords | u
   const { contract, recorder, resources, stallDetector, loading, obstacles, watchdog } = dependencies;
   if (loading?.places === undefined) return undefined;
   const stacks = new UserStacks(recorder, loading.places);
-  const handles = new OpenHandles(recorder, stacks);
+  const handles = new OpenHandles(recorder, stacks, followDatagramServers(loading.registerPatch));
   const origins = followHandles(resources, stacks, handles);
   resources.onInit(['PROCESSWRAP'], (_asyncId, _type, handle) => {
     const frame = origins.get(handle)?.[0];

@@ -28,12 +28,14 @@ const Weak = WeakRef;
 export class OpenHandles {
   readonly #recorder: Recorder;
   readonly #stacks: UserStacks;
+  readonly #isDatagramServer: (handle: object) => boolean;
   readonly #groups = new Map<number | string, Group>();
   #lastId = 0;
 
-  constructor(recorder: Recorder, stacks: UserStacks) {
+  constructor(recorder: Recorder, stacks: UserStacks, isDatagramServer: (handle: object) => boolean) {
     this.#recorder = recorder;
     this.#stacks = stacks;
+    this.#isDatagramServer = isDatagramServer;
   }
 
   add(kind: HandleKind, origin: Origin, handle: object): void {
@@ -63,11 +65,16 @@ export class OpenHandles {
 
   #recordOpen(group: Group, handle: Handle): void {
     const { origin } = group;
-    const kind = group.kind === 'socket' && handle.fd === 0 ? 'stdin' : group.kind;
+    const kind = group.kind === 'socket' ? this.#kindOfSocket(handle) : group.kind;
     const record = (site: number, remotePort: string, isCaller: boolean): void =>
       this.#recorder.observe('handlesOpen', site, { group: group.id, handle: kind, remotePort, isCaller }, true);
     record(typeof origin === 'number' ? origin : this.#stacks.siteOf(origin[0]), kind === 'socket' ? remotePortOf(handle) : '', false);
     if (typeof origin !== 'number' && origin.length > 1) record(this.#stacks.siteOf(origin[1]), '', true);
+  }
+
+  #kindOfSocket(handle: Handle): HandleKind {
+    if (handle.fd === 0) return 'stdin';
+    return this.#isDatagramServer(handle) ? 'server' : 'socket';
   }
 }
 

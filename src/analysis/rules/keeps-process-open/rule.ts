@@ -23,6 +23,8 @@ interface Lingering {
   readonly timer: TaskIndex;
   readonly handle: OpenHandle;
   readonly durationNs: Nanoseconds;
+  /** Whether user code has called `setTimeout` with a callback, and so has a timer to clear. */
+  readonly isClearable: boolean;
   /** Whether it outlived the tests, or lost a race. Other callbacks may have a purpose that the trace does not show. */
   readonly isForgotten: boolean;
 }
@@ -37,7 +39,7 @@ export const keepsProcessOpen: Rule = {
   help: [
     'Node.js runs as long as a server, socket, timer, worker, message port, file watcher, child process or reader of stdin is open. Stop the program with Ctrl+C, and the finding lists these handles with the lines that created them, also through a library. The rule also reports a timeout that delayed the exit by a second or more and then had no visible effect, such as the loser of a `Promise.race`.',
     'Close each handle in a `finally` block or in an `after` hook of the tests. Call `unref()` on those that should not keep the process running.',
-    'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server gets none, because it is meant to stay. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
+    'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server gets none, because it is meant to stay. A UDP socket is a server if the program has called `bind` and listens for messages. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
   ].join('\n\n'),
   severity: 'warning',
   headlines: { stop: (finding, trace) => translatableText('Did not exit, and was stopped after {0}', runLengthOfFinding(trace, finding)) },
@@ -114,7 +116,7 @@ function placesOf(handle: OpenHandle): Finding['related'] {
   return caller === null ? [own] : [own, { location: caller, message: translatableText('Called from here') }];
 }
 
-function describeLingering({ timer, handle, durationNs, isForgotten }: Lingering): Found {
+function describeLingering({ timer, handle, durationNs, isClearable, isForgotten }: Lingering): Found {
   return {
     id: findingId('lingering', handle.location, ''),
     severity: isForgotten ? 'warning' : 'information',
@@ -123,7 +125,9 @@ function describeLingering({ timer, handle, durationNs, isForgotten }: Lingering
     count: 1,
     evidence: [{ kind: 'task', index: timer }],
     message: translatableText('A timeout kept the process open for {0} after its other work was done.', { ns: durationNs }),
-    suggestion: translatableText('Call clearTimeout when the timeout is no longer needed.'),
+    suggestion: isClearable
+      ? translatableText('Call clearTimeout when the timeout is no longer needed.')
+      : translatableText('Cancel the timeout when it is no longer needed. The functions of timers/promises take a signal for that.'),
     related: placesOf(handle).slice(1),
   };
 }
@@ -157,7 +161,7 @@ function lingeringIn(trace: Trace, thread: ThreadIndex): Lingering | null {
   const own = sourceLocation(trace, tasks.source[timer]);
   const handle = open.find(({ location }) => (own === null ? open.length === 1 : location.file === own.file && location.line === own.line));
   if (handle === undefined || open.some(({ kind }) => kind !== 'timeout')) return null;
-  return { timer, handle, durationNs, isForgotten: testsEndNs !== undefined || hasLostRace(trace, timer) };
+  return { timer, handle, durationNs, isClearable: own !== null, isForgotten: testsEndNs !== undefined || hasLostRace(trace, timer) };
 }
 
 /** A callback that only computes is work too, although it has no events. On a busy machine, it may have no stall either. */
@@ -194,10 +198,12 @@ function isInFunction({ events, tasks }: Trace, event: EventIndex): boolean {
   return outcomes[tasks.outcome[task]] !== 'rejected' || tasks.lastWait[task] < 0;
 }
 
-function hasLostRace({ aggregates, events }: Trace, timer: TaskIndex): boolean {
+/** The member of the race is the promise of the timer, or that of the function which has started it. */
+function hasLostRace({ aggregates, events, tasks }: Trace, timer: TaskIndex): boolean {
+  const starter = tasks.parent[timer];
   const { count, mode, firstMember, memberSettle } = aggregates;
   for (let row = count - 1; row >= Math.max(0, count - maxSearchedEvents); row--)
     for (let member = firstMember[row]; mode[row] === race && member < firstMember[row + 1]; member++)
-      if (events.task[memberSettle[member]] === timer) return true;
+      if (events.task[memberSettle[member]] === timer || (starter >= 0 && aggregates.memberTask[member] === starter)) return true;
   return false;
 }
