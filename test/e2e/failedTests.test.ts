@@ -18,6 +18,33 @@ it('Mocha: a failure in CommonJS has its line, although the runner shortens the 
   expect(errorsOf(trace)).toEqual(['error a.cjs:2 Test "adds" failed: wrong']);
 });
 
+it.each([
+  [
+    'node:test',
+    ['a.cjs'],
+    "const { it } = require('node:test');",
+    "it('hangs', { timeout: 1 }, (_t, _done) => void setTimeout(() => {}, 20));",
+  ],
+  ['Mocha', ['node_modules/mocha/bin/mocha.js', 'a.cjs'], '', "it('hangs', (_done) => {}).timeout(1);"],
+  ['tap', ['a.cjs'], "const { test } = require('tap');", "test('hangs', { timeout: 1 }, () => void setTimeout(() => {}, 20));"],
+  [
+    'AVA',
+    ['node_modules/ava/entrypoints/cli.js', '--timeout=5m', 'a.cjs'],
+    "const { default: test } = require('ava');",
+    "test('hangs', (t) => new Promise(() => t.timeout(1)));",
+  ],
+])('%s: a test that times out outside of an async function has a line', async (_name, args, ...lines) => {
+  const trace = await recordProject(args, ensureRunners('current'), { 'a.cjs': lines.join('\n') });
+  expect(errorsOf(trace)).toEqual([expect.stringMatching(/^error a.cjs:2 Test "hangs" failed/)]);
+});
+
+it('Playwright Test: an assertion near the start of a compiled file has its line', async () => {
+  const lines = ["const { test, expect } = require('@playwright/test'); test('adds', () => {", '  expect(17).toBe(42);', '});'];
+  const args = ['node_modules/@playwright/test/cli.js', 'test', '--timeout=0'];
+  const trace = await recordProject(args, ensureRunners('current'), { 'a.spec.js': lines.join('\n') });
+  expect(errorsOf(trace)).toEqual([expect.stringMatching(/^error a.spec.js:2 Test "adds" failed: .*42.*17/)]);
+});
+
 it('Vitest 3: a failed hook and test come first, and no file is listed as not instrumented', () =>
   checkJudgement(judgedRunners.Vitest, ensureRunners('oldest')));
 
@@ -32,6 +59,19 @@ it("Vitest: a failed beforeAll is an error, and so is a passing test's rejection
     'error a.test.mjs:2 Hook "shop › beforeAll" failed: no database',
     expect.stringMatching(/^error a.test.mjs:3 .*leaked/),
     expect.stringMatching(/^information a.test.mjs:4 .*wanted/),
+  ]);
+});
+
+it('a failure has the values that differ, also if its message abbreviates them', async () => {
+  const lines = [
+    "import { expect, it } from 'vitest';",
+    "const order = (total) => ({ customer: 'a name that fills the message', items: [1, 2, 3], total });",
+    "it('sums', () => expect(order(17)).toEqual(order(42)));",
+    "it('counts', () => expect(17).toBe(42));",
+  ];
+  expect(errorsOf(await recordProject(judgedRunners.Vitest.args, root, { 'a.test.mjs': lines.join('\n') }))).toEqual([
+    expect.stringMatching(/^error a.test.mjs:3 .* - "total": 42, \+ "total": 17,$/),
+    'error a.test.mjs:4 Test "counts" failed: expected 17 to be 42 // Object.is equality',
   ]);
 });
 

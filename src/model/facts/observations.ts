@@ -186,6 +186,8 @@ const rows = {
   suiteFailed: { name: 'text', isHook: 'flag', error: 'text' },
   /** The function of the test that started last has returned. It was called at that start, so the tasks since then are its own. */
   testReturned: {},
+  /** The test with this name, which has failed, is defined at the site. */
+  failedTestDefined: { name: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -50,7 +50,7 @@ export class ErrorPlaces {
     const places: ErrorPlace[] = [];
     for (let index = 0; index < frames.length && places.length < count; index++) {
       if (places.length > 0 && isInPackage(frames[index]!.script)) continue;
-      const place = this.#placeOf(frames[index]!, isText);
+      const place = this.#placeOf(frames[index]!, isText, isText && places.length === 0);
       if (place !== undefined && !isInPackage(place.file)) places.push(place);
       else inPackage ??= place;
     }
@@ -118,15 +118,17 @@ export class ErrorPlaces {
     return frames.filter(({ script }) => this.#files.has(script)).map((frame) => (recordsMessages ? frame : { ...frame, name: '' }));
   }
 
-  /** `isFormatted`: whether the frame comes from the text of a stack. */
-  #placeOf({ script, line, column, name: qualifiedName }: Frame, isFormatted: boolean): ErrorPlace | undefined {
+  /** `isFormatted`: whether the frame comes from the text of a stack. `isFirst`: whether no frame of user code is above it in that text. */
+  #placeOf({ script, line, column, name: qualifiedName }: Frame, isFormatted: boolean, isFirst = false): ErrorPlace | undefined {
     if (script.length + qualifiedName.length > maxPlaceLength) return undefined;
     const file = script.startsWith('file:') ? fileURLToPath(script) : script;
     if (!isAbsolute(file) && this.#files.get(script) === undefined) return undefined;
     const name = simpleName(qualifiedName);
     const map = this.#mapOf(script, file, isFormatted);
     const original = map?.find(line, column);
-    if (map !== undefined && isHelperFrame(qualifiedName, original === undefined)) return undefined;
+    // A position that is already mapped can look unmapped. The anonymous function of a helper only calls others, so it is never first.
+    const isUnmapped = original === undefined && !(isFirst && qualifiedName === '');
+    if (map !== undefined && isHelperFrame(qualifiedName, isUnmapped)) return undefined;
     // Compilers that replace a file while it is loaded also map the positions in the text.
     return original === undefined || (isFormatted && original.file === file) ? { file, line, column, name } : { ...original, name };
   }

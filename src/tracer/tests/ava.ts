@@ -20,6 +20,9 @@ interface Runnable {
   readonly assertError?: AvaError;
 }
 
+/** An error with the stack of the call of `t.timeout`, which stands for the definition of a test that has timed out. */
+const timeouts = new WeakMap<Runnable, Error>();
+
 export function watchAva({ triggers, registerPatch }: Loading, tests: TestRecorder): void {
   triggers.add(/\/node_modules\/ava\/lib\/worker\/base\.js$/, (url) => {
     const prototypeIn = (file: string): object => namespaceOf<{ readonly default: typeof Object }>(new URL(file, url)).default.prototype;
@@ -28,6 +31,7 @@ export function watchAva({ triggers, registerPatch }: Loading, tests: TestRecord
       if (isPatched) return;
       isPatched = true;
       observeMethod(prototypeIn('../runner.js'), 'onRunComplete', registerPatch, (_runner, runnable: Runnable) => end(runnable, tests));
+      observeMethod(prototypeIn('../test.js'), 'timeout', registerPatch, (test: Runnable) => timeouts.set(test, new Error()));
       patchMethod(prototypeIn('../test.js'), 'callFn', registerPatch, (self, _args, proceed) => {
         const test = self as Runnable;
         if (test.isHook || test.metadata.inline) return proceed();
@@ -44,6 +48,7 @@ export function watchAva({ triggers, registerPatch }: Loading, tests: TestRecord
 function end(runnable: Runnable, tests: TestRecorder): void {
   const { assertError, isHook, metadata } = runnable;
   const error = assertError && toError(assertError);
+  if (!isHook && error) tests.locate([runnable.title], timeouts.get(runnable));
   if (!isHook) tests.end(runnable, Boolean(error) === Boolean(metadata.failing) ? 'succeeded' : 'failed', error);
   else if (error) tests.failHook([], metadata.type, error);
 }

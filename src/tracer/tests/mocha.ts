@@ -10,7 +10,13 @@ import type { TestRecorder } from './testRecorder.ts';
 interface Runnable {
   readonly type: 'test' | 'hook';
   readonly title: string;
+  readonly fn?: object;
   titlePath(): readonly string[];
+}
+
+interface Mocha {
+  readonly Runner?: typeof EventEmitter;
+  readonly Suite: typeof EventEmitter;
 }
 
 const outcomeOfEvent: Readonly<Record<string, ActivityOutcome>> = {
@@ -22,16 +28,21 @@ const outcomeOfEvent: Readonly<Record<string, ActivityOutcome>> = {
 
 /** Errors as they were thrown. Before the runner reports one, it makes the paths in its stack relative. */
 const unfiltered = new WeakMap<object, object>();
+/** By the function of a test, which its retries share: an error with the stack of its definition. */
+const definitions = new WeakMap<object, Error>();
 
 export function watchMocha({ triggers, registerPatch }: Loading, tests: TestRecorder): void {
   triggers.add(/\/node_modules\/mocha\/lib\/mocha\.c?js$/, (url) => {
     let isPatched = false;
     triggers.onUserCode(() => {
-      const prototype = isPatched ? undefined : exportsOf<{ readonly Runner?: typeof EventEmitter }>(url)?.Runner?.prototype;
-      if (prototype === undefined) return;
+      const mocha = isPatched ? undefined : exportsOf<Mocha>(url);
+      if (mocha?.Runner === undefined) return;
       isPatched = true;
+      const { prototype } = mocha.Runner;
+      observeMethod(mocha.Suite.prototype, 'addTest', registerPatch, (_suite, { fn }: Runnable) => fn && definitions.set(fn, new Error()));
       observeMethod(prototype, 'run', registerPatch, (runner: EventEmitter) => listenTo(runner, tests));
-      observeMethod(prototype, 'fail', registerPatch, (_runner, _runnable, error) => {
+      observeMethod(prototype, 'fail', registerPatch, (_runner, failed: Runnable, error) => {
+        if (failed.type === 'test' && failed.fn) tests.locate(failed.titlePath(), definitions.get(failed.fn));
         const thrown: Partial<Error> = Object(error);
         if (!unfiltered.has(thrown)) unfiltered.set(thrown, { message: thrown.message, stack: thrown.stack });
       });

@@ -2,6 +2,7 @@
 //
 // Its diagnostics channels are no alternative: Node 22 lacks them, they don't report the final outcome, and a subscriber adds stack frames.
 
+import { fileURLToPath } from 'node:url';
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
 import type { RegisterPatch } from '../patching/patchMethod.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
@@ -15,6 +16,7 @@ interface NodeTest {
   readonly skipped: boolean;
   readonly isTodo: boolean;
   readonly error: (Error & { readonly failureType?: string }) | null;
+  readonly loc?: { readonly file: string; readonly line: number; readonly column: number };
   readonly reportedType?: string;
   /** This and the next are set for hooks. */
   readonly hookType?: string;
@@ -36,7 +38,11 @@ export function watchNodeTest(resources: AsyncResources, tests: TestRecorder, re
       tests.end(test, outcomeOf(test), test.error?.cause ?? test.error),
     );
     observeMethod(prototype, 'fail', registerPatch, (failed: NodeTest, error: NodeTest['error']) => {
-      if (failed.error === null) failOutsideOfTests(failed, error, tests);
+      if (failed.error !== null) return;
+      const { loc } = failed;
+      if (loc?.file && tests.isRunning(failed))
+        tests.locate(titlesOf(failed), { ...loc, file: loc.file.startsWith('file:') ? fileURLToPath(loc.file) : loc.file, name: '' });
+      failOutsideOfTests(failed, error, tests);
     });
   });
 }

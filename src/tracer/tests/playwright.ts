@@ -9,6 +9,9 @@ import type { TestRecorder } from './testRecorder.ts';
 interface TestInfo {
   /** Starts with the file. */
   readonly titlePath: readonly string[];
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
   readonly status: string;
   readonly expectedStatus: string;
   readonly error?: unknown;
@@ -20,12 +23,18 @@ export function watchPlaywright({ triggers, registerPatch }: Loading, tests: Tes
   triggers.add(/\/node_modules\/playwright\/lib\/(?:common\/)?globals\.js$/, (url) => {
     let test: TestInfo | undefined;
     observeMethod(process, 'send', registerPatch, (_process, { params }: { readonly params?: { readonly method?: string } }) => {
-      if (params?.method === 'testEnd' && test) tests.end(test, outcomeOf(test), test.error);
+      if (params?.method === 'testEnd' && test) end(test, tests);
       if (params?.method !== 'testBegin') return;
       test = exportsOf<{ currentTestInfo(): TestInfo }>(url)?.currentTestInfo();
       if (test && test.expectedStatus !== 'skipped') tests.start(test, test.titlePath.slice(1));
     });
   });
+}
+
+function end(test: TestInfo, tests: TestRecorder): void {
+  const { titlePath, file, line, column, error } = test;
+  if (outcomeOf(test) === 'failed') tests.locate(titlePath.slice(1), { file, line, column, name: '' });
+  tests.end(test, outcomeOf(test), error);
 }
 
 function outcomeOf({ status, expectedStatus, retry, project }: TestInfo): ActivityOutcome {

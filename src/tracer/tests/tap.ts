@@ -7,20 +7,26 @@ import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { observeMethod, observeProperty } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 
+interface CallSite {
+  readonly fileName?: string;
+  readonly lineNumber?: number;
+  readonly columnNumber?: number;
+}
+
 interface Failure {
   readonly name?: string;
   /** Whether it only sums up a subtest. */
   readonly closingTestPoint?: boolean;
   readonly diag?: {
     readonly diff?: string;
-    readonly at?: { readonly fileName?: string; readonly lineNumber?: number; readonly columnNumber?: number };
+    readonly at?: CallSite;
   } | null;
 }
 
 interface TapTest {
   readonly name: string;
   readonly parent?: TapTest;
-  readonly options: { readonly skip?: unknown; readonly todo?: unknown; readonly silent?: boolean };
+  readonly options: { readonly skip?: unknown; readonly todo?: unknown; readonly silent?: boolean; readonly at?: CallSite };
   readonly start: bigint;
   readonly results?: { readonly ok: boolean; readonly failures: readonly Failure[] };
 }
@@ -67,18 +73,20 @@ function end(test: TapTest, thrown: unknown, tests: TestRecorder): void {
   if (test.results === undefined) return;
   const failure = test.results.failures.find(({ closingTestPoint }) => !closingTestPoint);
   const error = (thrown as Error | undefined)?.stack || failure === undefined ? thrown : toError(failure);
+  if (test.parent && !test.results.ok) tests.locate(titlesOf(test), placeOf(test.options.at));
   if (test.parent) tests.end(test, test.results.ok && thrown === undefined ? 'succeeded' : 'failed', error);
   else if (error !== undefined) tests.failSuite([basename(process.argv[1] ?? '')], error);
 }
 
-function toError({ name = '', diag }: Failure): { readonly message: string; readonly place?: ErrorPlace } {
+function toError({ name = '', diag }: Failure): { readonly message: string; readonly place: ErrorPlace | undefined } {
   // A unified diff has no space after its signs.
   const diff = (diag?.diff ?? '').replaceAll(/^(?:([-+])\1\1 |([-+]))/gm, '$1$2 ');
-  const { fileName, lineNumber, columnNumber = 1 } = diag?.at ?? {};
-  return {
-    message: diff === '' ? name : `${name}:\n${diff}`,
-    ...(fileName && lineNumber && { place: { file: resolve(fileName), line: lineNumber, column: columnNumber, name: '' } }),
-  };
+  return { message: diff === '' ? name : `${name}:\n${diff}`, place: placeOf(diag?.at) };
+}
+
+function placeOf(at: CallSite | undefined): ErrorPlace | undefined {
+  const { fileName, lineNumber, columnNumber = 1 } = at ?? {};
+  return fileName && lineNumber ? { file: resolve(fileName), line: lineNumber, column: columnNumber, name: '' } : undefined;
 }
 
 function titlesOf({ parent, name }: TapTest): readonly string[] {

@@ -11,7 +11,7 @@ import { ErrorSites } from '../marks/failureMarks.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { ExpectedErrors } from './expectedErrors.ts';
-import { failureText } from './failureText.ts';
+import { type Compared, failureText } from './failureText.ts';
 
 /** An error, or what a runner reports in its place. */
 interface ReportedError extends Partial<Error> {
@@ -71,6 +71,13 @@ export class TestRecorder {
     this.#recorder.flush();
   }
 
+  /** For a test that is about to fail. Its error may have no place, as after a timeout. `definition`: its place, or an error from there. */
+  locate(titles: readonly string[], definition: ErrorPlace | Error | undefined): void {
+    const place = definition instanceof Error ? this.#placeOf(definition, true) : definition;
+    if (place === undefined || isInPackage(place.file)) return;
+    this.#recorder.observe('failedTestDefined', this.#sites.siteOf(place), { name: nameOf(titles) });
+  }
+
   /** For a hook whose failure the runner attributes to no running test. `titles`: of the enclosing suites. */
   failHook(titles: readonly string[], hook: string, error: unknown): void {
     this.#failOutside([...titles, hook], true, error);
@@ -95,7 +102,7 @@ export class TestRecorder {
     const { message, stack, frames, place: given }: ReportedError = typeof error === 'string' ? { message: error } : Object(error);
     const place = given ?? this.#placeOf(frames === undefined ? { message, stack } : { message: '', stack: frames }, this.#recordsMessages);
     return {
-      detail: this.#recordsMessages && typeof message === 'string' ? failureText(message) : '',
+      detail: this.#recordsMessages && typeof message === 'string' ? failureText(message, error as Compared) : '',
       site: place === undefined || isInPackage(place.file) ? 0 : this.#sites.siteOf(place),
     };
   }

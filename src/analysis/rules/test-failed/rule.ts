@@ -1,5 +1,6 @@
 // The rule `test-failed`: tests and hooks that failed, and tests that never finished.
 
+import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
 import { programThreadOf, runOf } from '../../../model/trace/runs.ts';
@@ -9,6 +10,8 @@ import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { isPartOf } from '../../activities/runningTests.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { observationsOf } from '../../observations.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
 import { type OpenWait, testsByRun, testsOf, waitsAtEndOf } from '../../tests.ts';
 import { findFailedSuites } from './failedSuites.ts';
 
@@ -18,7 +21,7 @@ const interruptedExitCode = 130;
 export const testFailed: Rule = {
   name: 'test-failed',
   question: 'Which tests failed or hung?',
-  help: 'The test runner reported a test, a hook or a suite as failed, or a test was still running when its thread ended. The finding is at the line where the error was created, and has the values that an assertion compared. The related locations show where functions that started during the test were still waiting.',
+  help: 'The test runner reported a test, a hook or a suite as failed, or a test was still running when its thread ended. The finding is at the line where the error was created, and has the values that an assertion compared. After a timeout, it is where the test waits or is defined. The related locations show where functions that started during the test were still waiting.',
   severity: 'error',
   suggestion: null,
   find(trace) {
@@ -85,7 +88,7 @@ function describeTest(trace: Trace, test: SpanIndex, waits: readonly OpenWait[])
   const { spans, strings } = trace;
   const name = strings[spans.name[test]];
   const hasFailed = activityOutcomes[spans.outcome[test]] === 'failed';
-  const location = sourceLocation(trace, spans.source[test]) ?? waits[0]?.location ?? null;
+  const location = sourceLocation(trace, spans.source[test]) ?? waits[0]?.location ?? definitionOf(trace, test);
   const duration = { ns: spans.endNs.at(test) - spans.startNs.at(test) };
   return {
     id: findingId('test', location, name),
@@ -102,6 +105,19 @@ function describeTest(trace: Trace, test: SpanIndex, waits: readonly OpenWait[])
       message: translatableText('{0} was still waiting here', capitalizedFunctionName(wait.name)),
     })),
   };
+}
+
+const definitions = oncePerTrace((trace) => {
+  const rows = observationsOf(trace, 'failedTestDefined');
+  return Map.groupBy(rows, ({ task, name }) => `${trace.tasks.thread[task]} ${name}`);
+});
+
+/** Names need not be unique, so this takes the last one that was recorded until the test ended. */
+function definitionOf(trace: Trace, test: SpanIndex): Found['location'] {
+  const { spans, strings } = trace;
+  const rows = definitions(trace).get(`${spans.thread[test]} ${strings[spans.name[test]]}`) ?? [];
+  const row = rows[countBefore(rows.length, (at) => rows[at].timeNs <= spans.endNs.at(test)) - 1];
+  return row === undefined ? null : sourceLocation(trace, row.source);
 }
 
 /** In older traces, `error` is only the first line of a message, which can announce the next ones with a colon. */
