@@ -38,6 +38,14 @@ it.each([
   expect(errorsOf(trace)).toEqual([expect.stringMatching(/^error a.cjs:2 Test "hangs" failed/)]);
 });
 
+it('Jest: a test that times out has its line, and the runner still prints why it failed', async () => {
+  const files = { 'a.test.js': "\nit('hangs', (_done) => {}, 1);" };
+  const trace = await recordProject(['node_modules/jest/bin/jest.js'], ensureRunners('current'), files);
+  expect(errorsOf(trace)).toEqual([expect.stringMatching(/^error a.test.js:2 Test "hangs" failed: Exceeded timeout/)]);
+  // Jest indents the error from the definition as the cause.
+  expect(trace.strings).toContainEqual(expect.stringMatching(/^ {8}thrown: "Exceeded timeout/));
+});
+
 it('Playwright Test: an assertion near the start of a compiled file has its line', async () => {
   const lines = ["const { test, expect } = require('@playwright/test'); test('adds', () => {", '  expect(17).toBe(42);', '});'];
   const args = ['node_modules/@playwright/test/cli.js', 'test', '--timeout=0'];

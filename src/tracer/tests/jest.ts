@@ -31,10 +31,10 @@ export function watchJest(globals: object, tests: TestRecorder): void {
   const start = (test: JestTest): void => tests.start(test, titlesOf(test));
   const end = (test: JestTest): void => {
     const failure = test.invocations <= Number(Reflect.get(globals, Symbol.for('RETRY_TIMES'))) ? 'retried' : 'failed';
-    tests.end(test, test.errors.length === 0 ? 'succeeded' : failure, errorOf(test.errors[0]));
+    tests.end(test, test.errors.length === 0 ? 'succeeded' : failure, errorOf(test.errors[0], globals));
   };
   const state = getSymbolProperty(globals, 'JEST_STATE_SYMBOL') as JestState | undefined;
-  if (state !== undefined) watchAfterAll(state.unhandledErrors, tests);
+  if (state !== undefined) watchAfterAll(state.unhandledErrors, globals, tests);
   const handlers: Handler[] | undefined = Reflect.get(globals, Symbol.for('EVENT_HANDLERS'));
   if (handlers !== undefined) return watchEvents(handlers, { test_started: start, test_done: end });
   // Jest 29 keeps its handlers private.
@@ -46,19 +46,39 @@ export function watchJest(globals: object, tests: TestRecorder): void {
 }
 
 /** Jest adds the errors of all other hooks to their tests. In this list, only that of an `afterAll` hook is a pair. */
-function watchAfterAll(errors: unknown[], tests: TestRecorder): void {
+function watchAfterAll(errors: unknown[], globals: object, tests: TestRecorder): void {
   if (Object.hasOwn(errors, 'push')) return;
   const push = (...added: unknown[]): number => {
-    guarded(() => Array.isArray(added[0]) && tests.failHook([], 'afterAll', errorOf(added[0])));
+    guarded(() => Array.isArray(added[0]) && tests.failHook([], 'afterAll', errorOf(added[0], globals)));
     return Reflect.apply(Object.getPrototypeOf(errors).push, errors, added);
   };
   Object.defineProperty(errors, 'push', { value: push, configurable: true, writable: true });
 }
 
 /** A timeout is only a text, so its place is where the test or hook is defined. */
-function errorOf(entry: unknown): unknown {
+function errorOf(entry: unknown, globals: object): unknown {
   const [thrown, definition] = Array.isArray(entry) ? entry : [entry];
-  return typeof thrown === 'string' ? { message: thrown, frames: definition?.stack } : (thrown ?? definition);
+  if (definition === undefined || typeof thrown?.stack === 'string' || thrown?.message) return thrown;
+  return { message: typeof thrown === 'string' ? thrown : '', frames: peekStack(definition, Reflect.get(globals, 'Error')) };
+}
+
+/** Jest gives the error its message later, which must become a part of the stack. V8 stores no text if the formatter throws. */
+function peekStack(error: Error, contextError: ErrorConstructor): string | undefined {
+  // If a context has no formatter, Node uses that of the main context.
+  const owner = contextError.prepareStackTrace === undefined ? Error : contextError;
+  const format = owner.prepareStackTrace;
+  let text: string | undefined;
+  owner.prepareStackTrace = (self, frames) => {
+    text = format?.(self, frames);
+    throw self;
+  };
+  try {
+    return error.stack;
+  } catch {
+    return text;
+  } finally {
+    owner.prepareStackTrace = format;
+  }
 }
 
 /** Wraps a handler instead of adding one, because Jest awaits each of them. */
