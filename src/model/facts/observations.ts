@@ -185,6 +185,14 @@ const rows = {
    * With the endpoint 0, that call has thrown. Replay turns it into the name of the send.
    */
   messageAhead: { endpoint: 'number', name: 'number' },
+  /** The next uncaught error or unhandled rejection goes to a listener that a test has added, or to one that listens only once. */
+  errorExpected: {},
+  /** A test runner has reported an error that belongs to no test, and was created at the site. `isHook`: whether `name` is that of a hook. */
+  suiteFailed: { name: 'text', isHook: 'flag', error: 'text' },
+  /** The function of the test that started last has returned. It was called at that start, so the tasks since then are its own. */
+  testReturned: {},
+  /** The test with this name, which has failed, is defined at the site. */
+  failedTestDefined: { name: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

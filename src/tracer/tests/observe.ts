@@ -1,5 +1,6 @@
 // Observes the internals of a test runner without changing what it does.
 
+import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { Module } from '../patching/nodeModules.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
@@ -24,15 +25,15 @@ export function observeProperty<Owner extends object, Key extends keyof Owner>(
   });
 }
 
-/** Calls `beforeCall` with the receiver and the first argument. */
+/** Calls `beforeCall` with the receiver and the first two arguments. */
 export function observeMethod<Self, Argument>(
   owner: object,
   name: string,
   registerPatch: RegisterPatch,
-  beforeCall: (self: Self, argument: Argument) => void,
+  beforeCall: (self: Self, argument: Argument, second: unknown) => void,
 ): void {
   patchMethod(owner, name, registerPatch, (self, args, proceed) => {
-    guarded(() => beforeCall(self as Self, args[0] as Argument));
+    guarded(() => beforeCall(self as Self, args[0] as Argument, args[1]));
     return proceed();
   });
 }
@@ -40,4 +41,12 @@ export function observeMethod<Self, Argument>(
 /** The exports of a CommonJS module; undefined if the program has not loaded it. */
 export function exportsOf<Exports>(url: string): Exports | undefined {
   return Reflect.get(Module, '_cache')[fileURLToPath(url)]?.exports;
+}
+
+/** The exports of an ES module that the program has evaluated. */
+export function namespaceOf<Exports>(url: URL): Exports {
+  const [path, require] = [fileURLToPath(url), createRequire(url)];
+  const exports: Exports = require(path);
+  delete require.cache[path];
+  return exports;
 }

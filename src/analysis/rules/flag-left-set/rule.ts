@@ -7,7 +7,7 @@ import { nameOfSource, sourceLocation } from '../../../model/trace/sourceLocatio
 import type { Trace } from '../../../model/trace/trace.ts';
 import { isUserSource } from '../../../model/userCode.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
-import { isProvokedByTest } from '../../findings/provoked.ts';
+import { isInFailedTest, isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
 import { isOverdue } from '../../hangs/overdue.ts';
@@ -23,7 +23,7 @@ export const flagLeftSet: Rule = {
   help: [
     'A function sets a flag such as `busy`, does its work, and resets the flag. One call left in between, by an error or an early `return`. Later calls found the flag set, and nothing changed it until the end of the run. The finding is at the line that set it, and shows where the call left, where the error was created, and which check turned the others away.',
     'Reset the flag in a `finally` block, or in the `finally` callback of the promise.',
-    'A flag is a variable or field that a function checks, assigns and later resets, also in a callback. It may be a counter, a pending promise, or a key in a `Set`, `Map` or object. Its name does not matter. If the flag is reset in a `then` callback, the rule sees an error only if the same chain also has an error handler. It does not work under a debugger. The locks of libraries are reported by [resource-exhausted](resource-exhausted.md).',
+    'A flag is a variable or field that a function checks, assigns and later resets, also in a callback. It may be a counter, a pending promise, or a key in a `Set`, `Map` or object. Its name does not matter. The result of an `await` is no flag, and a value that is reset only after a failure is meant to stay unless the call throws. If the flag is reset in a `then` callback, the rule sees an error only if the same chain also has an error handler. It does not work under a debugger. The locks of libraries are reported by [resource-exhausted](resource-exhausted.md).',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'no gaps',
@@ -48,7 +48,9 @@ function describe(trace: Trace, history: readonly Row[]): readonly Found[] {
   const last = history.at(-1)!;
   if (left === undefined || last.kind !== 'flagTested') return [];
   const thread = trace.tasks.thread[left.task];
-  if (!reachesEnd(trace, thread) || isProvokedByTest(trace, thread, left.timeNs)) return [];
+  // What a passing test leaves behind can be why a later one fails.
+  if (!reachesEnd(trace, thread) || (isProvokedByTest(trace, thread, left.timeNs) && !isInFailedTest(trace, thread, last.timeNs)))
+    return [];
   const sinceNs = history.findLast(({ kind }) => kind !== 'flagTested')!.timeNs;
   const isError = left.exit === 'throw' || left.exit === 'caught';
   // Other code may be about to reset it, most likely after a `return`.

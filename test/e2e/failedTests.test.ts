@@ -1,0 +1,112 @@
+// What is reported about a test run: failed tests and hooks come first, and the errors that passing tests provoke are information.
+
+import { expect, it } from 'vitest';
+import { checkJudgement, errorsOf, judgedRunners, recordProject } from '../support/runners/checkJudgement.ts';
+import { ensureRunners } from '../support/runners/packages.ts';
+import { root } from './support/runs.ts';
+
+const errorsOfProgram = async (lines: readonly string[], files = {}): Promise<readonly string[]> =>
+  errorsOf(await recordProject(['app.mjs'], root, { 'app.mjs': lines.join('\n'), ...files }));
+
+it.each(['node:test', 'Mocha', 'AVA', 'tap'] as const)('%s: a failed hook and test come before what a passing test provokes', (name) =>
+  checkJudgement(judgedRunners[name], name === 'node:test' ? root : ensureRunners('current')),
+);
+
+it('Mocha: a failure in CommonJS has its line, although the runner shortens the paths of its stack', async () => {
+  const files = { 'a.cjs': "it('adds', () => {\n  throw new Error('wrong');\n});" };
+  const trace = await recordProject(['node_modules/mocha/bin/mocha.js', '--timeout=0', 'a.cjs'], ensureRunners('current'), files);
+  expect(errorsOf(trace)).toEqual(['error a.cjs:2 Test "adds" failed: wrong']);
+});
+
+it.each([
+  [
+    'node:test',
+    ['a.cjs'],
+    "const { it } = require('node:test');",
+    "it('hangs', { timeout: 1 }, (_t, _done) => void setTimeout(() => {}, 20));",
+  ],
+  ['Mocha', ['node_modules/mocha/bin/mocha.js', 'a.cjs'], '', "it('hangs', (_done) => {}).timeout(1);"],
+  ['tap', ['a.cjs'], "const { test } = require('tap');", "test('hangs', { timeout: 1 }, () => void setTimeout(() => {}, 20));"],
+  [
+    'AVA',
+    ['node_modules/ava/entrypoints/cli.js', '--timeout=5m', 'a.cjs'],
+    "const { default: test } = require('ava');",
+    "test('hangs', (t) => new Promise(() => t.timeout(1)));",
+  ],
+])('%s: a test that times out outside of an async function has a line', async (_name, args, ...lines) => {
+  const trace = await recordProject(args, ensureRunners('current'), { 'a.cjs': lines.join('\n') });
+  expect(errorsOf(trace)).toEqual([expect.stringMatching(/^error a.cjs:2 Test "hangs" failed/)]);
+});
+
+it('Jest: a test that times out has its line, and the runner still prints why it failed', async () => {
+  const files = { 'a.test.js': "\nit('hangs', (_done) => {}, 1);" };
+  const trace = await recordProject(['node_modules/jest/bin/jest.js'], ensureRunners('current'), files);
+  expect(errorsOf(trace)).toEqual([expect.stringMatching(/^error a.test.js:2 Test "hangs" failed: Exceeded timeout/)]);
+  // Jest indents the error from the definition as the cause.
+  expect(trace.strings).toContainEqual(expect.stringMatching(/^ {8}thrown: "Exceeded timeout/));
+});
+
+it('Playwright Test: an assertion near the start of a compiled file has its line', async () => {
+  const lines = ["const { test, expect } = require('@playwright/test'); test('adds', () => {", '  expect(17).toBe(42);', '});'];
+  const args = ['node_modules/@playwright/test/cli.js', 'test', '--timeout=0'];
+  const trace = await recordProject(args, ensureRunners('current'), { 'a.spec.js': lines.join('\n') });
+  expect(errorsOf(trace)).toEqual([expect.stringMatching(/^error a.spec.js:2 Test "adds" failed: .*42.*17/)]);
+});
+
+it('Vitest 3: a failed hook and test come first, and no file is listed as not instrumented', () =>
+  checkJudgement(judgedRunners.Vitest, ensureRunners('oldest')));
+
+it("Vitest: a failed beforeAll is an error, and so is a passing test's rejection that reaches the runner", async () => {
+  const lines = [
+    "import { beforeAll, describe, it } from 'vitest';",
+    "describe('shop', () => { beforeAll(() => { throw new Error('no database'); }); it('loads', () => {}); });",
+    "it('leaks', () => new Promise((resolve) => { Promise.reject(new Error('leaked')); setImmediate(resolve); }));",
+    "it('listens', () => new Promise((resolve) => { process.once('unhandledRejection', resolve); Promise.reject(new Error('wanted')); }));",
+  ];
+  expect(errorsOf(await recordProject(judgedRunners.Vitest.args, root, { 'a.test.mjs': lines.join('\n') }))).toEqual([
+    'error a.test.mjs:2 Hook "shop › beforeAll" failed: no database',
+    expect.stringMatching(/^error a.test.mjs:3 .*leaked/),
+    expect.stringMatching(/^information a.test.mjs:4 .*wanted/),
+  ]);
+});
+
+it('a failure has the values that differ, also if its message abbreviates them', async () => {
+  const lines = [
+    "import { expect, it } from 'vitest';",
+    "const order = (total) => ({ customer: 'a name that fills the message', items: [1, 2, 3], total });",
+    "it('sums', () => expect(order(17)).toEqual(order(42)));",
+    "it('counts', () => expect(17).toBe(42));",
+  ];
+  expect(errorsOf(await recordProject(judgedRunners.Vitest.args, root, { 'a.test.mjs': lines.join('\n') }))).toEqual([
+    expect.stringMatching(/^error a.test.mjs:3 .* - "total": 42, \+ "total": 17,$/),
+    'error a.test.mjs:4 Test "counts" failed: expected 17 to be 42 // Object.is equality',
+  ]);
+});
+
+it('a failed subtest is reported without the test around it, and a passing one is judged by itself', async () => {
+  const lines = [
+    "import { spawnSync } from 'node:child_process'; import { test } from 'node:test';",
+    "test('outer', async (t) => {",
+    "  await t.test('passes', () => { spawnSync(process.execPath, ['crash.cjs']); });",
+    "  await t.test('fails', () => { throw new Error('wrong'); });",
+    '});',
+  ];
+  expect(await errorsOfProgram(lines, { 'crash.cjs': "throw new Error('wanted');" })).toEqual([
+    'error app.mjs:4 Test "outer › fails" failed: wrong',
+    'information crash.cjs:1 Uncaught error: Error: wanted',
+  ]);
+});
+
+it('under an unknown runner that succeeds, only an error that nothing was prepared for is a warning', async () => {
+  const lines = [
+    "import { spawnSync } from 'node:child_process';",
+    "spawnSync(process.execPath, ['crash.cjs']);",
+    "await new Promise((resolve) => { process.once('uncaughtException', resolve); setImmediate(() => { throw new Error('awaited'); }); });",
+    "process.on('uncaughtException', () => {}); setImmediate(() => { throw new Error('swallowed'); });",
+  ];
+  expect(await errorsOfProgram(lines, { 'crash.cjs': "throw new Error('wanted');" })).toEqual([
+    'warning app.mjs:4 Uncaught error: Error: swallowed',
+    'information app.mjs:3 Uncaught error: Error: awaited',
+    'information crash.cjs:1 Uncaught error: Error: wanted',
+  ]);
+});
