@@ -5,13 +5,7 @@ import { defineConfig } from 'vitest/config';
 export default defineConfig({
   test: {
     include: ['**/*.test.ts'],
-    exclude: [
-      '**/node_modules/**',
-      'build/**',
-      'test/programs/**',
-      'test/fixtures/**',
-      ...(process.env.TEST_THOROUGH === 'true' ? [] : ['**/*.slow.test.ts']),
-    ],
+    exclude: ['**/node_modules/**', 'build/**', 'test/programs/**', 'test/fixtures/**'],
     setupFiles: ['test/support/setup.ts'],
     // Long enough for a slow machine that is busy with other work.
     testTimeout: 180_000,

@@ -10,12 +10,10 @@ export function reportOf(suite) {
   return `${folder}/${suite}.json`;
 }
 
-const isLeftOut = (path) => isPathLeftOut(path) || (path.endsWith('.slow.test.ts') && process.env.TEST_THOROUGH !== 'true');
-
 /** The test files whose paths start with `test/` and this name. */
 function testFilesOf(name) {
   return readdirSync('test', { recursive: true }).filter(
-    (path) => path.replaceAll('\\', '/').startsWith(name) && path.endsWith('.test.ts') && !isLeftOut(path.replaceAll('\\', '/')),
+    (path) => path.replaceAll('\\', '/').startsWith(name) && path.endsWith('.test.ts') && !isPathLeftOut(path.replaceAll('\\', '/')),
   );
 }
 

@@ -167,11 +167,10 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
       expect(countActivities(trace, 'request', ['unfinished'])).toBe(16);
     });
 
-  if (isThorough)
-    it('counts all requests, and records those that do not end although they came when the budget was used up', async () => {
-      const { trace } = loadTrace((await record([...watch, join(programs, 'levels/flood.mjs')], { node: path })).trace);
-      expect([countRequests(trace), countActivities(trace, 'request', ['unfinished'])]).toEqual(['12,000 requests', 16]);
-    });
+  it('counts all requests, and records those that do not end although they came when the budget was used up', async () => {
+    const { trace } = loadTrace((await record([...watch, join(programs, 'levels/flood.mjs')], { node: path })).trace);
+    expect([countRequests(trace), countActivities(trace, 'request', ['unfinished'])]).toEqual(['12,000 requests', 16]);
+  });
 
   it.runIf(process.platform !== 'win32')('marks a signal that the program handles', async () => {
     const file = join(makeFolder(), 'signal.cjs');

@@ -19,8 +19,11 @@ const { SOAK_ONLY, SOAK_READERS } = process.env;
 const only = SOAK_ONLY === undefined ? null : SOAK_ONLY === 'worst' ? worst : new RegExp(SOAK_ONLY);
 const isChosen = (reader: Reader): boolean => SOAK_READERS?.split(',').includes(reader) ?? true;
 
-/** The limits of docs/decisions/0017-private-and-untrusted-traces.md. CPU time includes the threads of the garbage collector. */
-const maxSeconds = 10;
+/** The file with the records that ordinary programs write most. The time that the timeline needs for it is the unit of all times. */
+const referenceKind = Object.values(denseKinds).flatMap((kinds) => kinds['calls that settle'] ?? [])[0]!;
+/** In that unit. CPU time includes the threads of the garbage collector. */
+const maxRatio = 3;
+const referenceTimeoutSeconds = 600;
 /** For each trace, of which `diff` reads two. */
 const maxMb = 500;
 /** By time, and as many by memory. */
@@ -50,12 +53,24 @@ const files: readonly DenseFile[] = Object.entries(denseKinds)
   .filter(({ title }) => only?.test(title) ?? true);
 
 /** A reader that fails counts as the worst. */
-function measure(reader: Reader, trace: string): SoakResult & Usage {
-  const usage = usageOf(readers[reader](trace), 6 * maxSeconds);
+function measure(reader: Reader, trace: string, unitSeconds: number): SoakResult & Usage {
+  const maxSeconds = maxRatio * unitSeconds;
+  const usage = usageOf(readers[reader](trace), Math.ceil(6 * maxSeconds));
   if (typeof usage === 'string') return { text: `${reader} ${usage}`, hasPassed: false, seconds: Number.MAX_VALUE, mb: Number.MAX_VALUE };
   const { seconds, mb } = usage;
   const hasPassed = seconds <= maxSeconds && mb <= maxMb * (reader === 'diff' ? 2 : 1);
-  return { text: `${reader} ${seconds.toFixed(1).padStart(4)} s ${mb.toFixed(0).padStart(4)} MB`, hasPassed, seconds, mb };
+  return { text: `${reader} ${(seconds / unitSeconds).toFixed(2)} × ${mb.toFixed(0).padStart(4)} MB`, hasPassed, seconds, mb };
+}
+
+/** The median of three readings. */
+function measureUnit(trace: string): number {
+  writeFileSync(trace, denseTrace(referenceKind, fileMb * 1e6));
+  const times = Array.from({ length: 3 }, () => {
+    const usage = usageOf(readers.timeline(trace), referenceTimeoutSeconds);
+    if (typeof usage === 'string') throw new Error(`The timeline has failed on the reference file: ${usage}`);
+    return usage.seconds;
+  });
+  return times.toSorted((a, b) => a - b)[1]!;
 }
 
 function lineOf({ title }: DenseFile, results: readonly SoakResult[]): SoakResult {
@@ -71,11 +86,13 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
   await build({ entryPoints: [join(workloads, 'viewTrace.ts')], outfile: viewTrace, bundle: true, platform: 'node', format: 'esm' });
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-soak-'));
   const trace = join(folder, 'dense.ctrace');
-  const read = ({ kind }: DenseFile, ...names: readonly Reader[]) => {
-    writeFileSync(trace, denseTrace(kind, fileMb * 1e6));
-    return names.map((reader) => measure(reader, trace));
-  };
   try {
+    const unitSeconds = measureUnit(trace);
+    yield { text: `The timeline reads the reference file in ${unitSeconds.toFixed(1)} s of CPU time.`, hasPassed: true };
+    const read = ({ kind }: DenseFile, ...names: readonly Reader[]) => {
+      writeFileSync(trace, denseTrace(kind, fileMb * 1e6));
+      return names.map((reader) => measure(reader, trace, unitSeconds));
+    };
     if (only !== null || SOAK_READERS !== undefined) {
       const chosen = (Object.keys(readers) as Reader[]).filter(isChosen);
       if (chosen.length === 0 || files.length === 0) throw new Error('SOAK_ONLY and SOAK_READERS select nothing.');

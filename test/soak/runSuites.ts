@@ -7,12 +7,12 @@ import { type SoakResult, watchRun } from './soak.ts';
 
 const tests = join(import.meta.dirname, '..');
 
-/** Paths below `test/` of the test files whose source matches. `hasSlow`: also all that `npm test` leaves out. */
-export function findTestFiles(source: RegExp, hasSlow = false): readonly string[] {
+/** Paths below `test/` of the test files whose source matches. */
+export function findTestFiles(source: RegExp): readonly string[] {
   return readdirSync(tests, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => path.endsWith('.test.ts') && !/^(?:programs|fixtures)\//.test(path))
-    .filter((path) => (path.endsWith('.slow.test.ts') ? hasSlow : source.test(readFileSync(join(tests, path), 'utf8'))));
+    .filter((path) => source.test(readFileSync(join(tests, path), 'utf8')));
 }
 
 /** `suites`: paths below `test/`. `env` is added to the environment. The text starts with the seed, which TEST_SEED can choose. */

@@ -4,5 +4,5 @@ import { findTestFiles, runSuites } from './runSuites.ts';
 import type { SoakResult } from './soak.ts';
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
-  yield await runSuites(findTestFiles(/\/support\/thorough\.ts'/, true), { TEST_THOROUGH: 'true' });
+  yield await runSuites(findTestFiles(/\/support\/thorough\.ts'/), { TEST_THOROUGH: 'true' });
 }

@@ -2,11 +2,10 @@
 
 import { firstRows } from '../../model/columns/firstRows.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';
-import { entryOf } from '../../model/entryOf.ts';
 import type { FieldsOf } from '../../model/facts/observations.ts';
 import { linkTraits } from '../../model/kinds/linkKinds.ts';
 import { transportTraits } from '../../model/kinds/transports.ts';
-import { maxNameLength, maxNamesPerWrite } from '../../model/trace/nodes.ts';
+import { maxNameLength } from '../../model/trace/nodes.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
 import { empty, firstCapacity, grown, type TypedArray } from '../rows/growableColumns.ts';
 import { IdsByRow } from '../rows/idsByRow.ts';
@@ -14,15 +13,13 @@ import {
   type HttpName,
   type MessageEndpoint,
   type MessageOperationKind,
-  type NamedPart,
   type Opening,
   operationCode,
   type RecordedLink,
   type ThreadMessages,
 } from './messageOperations.ts';
+import { SendNames } from './sendNames.ts';
 
-/** More than the tracer accepts in a thread. */
-const maxDistinctNames = 1000;
 /** Bounds the memory for a damaged trace. */
 const maxAhead = 100;
 
@@ -71,10 +68,7 @@ export class MessageOperationsBuilder {
   #inOrder = 0;
   #lastId = 0;
   #socketCount = 0;
-  readonly #names: string[] = [];
-  readonly #parts = new Map<number, NamedPart[]>();
-  readonly #distinctNames = new Set<string>();
-  #partCount = 0;
+  readonly #names = new SendNames();
   readonly #links: RecordedLink[] = [];
   /** The row of the last read, and whether something was taken from it. */
   #lastRead = -1;
@@ -91,7 +85,7 @@ export class MessageOperationsBuilder {
 
   /** Number of rows, and of further messages in them. */
   get size(): number {
-    return this.#length + this.#partCount + this.#links.length;
+    return this.#length + this.#names.partCount + this.#links.length;
   }
 
   get endpointCount(): number {
@@ -177,19 +171,7 @@ export class MessageOperationsBuilder {
 
   /** Names the last send or write. With an `end` other than 0, only its message that ends there. */
   name(name: string, end: number): void {
-    const row = this.#lastSend;
-    const parts = this.#parts.get(row);
-    if (row < 0 || name === '' || name.length > maxNameLength || parts?.length === maxNamesPerWrite) return;
-    if (this.#distinctNames.size < maxDistinctNames) this.#distinctNames.add(name);
-    else if (!this.#distinctNames.has(name)) return;
-    if (end === 0) {
-      // An array with large holes would become a dictionary.
-      while (this.#names.length < row) this.#names.push('');
-      this.#names[row] = name;
-    } else if (end < this.#bytes[row] && end > (parts?.at(-1)?.end ?? 0)) {
-      entryOf(this.#parts, row, () => []).push({ name, end });
-      this.#partCount++;
-    }
+    if (this.#lastSend >= 0) this.#names.add(this.#lastSend, this.#bytes[this.#lastSend], name, end);
   }
 
   /** `addReceive`: adds the event of a further take in the last read. */
@@ -281,8 +263,8 @@ export class MessageOperationsBuilder {
         bytes: firstRows(this.#bytes, length),
         ordinal: firstRows(this.#ordinal, length),
         moved: this.#moved,
-        names: this.#names,
-        parts: this.#parts,
+        names: this.#names.names,
+        parts: this.#names.parts,
       },
       links: this.#links,
       ...thread,
@@ -294,7 +276,7 @@ export class MessageOperationsBuilder {
     for (const column of this.#columns()) freeColumn(column);
     this.#endpoints.length = 0;
     this.#moved.clear();
-    this.#parts.clear();
+    this.#names.parts.clear();
   }
 
   #columns(): readonly TypedArray[] {

@@ -6,6 +6,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from
 import { tmpdir } from 'node:os';
 import { basename, delimiter, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { isThorough } from '../support/thorough.ts';
 import { launchBrowser } from '../support/vscode/browser.ts';
 import { packExtension } from '../support/vscode/packedExtension.ts';
 import { root } from '../support/vscode/server.ts';
@@ -90,15 +91,16 @@ describe.runIf(process.platform !== 'win32')('npm run vscode', () => {
   });
 
   // It builds and packages once more, and loads a window with all built-in extensions.
-  it('builds the extension, and opens the sample with it at the printed URL', async ({ onTestFinished }) => {
-    const browser = await launchBrowser();
-    onTestFinished(() => browser.close());
-    const output = await serve(['npm', 'run', 'vscode'], copyRepository(), async (address) => {
-      const page = await browser.newPage();
-      await page.goto(address);
-      await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'crawler.ts' }).waitFor();
-      await page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').waitFor();
+  if (isThorough)
+    it('builds the extension, and opens the sample with it at the printed URL', async ({ onTestFinished }) => {
+      const browser = await launchBrowser();
+      onTestFinished(() => browser.close());
+      const output = await serve(['npm', 'run', 'vscode'], copyRepository(), async (address) => {
+        const page = await browser.newPage();
+        await page.goto(address);
+        await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'crawler.ts' }).waitFor();
+        await page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').waitFor();
+      });
+      expect(output).toContain('KiB');
     });
-    expect(output).toContain('KiB');
-  });
 });
