@@ -9,6 +9,7 @@ import { mkdirSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { countLeftToSoak } from './leftToSoak.mjs';
 import { isPathLeftOut, leftOutPaths } from './skips.mjs';
 import { readResults, reportOf } from './testReports.mjs';
 
@@ -83,7 +84,7 @@ async function runSuite(suite, names, env) {
   const seconds = Math.round((performance.now() - startedMs) / 1000);
   const { passed, skipped, failed } = results;
   console.log(`${suite}: ${passed} passed, ${skipped} skipped with a reason, ${failed} failed, ${seconds} s`);
-  return results;
+  return { ...results, leftToSoak: await countLeftToSoak(suite, env) };
 }
 
 async function runRow(row, namesBySuite, env, provided) {
@@ -96,7 +97,7 @@ async function runRow(row, namesBySuite, env, provided) {
 }
 
 function failed(error) {
-  return { passed: 0, failed: 1, failures: [String(error)], repeated: [] };
+  return { passed: 0, failed: 1, leftToSoak: 0, failures: [String(error)], repeated: [] };
 }
 
 async function runAll() {
@@ -123,4 +124,5 @@ process.exitCode = count('failed') === 0 ? 0 : 1;
 console.log(`retries: ${repeated.length} passed on a second attempt, which only the tests in VS Code and the example of Raft get`);
 for (const test of repeated) console.log(`passed only when it was repeated: ${test}`);
 for (const failure of results.flatMap(({ failures }) => failures)) console.log(`failed: ${failure}`);
+console.log(`${count('leftToSoak')} further variants were left to npm run soak -- thorough`);
 console.log(`${count('passed')} passed, ${count('failed')} failed`);
