@@ -5,6 +5,7 @@ import { stat } from 'node:fs/promises';
 import { promisify } from 'node:util';
 
 async function hash(password: string): Promise<void> {
+  // trace-concurrency-ignore slow-await -- the hash is meant to be slow
   await promisify(pbkdf2)(password, 'salt', 600_000, 64, 'sha512'); // finds: pool-size: hash filled the libuv thread pool (size 4) with crypto pbkdf2 requests, so fs requests waited up to … for a thread.
 }
 
