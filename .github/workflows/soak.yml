@@ -1,0 +1,52 @@
+name: Soak
+
+on:
+  schedule:
+    - cron: '17 2 * * 1-6'
+    - cron: '17 2 * * 0'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  choose:
+    runs-on: ubuntu-latest
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v6
+      - name: Four soak tests at night, and all on Sundays or on request
+        id: list
+        env:
+          IS_NIGHTLY: ${{ github.event.schedule == '17 2 * * 1-6' }}
+        run: |
+          if [ "$IS_NIGHTLY" = true ]; then
+            names='["thorough","rules","levels","services"]'
+          else
+            names=$(basename --suffix .soak.ts test/soak/*.soak.ts | jq --raw-input . | jq --slurp --compact-output .)
+          fi
+          echo "names=$names" >> "$GITHUB_OUTPUT"
+
+  soak:
+    needs: choose
+    strategy:
+      fail-fast: false
+      matrix:
+        name: ${{ fromJSON(needs.choose.outputs.names) }}
+    runs-on: ubuntu-latest
+    # Some soak tests install packages of Debian as root, and create namespaces.
+    container:
+      image: node:24-trixie
+      options: --privileged --init
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+      - uses: mamba-org/setup-micromamba@v2
+      - run: git config --global --add safe.directory '*'
+      - run: npm ci
+      - run: npm run soak -- "$NAME"
+        env:
+          NAME: ${{ matrix.name }}
