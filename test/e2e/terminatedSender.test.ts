@@ -4,8 +4,11 @@ import { expect, it } from 'vitest';
 import { record } from './support/record.ts';
 import { exportLinesOf } from './support/runs.ts';
 
-it('each message of a terminated worker has its sender and its name, and no message is invented', async () => {
-  const { trace } = await record(['--level', 'full', 'nodes/terminatedSender.mjs'], { node: process.execPath });
-  const messages = exportLinesOf(trace, 'message').map(({ name, reason }) => `${name} ${reason}`);
-  expect(new Set(messages)).toEqual(new Set(['result none']));
-});
+it.each(['terminatedSender', 'terminatedBroadcaster'])(
+  'each message of %s has its sender and its name, and none is invented',
+  async (program) => {
+    const { trace } = await record(['--level', 'full', `nodes/${program}.mjs`], { node: process.execPath });
+    const messages = exportLinesOf(trace, 'message').map(({ name, reason }) => `${String(name).replace(/^round \d: /, '')} ${reason}`);
+    expect(new Set(messages)).toEqual(new Set(['result none']));
+  },
+);

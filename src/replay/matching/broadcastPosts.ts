@@ -12,6 +12,8 @@ export class Posts {
   readonly startNs: Float64Array;
   readonly endNs: Float64Array;
   readonly isDelivered: Uint8Array;
+  /** The posts within which their threads ended. Only a receive shows that such a message has left. */
+  readonly unsure: Set<number> = new Set();
   readonly #channels: readonly ThreadEndpoint[];
   /** Index in {@link #channels}. */
   readonly #sender: Uint32Array;
@@ -25,7 +27,7 @@ export class Posts {
     this.endNs = new Float64Array(count);
     this.isDelivered = new Uint8Array(count);
     let post = 0;
-    for (const [sender, { of, out }] of channels.entries()) {
+    for (const [sender, { of, out, index }] of channels.entries()) {
       const { timeNs, bytes } = of.operations;
       for (const row of out) {
         this.#sender[post] = sender;
@@ -33,6 +35,9 @@ export class Posts {
         this.startNs[post] = timeNs[row];
         this.endNs[post++] = timeNs[row] + bytes[row];
       }
+      if (out.length === 0 || of.endpoints[index].isLastSendUnsure !== true) continue;
+      this.unsure.add(post - 1);
+      this.endNs[post - 1] = Math.max(this.startNs[post - 1], of.endedNs);
     }
     this.order = sortRows(this.startNs);
   }

@@ -24,7 +24,8 @@ export function matchBroadcasts(threadEndpoints: readonly ThreadEndpoint[], mess
       for (const receiver of group) for (const row of receiver.in) messages.received(receiver, row, 'ambiguous', facts);
     } else {
       for (const receiver of group) new ReceiverMatching(receiver, posts, known, facts, messages).match();
-      for (const post of posts.order) if (!posts.isDelivered[post]) messages.sent(posts.senderOf(post), posts.row[post], 'closed', facts);
+      for (const post of posts.order)
+        if (!posts.isDelivered[post] && !posts.unsure.has(post)) messages.sent(posts.senderOf(post), posts.row[post], 'closed', facts);
     }
     posts.release();
   }
@@ -82,10 +83,12 @@ class ReceiverMatching {
     );
     // It is unknown whether posts arrived while the channel was being opened. In that case, no receive can be matched.
     const isStartCertain = delivered.length === 0 || startNs[delivered[0]] >= since;
+    // If receives are missing, an unsure post may be the reason, so those from it on can't be counted.
+    const unsureAt = this.#receiver.in.length < delivered.length ? delivered.findIndex((post) => posts.unsure.has(post)) : -1;
     for (let first = 0; first < delivered.length; ) {
       const end = posts.endOfOverlap(delivered, first);
       const isCertain = isStartCertain && posts.areOfOneThread(delivered, first, end) && startNs[delivered[end - 1]] <= this.#knownUntil;
-      for (let at = first; at < end; at++) this.#deliver(delivered[at], isCertain);
+      for (let at = first; at < end; at++) this.#deliver(delivered[at], isCertain && (unsureAt < 0 || at < unsureAt));
       first = end;
     }
     for (; this.#next < this.#receiver.in.length; this.#next++) {
@@ -101,6 +104,7 @@ class ReceiverMatching {
   #deliver(post: number, isCertain: boolean): void {
     const [posts, messages, receiver, facts] = [this.#posts, this.#messages, this.#receiver, this.#facts];
     const [sender, sendRow, row] = [posts.senderOf(post), posts.row[post], receiver.in[this.#next++]];
+    if (row === undefined && posts.unsure.has(post)) return;
     posts.isDelivered[post] = 1;
     if (row === undefined) messages.sent(sender, sendRow, undeliveredReason(receiver, posts.startNs[post]), facts);
     else if (isCertain) messages.pair(sender, sendRow, receiver, row, facts);

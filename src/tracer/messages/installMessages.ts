@@ -62,15 +62,24 @@ function installBroadcast(ports: Ports, { recorder, registerPatch, memory, names
       const endpoint = endpoints.get(channel);
       if (endpoint === undefined) return Reflect.apply(target, channel, args);
       const time = recorder.now();
-      const result = Reflect.apply(target, channel, args);
-      // The order of two posts is certain only if the first returned before the second started, so the duration is recorded.
-      guarded(() => {
-        const duration = Math.ceil(recorder.now() - time);
-        memory.sending(args[0]);
-        recorder.begin().send(time, endpoint, duration, []);
-        names?.record(names.ofValue(args[0]), 0);
-      });
-      return result;
+      // As on a port, a worker first announces its message, because the receiver can terminate it before the call returns.
+      const isAnnounced = !workerThreads.isMainThread;
+      if (isAnnounced) guarded(() => recorder.announceMessage(endpoint, names?.ofValue(args[0]) ?? ''));
+      let isSent = false;
+      try {
+        const result = Reflect.apply(target, channel, args);
+        isSent = true;
+        // The order of two posts is certain only if the first returned before the second started, so the duration is recorded.
+        guarded(() => {
+          const duration = Math.ceil(recorder.now() - time);
+          memory.sending(args[0]);
+          recorder.begin().send(time, endpoint, duration, []);
+          if (!isAnnounced) names?.record(names.ofValue(args[0]), 0);
+        });
+        return result;
+      } finally {
+        if (isAnnounced && !isSent) guarded(() => recorder.announceMessage(0, ''));
+      }
     },
   }));
   patchClass<BroadcastChannel>([workerThreads, globalThis], 'BroadcastChannel', registerPatch, (channel) => {

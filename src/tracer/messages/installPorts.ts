@@ -2,7 +2,7 @@
 
 import type { MessageChannel } from 'node:worker_threads';
 import { workerThreads } from '../patching/nodeModules.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
+import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { defineEndpoint, type MessageRecorder, noPorts, type SharedMemoryTracker } from './messageRecorder.ts';
 import type { MessageNames } from './names/messageNames.ts';
@@ -81,7 +81,9 @@ function patchReceiveMessageOnPort(ports: Ports, registerPatch: RegisterPatch): 
     apply(target, self, args) {
       ports.takeNewPorts();
       const taken = Reflect.apply(target, self, args);
-      const endpoint = taken === undefined ? undefined : ports.endpointOf(args[0]!);
+      if (taken === undefined) return taken;
+      // The argument can also be a BroadcastChannel, which has a port inside.
+      const endpoint = ports.endpointOf(args[0]!) ?? ports.receiverOf(getSymbolProperty(args[0]!, 'kHandle') as object);
       if (endpoint !== undefined) guarded(() => ports.received(endpoint, ports.takeNewPorts()));
       return taken;
     },

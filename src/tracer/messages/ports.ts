@@ -49,6 +49,11 @@ export class Ports implements PortListener {
     return this.#endpoints.get(port);
   }
 
+  /** Also knows the ports of which only the receives are recorded. */
+  receiverOf(port: object): number | undefined {
+    return this.#receivers.get(port);
+  }
+
   /** Whether the endpoint may carry messages of `postMessageToThread`. */
   isThreadChannel(endpoint: number): boolean {
     return this.#threadChannels.size !== 0 && this.#threadChannels.has(endpoint);
