@@ -5,7 +5,7 @@ export const mask = '***';
 
 /** The names of options, variables and parameters that contain secrets: `--db-password`, `API_KEYS`, `accessToken`, `TOKEN_1`. */
 const secretName =
-  /(?:(?:password|passwd|passphrase|token|secret|(?:api|access|secret|private)[-_.]?key|credential)s?|pwd|authorization|cookie|jsessionid|secret[-_]key[-_]base|(?:^|[-_.])(?:key|(?:db)?pass|sig|signature|auth|jwt|bearer|pat|otp|sid))(?:[-_]?\d+)?$/i;
+  /(?:(?:password|passwd|passphrase|token|secret|(?:api|access|secret|private)[-_.]?key|credential)s?|pwd|(?<!by|com)pass|authorization|cookie|jsessionid|secret[-_]key[-_]base|(?:^|[-_.])(?:key|sig|signature|auth|jwt|bearer|pat|otp|sid))(?:[-_]?\d+)?$/i;
 /** Options of language models, such as `--max-tokens`. */
 const tokenCount = /^(?:max|min|num)[-_].*tokens$/i;
 /** Options without a value, such as `--no-password`. */
@@ -129,6 +129,10 @@ const parameter = /([?&;#](?:[\w.[\]%-]{0,60}(?:\[|%5B))?([\w.-]{1,60})(?:\]|%5D
 /** A user with a password that can contain `/`, `?` or `#`. Not a drive or the port of a web server: `http://localhost:3000/@vite`. */
 const userAndPassword = /(?<!file):\/\/(?!(?<=(?:http|ws)s?:\/\/)[\w.-]*:\d+[/?#,])[\w.%+~-]*:[^\s@"']{1,200}(?:@[^\s/?#@"']*)*@/gi;
 
+/** The credentials in `user:x@tcp(host)/db` and in `jdbc:oracle:thin:user/x@host`, which have no `//` before them. */
+const dataSourceUser =
+  /(?<![\w.%+~-])[\w.%+~-]{1,100}:[^\s@"']{1,200}@(?=\w{1,10}\()|(?<=\bjdbc:[\w:]{1,40})(?<=:)[\w.$-]{1,100}\/[^\s@"']{1,200}@/g;
+
 /**
  * Every secret has `@` or `=`, or is a token, which has at least 14 characters. Saves time on the paths of most requests.
  * Without a regular expression, whose last match the traced program could read.
@@ -152,6 +156,7 @@ export function maskUrls(text: string): string {
       http !== undefined || user.includes(':') ? `${http ?? ''}://${mask}@` : all,
     )
     .replaceAll(userAndPassword, `://${mask}@`)
+    .replaceAll(dataSourceUser, `${mask}@`)
     .replaceAll(parameter, (all, start: string, name: string) => (isSecret(name) ? start + mask : all));
 }
 

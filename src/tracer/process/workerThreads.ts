@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { setEnvironmentData, threadId, type Worker } from 'node:worker_threads';
 import { type LaunchContract, launchVariable } from '../../model/contract/launch.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
-import { maskText, maskUrls } from '../../model/texts/secrets.ts';
+import { maskName, maskText } from '../../model/texts/secrets.ts';
 import { createReplacementClass } from '../messages/patchClass.ts';
 import { requestedStdio } from '../messages/workerStdio.ts';
 import { getSymbolProperty, guarded, type RegisterPatch } from '../patching/patchMethod.ts';
@@ -132,7 +132,7 @@ function withNodeOptions<T>(contract: LaunchContract, construct: () => T): T {
 function nameOf(file: unknown, options: WorkerOptions): string {
   if (typeof options.name === 'string' && options.name !== '') return maskText(options.name);
   // A data URL is source code.
-  return options.eval || String(file).startsWith('data:') ? 'eval' : basename(maskUrls(String(file))).slice(0, 200);
+  return options.eval || String(file).startsWith('data:') ? 'eval' : basename(maskName(String(file))).slice(0, 200);
 }
 
 /** `complete` completes the segment of the worker, if it was terminated. */

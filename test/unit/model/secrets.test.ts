@@ -27,6 +27,11 @@ describe('maskCommand', () => {
     ['app.ts --secret a --key b --api-key=c --apiKey d', 'app.ts --secret *** --key *** --api-key=*** --apiKey ***'],
     ['app.ts --db-password x -token=y --clientSecret=z', 'app.ts --db-password *** -token=*** --clientSecret=***'],
     ['app.ts --password-file f --max-tokens 9 --monkey m --keyword k', 'app.ts --password-file f --max-tokens 9 --monkey m --keyword k'],
+    [
+      'npx cross-env PGPASS=x SSHPASS=y --requirepass z -storepass w',
+      'npx cross-env PGPASS=*** SSHPASS=*** --requirepass *** -storepass ***',
+    ],
+    ['app.ts --bypass cache u:x@tcp(h)/db jdbc:oracle:thin:u/x@h', 'app.ts --bypass cache ***@tcp(h)/db jdbc:oracle:thin:***@h'],
     ['createdb --no-password shop', 'createdb --no-password shop'],
     ['env API-TOKEN=x PORT=80 node app.js', 'env API-TOKEN=*** PORT=80 node app.js'],
     ['curl -H Authorization:_Bearer_x -H Accept:_text/html', 'curl -H Authorization:_*** -H Accept:_text/html'],
