@@ -7,6 +7,8 @@ import type { Recorder } from '../recorder.ts';
 /** Maximum number of lines recorded per write, in case a program writes a whole file to stdout. */
 const maxLinesPerWrite = 50;
 const maxBytesPerWrite = 65_536;
+/** Enough for a line in which each letter has its own color. */
+const maxColoredLength = 32 * textLimit;
 
 /** The output streams, named as in `process` and in {@link markKinds}. */
 export type OutputStream = 'stdout' | 'stderr';
@@ -26,15 +28,32 @@ export class OutputLines {
     const text = textOf(chunk, encoding);
     const lines = text.split('\n', maxLinesPerWrite);
     if (!text.includes('\n')) {
-      this.#incompleteLine = (this.#incompleteLine + text).slice(0, textLimit);
+      this.#incompleteLine = (this.#incompleteLine + text).slice(0, maxColoredLength);
       return;
     }
     const rest = text.slice(text.lastIndexOf('\n') + 1);
     lines[0] = this.#incompleteLine + lines[0];
-    this.#incompleteLine = rest.slice(0, textLimit);
+    this.#incompleteLine = rest.slice(0, maxColoredLength);
     if (lines.length === text.split('\n', maxLinesPerWrite + 1).length) lines.pop();
-    for (let index = 0; index < lines.length; index++) this.#recorder.mark(this.#kind, lines[index]!.slice(0, textLimit));
+    for (let index = 0; index < lines.length; index++) this.#recorder.mark(this.#kind, visibleStart(lines[index]!));
   }
+}
+
+/**
+ * The start of a line that is recorded, without the control sequences of terminals, which would use up its length. Without a regular
+ * expression, whose last match the traced program could read.
+ */
+export function visibleStart(line: string): string {
+  const text = line.slice(0, maxColoredLength);
+  let visible = '';
+  let from = 0;
+  for (let at = text.indexOf('\x1b['); at >= 0 && visible.length < textLimit; at = text.indexOf('\x1b[', from)) {
+    visible += text.slice(from, at);
+    from = at + 2;
+    while (text[from]! >= ' ' && text[from]! < '@') from++;
+    from++;
+  }
+  return (visible + text.slice(from, from + textLimit)).slice(0, textLimit);
 }
 
 function textOf(chunk: unknown, encoding: unknown): string {

@@ -1,13 +1,12 @@
 // Records console calls and other output to stdout and stderr as marks, each line once.
 
-import { textLimit } from '../../model/contract/launch.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
 import { bindingWithoutWarning } from '../patching/bindingWithoutWarning.ts';
 import { type Observer, observeCalls } from '../patching/observedCalls.ts';
 import { guarded, type Method, mimicOriginal, patchMethod, type RegisterPatch, withPropertiesOf } from '../patching/patchMethod.ts';
 import { withRaisedStackTraceLimit } from '../patching/stackTraceLimit.ts';
 import type { Recorder } from '../recorder.ts';
-import { OutputLines, type OutputStream } from './outputLines.ts';
+import { OutputLines, type OutputStream, visibleStart } from './outputLines.ts';
 
 /** Receives each chunk that was written, or that an asynchronous call is about to write. */
 type OnWrite = (name: OutputStream, chunk: unknown, encoding?: unknown) => void;
@@ -23,7 +22,7 @@ export function installOutputMarks(recorder: Recorder, registerPatch: RegisterPa
   const writeMethod = Object.getOwnPropertySymbols(console).find((symbol) => symbol.description === 'kWriteToConsole');
   if (writeMethod !== undefined) {
     patchMethod(console, writeMethod, registerPatch, (_self, args, proceed) => {
-      guarded(() => recorder.mark(codeOf(markKinds, 'console'), String(args[1]).slice(0, textLimit)));
+      guarded(() => recorder.mark(codeOf(markKinds, 'console'), visibleStart(String(args[1]))));
       consoleDepth++;
       try {
         return proceed();
