@@ -14,6 +14,8 @@ export interface UntracedProcess {
 /** Commands that run another command. */
 const wrappers = new Set(['env', 'nice', 'nohup', 'time', 'timeout', 'setsid', 'stdbuf', 'sh', 'bash', 'dash', 'zsh']);
 
+const separator = /^[&|;]+$/;
+
 /**
  * Returns the processes without records that run Node.js, directly or through a wrapper such as `env` or a shell. Ignores a wrapper if its
  * child is known, and processes whose records may have been deleted because of the limits. O(spawns + threads).
@@ -35,5 +37,13 @@ export function findUntraced(
 function runsNode(command: string): boolean {
   if (/ (-v|--version|-h|--help)$/.test(command)) return false;
   const words = command.split(/\s+/);
-  return isNodeCommand(words[0] ?? '') || (wrappers.has(words[0]?.replace(/^.*[/\\]/, '') ?? '') && words.some(isNodeCommand));
+  return isNodeCommand(words[0] ?? '') || (wrappers.has(words[0]?.replace(/^.*[/\\]/, '') ?? '') && words.some(startsNode));
+}
+
+/** As the last word of another program's command, `node` is only a name, as in `which node`. */
+function startsNode(word: string, at: number, words: readonly string[]): boolean {
+  if (!isNodeCommand(word)) return false;
+  if (at + 1 < words.length && !separator.test(words[at + 1]!)) return true;
+  const first = words.findLastIndex((each, index) => index < at && separator.test(each)) + 1;
+  return words.slice(first, at).every((each) => wrappers.has(each.replace(/^.*[/\\]/, '')) || !/^[a-z][\w-]*$/.test(each));
 }

@@ -110,6 +110,15 @@ B:            b
   });
 });
 
+it('a shell that only names node has started none', () => {
+  const commands = ['sh -c which node', 'sh -c command -v node && echo ***', 'sh -c cat *** | node', 'sh -c sudo node a.js', 'env -i node'];
+  const parent = segmentOf({}, (records) => {
+    for (const [at, command] of commands.entries()) records.spawnProcess(100, 70 + at, command);
+    records.end(300, 0, 0);
+  });
+  expect(replay(testManifest, [parent]).header.gaps.map((gap) => /\((.*)\)/.exec(gap)?.[1])).toEqual(commands.slice(2));
+});
+
 describe('replay, for processes that only the launcher knows', () => {
   const parent = segmentOf({}, (records) => {
     records.spawnProcess(100, 77, 'node old.js');
