@@ -4,7 +4,7 @@ import type { SiteUse } from '../../model/facts/sites.ts';
 import { testCalls } from '../../model/testRunners.ts';
 import { startsWithWord } from '../../model/words.ts';
 import { calleeName } from '../names.ts';
-import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
+import { type CallNode, is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { mappedCall } from './callbacks.ts';
 import { canBeQuoted, type ResultUse } from './resultUse.ts';
 
@@ -19,8 +19,10 @@ export interface Body {
   readonly variables: Map<string, CallNode>;
   readonly values: Set<string>;
   readonly awaited: Set<string>;
-  /** The variables that get a property, and those that synchronous code returns. One in both may be a promise with methods of its own. */
-  readonly extended: Set<string>;
+  /** The properties of variables that are used, and those of them that are assigned, as `name.property`. */
+  readonly members: Set<string>;
+  readonly assigned: Set<string>;
+  /** The variables that synchronous code returns. */
   readonly returned: Set<string>;
   /** What may be a lock: the receivers of `acquire`, `name()` for its result, and `name=` for a flag or counter that was raised. */
   readonly held: Set<string>;
@@ -51,7 +53,8 @@ export function isHarmless({ callee }: CallNode): boolean {
 }
 
 export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry, isAsync }: Context): void {
-  if (is(node, 'AssignmentExpression') && is(node.left, 'MemberExpression')) body.extended.add(variableOf(node.left.object));
+  if (is(node, 'AssignmentExpression') && is(node.left, 'MemberExpression')) body.assigned.add(memberOf(node.left));
+  if (is(node, 'MemberExpression') && !isAsync) body.members.add(memberOf(node));
   if (is(node, 'ReturnStatement') && node.argument && !isAsync) body.returned.add(variableOf(node.argument));
   if (is(node, 'Identifier')) {
     if (use === 'value') body.values.add(node.name);
@@ -76,6 +79,10 @@ export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry, i
   } else if (switchedBy(node, true) !== '') body.held.add(`${switchedBy(node, true)}=`);
 }
 
+function memberOf({ object, property }: NodeOf<'MemberExpression'>): string {
+  return `${variableOf(object)}.${variableOf(property)}`;
+}
+
 function variableOf(node: Node): string {
   const inner = unwrap(node);
   return is(inner, 'Identifier') ? inner.name : '';
@@ -96,10 +103,15 @@ export function noteDestructuring(call: CallNode, parent: Node, { calls, otherNa
 }
 
 export function suspectCalls(
-  { isSuspect, awaitsItems, calls, variables, values, awaited, extended, returned, otherNames }: Body,
+  { isSuspect, awaitsItems, calls, variables, values, awaited, members, assigned, returned, otherNames }: Body,
   asyncNames: ReadonlySet<string>,
 ): [Node, SiteUse][] {
-  const isMeantAsPromise = (name: string): boolean => awaited.has(name) || (extended.has(name) && returned.has(name));
+  // A promise that gets properties of its own and is returned. To read any other property is to mistake it for its result.
+  const isExtended = (name: string): boolean => {
+    const own = [...members].filter((member) => member.startsWith(`${name}.`) && !/\.(?:then|catch|finally)$/.test(member));
+    return own.length > 0 && own.every((member) => assigned.has(member));
+  };
+  const isMeantAsPromise = (name: string): boolean => awaited.has(name) || (returned.has(name) && isExtended(name));
   for (const [name, call] of variables) if (values.has(name) && !isMeantAsPromise(name)) calls.set(call, 'used as value');
   for (const [call, kind] of calls) {
     const item = kind === 'used as value' && !awaitsItems ? mappedCall(call) : undefined;

@@ -2,7 +2,7 @@
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import { declaredNames } from '../declarations.ts';
+import { boundNames, declaredNames } from '../declarations.ts';
 import { closest, contains, exitOf, type Path, reaches, scopeOf, statementOf } from '../sharedState/paths.ts';
 import { type FunctionNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
@@ -78,7 +78,8 @@ export class Flags {
     const walk = this.#walk;
     const owner = functionOf(set.path);
     const text = ({ target }: Use): string => walk.source.slice(target.start, target.end);
-    if (owner === undefined || isResult(set) || isLocal(set, owner) || !tests.some((test) => guards(test, set, owner, walk.source))) return;
+    if (owner === undefined || isResult(set, owner) || isLocal(set, owner) || !tests.some((test) => guards(test, set, owner, walk.source)))
+      return;
     const opposite = set.step === 'up' ? 'down' : set.step === 'word' ? 'word' : 'reset';
     const later = changes.filter(({ path }) => contains(owner.node, path.node) && path.node.start > set.path.node.end);
     const resets = later.filter(
@@ -182,8 +183,17 @@ function changeAt(path: Path): Change | undefined {
 }
 
 /** A flag is set before the work that it stands for. What is stored after an `await` is the result of that work. */
-function isResult({ path: { node } }: Change): boolean {
-  return is(node, 'AssignmentExpression') && is(unwrap(node.right), 'AwaitExpression');
+function isResult({ path: { node } }: Change, owner: Path): boolean {
+  if (!is(node, 'AssignmentExpression')) return false;
+  const value = unwrap(node.right);
+  if (!is(value, 'Identifier')) return is(value, 'AwaitExpression');
+  let isAwaited = false;
+  forEachPath(owner, ({ node: each }) => {
+    if (is(each, 'VariableDeclarator') && each.init && boundNames(each.id).includes(value.name))
+      isAwaited ||= is(unwrap(each.init), 'AwaitExpression');
+    return !isFunction(each);
+  });
+  return isAwaited;
 }
 
 /** Whether the reset takes the change back after a failure: in a `catch` block, or in a branch that gives up before further work. */

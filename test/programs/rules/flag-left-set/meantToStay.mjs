@@ -44,6 +44,15 @@ async function open() {
 }
 
 for (let round = 0; round < 3; round++) await Promise.allSettled([logIn(false), start(), join(), open()]);
-for (let round = 0; round < 3; round++) await Promise.allSettled([logIn(false), start(), join(), open()]);
+let peerId = null;
+async function register(isGuest) {
+  if (peerId) return;
+  const id = await request(7);
+  peerId = id;
+  if (!isGuest) return;
+  peerId = null;
+}
+
+for (let round = 0; round < 3; round++) await Promise.allSettled([logIn(false), start(), join(), open(), register(false)]);
 // A flag that a return leaves set counts only after some time.
 await new Promise((resolve) => setTimeout(resolve, 1100));

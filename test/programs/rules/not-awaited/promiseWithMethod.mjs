@@ -15,6 +15,13 @@ function labelDownload() {
   file.label = 'report';
 }
 
+function describeDownload() {
+  const file = download(); // finds: not-awaited: download() is not awaited: its promise is used instead of its result.
+  file.label = `${file.size} bytes`;
+  return file;
+}
+
+describeDownload();
 beginDownload(new AbortController());
 labelDownload();
 await new Promise((resolve) => setImmediate(resolve));
