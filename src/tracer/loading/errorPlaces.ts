@@ -134,7 +134,8 @@ export class ErrorPlaces {
   }
 
   #mapOf(script: string, file: string, isFormatted: boolean): SourceMapLookup | undefined {
-    const [separate, comment] = [this.#files.separateMapOf(script), this.#files.mapCommentOf(script)];
+    const separate = this.#files.separateMapOf(script);
+    const comment = this.#files.mapCommentOf(script);
     // The tool that keeps a map apart applies it to the text of each stack.
     if (separate !== undefined && isFormatted) return undefined;
     if (separate !== undefined && separate.length <= maxMapLength && !this.#maps.has(file))
