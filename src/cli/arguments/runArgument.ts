@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { findRunOfProcess } from '../../host/runFolder/findRun.ts';
+import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
 import { readManifest } from '../../host/traces/readRecordedRun.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { TraceFormatError } from '../../model/errors.ts';
@@ -18,13 +19,24 @@ export function runArgument(positionals: readonly string[]): NamedRun {
   const [name, ...more] = positionals;
   if (name === undefined || more.length > 0)
     throw new UsageError(`expected the folder of a run or a process id, found ${more.length > 0 ? positionals.join(' ') : 'nothing'}`);
-  const folder = isProcessId(name) ? findRunOfProcess(Number(name), process.cwd()) : name;
+  const folder = isProcessId(name) ? findRunOfProcess(Number(name), process.cwd()) : folderAt(name);
   if (folder === null)
     throw new HostError(
       'INPUT_MISSING',
       `process ${name}: expected a recorded process of this user, found none; pass the folder of the run instead`,
     );
   return { folder, manifest: inRun(folder, readManifest) };
+}
+
+/** A run can also be named by the trace that it has not written yet. */
+function folderAt(path: string): string {
+  const unpacked = findUnpackedRun(path);
+  if (unpacked?.isRunning === false)
+    throw new HostError(
+      'INPUT_MISSING',
+      `${path}: expected a run in progress, found one that has ended; its records are in ${unpacked.folder}`,
+    );
+  return unpacked?.folder ?? path;
 }
 
 export function isProcessId(argument: string): boolean {

@@ -122,6 +122,7 @@ describe('two runs with the same --out', () => {
     const notice = (place) => `trace-concurrency: a.ctrace: its last run ended without writing it; ${place}\n`;
     await runAndKill('first');
     expect(await read()).toEqual([['app.mjs', 'first'], notice('reading the records in a')]);
+    expect((await runCli(folder, 'pause', 'a.ctrace')).stderr).toContain('expected a run in progress, found one that has ended');
     expect((await runCli(folder, 'run', '--out', 'a.ctrace', 'old.mjs')).stderr).toContain(notice('those records stay in a'));
     expect(await read()).toEqual([['old.mjs'], '']);
     expect(await runAndKill('second')).toBe('');
