@@ -14,11 +14,15 @@ import { isPathLeftOut, leftOutPaths } from './skips.mjs';
 import { readResults, reportOf } from './testReports.mjs';
 
 /** The suites of a row run in sequence, beside the other rows, because tests of real programs wait much of the time. */
-const rows = [['e2e'], ['architecture', 'unit', 'templates', 'ui'], ['vscode']];
+const rows = [
+  ['e2e', 'ui'],
+  ['architecture', 'templates'],
+  ['unit', 'vscode'],
+];
 const suites = rows.flat();
 /** Options of vitest, by suite. */
 const optionsOf = {
-  // The longest suite. A third worker keeps both cores busy when the other rows have ended.
+  // The longest suite. A third worker gives it a larger share of the cores.
   e2e: ['--maxWorkers=3'],
   // The files share one window. A failed test runs once more, because VS Code can lose a key or a click when it moves the focus by itself.
   vscode: ['--no-file-parallelism', '--retry=1'],
