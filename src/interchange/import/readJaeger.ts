@@ -1,7 +1,7 @@
 // Imports the JSON that the UI and the query API of Jaeger return, by converting its spans into those of OTLP.
 
 import { otlpSpanKinds, otlpStatuses } from '../otlpProtobuf.ts';
-import { ImportError, quote } from './importError.ts';
+import { ImportError, leftOut, quote } from './importError.ts';
 import { type JsonObject, objectIn, textIn, visitAllObjects } from './jsonObjects.ts';
 import { codeIn, listIn, microsecondsIn, type OtlpSpan, type Place, paddedIdIn, placeOfSpan } from './otlpSpans.ts';
 import { SpanSet } from './spanSet.ts';
@@ -10,16 +10,18 @@ import type { Imported } from './threadWriter.ts';
 /** `text`: answers with traces in their field `data`, or the traces themselves. @throws ImportError */
 export function readJaeger(text: string, runId: string): Imported {
   const spans = new SpanSet();
+  let failed = 0;
   const notes = visitAllObjects(text, (object, place) => {
     const [error] = listIn(object.errors, place);
     const traces = 'data' in object ? listIn(object.data, place) : [object];
     if (error !== undefined && traces.length === 0) throw new ImportError(place(), 'a trace', `the error ${quote(error.msg)} of Jaeger`);
+    failed += listIn(object.errors, place).length;
     for (const trace of traces) {
       if (!('spans' in trace)) throw new ImportError(place(), 'a trace with the field "spans"', quote(Object.keys(trace)));
       for (const span of listIn(trace.spans, place)) spans.add(readSpan(span, trace, placeOfSpan(place, span.operationName)));
     }
   });
-  return spans.convert(runId, notes);
+  return spans.convert(runId, [...notes, ...leftOut(failed, 'trace', 'for which Jaeger has reported an error')]);
 }
 
 function readSpan(span: JsonObject, trace: JsonObject, place: Place): OtlpSpan {

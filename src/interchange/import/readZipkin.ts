@@ -1,7 +1,7 @@
 // Imports the JSON of version 2 of Zipkin, by converting its spans into those of OTLP.
 
 import { otlpSpanKinds, otlpStatuses } from '../otlpProtobuf.ts';
-import { checkCount, importLimits, leftOut } from './importError.ts';
+import { checkCount, ImportError, importLimits, leftOut } from './importError.ts';
 import { type JsonObject, objectIn, textIn, visitAllObjects } from './jsonObjects.ts';
 import { codeIn, listIn, microsecondsIn, type OtlpSpan, type Place, paddedIdIn, placeOfSpan } from './otlpSpans.ts';
 import { SpanSet } from './spanSet.ts';
@@ -10,18 +10,35 @@ import type { Imported } from './threadWriter.ts';
 /** `text`: a list of spans, or a list of such lists. @throws ImportError */
 export function readZipkin(text: string, runId: string): Imported {
   const found: OtlpSpan[] = [];
-  let untimed = 0;
   const notes = visitAllObjects(text, (span, place) => {
-    const read = readSpan(span, placeOfSpan(place, span.name));
-    if (read.startNs === 0n) untimed++;
-    else checkCount(found.push(read), importLimits.events, 'spans');
+    checkCount(found.push(readSpan(span, placeOfSpan(place, span.name))), importLimits.events, 'spans');
   });
+  const { timed, untimed } = joinParts(found);
   const spans = new SpanSet();
-  for (const span of separateSharedSpans(withInstances(found))) spans.add(span);
+  for (const span of separateSharedSpans(withInstances(timed))) spans.add(span);
   return spans.convert(runId, [...notes, ...leftOut(untimed, 'span', 'without a timestamp')]);
 }
 
+/** A service can report further tags and annotations of a span later, in a record without a timestamp. `untimed` counts those without a span. */
+function joinParts(records: readonly OtlpSpan[]): { readonly timed: readonly OtlpSpan[]; readonly untimed: number } {
+  const keyOf = ({ key, service }: OtlpSpan): string => `${key}\n${service}`;
+  const isPart = ({ startNs }: OtlpSpan): boolean => startNs === 0n;
+  const partsOf = Map.groupBy(records.filter(isPart), keyOf);
+  const timed = records
+    .filter((record) => !isPart(record))
+    .map((span) => {
+      const parts = [span, ...(partsOf.get(keyOf(span)) ?? [])];
+      partsOf.delete(keyOf(span));
+      const { status, statusText } =
+        parts.find((part) => part.status === otlpStatuses.error) ?? parts.find((part) => part.status !== 0) ?? span;
+      return { ...span, status, statusText, events: parts.flatMap(({ events }) => events) };
+    });
+  return { timed, untimed: [...partsOf.values()].flat().length };
+}
+
 function readSpan(span: JsonObject, place: Place): OtlpSpan {
+  if (listIn(span.annotations, place).some((each) => 'endpoint' in each) && span.localEndpoint === undefined)
+    throw new ImportError(place(), 'a span of version 2', 'one of version 1 of Zipkin; download them from /api/v2');
   const [endpoint, tags] = [objectIn(span.localEndpoint), objectIn(span.tags)];
   const traceId = paddedIdIn(span, 'traceId', 32, place);
   const startNs = span.timestamp == null ? 0n : microsecondsIn(span, 'timestamp', place);

@@ -82,7 +82,7 @@ describe('the import of Jaeger and Zipkin', () => {
   });
 
   it.each([
-    [JSON.stringify([client, server, { ...client, timestamp: undefined }]), /1 span without a timestamp/],
+    [JSON.stringify([client, server, { ...client, id: 'c'.repeat(16), timestamp: undefined }]), /1 span without a timestamp/],
     [`# From the UI\n${jaeger}`, /lines that are not JSON objects \(1\), first line 1/],
     [zipkin.slice(0, -1), /cut off/],
   ])('says what file %# lacks', (content, note) => {
@@ -126,5 +126,24 @@ describe('the import of other JSON', () => {
   ])('refuses %j by its name, without advice about parsers', (content, found) => {
     const expected = 'OTLP spans, the JSON of Jaeger, Zipkin or Chrome, or a log with vector clocks';
     expect(() => imported(JSON.stringify(content, null, 1))).toThrow(new ImportError('', expected, found));
+  });
+});
+
+describe('parts of a download', () => {
+  it('adds a later record of Zipkin without a timestamp to its span', () => {
+    const { tags, annotations, ...first } = server as Record<string, unknown>;
+    const later = { traceId: first.traceId, id: first.id, localEndpoint: first.localEndpoint, tags, annotations };
+    const [parts, whole] = [imported(JSON.stringify([first, client, later])), imported(zipkin)];
+    expect([outcomesOf(parts), marksOf(parts), parts.header.gaps]).toEqual([outcomesOf(whole), marksOf(whole), whole.header.gaps]);
+  });
+
+  it('refuses version 1 of Zipkin also without binary annotations', () => {
+    const annotations = [{ timestamp: start, value: 'cs', endpoint: { serviceName: 'web' } }];
+    expect(() => imported(JSON.stringify([{ ...client, localEndpoint: undefined, annotations }]))).toThrow(/version 1 of Zipkin/);
+  });
+
+  it('says that Jaeger has not delivered a trace', () => {
+    const partial = JSON.stringify({ data: [jaegerTrace], errors: [{ code: 404, msg: 'trace not found' }] });
+    expect(imported(partial).header.gaps.at(-1)).toMatch(/1 trace .*Jaeger/);
   });
 });
