@@ -24,6 +24,7 @@ interface JestState {
 }
 
 type Handler = (event: { readonly name: string; readonly test: JestTest }, state: JestState) => unknown;
+type Listener = (test: JestTest) => void;
 
 const watchedHandlers = new WeakSet<object>();
 
@@ -33,15 +34,30 @@ export function watchJest(globals: object, tests: TestRecorder): void {
     const failure = test.invocations <= Number(Reflect.get(globals, Symbol.for('RETRY_TIMES'))) ? 'retried' : 'failed';
     tests.end(test, test.errors.length === 0 ? 'succeeded' : failure, errorOf(test.errors[0], globals));
   };
+  // An error that the test already has is read at once, because the next handler drops its place.
+  const endIfFailed = (test: JestTest): void => {
+    if (test.errors.length > 0) end(test);
+  };
   const state = getSymbolProperty(globals, 'JEST_STATE_SYMBOL') as JestState | undefined;
   if (state !== undefined) watchAfterAll(state.unhandledErrors, globals, tests);
   const handlers: Handler[] | undefined = Reflect.get(globals, Symbol.for('EVENT_HANDLERS'));
-  if (handlers !== undefined) return watchEvents(handlers, { test_started: start, test_done: end });
+  if (handlers !== undefined) return watchEvents(handlers, { test_started: start, test_done: endIfFailed }, end);
   // Jest 29 keeps its handlers private.
   if (state === undefined) return;
   observeProperty(state, 'currentlyRunningTest', (test, previous) => {
-    if (previous) end(previous);
+    if (previous) endIfFailed(previous);
+    if (previous && tests.isRunning(previous)) test ? end(previous) : whenErrorsAreFinal(previous, end);
     if (test && isSelected(test, state)) start(test);
+  });
+}
+
+/** In Jest 29, two more handlers of `test_done` assign `errors`. The second adds those of snapshots and of `expect.assertions`. */
+function whenErrorsAreFinal(test: JestTest, listener: Listener): void {
+  let assignments = 0;
+  observeProperty(test, 'errors', (value) => {
+    if (++assignments < 2) return;
+    Object.defineProperty(test, 'errors', { value, writable: true });
+    listener(test);
   });
 }
 
@@ -81,14 +97,22 @@ function peekStack(error: Error, contextError: ErrorConstructor): string | undef
   }
 }
 
-/** Wraps a handler instead of adding one, because Jest awaits each of them. */
-function watchEvents(handlers: Handler[], listeners: Readonly<Record<string, (test: JestTest) => void>>): void {
-  const first = handlers[0];
-  if (first === undefined || watchedHandlers.has(handlers)) return;
+/**
+ * Wraps handlers instead of adding one, because Jest awaits each of them. `listeners` run before all handlers. `onDone` runs after those
+ * of `test_done`, of which the third adds the errors of snapshots and of `expect.assertions`.
+ */
+function watchEvents(handlers: Handler[], listeners: Readonly<Record<string, Listener>>, onDone: Listener): void {
+  if (handlers.length < 3 || watchedHandlers.has(handlers)) return;
+  const [first, last] = [handlers[0]!, handlers.at(-1)!];
   watchedHandlers.add(handlers);
   handlers[0] = (event, state) => {
     guarded(() => listeners[event.name]?.(event.test));
     return first(event, state);
+  };
+  handlers[handlers.length - 1] = (event, state) => {
+    const result = last(event, state);
+    if (event.name === 'test_done') guarded(() => onDone(event.test));
+    return result;
   };
 }
 
