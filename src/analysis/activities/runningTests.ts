@@ -55,6 +55,12 @@ export function testsOfThreadAt(trace: Trace, thread: ThreadIndex, timeNs: Nanos
   return runningAt(trace, timelinesOfThreads(trace).get(thread), timeNs);
 }
 
+/** The tests of a thread by start, and how many of them had started at a time. */
+export function testsOfThreadAround(trace: Trace, thread: ThreadIndex, timeNs: Nanoseconds): readonly [readonly SpanIndex[], number] {
+  const tests = timelinesOfThreads(trace).get(thread)?.tests ?? [];
+  return [tests, startedUntil(trace, tests, timeNs)];
+}
+
 /** O(log tests + the tests that started since the oldest running one). */
 function runningAt(trace: Trace, timeline: Timeline | undefined, timeNs: Nanoseconds): readonly SpanIndex[] {
   if (timeline === undefined) return [];

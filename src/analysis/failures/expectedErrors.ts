@@ -4,7 +4,7 @@ import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { hasOwnTests } from '../activities/runningTests.ts';
-import { hasSucceeded, isProvokedByTest } from '../findings/provoked.ts';
+import { hasSucceeded, isProvokedByHook, isProvokedByTest } from '../findings/provoked.ts';
 import { isListening } from '../handles/openHandles.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -22,10 +22,12 @@ const preparedFor = oncePerTrace((trace) => {
 /** `event`: the mark of the error. */
 export function isExpectedError(trace: Trace, thread: ThreadIndex, event: EventIndex): boolean {
   const [isPrepared, isRunFine] = [preparedFor(trace).has(event), hasSucceeded(trace, thread)];
-  if (!hasTests(trace, thread)) return isRunFine && (isPrepared || isToleratedChild(trace, thread));
+  const isTolerated = isPrepared || isToleratedChild(trace, thread);
+  if (!hasTests(trace, thread)) return isRunFine && isTolerated;
   // A runner that gets the error can let the test pass, and still fail the run.
   const mayHaveFailedRun = !isRunFine && !isPrepared && hasOwnTests(trace, thread);
-  return !mayHaveFailedRun && isProvokedByTest(trace, thread, trace.events.timeNs.at(event));
+  const timeNs = trace.events.timeNs.at(event);
+  return !mayHaveFailedRun && (isProvokedByTest(trace, thread, timeNs) || (isTolerated && isProvokedByHook(trace, thread, timeNs)));
 }
 
 /** A child process that failed, after which its parent went on. A server is not meant to fail, even if it is restarted. */
