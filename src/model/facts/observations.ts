@@ -193,6 +193,8 @@ const rows = {
   testReturned: {},
   /** The test with this name, which has failed, is defined at the site. */
   failedTestDefined: { name: 'text' },
+  /** The process runs the command of the test runner with this name. */
+  runnerStarted: { name: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

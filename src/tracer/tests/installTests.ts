@@ -10,6 +10,7 @@ import { watchJest } from './jest.ts';
 import { watchMocha } from './mocha.ts';
 import { watchNodeTest } from './nodeTest.ts';
 import { watchPlaywright } from './playwright.ts';
+import { watchRunnerCommands } from './runnerCommands.ts';
 import { watchTap } from './tap.ts';
 import { TestRecorder } from './testRecorder.ts';
 import { watchVitest } from './vitest.ts';
@@ -27,6 +28,7 @@ export function installTests(
     triggers.onUserCode((globals) => watchVitest(globals, tests)),
   );
   triggers.add(inPackages(runnerNamed('jest').evaluators.slice(0, 1)), () => triggers.onUserCode((globals) => watchJest(globals, tests)));
+  watchRunnerCommands(loading, recorder);
   watchNodeTest(resources, tests, loading.registerPatch);
   watchMocha(loading, tests);
   watchPlaywright(loading, tests);

@@ -1,4 +1,4 @@
-// The rule `test-failed`: tests and hooks that failed, and tests that never finished.
+// The rule `test-failed`: tests, hooks and runners that failed, and tests that never finished.
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
@@ -8,11 +8,14 @@ import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { isPartOf } from '../../activities/runningTests.ts';
+import { threadOfEvidence } from '../../findings/evidenceTime.ts';
 import { findingId } from '../../findings/finding.ts';
+import { isStartedByPassingTest } from '../../findings/provoked.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { type OpenWait, testsByRun, testsOf, waitsAtEndOf } from '../../tests.ts';
+import { findFailedRunners } from './failedRunners.ts';
 import { findFailedSuites } from './failedSuites.ts';
 
 /** After Ctrl+C. */
@@ -21,7 +24,7 @@ const interruptedExitCode = 130;
 export const testFailed: Rule = {
   name: 'test-failed',
   question: 'Which tests failed or hung?',
-  help: 'The test runner reported a test, a hook or a suite as failed, or a test was still running when its thread ended. The finding is at the line where the error was created, and has the values that an assertion compared. After a timeout, it is where the test waits or is defined. The related locations show where functions that started during the test were still waiting.',
+  help: 'The test runner reported a test, a hook or a suite as failed, or a test was still running when its thread ended. The finding is at the line where the error was created, and has the values that an assertion compared. After a timeout, it is where the test waits or is defined. The related locations show where functions that started during the test were still waiting. A runner that fails although no recorded test, hook or error explains it is reported by itself, without a line.',
   severity: 'error',
   suggestion: null,
   find(trace) {
@@ -39,7 +42,11 @@ export const testFailed: Rule = {
       const first = alike.every(isFixed) ? asFixed(alike[0]) : alike[0];
       return alike.length === 1 ? first : { ...first, count: alike.length, evidence: alike.flatMap(({ evidence }) => evidence) };
     });
-    return [...suites, ...ofTests];
+    const isProvoked = ({ evidence }: Found): boolean =>
+      evidence.every((row) => isStartedByPassingTest(trace, threadOfEvidence(trace, row)));
+    const judged = [...suites, ...ofTests].map((each): Found => (isProvoked(each) ? { ...each, severity: 'information' } : each));
+    const causes = [...suites, ...found].filter((each) => !isProvoked(each));
+    return [...judged, ...findFailedRunners(trace, causes)];
   },
 };
 
