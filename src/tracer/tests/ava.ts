@@ -1,7 +1,7 @@
 // Follows the tests and hooks of AVA through the classes in its worker.
 
 import type { Loading } from '../loading/installLoading.ts';
-import { guarded, patchMethod } from '../patching/patchMethod.ts';
+import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import { namespaceOf, observeMethod } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 
@@ -22,6 +22,10 @@ interface Runnable {
 
 /** An error with the stack of the call of `t.timeout`, which stands for the definition of a test that has timed out. */
 const timeouts = new WeakMap<Runnable, Error>();
+/** By the title of a test, which is unique in its file: an error with the stack of its definition. A worker runs one file. */
+const definitions = new Map<string, Error>();
+/** AVA's words. It keeps this error out of the test. */
+const unexpectedPass = 'Test was expected to fail, but succeeded, you should stop marking the test as failing';
 
 export function watchAva({ triggers, registerPatch }: Loading, tests: TestRecorder): void {
   triggers.add(/\/node_modules\/ava\/lib\/worker\/base\.js$/, (url) => {
@@ -31,6 +35,7 @@ export function watchAva({ triggers, registerPatch }: Loading, tests: TestRecord
       if (isPatched) return;
       isPatched = true;
       observeMethod(prototypeIn('../runner.js'), 'onRunComplete', registerPatch, (_runner, runnable: Runnable) => end(runnable, tests));
+      watchDefinitions(prototypeIn('../runner.js'), registerPatch);
       observeMethod(prototypeIn('../test.js'), 'timeout', registerPatch, (test: Runnable) => timeouts.set(test, new Error()));
       patchMethod(prototypeIn('../test.js'), 'callFn', registerPatch, (self, _args, proceed) => {
         const test = self as Runnable;
@@ -45,11 +50,27 @@ export function watchAva({ triggers, registerPatch }: Loading, tests: TestRecord
   });
 }
 
+/** The runner tells its snapshot manager of each test that is defined. It creates the manager on first use. */
+function watchDefinitions(runnerPrototype: object, registerPatch: RegisterPatch): void {
+  const original = Object.getOwnPropertyDescriptor(runnerPrototype, 'snapshots');
+  if (original?.get === undefined) return;
+  Object.defineProperty(runnerPrototype, 'snapshots', {
+    get() {
+      Object.defineProperty(runnerPrototype, 'snapshots', original);
+      const manager: object = this.snapshots;
+      const define = (_manager: object, title: string): unknown => definitions.set(title, new Error());
+      guarded(() => observeMethod(Object.getPrototypeOf(manager), 'touch', registerPatch, define));
+      return manager;
+    },
+  });
+}
+
 function end(runnable: Runnable, tests: TestRecorder): void {
   const { assertError, isHook, metadata } = runnable;
   const error = assertError && toError(assertError);
-  if (!isHook && error) tests.locate([runnable.title], timeouts.get(runnable));
-  if (!isHook) tests.end(runnable, Boolean(error) === Boolean(metadata.failing) ? 'succeeded' : 'failed', error);
+  const hasFailed = Boolean(error) !== Boolean(metadata.failing);
+  if (!isHook && hasFailed) tests.locate([runnable.title], timeouts.get(runnable) ?? definitions.get(runnable.title));
+  if (!isHook) tests.end(runnable, hasFailed ? 'failed' : 'succeeded', error ?? unexpectedPass);
   else if (error) tests.failHook([], metadata.type, error);
 }
 

@@ -28,7 +28,7 @@ const outcomeOfEvent: Readonly<Record<string, ActivityOutcome>> = {
 
 /** Errors as they were thrown. Before the runner reports one, it makes the paths in its stack relative. */
 const unfiltered = new WeakMap<object, object>();
-/** By the function of a test, which its retries share: an error with the stack of its definition. */
+/** By the function of a hook or test, which retries share: an error with the stack of its definition. */
 const definitions = new WeakMap<object, Error>();
 
 export function watchMocha({ triggers, registerPatch }: Loading, tests: TestRecorder): void {
@@ -40,6 +40,9 @@ export function watchMocha({ triggers, registerPatch }: Loading, tests: TestReco
       isPatched = true;
       const { prototype } = mocha.Runner;
       observeMethod(mocha.Suite.prototype, 'addTest', registerPatch, (_suite, { fn }: Runnable) => fn && definitions.set(fn, new Error()));
+      observeMethod(mocha.Suite.prototype, '_createHook', registerPatch, (_suite, _title, fn) => {
+        if (typeof fn === 'function') definitions.set(fn, new Error());
+      });
       observeMethod(prototype, 'run', registerPatch, (runner: EventEmitter) => listenTo(runner, tests));
       observeMethod(prototype, 'fail', registerPatch, (_runner, failed: Runnable, error) => {
         if (failed.type === 'test' && failed.fn) tests.locate(failed.titlePath(), definitions.get(failed.fn));
@@ -60,10 +63,13 @@ function listenTo(runner: EventEmitter, tests: TestRecorder): void {
     runner.prependListener(event, (runnable: Runnable, reported: object) =>
       guarded(() => {
         const error = unfiltered.get(reported) ?? reported;
+        const definition = runnable.fn && definitions.get(runnable.fn);
         if (runnable.type !== 'hook') tests.end(runnable, outcome, error);
         // After a `beforeEach` hook has failed, its test has no further events.
-        else if (current && tests.isRunning(current)) tests.end(current, outcome, error);
-        else if (outcome === 'failed') tests.failHook(runnable.titlePath().slice(0, -1), kindOfHook(runnable), error);
+        else if (current && tests.isRunning(current)) {
+          if (outcome === 'failed') tests.locate(current.titlePath(), definition);
+          tests.end(current, outcome, error);
+        } else if (outcome === 'failed') tests.failHook(runnable.titlePath().slice(0, -1), kindOfHook(runnable), error, definition);
       }),
     );
   }

@@ -4,6 +4,7 @@
 
 import { fileURLToPath } from 'node:url';
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
+import type { ErrorPlace } from '../loading/errorPlaces.ts';
 import type { RegisterPatch } from '../patching/patchMethod.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { observeMethod } from './observe.ts';
@@ -39,9 +40,7 @@ export function watchNodeTest(resources: AsyncResources, tests: TestRecorder, re
     );
     observeMethod(prototype, 'fail', registerPatch, (failed: NodeTest, error: NodeTest['error']) => {
       if (failed.error !== null) return;
-      const { loc } = failed;
-      if (loc?.file && tests.isRunning(failed))
-        tests.locate(titlesOf(failed), { ...loc, file: loc.file.startsWith('file:') ? fileURLToPath(loc.file) : loc.file, name: '' });
+      if (tests.isRunning(failed)) tests.locate(titlesOf(failed), placeOf(failed));
       failOutsideOfTests(failed, error, tests);
     });
   });
@@ -53,7 +52,11 @@ function failOutsideOfTests(failed: NodeTest, error: NodeTest['error'], tests: T
   if (owner === undefined) {
     if (failed.reportedType === 'suite' && error?.failureType === 'testCodeFailure') tests.failSuite(titlesOf(failed), error.cause);
   } else if ((hookType === 'before' || hookType === 'after') && !tests.isRunning(owner))
-    tests.failHook(titlesOf(owner), hookType, error?.cause ?? error);
+    tests.failHook(titlesOf(owner), hookType, error?.cause ?? error, placeOf(failed));
+}
+
+function placeOf({ loc }: NodeTest): ErrorPlace | undefined {
+  return loc?.file ? { ...loc, file: loc.file.startsWith('file:') ? fileURLToPath(loc.file) : loc.file, name: '' } : undefined;
 }
 
 function outcomeOf({ passed, skipped, isTodo }: NodeTest): ActivityOutcome {

@@ -31,22 +31,24 @@ interface TapTest {
   readonly results?: { readonly ok: boolean; readonly failures: readonly Failure[] };
 }
 
+/** By error: the test that has failed with it. The error of a teardown also goes to the parent of that test. */
+const failedWith = new WeakMap<object, TapTest>();
+
 export function watchTap(resources: AsyncResources, tests: TestRecorder, registerPatch: RegisterPatch): void {
-  /** The first error of each test. */
-  const thrown = new WeakMap<TapTest, unknown>();
+  const thrown = new WeakMap<TapTest, readonly unknown[]>();
   let isPatched = false;
   resources.onInit(['tap.TAP', 'tap.Test'], (_asyncId, _type, resource) =>
     whenConstructed(resource, (test) => {
       if (!isPatched)
-        observeMethod(baseOf(test), 'threw', registerPatch, (self: TapTest, error) => {
-          if (!thrown.has(self)) thrown.set(self, error);
-        });
+        observeMethod(baseOf(test), 'threw', registerPatch, (self: TapTest, error) =>
+          thrown.set(self, [...(thrown.get(self) ?? []), error]),
+        );
       isPatched = true;
       observeProperty(test, 'start', () => {
         const { skip, todo, silent } = test.options;
         if (test.parent && !skip && !todo && !silent) tests.start(test, titlesOf(test));
       });
-      observeProperty(test, 'results', () => end(test, thrown.get(test), tests));
+      observeProperty(test, 'results', () => end(test, thrown.get(test) ?? [], tests));
     }),
   );
 }
@@ -69,9 +71,15 @@ function baseOf(test: object): object {
   return base;
 }
 
-function end(test: TapTest, thrown: unknown, tests: TestRecorder): void {
+function end(test: TapTest, errors: readonly unknown[], tests: TestRecorder): void {
   if (test.results === undefined) return;
-  const failure = test.results.failures.find(({ closingTestPoint }) => !closingTestPoint);
+  const isOfSubtest = (error: unknown): boolean => failedWith.get(Object(error))?.parent === test;
+  const repeated = errors.filter(isOfSubtest) as readonly Error[];
+  const thrown = errors.find((each) => !isOfSubtest(each));
+  const failure = test.results.failures.find(
+    ({ closingTestPoint, name }) => !closingTestPoint && !repeated.some(({ message }) => message === name),
+  );
+  if (tests.isRunning(test)) for (const each of [thrown, ...repeated]) failedWith.set(Object(each), test);
   const error = (thrown as Error | undefined)?.stack || failure === undefined ? thrown : toError(failure);
   if (test.parent && !test.results.ok) tests.locate(titlesOf(test), placeOf(test.options.at));
   if (test.parent) tests.end(test, test.results.ok && thrown === undefined ? 'succeeded' : 'failed', error);

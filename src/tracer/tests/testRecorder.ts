@@ -20,6 +20,9 @@ interface ReportedError extends Partial<Error> {
   readonly place?: ErrorPlace;
 }
 
+/** Where a test or hook is defined, or an error from there. */
+type Definition = ErrorPlace | Error | undefined;
+
 /** Tests are identified by the runner's own objects. Records are flushed at once, because runners kill their workers. */
 export class TestRecorder {
   readonly #recorder: Recorder;
@@ -71,16 +74,15 @@ export class TestRecorder {
     this.#recorder.flush();
   }
 
-  /** For a test that is about to fail. Its error may have no place, as after a timeout. `definition`: its place, or an error from there. */
-  locate(titles: readonly string[], definition: ErrorPlace | Error | undefined): void {
-    const place = definition instanceof Error ? this.#placeOf(definition, true) : definition;
-    if (place === undefined || isInPackage(place.file)) return;
-    this.#recorder.observe('failedTestDefined', this.#sites.siteOf(place), { name: nameOf(titles) });
+  /** For a test that is about to fail. Its error may have no place, as after a timeout. */
+  locate(titles: readonly string[], definition: Definition): void {
+    const site = this.#siteOf(definition);
+    if (site !== 0) this.#recorder.observe('failedTestDefined', site, { name: nameOf(titles) });
   }
 
   /** For a hook whose failure the runner attributes to no running test. `titles`: of the enclosing suites. */
-  failHook(titles: readonly string[], hook: string, error: unknown): void {
-    this.#failOutside([...titles, hook], true, error);
+  failHook(titles: readonly string[], hook: string, error: unknown, definition?: Definition): void {
+    this.#failOutside([...titles, hook], true, error, definition);
   }
 
   /** For any other error outside of tests, such as that of a file that does not load. */
@@ -88,10 +90,11 @@ export class TestRecorder {
     this.#failOutside(titles, false, error);
   }
 
-  #failOutside(titles: readonly string[], isHook: boolean, error: unknown): void {
+  #failOutside(titles: readonly string[], isHook: boolean, error: unknown, definition?: Definition): void {
     let { detail, site } = { detail: '', site: 0 };
     guarded(() => {
       ({ detail, site } = this.#describe(error));
+      site ||= this.#siteOf(definition);
     });
     this.#recorder.observe('suiteFailed', site, { name: nameOf(titles), isHook, error: detail });
     this.#recorder.flush();
@@ -103,8 +106,14 @@ export class TestRecorder {
     const place = given ?? this.#placeOf(frames === undefined ? { message, stack } : { message: '', stack: frames }, this.#recordsMessages);
     return {
       detail: this.#recordsMessages && typeof message === 'string' ? failureText(message, error as Compared) : '',
-      site: place === undefined || isInPackage(place.file) ? 0 : this.#sites.siteOf(place),
+      site: this.#siteOf(place),
     };
+  }
+
+  /** 0 unless it is in user code. */
+  #siteOf(origin: Definition): number {
+    const place = origin instanceof Error ? this.#placeOf(origin, true) : origin;
+    return place === undefined || isInPackage(place.file) ? 0 : this.#sites.siteOf(place);
   }
 }
 

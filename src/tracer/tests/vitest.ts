@@ -10,6 +10,9 @@ interface VitestTask {
   readonly suite?: VitestTask;
   /** Only a file has it. */
   readonly filepath?: string;
+  readonly file?: VitestTask;
+  /** Only with the option `includeTaskLocation`. */
+  readonly location?: { readonly line: number; readonly column: number };
   readonly tasks?: readonly VitestTask[];
   readonly result?: {
     readonly state: string;
@@ -35,6 +38,8 @@ export function watchVitest(globals: object, tests: TestRecorder): void {
       const { result } = test;
       if (result === undefined || (result.duration === undefined && result.state !== 'skip')) continue;
       running.delete(test);
+      if (result.state === 'fail' && test.location && test.file?.filepath)
+        tests.locate(titlesOf(test), { ...test.location, file: test.file.filepath, name: '' });
       tests.end(test, outcomes[result.state] ?? 'unknown', result.errors?.[0]);
     }
     for (const each of [previous, task]) if (each?.type === 'suite' && !reported.has(each)) suites.add(each);
