@@ -46,6 +46,87 @@ it('Jest: a test that times out has its line, and the runner still prints why it
   expect(trace.strings).toContainEqual(expect.stringMatching(/^ {8}thrown: "Exceeded timeout/));
 });
 
+it.each([
+  ['30', 'current'],
+  ['29', 'previous'],
+] as const)('Jest %s: a test fails also by an error that the runner adds after it has ended', async (_version, packages) => {
+  const lines = [
+    "it('matches', () => expect(1).toMatchInlineSnapshot('2'));",
+    "it('passes', () => {});",
+    "it('differs', () => expect({ a: 1, b: [1, 2] }).toEqual({ a: 1, b: [1, 3] }));",
+    "it('counts', () => expect.assertions(1));",
+    "it('asserts', () => expect.hasAssertions());",
+  ];
+  const args = ['node_modules/jest/bin/jest.js', '--ci', '--testTimeout=300000'];
+  expect(errorsOf(await recordProject(args, ensureRunners(packages), { 'a.test.js': lines.join('\n') }))).toEqual([
+    expect.stringMatching(/^error a.test.js:1 Test "matches" failed: .*Snapshot: 2 Received: 1$/),
+    expect.stringMatching(/^error a.test.js:3 Test "differs" failed: .*deep equality Expected: 3; Received: 2$/),
+    expect.stringMatching(/^error a.test.js:4 Test "counts" failed: expect.assertions/),
+    expect.stringMatching(/^error a.test.js:5 Test "asserts" failed: expect.hasAssertions/),
+  ]);
+});
+
+it.each([
+  [
+    'node:test',
+    ['a.cjs'],
+    [
+      "const { before, describe, it } = require('node:test'); describe('shop', () => {",
+      "before((_t, _done) => void setTimeout(() => {}, 20), { timeout: 1 }); it('loads', () => {}); });",
+    ],
+    [/^error a.cjs:2 Hook "shop › before" failed/],
+  ],
+  [
+    'Mocha',
+    ['node_modules/mocha/bin/mocha.js', '--timeout=1', 'a.cjs'],
+    [
+      "describe('shop', () => { before((_done) => {}); it('loads', () => {}); });",
+      "describe('cart', () => { beforeEach((_done) => {}); it('adds', () => {}); });",
+    ],
+    [/^error a.cjs:1 Hook "shop › before all" failed/, /^error a.cjs:2 Test "cart › adds" failed/],
+  ],
+  [
+    'AVA',
+    ['node_modules/ava/entrypoints/cli.js', '--timeout=5m', 'a.cjs'],
+    [
+      "const { default: test } = require('ava');",
+      "test('is empty', () => {});",
+      "test.failing('is fixed', (t) => t.pass());",
+      "test('hangs', () => new Promise(() => {}));",
+    ],
+    [/^error a.cjs:2 Test "is empty"/, /^error a.cjs:3 Test "is fixed" failed: Test was expected to fail/, /^error a.cjs:4 Test "hangs"/],
+  ],
+  [
+    'tap',
+    ['a.cjs'],
+    [
+      "const tap = require('tap'); tap.setTimeout(0);",
+      "tap.test('closes', async (t) => t.teardown(async () => { throw new Error('stuck'); }));",
+    ],
+    [/^error a.cjs:2 Test "closes" failed: stuck$/],
+  ],
+])('%s: a failure outside of the code of a test is reported once, with a line', async (_name, args, lines, expected) => {
+  const trace = await recordProject(args, ensureRunners('current'), { 'a.cjs': lines.join('\n') });
+  expect(errorsOf(trace)).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
+});
+
+it('a runner that fails outside of its tests is an error, unlike a child that fails in a passing hook', async () => {
+  const lines = ["before(() => void require('node:child_process').spawnSync(process.execPath, ['crash.cjs']));", "it('passes', () => {});"];
+  const trace = await recordProject(
+    ['node_modules/mocha/bin/mocha.js', '--timeout=0', '-r', './global.cjs', 'a.cjs'],
+    ensureRunners('current'),
+    {
+      'a.cjs': lines.join('\n'),
+      'crash.cjs': "throw new Error('wanted');",
+      'global.cjs': "exports.mochaGlobalTeardown = () => { throw new Error('stuck'); };",
+    },
+  );
+  expect(errorsOf(trace)).toEqual([
+    'error :undefined The test runner "mocha" failed with exit code 1 outside of any recorded test.',
+    'information crash.cjs:1 Uncaught error: Error: wanted',
+  ]);
+});
+
 it('Playwright Test: an assertion near the start of a compiled file has its line', async () => {
   const lines = ["const { test, expect } = require('@playwright/test'); test('adds', () => {", '  expect(17).toBe(42);', '});'];
   const args = ['node_modules/@playwright/test/cli.js', 'test', '--timeout=0'];
@@ -76,10 +157,15 @@ it('a failure has the values that differ, also if its message abbreviates them',
     "const order = (total) => ({ customer: 'a name that fills the message', items: [1, 2, 3], total });",
     "it('sums', () => expect(order(17)).toEqual(order(42)));",
     "it('counts', () => expect(17).toBe(42));",
+    "it('matches', () => expect(1).toMatchInlineSnapshot('2'));",
+    "it.fails('is broken', () => {});",
   ];
-  expect(errorsOf(await recordProject(judgedRunners.Vitest.args, root, { 'a.test.mjs': lines.join('\n') }))).toEqual([
-    expect.stringMatching(/^error a.test.mjs:3 .* - "total": 42, \+ "total": 17,$/),
+  const args = [...judgedRunners.Vitest.args, '--includeTaskLocation'];
+  expect(errorsOf(await recordProject(args, root, { 'a.test.mjs': lines.join('\n') }))).toEqual([
+    expect.stringMatching(/^error a.test.mjs:3 .* Expected: "total": 42; Received: "total": 17$/),
     'error a.test.mjs:4 Test "counts" failed: expected 17 to be 42 // Object.is equality',
+    'error a.test.mjs:5 Test "matches" failed: Snapshot `matches 1` mismatched Expected: 2; Received: 1',
+    'error a.test.mjs:6 Test "is broken" failed: Expect test to fail',
   ]);
 });
 
