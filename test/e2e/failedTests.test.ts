@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { checkJudgement, errorsOf, judgedRunners, recordProject } from '../support/runners/checkJudgement.ts';
 import { ensureRunners } from '../support/runners/packages.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { root } from './support/runs.ts';
 
 const errorsOfProgram = async (lines: readonly string[], files = {}): Promise<readonly string[]> =>
@@ -46,25 +47,25 @@ it('Jest: a test that times out has its line, and the runner still prints why it
   expect(trace.strings).toContainEqual(expect.stringMatching(/^ {8}thrown: "Exceeded timeout/));
 });
 
-it.each([
-  ['30', 'current'],
-  ['29', 'previous'],
-] as const)('Jest %s: a test fails also by an error that the runner adds after it has ended', async (_version, packages) => {
-  const lines = [
-    "it('matches', () => expect(1).toMatchInlineSnapshot('2'));",
-    "it('passes', () => {});",
-    "it('differs', () => expect({ a: 1, b: [1, 2] }).toEqual({ a: 1, b: [1, 3] }));",
-    "it('counts', () => expect.assertions(1));",
-    "it('asserts', () => expect.hasAssertions());",
-  ];
-  const args = ['node_modules/jest/bin/jest.js', '--ci', '--testTimeout=300000'];
-  expect(errorsOf(await recordProject(args, ensureRunners(packages), { 'a.test.js': lines.join('\n') }))).toEqual([
-    expect.stringMatching(/^error a.test.js:1 Test "matches" failed: .*Snapshot: 2 Received: 1$/),
-    expect.stringMatching(/^error a.test.js:3 Test "differs" failed: .*deep equality Expected: 3; Received: 2$/),
-    expect.stringMatching(/^error a.test.js:4 Test "counts" failed: expect.assertions/),
-    expect.stringMatching(/^error a.test.js:5 Test "asserts" failed: expect.hasAssertions/),
-  ]);
-});
+it.each([['30', 'current'] as const, ...onlyThorough(['29', 'previous'])])(
+  'Jest %s: a test fails also by an error that the runner adds after it has ended',
+  async (_version, packages) => {
+    const lines = [
+      "it('matches', () => expect(1).toMatchInlineSnapshot('2'));",
+      "it('passes', () => {});",
+      "it('differs', () => expect({ a: 1, b: [1, 2] }).toEqual({ a: 1, b: [1, 3] }));",
+      "it('counts', () => expect.assertions(1));",
+      "it('asserts', () => expect.hasAssertions());",
+    ];
+    const args = ['node_modules/jest/bin/jest.js', '--ci', '--testTimeout=300000'];
+    expect(errorsOf(await recordProject(args, ensureRunners(packages), { 'a.test.js': lines.join('\n') }))).toEqual([
+      expect.stringMatching(/^error a.test.js:1 Test "matches" failed: .*Snapshot: 2 Received: 1$/),
+      expect.stringMatching(/^error a.test.js:3 Test "differs" failed: .*deep equality Expected: 3; Received: 2$/),
+      expect.stringMatching(/^error a.test.js:4 Test "counts" failed: expect.assertions/),
+      expect.stringMatching(/^error a.test.js:5 Test "asserts" failed: expect.hasAssertions/),
+    ]);
+  },
+);
 
 it.each([
   [
