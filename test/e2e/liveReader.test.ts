@@ -14,12 +14,12 @@ import { makeFolder, programs } from './support/runs.ts';
 
 const records = byEffort(2_000_000, 50_000_000);
 
-function contentOf(frames) {
+function contentOf(frames: readonly { payload: Uint8Array; records: number }[]) {
   const bytes = Buffer.concat(frames.map(({ payload }) => payload));
   return { records: frames.reduce((sum, frame) => sum + frame.records, 0), length: bytes.length, bytes };
 }
 
-function readRest(tail) {
+function readRest(tail: SegmentTail) {
   const { frames } = tail.read(Infinity);
   tail.close();
   return frames;
@@ -34,7 +34,7 @@ describe.each(['mapped', 'buffered'])('a segment that is %s', (mode) => {
     const writer = spawn(process.execPath, args, { stdio: ['pipe', 'pipe', 'inherit'] });
     await once(writer.stdout, 'data');
     const files = new Map();
-    const follow = (reads) => {
+    const follow = (reads: number) => {
       for (const { path } of listSegments(folder)) if (!files.has(path)) files.set(path, { tail: new SegmentTail(path), parts: [] });
       const { tail, parts } = [...files.values()].at(-1);
       for (let read = 0; read < reads; read++) for (const part of tail.read(Infinity).frames) parts.push(part);

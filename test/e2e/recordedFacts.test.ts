@@ -66,25 +66,30 @@ const inOtherTests = {
   'e2e/failedTests.test.ts': ['errorExpected', 'suiteFailed', 'testReturned', 'failedTestDefined', 'runnerStarted'],
 };
 
+type RecordVisitor = Parameters<RecordReader['read']>[1];
+
 const onlyInOlderTraces = ['unfinishedWrite'];
 
 /** `kind` and `kind line`, for each observation in the records. */
-function factsIn(path) {
-  const facts = new Set();
-  for (const { frames } of readRecordedRun(path).threads) {
+function factsIn(path: string | undefined) {
+  const facts = new Set<string>();
+  for (const { frames } of readRecordedRun(path!).threads) {
     const lines = [0];
-    const records = {
+    const records: Partial<RecordVisitor> = {
       sourceFile: (_path, sites) => lines.push(...sites.map(({ line }) => line)),
       observation: (_time, kind, site) => facts.add(observationKinds[kind]).add(`${observationKinds[kind]} ${lines[site]}`),
     };
-    const [reader, visitor] = [new RecordReader(), new Proxy(records, { get: (known, name) => known[name] ?? (() => {}) })];
+    const [reader, visitor] = [
+      new RecordReader(),
+      new Proxy(records as RecordVisitor, { get: (known, name) => Reflect.get(known, name) ?? (() => {}) }),
+    ];
     for (const { payload } of frames) reader.read(payload, visitor);
   }
   return facts;
 }
 
 /** Stops the program when it has recorded these facts, however long that takes. */
-async function expectFacts(program, expected, options = {}) {
+async function expectFacts(program: string, expected: readonly string[], options = {}) {
   const [cwd, stop] = [makeFolder(), new AbortController()];
   const ended = recordRuleProgram(program, cwd, { ...options, thresholds: noStalls, lifeline: lifelineOf(stop.signal) });
   onTestFinished(async () => {

@@ -166,7 +166,8 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
       // No check reads the waits, which are many.
       check(lines.filter((line) => !line.startsWith('{"type":"wait"')).map((line) => JSON.parse(line) as object));
       // The soak also judges stalls that are warnings. Those count no time in which the thread has waited for a CPU.
-      const isBlocked = ({ rule, severity }) => isThorough && rule === 'event-loop-blocked' && severity !== 'information';
+      const isBlocked = ({ rule, severity }: { rule: string; severity: string }) =>
+        isThorough && rule === 'event-loop-blocked' && severity !== 'information';
       const findings = [...untimedFindings(loaded), ...collectFindings(loaded).filter(isBlocked)];
       const unintended = findings.filter(({ rule }) => !intendedFindings[id]?.includes(rule));
       expect(

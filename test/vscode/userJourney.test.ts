@@ -141,7 +141,7 @@ describe('packaged extension', () => {
     for (let i = 0; i < 4; i++) await workbench.page.keyboard.press('w');
     await expect.poll(() => visibleRange(timeline), pollOptions).not.toBe(whole);
     // A timer of the page saves the view after the last change. A later timer with a longer delay runs after that one.
-    let before = '';
+    let before: string | null = '';
     for (let now = await visibleRange(timeline); now !== before; now = await visibleRange(timeline)) {
       before = now;
       await timeline.locator('.timeline').evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 150))));

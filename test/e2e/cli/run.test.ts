@@ -107,7 +107,7 @@ describe('run', () => {
 describe('two runs with the same --out', () => {
   it('are found by that path if the whole job is killed, and the last one counts', async () => {
     const folder = makeFolder({ 'old.mjs': '', 'app.mjs': 'console.log("ready", process.pid); process.stdin.resume()' });
-    const runAndKill = async (...args) => {
+    const runAndKill = async (...args: string[]) => {
       const running = startCli(folder, 'run', '--out', 'a.ctrace', 'app.mjs', ...args);
       const program = Number((await running.output('ready')).split(' ')[1]);
       running.child.kill('SIGKILL');
@@ -119,7 +119,7 @@ describe('two runs with the same --out', () => {
       const { stdout, stderr } = await runCli(folder, 'info', 'a.ctrace', '--json');
       return [stdout && JSON.parse(stdout).command, stderr];
     };
-    const notice = (place) => `trace-concurrency: a.ctrace: its last run ended without writing it; ${place}\n`;
+    const notice = (place: string) => `trace-concurrency: a.ctrace: its last run ended without writing it; ${place}\n`;
     await runAndKill('first');
     expect(await read()).toEqual([['app.mjs', 'first'], notice('reading the records in a')]);
     expect((await runCli(folder, 'pause', 'a.ctrace')).stderr).toContain('expected a run in progress, found one that has ended');

@@ -22,7 +22,7 @@ it.each(corpus)('the stored trace of %s has exactly the findings that its commen
 });
 
 it('each stored trace belongs to a program, and names no real machine', () => {
-  const stored = readdirSync(storedFolder, { recursive: true }).filter((name) => name.endsWith('.ctrace'));
+  const stored = readdirSync(storedFolder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ctrace'));
   expect(stored.map((name) => join(storedFolder, name)).sort()).toEqual(corpus.map(storedPathOf).sort());
   const realPaths = [root, homedir(), tmpdir()].filter((path) => path.length > 1 && !storedProject.startsWith(path));
   for (const path of corpus.map(storedPathOf)) {

@@ -30,7 +30,7 @@ it('returns a record whose count was stored before its length', () => {
 it('does not believe a read that mixes an old length with the mark of a closed frame', () => {
   const lengths = [255, 260, 260];
   const bytes = readSettled((into) => {
-    writeFrameHeader(into, 0, lengths.shift(), 70);
+    writeFrameHeader(into, 0, lengths.shift()!, 70);
     return into.length;
   });
   expect(readFrameHeader(bytes, 0)).toEqual({ payloadBytes: 260, records: 70, isOpen: false });

@@ -12,9 +12,12 @@ it('an arrow function whose expression also has a probe of its context returns i
     async function main() {}
     load();`;
   const code = instrument(source, { fileName: 'program.cjs', format: 'commonjs', typescript: false });
-  const calls = [];
+  const calls: unknown[] = [];
   const probes = new Proxy({}, { get: (_, name) => () => calls.push(name) });
-  const require = () => ({ check: (user) => user.name, load: (_key, done) => done(null, { name: 'Ada' }) });
+  const require = () => ({
+    check: (user: { name: string }) => user.name,
+    load: (_key: unknown, done: (...args: unknown[]) => void) => done(null, { name: 'Ada' }),
+  });
   expect(runInNewContext(code, { require, [runtimeGlobal]: probes })).toBe('Ada');
   expect(calls).toEqual(['C', 'C', 'M', 'O']);
 });
