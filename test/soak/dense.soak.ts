@@ -19,13 +19,11 @@ const { SOAK_ONLY, SOAK_READERS } = process.env;
 const only = SOAK_ONLY === undefined ? null : SOAK_ONLY === 'worst' ? worst : new RegExp(SOAK_ONLY);
 const isChosen = (reader: Reader): boolean => SOAK_READERS?.split(',').includes(reader) ?? true;
 
-/** The file with the records that ordinary programs write most. The time that the timeline needs for it is the unit of all times. */
+/** The file with the records that ordinary programs write most. What the timeline needs for it is the unit of the budgets. */
 const referenceKind = Object.values(denseKinds).flatMap((kinds) => kinds['calls that settle'] ?? [])[0]!;
-/** In that unit. CPU time includes the threads of the garbage collector. */
-const maxRatio = 3;
+/** In that unit. CPU time includes the threads of the garbage collector. The memory is for each trace, of which `diff` reads two. */
+const budget = { time: 2, memory: 1.5 };
 const referenceTimeoutSeconds = 600;
-/** For each trace, of which `diff` reads two. */
-const maxMb = 500;
 /** By time, and as many by memory. */
 const worstCount = 6;
 
@@ -53,24 +51,25 @@ const files: readonly DenseFile[] = Object.entries(denseKinds)
   .filter(({ title }) => only?.test(title) ?? true);
 
 /** A reader that fails counts as the worst. */
-function measure(reader: Reader, trace: string, unitSeconds: number): SoakResult & Usage {
-  const maxSeconds = maxRatio * unitSeconds;
+function measure(reader: Reader, trace: string, unit: Usage): SoakResult & Usage {
+  const maxSeconds = budget.time * unit.seconds;
   const usage = usageOf(readers[reader](trace), Math.ceil(6 * maxSeconds));
   if (typeof usage === 'string') return { text: `${reader} ${usage}`, hasPassed: false, seconds: Number.MAX_VALUE, mb: Number.MAX_VALUE };
   const { seconds, mb } = usage;
-  const hasPassed = seconds <= maxSeconds && mb <= maxMb * (reader === 'diff' ? 2 : 1);
-  return { text: `${reader} ${(seconds / unitSeconds).toFixed(2)} × ${mb.toFixed(0).padStart(4)} MB`, hasPassed, seconds, mb };
+  const hasPassed = seconds <= maxSeconds && mb <= budget.memory * unit.mb * (reader === 'diff' ? 2 : 1);
+  return { text: `${reader} ${(seconds / unit.seconds).toFixed(2)} × ${mb.toFixed(0).padStart(4)} MB`, hasPassed, seconds, mb };
 }
 
 /** The median of three readings. */
-function measureUnit(trace: string): number {
+function measureUnit(trace: string): Usage {
   writeFileSync(trace, denseTrace(referenceKind, fileMb * 1e6));
-  const times = Array.from({ length: 3 }, () => {
+  const usages = Array.from({ length: 3 }, () => {
     const usage = usageOf(readers.timeline(trace), referenceTimeoutSeconds);
     if (typeof usage === 'string') throw new Error(`The timeline has failed on the reference file: ${usage}`);
-    return usage.seconds;
+    return usage;
   });
-  return times.toSorted((a, b) => a - b)[1]!;
+  const median = (key: keyof Usage): number => usages.map((usage) => usage[key]).toSorted((a, b) => a - b)[1]!;
+  return { seconds: median('seconds'), mb: median('mb') };
 }
 
 function lineOf({ title }: DenseFile, results: readonly SoakResult[]): SoakResult {
@@ -87,11 +86,14 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-soak-'));
   const trace = join(folder, 'dense.ctrace');
   try {
-    const unitSeconds = measureUnit(trace);
-    yield { text: `The timeline reads the reference file in ${unitSeconds.toFixed(1)} s of CPU time.`, hasPassed: true };
+    const unit = measureUnit(trace);
+    yield {
+      text: `The timeline reads the reference file in ${unit.seconds.toFixed(1)} s of CPU time, with ${unit.mb.toFixed(0)} MB.`,
+      hasPassed: true,
+    };
     const read = ({ kind }: DenseFile, ...names: readonly Reader[]) => {
       writeFileSync(trace, denseTrace(kind, fileMb * 1e6));
-      return names.map((reader) => measure(reader, trace, unitSeconds));
+      return names.map((reader) => measure(reader, trace, unit));
     };
     if (only !== null || SOAK_READERS !== undefined) {
       const chosen = (Object.keys(readers) as Reader[]).filter(isChosen);
