@@ -24,9 +24,11 @@ export interface RunProcesses {
  * Finds the running processes of a run by their parents and, on Linux, by the environment variable that every child inherits. On other
  * systems, a process whose parent has ended is found only if it is traced.
  */
-function findRunProcesses({ id, folder, launcher }: RunProcesses): readonly RunningProcess[] {
+function findRunProcesses({ id, folder, launcher, program }: RunProcesses): readonly RunningProcess[] {
   const processes = listProcesses();
-  const known = new Set(descendantsOf(launcher, processes));
+  // The launcher can have children that are no part of this run.
+  const root = program();
+  const known = new Set(root === null ? [] : [...processes.filter(({ pid }) => pid === root), ...descendantsOf(root, processes)]);
   if (process.platform !== 'linux') for (const writer of findWriters(folder, processes)) known.add(writer);
   return processes.filter(
     (each) => each.pid !== launcher && each.pid !== process.pid && (known.has(each) || isPartOfRun(each.pid, id)) && isRunning(each.pid),
