@@ -59,7 +59,8 @@ class Cluster {
 async function start(t: TestContext, count: number): Promise<Cluster> {
   const addresses = await findFreeAddresses(2 * count);
   const cluster = new Cluster(t, addresses.slice(0, count), addresses.slice(count));
-  await cluster.findLeader();
+  // A server that has not heard of the leader yet refuses requests.
+  for (const index of cluster.processes.keys()) await cluster.findLeader(index);
   return cluster;
 }
 
