@@ -14,6 +14,7 @@ import { loadTrace, replayRun } from '../../src/host/traces/loadTrace.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { causesOf } from '../../src/viewmodel/causes/causesOf.ts';
 import { OpenTrace } from '../../src/viewmodel/openTrace.ts';
+import { variablesOf } from '../support/recordRuleProgram.ts';
 import { corpus, corpusFolder } from '../support/ruleCorpus.ts';
 import { byEffort } from '../support/thorough.ts';
 import { commandLine, makeFolder, programs, root, run } from './support/runs.ts';
@@ -22,7 +23,12 @@ const patiently = { timeout: 90_000, interval: 400 };
 
 function start(program: string) {
   const cwd = makeFolder();
-  const { child, cut } = startCommandLine(process.execPath, [commandLine, 'run', '--quiet', '--out', 'run.ctrace', program], cwd, {});
+  const { child, cut } = startCommandLine(
+    process.execPath,
+    [commandLine, 'run', '--quiet', '--out', 'run.ctrace', program],
+    cwd,
+    variablesOf(program),
+  );
   for (const stream of [child.stdout, child.stderr]) stream!.resume();
   const closed = once(child, 'close');
   onTestFinished(async () => {

@@ -50,10 +50,10 @@ it.each(byEffort<readonly string[]>(usual, corpus))('%s has the same rules at th
   const folder = makeFolder();
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const findings = collectFindings(await freshTrace(program, { folder: copyRenamed(program, folder) }));
-  const actual = findings
-    .filter(({ rule }) => !isTimed(rule) || rule === dirname(program))
-    .map(({ location, rule }) => `${location?.line}: ${rule}`);
   const expected = announcedIn(program).map((pattern) => pattern.split(': ', 2).join(': '));
+  const actual = findings
+    .filter(({ rule }) => !isTimed(rule) || rule === dirname(program) || expected.some((each) => each.endsWith(rule)))
+    .map(({ location, rule }) => `${location?.line}: ${rule}`);
   expect(expected.filter((each) => !actual.includes(each))).toEqual(missed);
   expect(actual.filter((each) => !expected.includes(each))).toEqual(unexpected);
 });

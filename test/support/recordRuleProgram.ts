@@ -18,6 +18,11 @@ const stopRequest = 'stop me';
 /** After that request. Rules ignore shorter waits when a program is stopped, and a later stop changes nothing. */
 const stopDelayMs = (1.3 * longWaitNs) / 1e6;
 
+/** The environment variables that a program needs. */
+export function variablesOf(file: string): Readonly<Record<string, string>> {
+  return { ...nodeOptions.exec(readFileSync(file, 'utf8'))?.groups };
+}
+
 /** `folder`: a copy of the corpus. */
 type Options = Partial<RunRequest> & { readonly folder?: string };
 
@@ -38,7 +43,7 @@ export async function recordRuleProgram(program: string, cwd: string, { folder =
     ...request,
     // The launcher would start any other Node.js once more, to ask for its version.
     node: request.node === process.execPath ? undefined : request.node,
-    environment: { ...(request.environment ?? process.env), ...nodeOptions.exec(readFileSync(file, 'utf8'))?.groups },
+    environment: { ...(request.environment ?? process.env), ...variablesOf(file) },
   });
   if (failure !== null) throw new Error(failure);
   return out;
