@@ -45,6 +45,11 @@ jobs:
         with:
           fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v2
+      - name: Install zig, which builds the addon for other platforms
+        if: matrix.name == 'arm' || matrix.name == 'windows'
+        run: |
+          "$MAMBA_EXE" create --yes --prefix "$RUNNER_TEMP/zig" --override-channels --channel conda-forge zig=0.15.2
+          echo "ZIG=$RUNNER_TEMP/zig/bin/zig" >> "$GITHUB_ENV"
       - run: git config --global --add safe.directory '*'
       - run: npm ci
       - run: npm run soak -- "$NAME"
