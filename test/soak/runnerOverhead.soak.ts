@@ -19,6 +19,7 @@ const setups = {
 const pairs = 3;
 const maxRatio = 3;
 const tests = `
+import { loadItem } from './shop.ts';
 for (let test = 0; test < 200; test++) it('loads ' + test, async () => {
   await Promise.all(Array.from({ length: 10 }, () => loadItem('tea')));
 });`;
