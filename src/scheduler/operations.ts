@@ -20,6 +20,8 @@ export interface Operation {
   /** The libuv handle, if it has one. A stream doesn't deliver data while it is not reading. */
   handle?: { readonly reading?: boolean };
   isClosed?: boolean;
+  /** Of a stream: whether its end, or an error, has arrived. */
+  hasEnded?: boolean;
   /** Of a write: the stream that it belongs to. */
   stream?: Operation | undefined;
   /** Of a worker: its ports, whose messages come before its exit. */
@@ -42,6 +44,8 @@ export interface Arrival {
   readonly args?: readonly unknown[];
   /** Bytes of a stream, which may be joined with those that follow, or split. */
   readonly bytes?: Uint8Array | undefined;
+  /** Whether this is the end of a stream, or an error that ends it. */
+  readonly isEnd?: boolean;
   readonly run: (bytes: Uint8Array | undefined) => void;
   /** Called instead of `run` if its handle is closed before its turn. */
   readonly discard?: () => void;
@@ -63,6 +67,8 @@ export class Operations {
   readonly #waiting = new Map<string, Operation>();
   /** Operations that are running in the thread pool. No step runs before they have arrived, so that their speed has no effect. */
   readonly inPool: Set<Operation> = new Set();
+  /** The ids of streams whose end comes again in the schedule that is replayed. */
+  readonly endingAgain: Set<string> = new Set();
 
   constructor(time: VirtualTime, wallClock: WallClock, delays: DelayPlan, onArrival: () => void) {
     this.#time = time;
@@ -87,6 +93,9 @@ export class Operations {
 
   hold(operation: Operation, arrival: Arrival): void {
     const { id, held, stepCount } = operation;
+    // While the end is held, the program may start to read again. Whether the system then reports a second end is a matter of chance.
+    if (arrival.isEnd && operation.hasEnded && !this.endingAgain.has(id)) return;
+    if (arrival.isEnd) operation.hasEnded = true;
     if (operation.isExternal || arrival.kind === 'message' || arrival.kind === 'connection') this.#time.endWait();
     const latencyMs = this.#delays.latencyOf(operation, stepCount + held.length, arrival.kind);
     held.push({ ...arrival, dueMs: Math.max(held.at(-1)?.dueMs ?? 0, this.#time.nowMs + latencyMs) });

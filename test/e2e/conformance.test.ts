@@ -24,6 +24,23 @@ if (isThorough)
     expect([sumMs > 1000, sumMs < 2000]).toEqual([true, true]);
   });
 
+it('delivers the end of a stream once, but follows a schedule that has it twice', async () => {
+  await withConformanceProgram('parts/slowReader.mjs', process.execPath, async (command) => {
+    const { schedule } = await command.run({ seed: 0, delays: {} }, false);
+    const [{ steps, ...thread }] = schedule.threads;
+    const socket = steps.find(({ data }) => data)!.id.split('#')[0];
+    const ofSocket = steps.filter(({ id }) => id.startsWith(`${socket}#`));
+    expect(ofSocket.map(({ kind, data }) => data?.[0] ?? kind)).toEqual([5, 'data', 'close']);
+
+    const [, end, close] = ofSocket;
+    const repeated = steps.flatMap((step) =>
+      step === end ? [end, { ...end, id: close.id }] : [step === close ? { ...close, id: `${socket}#3` } : step],
+    );
+    const replayed = await command.replay({ ...schedule, threads: [{ ...thread, steps: repeated }] });
+    expect(replayed.schedule.threads[0].steps.map(({ id }) => id)).toEqual(repeated.map(({ id }) => id));
+  });
+});
+
 it('a replay repeats what a child process and a worker say, and when', async () => {
   await withConformanceProgram('parts/answers.mjs', process.execPath, async (command) => {
     const recorded = await command.run({ seed: 1, delays: {}, random: { share: 0.5, minMs: 0.1, maxMs: 10 } }, false);

@@ -14,6 +14,16 @@ const localTimeoutMs = 500;
 const chunkTimeoutMs = 500;
 const checkIntervalMs = 50;
 
+function operationOf({ id }: Step): string {
+  return id.slice(0, id.indexOf('#'));
+}
+
+/** A schedule of an earlier release can have the end of a stream as several steps. Returns the ids of those streams. */
+function findRepeatedEnds({ steps }: ThreadSchedule): readonly string[] {
+  const ends = steps.filter(({ kind, data }) => kind === 'data' && data === undefined);
+  return [...Map.groupBy(ends, operationOf)].filter(([, { length }]) => length > 1).map(([id]) => id);
+}
+
 export class Replay implements Order {
   readonly #parts: LoopParts;
   readonly #recorded: ThreadSchedule;
@@ -29,6 +39,7 @@ export class Replay implements Order {
     this.#timeoutMs = isDebugged ? Number.POSITIVE_INFINITY : externalTimeoutMs;
     this.#afterwards = afterwards;
     parts.timers.keepPending();
+    for (const id of findRepeatedEnds(recorded)) parts.operations.endingAgain.add(id);
     parts.steps.onStep = (step, site) => this.#follow(step, site.isBackground);
   }
 
@@ -94,7 +105,7 @@ export class Replay implements Order {
       const timeMs = Math.max(step.atMs, dueMs);
       return this.#runAt(timeMs, step.kind === 'timer' ? () => timers.runTimers(timeMs) : timers.runImmediates);
     }
-    const operation = operations.find(step.id.slice(0, step.id.indexOf('#')));
+    const operation = operations.find(operationOf(step));
     const callback = operation && operations.peek(operation);
     if (callback === undefined || nextStepId(operation!) !== step.id) return undefined;
     if (step.data === undefined || callback.bytes === undefined) return this.#runAt(step.atMs, () => steps.deliver(operation!));

@@ -130,6 +130,7 @@ export class Callbacks {
     return {
       kind: 'data',
       bytes: result > 0 ? new Uint8Array(buffer as ArrayBuffer, state[kArrayBufferOffset], result) : undefined,
+      isEnd: result < 0,
       run(bytes) {
         state[kReadBytesOrError] = bytes?.length ?? result;
         state[kArrayBufferOffset] = bytes?.byteOffset ?? 0;
