@@ -90,6 +90,8 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
       runInShell(`npm run ${script}`, {
         cwd: project,
         env: { ...env, ...shortRuns, NODE_OPTIONS: `--test-skip-pattern="${stressTests.join('|')}"` },
+      }).catch(({ stdout, stderr }: { stdout: string; stderr: string }) => {
+        throw new Error(`npm run ${script}: ${stdout.split('failing tests:').at(-1)}${stderr}`);
       });
     const inProject = (command: string, ...args: readonly string[]): Promise<{ stdout: string; stderr: string }> =>
       run(command, args, { cwd: project, env, maxBuffer: 1 << 28 });

@@ -75,21 +75,17 @@ test('concurrency climbs while requests succeed, tolerates single failures, and 
 
 for (const status of [429, 503]) {
   test(`an origin that answers ${status} above 10 requests at a time is kept busy`, async () => {
-    let [active, busyMs] = [0, 0];
+    const active = new Set<object>();
+    /** For each accepted request, the highest number that the origin worked on at once while it had that one. */
+    const peaks = new Map<object, number>();
     const origin = await serve((request, response) => {
-      if (active === 10) return response.writeHead(status).end();
-      const startMs = performance.now();
-      active++;
-      return setTimeout(() => {
-        [active, busyMs] = [active - 1, busyMs + performance.now() - startMs];
-        echo(request, response);
-      }, 200);
+      if (active.size === 10) return response.writeHead(status).end();
+      for (const each of active.add(request)) peaks.set(each, Math.max(peaks.get(each) ?? 0, active.size));
+      return setTimeout(() => active.delete(request) && echo(request, response), 200);
     });
-    const startMs = performance.now();
-    const { out } = await fetchUrls(urlsOf(origin, 400), { backoffMs: 500 });
-    const share = busyMs / 10 / (performance.now() - startMs);
-    assertEachOnce(out, 400);
-    assert.ok(share > 0.65 && origin.requests < 450, `${share} of its capacity, ${origin.requests} requests`);
+    assertEachOnce((await fetchUrls(urlsOf(origin, 400), { backoffMs: 500 })).out, 400);
+    const share = [...peaks.values()].reduce((sum, peak) => sum + peak) / peaks.size / 10;
+    assert.ok(share > 0.9 && origin.requests < 450, `${share} of its capacity, ${origin.requests} requests`);
   });
 }
 
@@ -104,12 +100,9 @@ test('refusals that continue with fewer requests in flight are not blamed on the
 
 test('a paused origin with more URLs than fit into memory does not stop the others, and loses none', async () => {
   const healthy = await serve();
-  let isFirst = true;
-  const paused = await serve((request, response) => {
-    const [status, seconds] = isFirst ? [429, 5] : [200, 0];
-    isFirst = false;
-    response.writeHead(status, { 'retry-after': `${seconds}` }).end(request.url);
-  });
+  const paused = await serve((request, response) =>
+    response.writeHead(healthy.requests === 0 ? 429 : 200, { 'retry-after': '2' }).end(request.url),
+  );
   const urls = [...urlsOf(paused, 5000), `${healthy.url}/5001`];
   const running = fetchUrls(urls, { readAhead: 1000 });
   await until(() => healthy.requests === 1);
@@ -165,13 +158,19 @@ test('an origin that hangs does not take the connections of the others', async (
 });
 
 for (const status of [429, 500, 503]) {
-  test(`the URLs of an origin that always answers ${status} are skipped after a few probes`, { timeout: 30_000 }, async () => {
+  test(`the URLs of an origin that always answers ${status} are skipped after a few probes`, async () => {
     const origin = await serve((_, response) => response.writeHead(status).end());
     const { counts, results } = await fetchUrls(urlsOf(origin, 500), { giveUpMs: 200, attempts: 1 });
     assert.equal(results.length, 500);
     assert.ok(counts.originDown! > 450, JSON.stringify(counts));
   });
 }
+
+test('the URL whose refusal shows that the origin is down is not tried again', async () => {
+  const origin = await serve((_, response) => response.writeHead(429).end());
+  await fetchUrls([origin.url], { giveUpMs: 0 });
+  assert.equal(origin.requests, 8);
+});
 
 test('an origin that recovers loses no URL', async () => {
   let failures = 12;
