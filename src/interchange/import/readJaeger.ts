@@ -18,7 +18,10 @@ export function readJaeger(text: string, runId: string): Imported {
     failed += listIn(object.errors, place).length;
     for (const trace of traces) {
       if (!('spans' in trace)) throw new ImportError(place(), 'a trace with the field "spans"', quote(Object.keys(trace)));
-      for (const span of listIn(trace.spans, place)) spans.add(readSpan(span, trace, placeOfSpan(place, span.operationName)));
+      for (const span of listIn(trace.spans, place)) {
+        if (Object.keys(span).length === 0) throw new ImportError(place(), 'a span', 'an item without fields');
+        spans.add(readSpan(span, trace, placeOfSpan(place, span.operationName)));
+      }
     }
   });
   return spans.convert(runId, [...notes, ...leftOut(failed, 'trace', 'for which Jaeger has reported an error')]);
@@ -29,6 +32,7 @@ function readSpan(span: JsonObject, trace: JsonObject, place: Place): OtlpSpan {
   const [tags, origin] = [tagsIn(span.tags, place), tagsIn(process.tags, place)];
   const traceId = paddedIdIn(span, 'traceID', 32, place);
   const startNs = microsecondsIn(span, 'startTime', place);
+  if (startNs === 0n) throw new ImportError(place(), 'a startTime', '0');
   const status = tags('error') === 'true' ? otlpStatuses.error : codeIn(tags('otel.status_code'), otlpStatuses);
   return {
     service: textIn(process.serviceName) || 'unknown service',

@@ -14,6 +14,7 @@ export function readZipkin(text: string, runId: string): Imported {
     checkCount(found.push(readSpan(span, placeOfSpan(place, span.name))), importLimits.events, 'spans');
   });
   const { timed, untimed } = joinParts(found);
+  if (timed.length === 0 && untimed > 0) throw new ImportError('', 'a span with a timestamp', `${untimed} without one`);
   const spans = new SpanSet();
   for (const span of separateSharedSpans(withInstances(timed))) spans.add(span);
   return spans.convert(runId, [...notes, ...leftOut(untimed, 'span', 'without a timestamp')]);

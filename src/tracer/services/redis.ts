@@ -140,7 +140,9 @@ export class RedisDecoder implements Decoder {
     if (script !== undefined && !this.#isError) this.#jobs.onAnswer(script, scalar, items, offset);
     if (!this.#isError) this.#followMode(statement);
     if (!this.#isError || statement.role !== 'begin') this.#isInTransaction = isInTransactionAfter(statement, this.#isInTransaction);
-    this.#conversation.answered(this.#isError ? redisError(scalar) : '', this.#isInTransaction, 0);
+    // EXEC answers null, and runs nothing, if a watched key has changed.
+    const abortion = statement.role === 'commit' && this.#in.isNull ? 'WATCH' : '';
+    this.#conversation.answered(this.#isError ? redisError(scalar) : abortion, this.#isInTransaction, 0);
   }
 
   #followMode({ name }: Statement): void {

@@ -11,7 +11,7 @@ const shapes = { unknown: 0, line: 1, bulk: 2, list: 3, pairs: 4, attribute: 5 }
 const shapeOf = new Uint8Array(256);
 for (const [types, shape] of Object.entries({ '+-:_#,(': shapes.line, '$=!': shapes.bulk, '*~>': shapes.list, '%': shapes.pairs }))
   for (const type of types) shapeOf[type.charCodeAt(0)] = shape;
-const [attributeType, pushType] = ['|'.charCodeAt(0), '>'.charCodeAt(0)];
+const [attributeType, pushType, nullType] = ['|'.charCodeAt(0), '>'.charCodeAt(0), '_'.charCodeAt(0)];
 shapeOf[attributeType] = shapes.attribute;
 
 export interface RespListener {
@@ -48,6 +48,11 @@ export class RespReader {
 
   get isBetweenMessages(): boolean {
     return this.#depth === 0 && this.#shape === shapes.unknown;
+  }
+
+  /** Whether the message that has just ended is null. */
+  get isNull(): boolean {
+    return this.type === nullType || (this.items === 0 && this.#isNegative);
   }
 
   push(bytes: Buffer, end: number): void {

@@ -93,6 +93,12 @@ describe('the import of Jaeger and Zipkin', () => {
     [jaeger.replace('"duration": 5', '"duration": "5ms"'), /^line 1, span "pay": expected microseconds as duration, found "5ms"/],
     [zipkin.replace('"id": "b', '"id": "x'), /^line 2, span "pay": expected up to 16 hexadecimal digits as id/],
     ['{"data":null,"total":0,"errors":[{"code":404,"msg":"trace not found"}]}', /found the error "trace not found" of Jaeger/],
+    [jaeger.replace(`${start}`, '0'), /^line 1, span "pay": expected a startTime, found 0/],
+    [jaeger.replace('"spans": [', '"spans": [null,'), /^line 1: expected a span, found an item without fields/],
+    [
+      zipkin.replaceAll('"timestamp"', '"time"').replaceAll('"annotations"', '"notes"'),
+      /expected a span with a timestamp, found \d+ without one/,
+    ],
   ])('refuses wrong file %# with the place and the cause', (content, error) => {
     expect(() => imported(content)).toThrow(error);
   });

@@ -141,6 +141,15 @@ describe('Redis', () => {
   it('finds an error and a push behind their attributes', () =>
     check(turns(get, `|1\r\n+a\r\n:1\r\n>1\r\n+invalidate\r\n|1\r\n+a\r\n:1\r\n${wrongType}`), ['GET: failed (WRONGTYPE)']));
 
+  it.each([
+    ['*-1', 'failed (WATCH)'],
+    ['_', 'failed (WATCH)'],
+    ['*0', 'succeeded'],
+    ['*1\r\n$-1', 'succeeded'],
+  ])('tells from the answer %j whether a watched key has aborted a transaction', (answer, outcome) =>
+    check(turns(resp('MULTI'), '+OK\r\n', resp('EXEC'), `${answer}\r\n`), ['MULTI: succeeded', `EXEC: ${outcome}`]),
+  );
+
   it('knows no outcome after a subscription in a transaction', () =>
     check(turns(resp('MULTI'), '+OK\r\n', resp('SUBSCRIBE', 'a', 'b') + resp('EXEC'), '+QUEUED\r\n'), [
       'MULTI: succeeded',
