@@ -4,7 +4,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { commandLine, run } from '../e2e/support/runs.ts';
-import { isThorough } from '../support/thorough.ts';
 import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
@@ -49,14 +48,13 @@ it('Compare Traces… shows a swap, which leads to its source line and to its wa
   await panel.getByRole('button', { name: 'Close Comparison' }).click();
 });
 
-if (isThorough)
-  it('Compare… in the header of a timeline asks only for the other run', async () => {
-    const { page } = workbench;
-    await closeEditors(workbench);
-    await workbench.command('Trace Concurrency: Open Latest Timeline');
-    await (await workbench.timeline()).getByRole('button', { name: 'Compare…' }).click();
-    await page.getByPlaceholder('Select the run to compare with').waitFor();
-    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'bank.mjs' }).first().click();
-    await page.getByText('In A, deposit resumed at bank.mjs:3 before').waitFor();
-    await page.getByRole('button', { name: 'Close Comparison' }).click();
-  });
+it('Compare… in the header of a timeline asks only for the other run', async () => {
+  const { page } = workbench;
+  await closeEditors(workbench);
+  await workbench.command('Trace Concurrency: Open Latest Timeline');
+  await (await workbench.timeline()).getByRole('button', { name: 'Compare…' }).click();
+  await page.getByPlaceholder('Select the run to compare with').waitFor();
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'bank.mjs' }).first().click();
+  await page.getByText('In A, deposit resumed at bank.mjs:3 before').waitFor();
+  await page.getByRole('button', { name: 'Close Comparison' }).click();
+});

@@ -4,7 +4,6 @@ import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
-import { isThorough } from '../support/thorough.ts';
 import { pick, toggleBreakpoint } from '../support/vscode/debugging.ts';
 import { root } from '../support/vscode/server.ts';
 import { closeEditors, configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
@@ -145,30 +144,29 @@ describe('a debug session', () => {
   });
 });
 
-if (isThorough)
-  describe('recording in the debugger', () => {
-    it('shows the original JavaScript, and creates a new run at a restart', async () => {
-      await closeEditors(workbench);
-      await workbench.open('short.js');
-      await workbench.command('Debug Current File with Timeline');
-      await waitForStop('short');
-      expect(await workbench.page.locator('.part.editor').innerText()).not.toContain('__tc$');
-      await press('Control+Shift+F5');
-      await waitForTraces(2);
-      await waitFor(() => timeline.isDetached(), 'the new timeline to replace the old one');
-      await waitForStop('short');
-      await press('F5');
-      await waitForTraces(3);
-    });
-
-    it('includes JavaScript Debug Terminals if the setting is on', async () => {
-      await configure(workbench, { 'traceConcurrency.recordDebugSessions': true });
-      await workbench.command('Debug: JavaScript Debug Terminal');
-      await workbench.page.locator('.terminal-wrapper.active textarea').focus();
-      await workbench.page.keyboard.insertText(`"${process.execPath}" short.js`);
-      await workbench.page.keyboard.press('Enter');
-      await waitForStop('short');
-      await press('F5');
-      await waitForTraces(4);
-    });
+describe('recording in the debugger', () => {
+  it('shows the original JavaScript, and creates a new run at a restart', async () => {
+    await closeEditors(workbench);
+    await workbench.open('short.js');
+    await workbench.command('Debug Current File with Timeline');
+    await waitForStop('short');
+    expect(await workbench.page.locator('.part.editor').innerText()).not.toContain('__tc$');
+    await press('Control+Shift+F5');
+    await waitForTraces(2);
+    await waitFor(() => timeline.isDetached(), 'the new timeline to replace the old one');
+    await waitForStop('short');
+    await press('F5');
+    await waitForTraces(3);
   });
+
+  it('includes JavaScript Debug Terminals if the setting is on', async () => {
+    await configure(workbench, { 'traceConcurrency.recordDebugSessions': true });
+    await workbench.command('Debug: JavaScript Debug Terminal');
+    await workbench.page.locator('.terminal-wrapper.active textarea').focus();
+    await workbench.page.keyboard.insertText(`"${process.execPath}" short.js`);
+    await workbench.page.keyboard.press('Enter');
+    await waitForStop('short');
+    await press('F5');
+    await waitForTraces(4);
+  });
+});

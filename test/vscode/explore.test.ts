@@ -66,17 +66,15 @@ it('Make This Test Fail explains a race, shows both runs, replays the failure, a
     expect(stdout).toContain('The same failure, in the same order');
   } else await offer.getByRole('button', { name: 'Install' }).waitFor();
 
-  if (isThorough) {
-    await result.getByText('Debug This Failure').click();
-    await page.locator('.debug-call-stack .monaco-list-row', { hasText: 'deposit' }).first().waitFor();
-    await workbench.takeScreenshot('explore-debugging');
-    // Each of the two deposits stops at both lines.
-    await waitFor(async () => {
-      if (await page.locator('.repl').getByText('The same failure, in the same order').isVisible()) return true;
-      await page.locator('.debug-toolbar').getByRole('button', { name: 'Continue' }).click({ timeout: 2000 });
-      return false;
-    }, 'the failure in the debug console');
-  }
+  await result.getByText('Debug This Failure').click();
+  await page.locator('.debug-call-stack .monaco-list-row', { hasText: 'deposit' }).first().waitFor();
+  await workbench.takeScreenshot('explore-debugging');
+  // Each of the two deposits stops at both lines.
+  await waitFor(async () => {
+    if (await page.locator('.repl').getByText('The same failure, in the same order').isVisible()) return true;
+    await page.locator('.debug-toolbar').getByRole('button', { name: 'Continue' }).click({ timeout: 2000 });
+    return false;
+  }, 'the failure in the debug console');
 
   const test = join(folder, 'bank.test.js');
   writeFileSync(test, readFileSync(test, 'utf8').replace('await setTimeout(20)', 'await first'));
@@ -91,23 +89,22 @@ it('Make This Test Fail explains a race, shows both runs, replays the failure, a
   await waitFor(async () => fixed.isDetached(), 'the view to close');
 });
 
-if (isThorough)
-  it('Make This Test Fail is in the menus of a test that another extension lists, and says if that test always fails', async () => {
-    const { page } = workbench;
-    await resetWindow(workbench);
-    const tests =
-      "const { test } = require('node:test');\ntest('passes', () => {});\ntest('throws', () => { throw new Error('broken'); });\n";
-    writeFileSync(join(workspace, 'listed.test.cjs'), tests);
-    await configure(workbench, { 'traceConcurrency.explore.runs': 3 });
-    await workbench.open('listed.test.cjs');
-    await page.locator('.view-line', { hasText: 'broken' }).click();
-    await workbench.command('Add Test Item at Cursor');
-    expect(await workbench.listMenuItems(page.locator('.testing-run-glyph'))).toContain('Make This Test Fail');
-    await page.locator('.view-line', { hasText: 'passes' }).click();
-    await workbench.command('Testing: Focus on Test Explorer View');
-    await workbench.chooseFromMenu(page.locator('.test-explorer .monaco-list-row', { hasText: 'listed test' }), 'Make This Test Fail');
-    const result = await workbench.timeline('text=It failed every time');
-    expect(await result.locator('body').innerText()).toMatch(/^throws\n.*Error: broken.*It also fails without the scheduler/s);
-    await workbench.takeScreenshot('explore-always-fails');
-    await workbench.command('Trace Concurrency: Close Failure Search');
-  });
+it('Make This Test Fail is in the menus of a test that another extension lists, and says if that test always fails', async () => {
+  const { page } = workbench;
+  await resetWindow(workbench);
+  const tests =
+    "const { test } = require('node:test');\ntest('passes', () => {});\ntest('throws', () => { throw new Error('broken'); });\n";
+  writeFileSync(join(workspace, 'listed.test.cjs'), tests);
+  await configure(workbench, { 'traceConcurrency.explore.runs': 3 });
+  await workbench.open('listed.test.cjs');
+  await page.locator('.view-line', { hasText: 'broken' }).click();
+  await workbench.command('Add Test Item at Cursor');
+  expect(await workbench.listMenuItems(page.locator('.testing-run-glyph'))).toContain('Make This Test Fail');
+  await page.locator('.view-line', { hasText: 'passes' }).click();
+  await workbench.command('Testing: Focus on Test Explorer View');
+  await workbench.chooseFromMenu(page.locator('.test-explorer .monaco-list-row', { hasText: 'listed test' }), 'Make This Test Fail');
+  const result = await workbench.timeline('text=It failed every time');
+  expect(await result.locator('body').innerText()).toMatch(/^throws\n.*Error: broken.*It also fails without the scheduler/s);
+  await workbench.takeScreenshot('explore-always-fails');
+  await workbench.command('Trace Concurrency: Close Failure Search');
+});

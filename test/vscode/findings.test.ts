@@ -4,7 +4,6 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
-import { isThorough } from '../support/thorough.ts';
 import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
@@ -92,45 +91,42 @@ describe('findings', () => {
     expect(await workbench.page.locator('.tab', { hasText: 'Timeline: wrong.ts' }).count()).toBe(1);
   });
 
-  if (isThorough)
-    it('Ctrl+K J opens the latest run if no timeline is open, and reports if nothing ran at the line', async () => {
-      await closeEditors(workbench);
-      await workbench.open('wrong.ts');
-      await goToLine(11);
-      await pressChord('J');
-      const timeline = await workbench.timeline();
-      await expect.poll(() => detailOf(timeline), pollOptions).toContain('waits');
-      await goToLine(1);
-      await pressChord('J');
-      await workbench.page.locator('.notification-toast', { hasText: 'No task ran at wrong.ts:1 in wrong.ts.' }).waitFor();
-      await workbench.takeScreenshot('nothing-ran');
-    });
+  it('Ctrl+K J opens the latest run if no timeline is open, and reports if nothing ran at the line', async () => {
+    await closeEditors(workbench);
+    await workbench.open('wrong.ts');
+    await goToLine(11);
+    await pressChord('J');
+    const timeline = await workbench.timeline();
+    await expect.poll(() => detailOf(timeline), pollOptions).toContain('waits');
+    await goToLine(1);
+    await pressChord('J');
+    await workbench.page.locator('.notification-toast', { hasText: 'No task ran at wrong.ts:1 in wrong.ts.' }).waitFor();
+    await workbench.takeScreenshot('nothing-ran');
+  });
 
-  if (isThorough)
-    it('Ctrl+K J opens the timeline beside the source if its tab is hidden', async () => {
-      await closeEditors(workbench);
-      await workbench.command('Trace Concurrency: Open Latest Timeline');
-      await workbench.timeline();
-      // Quick Open lists the timeline under the same name.
-      await (await workbench.findInExplorer('wrong.ts')).dblclick();
-      await goToLine(7);
-      await pressChord('J');
-      await expect.poll(async () => detailOf(await workbench.timeline()), pollOptions).toContain('hang #1');
-      await workbench.page.locator('.view-line', { hasText: 'async function hang' }).waitFor();
-    });
+  it('Ctrl+K J opens the timeline beside the source if its tab is hidden', async () => {
+    await closeEditors(workbench);
+    await workbench.command('Trace Concurrency: Open Latest Timeline');
+    await workbench.timeline();
+    // Quick Open lists the timeline under the same name.
+    await (await workbench.findInExplorer('wrong.ts')).dblclick();
+    await goToLine(7);
+    await pressChord('J');
+    await expect.poll(async () => detailOf(await workbench.timeline()), pollOptions).toContain('hang #1');
+    await workbench.page.locator('.view-line', { hasText: 'async function hang' }).waitFor();
+  });
 
-  if (isThorough)
-    it('the editor menu has Show Line in Timeline, and commands hide and show the findings', async () => {
-      await workbench.command('Notifications: Clear All Notifications');
-      await workbench.page.locator('.view-line', { hasText: 'async function waits' }).click({ button: 'right' });
-      await workbench.page.locator('.context-view .action-label', { hasText: 'Show Line in Timeline' }).waitFor();
-      await workbench.page.keyboard.press('Escape');
-      await workbench.command('Trace Concurrency: Clear Findings');
-      await workbench.command('Problems: Focus on Problems View');
-      await workbench.page.locator('.markers-panel', { hasText: 'No problems' }).waitFor();
-      await workbench.command('Trace Concurrency: Show Findings');
-      await workbench.page.locator('.markers-panel .monaco-list-row', { hasText: 'hang never settled' }).waitFor();
-    });
+  it('the editor menu has Show Line in Timeline, and commands hide and show the findings', async () => {
+    await workbench.command('Notifications: Clear All Notifications');
+    await workbench.page.locator('.view-line', { hasText: 'async function waits' }).click({ button: 'right' });
+    await workbench.page.locator('.context-view .action-label', { hasText: 'Show Line in Timeline' }).waitFor();
+    await workbench.page.keyboard.press('Escape');
+    await workbench.command('Trace Concurrency: Clear Findings');
+    await workbench.command('Problems: Focus on Problems View');
+    await workbench.page.locator('.markers-panel', { hasText: 'No problems' }).waitFor();
+    await workbench.command('Trace Concurrency: Show Findings');
+    await workbench.page.locator('.markers-panel .monaco-list-row', { hasText: 'hang never settled' }).waitFor();
+  });
 
   it('the source shows the times of the last run, which lead to the timeline, until it is edited', async () => {
     await closeEditors(workbench);

@@ -38,12 +38,17 @@ afterAll(async () => {
 describe('after an installation into a running window', () => {
   it('offers the commands for the open file without a reload', async () => {
     const { page } = workbench;
-    await workbench.open('bank.test.js');
-    await page.keyboard.press('F1');
-    await page.locator('.quick-input-widget input[type="text"]').fill('>Trace Concurrency: with Timeline');
-    const titles = (): Promise<string> => page.locator('.quick-input-list').innerText();
+    // An open palette keeps its list, and the installation can still move the focus away from the file.
+    const titles = async (): Promise<string> => {
+      await workbench.open('bank.test.js');
+      await page.keyboard.press('F1');
+      await page.locator('.quick-input-widget input[type="text"]').fill('>Trace Concurrency: with Timeline');
+      await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Trace Concurrency' }).first().waitFor();
+      const text = await page.locator('.quick-input-list').innerText();
+      await page.keyboard.press('Escape');
+      return text;
+    };
     for (const title of ['Run Current File', 'Debug Current File', 'Run Test at Cursor']) await expect.poll(titles).toContain(title);
-    await page.keyboard.press('Escape');
     expect(await workbench.listMenuItems(page.locator('.view-line').first())).toContain('Make This Test Fail');
   });
 

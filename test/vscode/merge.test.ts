@@ -4,7 +4,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it, vi } from 'vitest';
 import { commandLine, run } from '../e2e/support/runs.ts';
-import { isThorough } from '../support/thorough.ts';
 import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
@@ -18,7 +17,7 @@ useSharedWorkbench(async (shared) => {
   startedAt = new Date().toISOString();
   for (const name of ['left', 'right']) {
     writeFileSync(join(workspace, `${name}.mjs`), `async function ${name}Work() { await null; }\nawait ${name}Work();`);
-    await run(process.execPath, [commandLine, 'run', ...(isThorough ? ['--store', 'store', '--store-all'] : []), `${name}.mjs`], {
+    await run(process.execPath, [commandLine, 'run', '--store', 'store', '--store-all', `${name}.mjs`], {
       cwd: workspace,
     });
   }
@@ -40,18 +39,17 @@ it('Merge Traces… opens one timeline of the selected runs', async () => {
   await workbench.takeScreenshot('merged');
 });
 
-if (isThorough)
-  it('Pull from Store… asks for a store and a time, and opens what it has', async () => {
-    const { page } = workbench;
-    await closeEditors(workbench);
-    await workbench.command('Trace Concurrency: Pull from Store…');
-    for (const [hasText, answer] of [
-      ['The folder of the store', 'store'],
-      ['A trace id, or a time', startedAt],
-    ]) {
-      await page.locator('.quick-input-widget', { hasText }).waitFor();
-      await page.locator('.quick-input-widget input[type="text"]').fill(answer);
-      await page.keyboard.press('Enter');
-    }
-    await expectBothPrograms('pulled');
-  });
+it('Pull from Store… asks for a store and a time, and opens what it has', async () => {
+  const { page } = workbench;
+  await closeEditors(workbench);
+  await workbench.command('Trace Concurrency: Pull from Store…');
+  for (const [hasText, answer] of [
+    ['The folder of the store', 'store'],
+    ['A trace id, or a time', startedAt],
+  ]) {
+    await page.locator('.quick-input-widget', { hasText }).waitFor();
+    await page.locator('.quick-input-widget input[type="text"]').fill(answer);
+    await page.keyboard.press('Enter');
+  }
+  await expectBothPrograms('pulled');
+});

@@ -3,7 +3,6 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { isThorough } from '../support/thorough.ts';
 import { findProcesses } from '../support/vscode/processes.ts';
 import { closeEditors, runKey, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
@@ -49,27 +48,26 @@ describe('repeated runs', () => {
     await workbench.takeScreenshot('replaced');
   });
 
-  if (isThorough)
-    it('a program that prints nothing opens no terminal and unfolds no folder, until it fails', async () => {
-      const { page } = workbench;
-      await workbench.command('View: Toggle Panel Visibility');
-      await workbench.findInExplorer('slow.ts');
-      const program = `import { existsSync } from 'node:fs';
+  it('a program that prints nothing opens no terminal and unfolds no folder, until it fails', async () => {
+    const { page } = workbench;
+    await workbench.command('View: Toggle Panel Visibility');
+    await workbench.findInExplorer('slow.ts');
+    const program = `import { existsSync } from 'node:fs';
 async function poll() { while (!existsSync('enough')) await new Promise((resume) => setTimeout(resume, 50)); }
 poll().then(() => process.exit(3));\n`;
-      writeFileSync(join(workspace, 'slow.ts'), program);
-      await page.locator('.view-line', { hasText: 'existsSync' }).first().waitFor();
-      // With the focus in the timeline, the command takes the source that is visible.
-      await page.locator('.tab', { hasText: 'Timeline: ' }).click();
-      await (await workbench.findInExplorer('slow.ts')).waitFor();
-      const unfolded = await page.locator('.explorer-folders-view .monaco-list-row', { hasText: '.ctrace' }).count();
-      await page.locator('.part.statusbar').press(runKey);
-      await workbench.timeline('.labels .row:has-text("poll")');
-      expect({ unfolded, hasPanel: await page.locator('.part.panel').isVisible() }).toEqual({ unfolded: 0, hasPanel: false });
-      writeFileSync(join(workspace, 'enough'), '');
-      await waitForOutput(/Program\sended\s\(3\)/);
-      expect(await page.locator('.terminal-wrapper .xterm.focus').count()).toBe(0);
-    });
+    writeFileSync(join(workspace, 'slow.ts'), program);
+    await page.locator('.view-line', { hasText: 'existsSync' }).first().waitFor();
+    // With the focus in the timeline, the command takes the source that is visible.
+    await page.locator('.tab', { hasText: 'Timeline: ' }).click();
+    await (await workbench.findInExplorer('slow.ts')).waitFor();
+    const unfolded = await page.locator('.explorer-folders-view .monaco-list-row', { hasText: '.ctrace' }).count();
+    await page.locator('.part.statusbar').press(runKey);
+    await workbench.timeline('.labels .row:has-text("poll")');
+    expect({ unfolded, hasPanel: await page.locator('.part.panel').isVisible() }).toEqual({ unfolded: 0, hasPanel: false });
+    writeFileSync(join(workspace, 'enough'), '');
+    await waitForOutput(/Program\sended\s\(3\)/);
+    expect(await page.locator('.terminal-wrapper .xterm.focus').count()).toBe(0);
+  });
 
   it('Run the Sample in the walkthrough shows a timeline beside it, and its run and findings in Runs', async ({ onTestFinished }) => {
     const { page, server } = workbench;

@@ -4,7 +4,6 @@ import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { afterAll, expect, it, vi } from 'vitest';
-import { isThorough } from '../support/thorough.ts';
 import { measureRoom } from '../support/timelineRoom.ts';
 import { toggleBreakpoint } from '../support/vscode/debugging.ts';
 import { root } from '../support/vscode/server.ts';
@@ -91,37 +90,32 @@ it('takes the room of the source when it is maximized, and returns it', async ()
   await poll(() => timeline.evaluate(() => innerWidth)).toBeLessThan(700);
 });
 
-if (isThorough)
-  it('continues with F5 from the timeline, and leaves the time at the first stop out of the second one', async () => {
-    await toggleBreakpoint(workbench, 16);
-    await workbench.command('Debug Current File with Timeline');
-    timeline = await workbench.timeline('.debug-bar li:first-child:has-text("book #1")');
-    await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
-    const recorded = await timeline.locator('.recording').textContent();
-    await workbench.page.waitForTimeout(2000);
-    expect(await timeline.locator('.recording').textContent()).toBe(recorded);
-    await timeline.locator('.axis').click();
-    expect(await timeline.evaluate(() => document.hasFocus())).toBe(true);
-    await workbench.page.keyboard.press('F5');
-    await timeline.locator('.headline:visible', { hasText: 'book #2' }).waitFor();
-    await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
-    // `sleep(30)` has lasted through the first stop. With that, it would be given in seconds.
-    expect(await timeline.locator('[data-page=selection]').textContent()).toMatch(
-      /charge #2 waited for a timer.*?shop\.mjs:9\s*[\d.]+\sms/,
-    );
-    await workbench.takeScreenshot('room-stop');
-  });
+it('continues with F5 from the timeline, and leaves the time at the first stop out of the second one', async () => {
+  await toggleBreakpoint(workbench, 16);
+  await workbench.command('Debug Current File with Timeline');
+  timeline = await workbench.timeline('.debug-bar li:first-child:has-text("book #1")');
+  await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
+  const recorded = await timeline.locator('.recording').textContent();
+  await workbench.page.waitForTimeout(2000);
+  expect(await timeline.locator('.recording').textContent()).toBe(recorded);
+  await timeline.locator('.axis').click();
+  expect(await timeline.evaluate(() => document.hasFocus())).toBe(true);
+  await workbench.page.keyboard.press('F5');
+  await timeline.locator('.headline:visible', { hasText: 'book #2' }).waitFor();
+  await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
+  // `sleep(30)` has lasted through the first stop. With that, it would be given in seconds.
+  expect(await timeline.locator('[data-page=selection]').textContent()).toMatch(/charge #2 waited for a timer.*?shop\.mjs:9\s*[\d.]+\sms/);
+  await workbench.takeScreenshot('room-stop');
+});
 
-if (isThorough)
-  it('gives the lanes their room at a stop, where the step buttons cover no label', async () => {
-    expect((await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
-    const covered = await timeline.evaluate(() => {
-      const boxes = (selector: string): DOMRect[] =>
-        Array.from(document.querySelectorAll(selector), (each) => each.getBoundingClientRect());
-      const overlap = (a: DOMRect, b: DOMRect): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-      return boxes('.thread-controls button[aria-label]').map((control) =>
-        boxes('.labels .name, .timeline').some((box) => overlap(control, box)),
-      );
-    });
-    expect(covered).toEqual([false, false, false, false]);
+it('gives the lanes their room at a stop, where the step buttons cover no label', async () => {
+  expect((await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
+  const covered = await timeline.evaluate(() => {
+    const boxes = (selector: string): DOMRect[] => Array.from(document.querySelectorAll(selector), (each) => each.getBoundingClientRect());
+    const overlap = (a: DOMRect, b: DOMRect): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    return boxes('.thread-controls button[aria-label]').map((control) =>
+      boxes('.labels .name, .timeline').some((box) => overlap(control, box)),
+    );
   });
+  expect(covered).toEqual([false, false, false, false]);
+});

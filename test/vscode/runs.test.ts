@@ -5,7 +5,6 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
-import { isThorough, onlyThorough } from '../support/thorough.ts';
 import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
 import { root } from '../support/vscode/server.ts';
 import { closeEditors, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
@@ -63,10 +62,11 @@ describe('runs and traces', () => {
   it('F2 renames the trace file of a run', async () => {
     const runs = await workbench.runs();
     await runs.filter({ hasText: 'report.ts' }).click();
-    await workbench.timeline();
-    await workbench.page.locator('.sidebar .monaco-list').press('F2');
     const box = workbench.page.locator('.quick-input-widget input[type="text"]');
-    await box.waitFor();
+    // The timeline takes the focus when it has loaded, which would close the input box.
+    const timeline = await workbench.timeline('.view:not([aria-busy]) .run-title:has-text("report.ts")');
+    await waitFor(() => timeline.evaluate(() => document.hasFocus()), 'the focus in the timeline');
+    await workbench.page.locator('.sidebar .monaco-list').press('F2');
     await box.fill('no/such');
     await workbench.page.locator('.quick-input-message', { hasText: 'not a valid file name' }).waitFor();
     await box.fill('the good one');
@@ -94,17 +94,14 @@ describe('runs and traces', () => {
     await (await workbench.runs()).filter({ hasText: 'the good one' }).waitFor({ state: 'detached' });
   });
 
-  if (isThorough)
-    it('Reveal in Explorer View selects the trace file of a run', async () => {
-      // Try again, because the menu loses its selection if the list is updated while it is open.
-      await waitFor(async () => {
-        await workbench.chooseFromMenu((await workbench.runs()).first(), 'Reveal in Explorer View');
-        await workbench.page
-          .locator('.explorer-folders-view .monaco-list-row.selected', { hasText: '.ctrace' })
-          .waitFor({ timeout: 10_000 });
-        return true;
-      }, 'the file in the explorer');
-    });
+  it('Reveal in Explorer View selects the trace file of a run', async () => {
+    // Try again, because the menu loses its selection if the list is updated while it is open.
+    await waitFor(async () => {
+      await workbench.chooseFromMenu((await workbench.runs()).first(), 'Reveal in Explorer View');
+      await workbench.page.locator('.explorer-folders-view .monaco-list-row.selected', { hasText: '.ctrace' }).waitFor({ timeout: 10_000 });
+      return true;
+    }, 'the file in the explorer');
+  });
 
   it('Export in the Explorer writes a trace as NDJSON', async () => {
     await workbench.chooseFromMenu(await workbench.findInExplorer('one.ctrace'), 'Export');
@@ -119,18 +116,17 @@ describe('runs and traces', () => {
     await workbench.clearNotifications();
   });
 
-  if (isThorough)
-    it('the export button of the timeline editor writes an HTML file', async () => {
-      await closeEditors(workbench);
-      await workbench.open('one.ctrace');
-      await workbench.timeline();
-      await workbench.page.locator('.editor-actions a[aria-label^="Export"]').click();
-      await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'HTML' }).click();
-      await workbench.enterPath(join(workspace, 'one.html'));
-      await (await workbench.waitForNotification('Exported to one.html')).waitFor();
-      expect(readFileSync(join(workspace, 'one.html'), 'utf8')).toMatch(/^<!doctype html>/i);
-      await workbench.clearNotifications();
-    });
+  it('the export button of the timeline editor writes an HTML file', async () => {
+    await closeEditors(workbench);
+    await workbench.open('one.ctrace');
+    await workbench.timeline();
+    await workbench.page.locator('.editor-actions a[aria-label^="Export"]').click();
+    await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'HTML' }).click();
+    await workbench.enterPath(join(workspace, 'one.html'));
+    await (await workbench.waitForNotification('Exported to one.html')).waitFor();
+    expect(readFileSync(join(workspace, 'one.html'), 'utf8')).toMatch(/^<!doctype html>/i);
+    await workbench.clearNotifications();
+  });
 
   it('a note is still there when the trace is opened again', async () => {
     await closeEditors(workbench);
@@ -149,60 +145,56 @@ describe('runs and traces', () => {
     await workbench.timeline('.notes:has-text("look here")');
   });
 
-  if (isThorough)
-    it('Share writes an HTML file that opens with the notes', async () => {
-      rmSync(join(workspace, 'one.html'), { force: true });
-      const timeline = await workbench.timeline();
-      await timeline.getByRole('button', { name: 'Share', exact: true }).click();
-      await workbench.takeScreenshot('share');
-      await timeline.getByRole('button', { name: 'Save HTML file' }).click();
-      await workbench.enterPath(join(workspace, 'one.html'));
-      await workbench.waitForNotification('Exported to one.html');
-      const page = await workbench.page.context().newPage();
-      await page.goto(pathToFileURL(join(workspace, 'one.html')).href);
-      await page.locator('.notes', { hasText: 'look here' }).waitFor();
-      await page.close();
-      await workbench.clearNotifications();
-    });
+  it('Share writes an HTML file that opens with the notes', async () => {
+    rmSync(join(workspace, 'one.html'), { force: true });
+    const timeline = await workbench.timeline();
+    await timeline.getByRole('button', { name: 'Share', exact: true }).click();
+    await workbench.takeScreenshot('share');
+    await timeline.getByRole('button', { name: 'Save HTML file' }).click();
+    await workbench.enterPath(join(workspace, 'one.html'));
+    await workbench.waitForNotification('Exported to one.html');
+    const page = await workbench.page.context().newPage();
+    await page.goto(pathToFileURL(join(workspace, 'one.html')).href);
+    await page.locator('.notes', { hasText: 'look here' }).waitFor();
+    await page.close();
+    await workbench.clearNotifications();
+  });
 
-  if (isThorough)
-    it('menus offer to run programs, but not traces', async () => {
-      expect(await workbench.listMenuItems(await workbench.findInExplorer('slow.ts'))).toContain('Run Current File with Timeline');
-      const traceItems = await workbench.listMenuItems(await workbench.findInExplorer('one.ctrace'));
-      expect(traceItems).toContain('Export…');
-      expect(traceItems).not.toContain('Run Current File with Timeline');
-      expect(await workbench.listMenuItems(await workbench.findInExplorer('package.json'))).toContain('Run npm Script with Timeline…');
-      await workbench.open('two words.ts');
-      const before = tracesIn(workspace).length;
-      await workbench.page.locator('.editor-actions a[aria-label^="Run Current File"]').click();
-      await waitFor(() => tracesIn(workspace).length === before + 1, 'the trace');
-    });
+  it('menus offer to run programs, but not traces', async () => {
+    expect(await workbench.listMenuItems(await workbench.findInExplorer('slow.ts'))).toContain('Run Current File with Timeline');
+    const traceItems = await workbench.listMenuItems(await workbench.findInExplorer('one.ctrace'));
+    expect(traceItems).toContain('Export…');
+    expect(traceItems).not.toContain('Run Current File with Timeline');
+    expect(await workbench.listMenuItems(await workbench.findInExplorer('package.json'))).toContain('Run npm Script with Timeline…');
+    await workbench.open('two words.ts');
+    const before = tracesIn(workspace).length;
+    await workbench.page.locator('.editor-actions a[aria-label^="Run Current File"]').click();
+    await waitFor(() => tracesIn(workspace).length === before + 1, 'the trace');
+  });
 
-  if (isThorough)
-    it('Open Trace opens a file from the file dialog', async () => {
-      await closeEditors(workbench);
-      await workbench.command('Trace Concurrency: Open Trace');
-      await workbench.enterPath(join(workspace, 'other.ctrace'));
-      await (await workbench.timeline()).locator('.run-title', { hasText: 'report.ts' }).waitFor();
-    });
+  it('Open Trace opens a file from the file dialog', async () => {
+    await closeEditors(workbench);
+    await workbench.command('Trace Concurrency: Open Trace');
+    await workbench.enterPath(join(workspace, 'other.ctrace'));
+    await (await workbench.timeline()).locator('.run-title', { hasText: 'report.ts' }).waitFor();
+  });
 
-  if (isThorough)
-    it('shows several timelines side by side, of the same and of different traces', async () => {
-      await closeEditors(workbench);
-      await workbench.open('one.ctrace');
-      await workbench.command('View: Split Editor Right');
-      await waitFor(async () => (await workbench.timelines()).length === 2, 'two timelines of one trace');
-      await workbench.open('other.ctrace');
-      await waitFor(async () => {
-        const titles = await Promise.all((await workbench.timelines()).map((frame) => frame.locator('.run-title').first().innerText()));
-        return titles.length === 2 && titles.some((title) => /two words/.test(title)) && titles.some((title) => /report/.test(title));
-      }, 'timelines of both traces');
-      await workbench.takeScreenshot('side-by-side');
-      const [outputFiles] = await workbench.timelines();
-      await outputFiles.locator('.timeline').focus();
-      await workbench.page.keyboard.press('w');
-      await closeEditors(workbench);
-    });
+  it('shows several timelines side by side, of the same and of different traces', async () => {
+    await closeEditors(workbench);
+    await workbench.open('one.ctrace');
+    await workbench.command('View: Split Editor Right');
+    await waitFor(async () => (await workbench.timelines()).length === 2, 'two timelines of one trace');
+    await workbench.open('other.ctrace');
+    await waitFor(async () => {
+      const titles = await Promise.all((await workbench.timelines()).map((frame) => frame.locator('.run-title').first().innerText()));
+      return titles.length === 2 && titles.some((title) => /two words/.test(title)) && titles.some((title) => /report/.test(title));
+    }, 'timelines of both traces');
+    await workbench.takeScreenshot('side-by-side');
+    const [outputFiles] = await workbench.timelines();
+    await outputFiles.locator('.timeline').focus();
+    await workbench.page.keyboard.press('w');
+    await closeEditors(workbench);
+  });
 
   it('a program can be run and a source line opened from the timeline with the keyboard only', async () => {
     const { page } = workbench;
@@ -233,7 +225,7 @@ describe('runs and traces', () => {
   it('writes no other files into the workspace', () => {
     expect(existsSync(join(workspace, 'one.ctrace'))).toBe(true);
     const programs = readdirSync(join(root, 'test/fixtures/workspace'));
-    const outputFiles = ['.trace-concurrency', 'one.ctrace', ...onlyThorough('one.html'), 'one.ndjson', 'other.ctrace', 'report.json'];
+    const outputFiles = ['.trace-concurrency', 'one.ctrace', 'one.html', 'one.ndjson', 'other.ctrace', 'report.json'];
     expect(readdirSync(workspace).sort()).toEqual(['.vscode', ...programs, ...outputFiles].sort());
   });
 });

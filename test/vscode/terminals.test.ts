@@ -3,7 +3,6 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { isThorough } from '../support/thorough.ts';
 import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
@@ -55,22 +54,21 @@ it('records the programs of a terminal until that is turned off in the status ba
   expect(tracesIn(workspace)).toHaveLength(2);
 });
 
-if (isThorough)
-  it('attaches to a process, which keeps running after it is detached', async () => {
-    const program = start(workspace, process.execPath, ['--inspect-port=0', 'slow.ts']);
-    await program.output('round');
-    await workbench.command('Trace Concurrency: Attach to Process…');
-    const row = workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: `slow.ts${program.child.pid}` });
-    await row.waitFor();
-    await workbench.takeScreenshot('attach-list');
-    await row.click();
-    await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Record callbacks' }).click();
-    await workbench.timeline();
-    await workbench.page.locator('.xterm-rows', { hasText: 'Recording process' }).waitFor();
-    await workbench.page.locator('.statusbar-item', { hasText: `Process ${program.child.pid}` }).waitFor();
-    await workbench.page.locator('.statusbar-item', { hasText: 'Detach' }).click();
-    await (await workbench.runs()).filter({ hasText: '--inspect-port' }).locator('.codicon-stop-circle').first().waitFor();
-    await workbench.takeScreenshot('attach');
-    writeFileSync(join(workspace, 'enough'), '');
-    expect((await program.ended).code).toBe(0);
-  });
+it('attaches to a process, which keeps running after it is detached', async () => {
+  const program = start(workspace, process.execPath, ['--inspect-port=0', 'slow.ts']);
+  await program.output('round');
+  await workbench.command('Trace Concurrency: Attach to Process…');
+  const row = workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: `slow.ts${program.child.pid}` });
+  await row.waitFor();
+  await workbench.takeScreenshot('attach-list');
+  await row.click();
+  await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Record callbacks' }).click();
+  await workbench.timeline();
+  await workbench.page.locator('.xterm-rows', { hasText: 'Recording process' }).waitFor();
+  await workbench.page.locator('.statusbar-item', { hasText: `Process ${program.child.pid}` }).waitFor();
+  await workbench.page.locator('.statusbar-item', { hasText: 'Detach' }).click();
+  await (await workbench.runs()).filter({ hasText: '--inspect-port' }).locator('.codicon-stop-circle').first().waitFor();
+  await workbench.takeScreenshot('attach');
+  writeFileSync(join(workspace, 'enough'), '');
+  expect((await program.ended).code).toBe(0);
+});

@@ -189,27 +189,26 @@ describe('packaged extension', () => {
       await waitFor(async () => (await counts()) !== pausedCounts, 'more tasks');
     });
 
-  if (isThorough)
-    it('keeps the visible time range of a live trace when its tab is hidden and shown again', async () => {
-      const timeline = await runSlow();
-      // Zooming in stops following the latest events.
-      await timeline.locator('.timeline').focus();
-      for (let i = 0; i < 4; i++) await workbench.page.keyboard.press('w');
-      const counts = async (): Promise<string> => callsOfStep(await workbench.timeline());
-      const selectedRange = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');
-      const earlier = await counts();
-      // Opening a file in the same group hides the timeline and disposes its page.
-      await workbench.page.locator('.tab', { hasText: 'Timeline: ' }).click();
-      await workbench.open('report.ts');
-      await waitFor(async () => (await workbench.timelines()).length === 0, 'the timeline to be hidden');
-      await workbench.page.locator('.tab', { hasText: 'Timeline: ' }).click();
-      await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(selectedRange);
-      await waitFor(async () => (await counts()) !== earlier, 'the tasks recorded meanwhile');
-      await (await workbench.timeline()).locator('.status .recording', { hasText: /recording/ }).waitFor();
-      const shown = await counts();
-      await waitFor(async () => (await counts()) !== shown, 'more tasks');
-      expect(await visibleRange(await workbench.timeline())).toBe(selectedRange);
-    });
+  it('keeps the visible time range of a live trace when its tab is hidden and shown again', async () => {
+    const timeline = await runSlow();
+    // Zooming in stops following the latest events.
+    await timeline.locator('.timeline').focus();
+    for (let i = 0; i < 4; i++) await workbench.page.keyboard.press('w');
+    const counts = async (): Promise<string> => callsOfStep(await workbench.timeline());
+    const selectedRange = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');
+    const earlier = await counts();
+    // Opening a file in the same group hides the timeline and disposes its page.
+    await workbench.page.locator('.tab', { hasText: 'Timeline: ' }).click();
+    await workbench.open('report.ts');
+    await waitFor(async () => (await workbench.timelines()).length === 0, 'the timeline to be hidden');
+    await workbench.page.locator('.tab', { hasText: 'Timeline: ' }).click();
+    await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(selectedRange);
+    await waitFor(async () => (await counts()) !== earlier, 'the tasks recorded meanwhile');
+    await (await workbench.timeline()).locator('.status .recording', { hasText: /recording/ }).waitFor();
+    const shown = await counts();
+    await waitFor(async () => (await counts()) !== shown, 'more tasks');
+    expect(await visibleRange(await workbench.timeline())).toBe(selectedRange);
+  });
 
   it('a click in the status bar shows the timeline of the running program, and Stop beside it ends the program', async () => {
     await runSlow();
@@ -232,17 +231,16 @@ describe('packaged extension', () => {
     await workbench.takeScreenshot('runs');
   });
 
-  if (isThorough)
-    it('Run npm Script runs the selected script', async () => {
-      await closeEditors(workbench);
-      await workbench.command('Trace Concurrency: Run npm Script');
-      await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'greet' }).click();
-      await waitFor(async () => tracesIn(workspace).some((name) => name.endsWith('greet.ctrace')), 'the trace');
-      const timeline = await workbench.timeline();
-      await timeline.locator('.run-title', { hasText: 'npm run greet' }).waitFor();
-      await timeline.locator('.status .counts', { hasText: '2 processes' }).waitFor();
-      await workbench.takeScreenshot('npm-script');
-    });
+  it('Run npm Script runs the selected script', async () => {
+    await closeEditors(workbench);
+    await workbench.command('Trace Concurrency: Run npm Script');
+    await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'greet' }).click();
+    await waitFor(async () => tracesIn(workspace).some((name) => name.endsWith('greet.ctrace')), 'the trace');
+    const timeline = await workbench.timeline();
+    await timeline.locator('.run-title', { hasText: 'npm run greet' }).waitFor();
+    await timeline.locator('.status .counts', { hasText: '2 processes' }).waitFor();
+    await workbench.takeScreenshot('npm-script');
+  });
 
   it('the timeline page can’t make network requests, not even to the VS Code server', async () => {
     const timeline = await workbench.timeline();
