@@ -50,7 +50,7 @@ export function missingFromAnalysis(trace: Trace, damage: string | null, skipped
 /** Null if the trace has a thread, or had one whose records have expired. */
 export function describeEmptyRun({ header, threads }: Run): string | null {
   if (threads.length > 0 || header.dropped > 0) return null;
-  return 'Nothing was recorded. The command did not start a supported Node.js, or it removed NODE_OPTIONS.';
+  return 'Nothing was recorded. The command did not start a supported Node.js, it removed NODE_OPTIONS, or no record could be written.';
 }
 
 /** Whether the lack of findings speaks for the whole run. A program that was stopped may have been hanging. */

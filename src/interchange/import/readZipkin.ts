@@ -20,7 +20,7 @@ export function readZipkin(text: string, runId: string): Imported {
   return spans.convert(runId, [...notes, ...leftOut(untimed, 'span', 'without a timestamp')]);
 }
 
-/** A service can report further tags and annotations of a span later, in a record without a timestamp. `untimed` counts those without a span. */
+/** A service can report further fields of a span later, in a record without a timestamp. `untimed` counts those without a span. */
 function joinParts(records: readonly OtlpSpan[]): { readonly timed: readonly OtlpSpan[]; readonly untimed: number } {
   const keyOf = ({ key, service }: OtlpSpan): string => `${key}\n${service}`;
   const isPart = ({ startNs }: OtlpSpan): boolean => startNs === 0n;
@@ -32,7 +32,19 @@ function joinParts(records: readonly OtlpSpan[]): { readonly timed: readonly Otl
       partsOf.delete(keyOf(span));
       const { status, statusText } =
         parts.find((part) => part.status === otlpStatuses.error) ?? parts.find((part) => part.status !== 0) ?? span;
-      return { ...span, status, statusText, events: parts.flatMap(({ events }) => events) };
+      const firstOf = <Field extends 'name' | 'kind'>(field: Field): OtlpSpan[Field] => (parts.find((part) => part[field]) ?? span)[field];
+      // Without a timestamp, the end of a part is its duration.
+      const lasting = parts.find((part) => part.endNs > 0n);
+      const endNs = lasting === undefined ? 0n : span.startNs + lasting.endNs - lasting.startNs;
+      return {
+        ...span,
+        name: firstOf('name'),
+        kind: firstOf('kind'),
+        endNs,
+        status,
+        statusText,
+        events: parts.flatMap(({ events }) => events),
+      };
     });
   return { timed, untimed: [...partsOf.values()].flat().length };
 }

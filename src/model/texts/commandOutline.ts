@@ -56,18 +56,19 @@ const variableName = /^(?:\$env:)?[a-z_]\w*=/i;
 
 /**
  * The command as a trace may contain it. That of a Node.js program keeps its arguments, as in {@link maskCommand}. O(length).
- * @param command - a program and its arguments
+ * @param words - a program and its arguments
  */
-export function outlineCommand(command: readonly string[]): readonly string[] {
-  const program = command[0] ?? '';
-  if (runsOnNode(program)) return maskCommand(command);
+export function outlineCommand(words: readonly string[]): readonly string[] {
+  const command = maskCommand(words);
+  const program = words[0] ?? '';
+  if (runsOnNode(program)) return command;
   const shell = shells.find((each) => each.program.test(nameOf(program)));
   // After an operand, the options are those of a script.
   const last = command.findIndex((word, at) => at > 0 && (shell?.lineOption.test(word) || !optionName.test(word)));
   const lineAt = last > 0 && shell?.lineOption.test(command[last]!) ? last + 1 : -1;
   return command.map((word, at) => {
-    if (at === 0) return maskText(word);
-    if (at === lineAt) return outlineLine(word, shell!);
+    if (at === 0) return word;
+    if (at === lineAt) return outlineLine(words[at]!, shell!);
     return at === lineAt - 1 ? word : outlineArgument(word, at === 1 ? program : undefined);
   });
 }
@@ -120,7 +121,7 @@ function outlineCommands(line: string, shell: Shell): string {
 function createWordOutline({ quotesPrograms }: Shell): (word: string) => string {
   let program: string | undefined;
   let isFirst = true;
-  const nodeWords: string[] = [];
+  const words: string[] = [];
   return (word) => {
     const text = /^(["'])[^"']*\1$/.test(word) ? word.slice(1, -1) : word;
     if (program === undefined) {
@@ -130,8 +131,9 @@ function createWordOutline({ quotesPrograms }: Shell): (word: string) => string 
       return program === mask ? mask : maskText(word);
     }
     // Whether a word is a secret depends on the one before it.
-    if (runsOnNode(program)) return maskCommand(nodeWords.slice(nodeWords.push(word) > 1 ? -2 : -1)).at(-1)!;
-    const outline = outlineArgument(text, isFirst && program !== mask ? program : undefined);
+    const masked = maskCommand(words.slice(words.push(word) > 1 ? -2 : -1)).at(-1)!;
+    if (runsOnNode(program)) return masked;
+    const outline = outlineArgument(masked === mask ? mask : text, isFirst && program !== mask ? program : undefined);
     isFirst = false;
     return outline === text ? word : outline;
   };

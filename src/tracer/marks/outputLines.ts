@@ -47,13 +47,25 @@ export function visibleStart(line: string): string {
   const text = line.slice(0, maxColoredLength);
   let visible = '';
   let from = 0;
-  for (let at = text.indexOf('\x1b['); at >= 0 && visible.length < textLimit; at = text.indexOf('\x1b[', from)) {
+  for (let at = text.indexOf('\x1b'); at >= 0 && visible.length < textLimit; at = text.indexOf('\x1b', from)) {
     visible += text.slice(from, at);
-    from = at + 2;
-    while (text[from]! >= ' ' && text[from]! < '@') from++;
-    from++;
+    from = endOfCode(text, at + 1);
   }
   return (visible + text.slice(from, from + textLimit)).slice(0, textLimit);
+}
+
+/** The position after an escape code of ECMA-48. `start` follows its ESC. */
+function endOfCode(text: string, start: number): number {
+  const kind = text[start] ?? '';
+  let at = start;
+  if (']PX^_'.includes(kind)) {
+    // A string, such as the address of a link. It ends with BEL, or with the next code.
+    while (at < text.length && text[at] !== '\x07' && text[at] !== '\x1b') at++;
+    return text[at] === '\x07' ? at + 1 : at;
+  }
+  if (kind === '[') at++;
+  while (text[at]! >= ' ' && text[at]! < (kind === '[' ? '@' : '0')) at++;
+  return at + 1;
 }
 
 function textOf(chunk: unknown, encoding: unknown): string {

@@ -53,7 +53,8 @@ export function isHarmless({ callee }: CallNode): boolean {
 }
 
 export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry, isAsync }: Context): void {
-  if (is(node, 'AssignmentExpression') && is(node.left, 'MemberExpression')) body.assigned.add(memberOf(node.left));
+  if (is(node, 'AssignmentExpression') && node.operator === '=' && is(node.left, 'MemberExpression'))
+    body.assigned.add(memberOf(node.left));
   if (is(node, 'MemberExpression') && !isAsync) body.members.add(memberOf(node));
   if (is(node, 'ReturnStatement') && node.argument && !isAsync) body.returned.add(variableOf(node.argument));
   if (is(node, 'Identifier')) {

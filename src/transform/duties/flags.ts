@@ -2,7 +2,7 @@
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import { boundNames, declaredNames } from '../declarations.ts';
+import { declaredNames } from '../declarations.ts';
 import { closest, contains, exitOf, type Path, reaches, scopeOf, statementOf } from '../sharedState/paths.ts';
 import { type FunctionNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
@@ -78,8 +78,9 @@ export class Flags {
     const walk = this.#walk;
     const owner = functionOf(set.path);
     const text = ({ target }: Use): string => walk.source.slice(target.start, target.end);
-    if (owner === undefined || isResult(set, owner) || isLocal(set, owner) || !tests.some((test) => guards(test, set, owner, walk.source)))
-      return;
+    if (owner === undefined || isLocal(set, owner)) return;
+    const checks = tests.filter((test) => guards(test, set, owner, walk.source));
+    if (checks.length === 0 || isResult(set, checks, owner)) return;
     const opposite = set.step === 'up' ? 'down' : set.step === 'word' ? 'word' : 'reset';
     const later = changes.filter(({ path }) => contains(owner.node, path.node) && path.node.start > set.path.node.end);
     const resets = later.filter(
@@ -182,18 +183,11 @@ function changeAt(path: Path): Change | undefined {
   return { path, ...placeAt(node.left), step };
 }
 
-/** A flag is set before the work that it stands for. What is stored after an `await` is the result of that work. */
-function isResult({ path: { node } }: Change, owner: Path): boolean {
-  if (!is(node, 'AssignmentExpression')) return false;
-  const value = unwrap(node.right);
-  if (!is(value, 'Identifier')) return is(value, 'AwaitExpression');
-  let isAwaited = false;
-  forEachPath(owner, ({ node: each }) => {
-    if (is(each, 'VariableDeclarator') && each.init && boundNames(each.id).includes(value.name))
-      isAwaited ||= is(unwrap(each.init), 'AwaitExpression');
-    return !isFunction(each);
-  });
-  return isAwaited;
+/** A flag is set before the work that it stands for. A computed value that is stored after the check and an `await` is a result. */
+function isResult({ path: { node } }: Change, checks: readonly Use[], owner: Path): boolean {
+  if (!is(node, 'AssignmentExpression') || is(unwrap(node.right), 'BooleanLiteral', 'NumericLiteral', 'StringLiteral')) return false;
+  const checkedAt = checks.findLast(({ path }) => contains(owner.node, path.node))?.path.node.start ?? owner.node.start;
+  return awaitsBetween(checkedAt, node.end, owner);
 }
 
 /** Whether the reset takes the change back after a failure: in a `catch` block, or in a branch that gives up before further work. */
@@ -202,15 +196,16 @@ function isRollback(reset: Path, owner: Path): boolean {
   for (let at = reset; at.node !== owner.node; at = at.parent!) {
     const { node } = at.parent!;
     if (is(node, 'CatchClause')) return true;
-    if (is(node, 'IfStatement') && at.node !== node.test && exitOf(at.node) !== undefined && awaitsAfter(node, owner)) return true;
+    if (is(node, 'IfStatement') && at.node !== node.test && exitOf(at.node) !== undefined && awaitsBetween(node.end, owner.node.end, owner))
+      return true;
   }
   return false;
 }
 
-function awaitsAfter(statement: Node, owner: Path): boolean {
+function awaitsBetween(start: number, end: number, owner: Path): boolean {
   let isFound = false;
   forEachPath(owner, ({ node }) => {
-    isFound ||= is(node, 'AwaitExpression') && node.start > statement.end;
+    isFound ||= is(node, 'AwaitExpression') && node.start > start && node.end <= end;
     return !isFunction(node);
   });
   return isFound;

@@ -143,6 +143,14 @@ describe('parts of a download', () => {
     expect([outcomesOf(parts), marksOf(parts), parts.header.gaps]).toEqual([outcomesOf(whole), marksOf(whole), whole.header.gaps]);
   });
 
+  it('takes the name, the kind and the duration from such a record if the span lacks them', () => {
+    const { traceId, id, parentId, timestamp, localEndpoint, ...rest } = server as Record<string, unknown>;
+    const first = { traceId, id, parentId, localEndpoint };
+    const parts = imported(JSON.stringify([client, { ...first, timestamp }, { ...first, ...rest }]));
+    const whole = imported(JSON.stringify([client, server]));
+    expect([spansOf(parts), outcomesOf(parts), arrowsOf(parts)]).toEqual([spansOf(whole), outcomesOf(whole), arrowsOf(whole)]);
+  });
+
   it('refuses version 1 of Zipkin also without binary annotations', () => {
     const annotations = [{ timestamp: start, value: 'cs', endpoint: { serviceName: 'web' } }];
     expect(() => imported(JSON.stringify([{ ...client, localEndpoint: undefined, annotations }]))).toThrow(/version 1 of Zipkin/);

@@ -78,3 +78,8 @@ describe('outlineCommand', () => {
     for (const shell of [sh, cmd, pwsh]) expect(outlineCommand([...shell, `a ${part.repeat(100_000)}(zz`]).join()).not.toContain('zz');
   });
 });
+
+it('masks the value of a secret option also if it looks like Node.js or a script', () => {
+  expect(outlineCommand(['mysql', '--password', 'a/node', '--token', 'b.ts']).join(' ')).toBe('mysql --password *** --token ***');
+  expect(outlineCommand(['sh', '-c', 'mysql --password a/node']).at(-1)).toBe('mysql --password ***');
+});

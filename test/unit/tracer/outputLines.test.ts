@@ -1,7 +1,9 @@
 // The lines that are recorded of a program's output.
 
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { OutputLines } from '../../../src/tracer/marks/outputLines.ts';
+import { textLimit } from '../../../src/model/contract/launch.ts';
+import { OutputLines, visibleStart } from '../../../src/tracer/marks/outputLines.ts';
 
 it('colors do not count towards the length of a line, also if a write ends within one', () => {
   const sentence = 'All 24 checks passed, server is ready';
@@ -10,4 +12,16 @@ it('colors do not count towards the length of a line, also if a write ends withi
   const lines = new OutputLines({ mark: (_kind: number, text: string) => marks.push(text) } as never, 'stdout');
   for (const chunk of [`${colored}\n`, colored.slice(0, 485), `${colored.slice(485)}\n`]) lines.add(chunk, undefined);
   expect(marks).toEqual([sentence, sentence]);
+});
+
+const codes = ['\x1b[38;2;1;2;3m', '\x1b[2K', '\x1b]8;;http://example.test/a\x07', '\x1b]8;;\x1b\\', '\x1bPq#0\x1b\\', '\x1b(B', '\x1b7'];
+
+it('has the visible text, wherever the escape codes of a terminal are', () => {
+  const parts = fc.array(fc.tuple(fc.string({ maxLength: 60, size: 'max' }), fc.constantFrom(...codes)), { maxLength: 12 });
+  fc.assert(
+    fc.property(parts, (pairs) => {
+      const visible = pairs.map(([text]) => text).join('');
+      expect(visibleStart(pairs.flat().join(''))).toBe(visible.slice(0, textLimit));
+    }),
+  );
 });

@@ -23,7 +23,7 @@ export const flagLeftSet: Rule = {
   help: [
     'A function sets a flag such as `busy`, does its work, and resets the flag. One call left in between, by an error or an early `return`. Later calls found the flag set, and nothing changed it until the end of the run. The finding is at the line that set it, and shows where the call left, where the error was created, and which check turned the others away.',
     'Reset the flag in a `finally` block, or in the `finally` callback of the promise.',
-    'A flag is a variable or field that a function checks, assigns and later resets, also in a callback. It may be a counter, a pending promise, or a key in a `Set`, `Map` or object. Its name does not matter. The result of an `await` is no flag, and a value that is reset only after a failure is meant to stay unless the call throws. If the flag is reset in a `then` callback, the rule sees an error only if the same chain also has an error handler. It does not work under a debugger. The locks of libraries are reported by [resource-exhausted](resource-exhausted.md).',
+    'A flag is a variable or field that a function checks, assigns and later resets, also in a callback. It may be a counter, a pending promise, or a key in a `Set`, `Map` or object. Its name does not matter. A computed value that is stored after an `await`, such as `id = reply.id`, is no flag. A value that is reset only after a failure is meant to stay unless the call throws. If the flag is reset in a `then` callback, the rule sees an error only if the same chain also has an error handler. It does not work under a debugger. The locks of libraries are reported by [resource-exhausted](resource-exhausted.md).',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'no gaps',

@@ -24,7 +24,7 @@ const interruptedExitCode = 130;
 export const testFailed: Rule = {
   name: 'test-failed',
   question: 'Which tests failed or hung?',
-  help: 'The test runner reported a test, a hook or a suite as failed, or a test was still running when its thread ended. The finding is at the line where the error was created, and has the values that an assertion compared. After a timeout, it is where the test waits or is defined. The related locations show where functions that started during the test were still waiting. A runner that fails although no recorded test, hook or error explains it is reported by itself, without a line.',
+  help: 'The test runner reported a test, a hook or a suite as failed, or a test was still running when its thread ended. The finding is at the line where the error was created, and has the values that an assertion compared. After a timeout, it is where the test waits or is defined. The related locations show where functions that started during the test were still waiting. A runner that fails although no recorded test, hook or error explains it is reported by itself, without a line. If a test has failed too, the exit code is taken as explained, so a failed global teardown or a file that AVA could not load is then only in the output of the runner.',
   severity: 'error',
   suggestion: null,
   find(trace) {

@@ -43,12 +43,11 @@ async function open() {
   await request();
 }
 
-for (let round = 0; round < 3; round++) await Promise.allSettled([logIn(false), start(), join(), open()]);
 let peerId = null;
 async function register(isGuest) {
   if (peerId) return;
-  const id = await request(7);
-  peerId = id;
+  const reply = await request({ id: 7 });
+  peerId = reply.id;
   if (!isGuest) return;
   peerId = null;
 }

@@ -21,7 +21,14 @@ function describeDownload() {
   return file;
 }
 
+function growDownload() {
+  const file = download(); // finds: not-awaited: download() is not awaited: its promise is used instead of its result.
+  file.size += 1;
+  return file;
+}
+
 describeDownload();
+growDownload();
 beginDownload(new AbortController());
 labelDownload();
 await new Promise((resolve) => setImmediate(resolve));
