@@ -1,6 +1,6 @@
 // Relates the tests of a trace to what else happened on their threads.
 
-import { functionCodes, spanCode } from '../model/codes.ts';
+import { activityCode, functionCodes, spanCode } from '../model/codes.ts';
 import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { programThreadOf } from '../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../model/trace/sourceLocation.ts';
@@ -31,6 +31,12 @@ export const testsByRun: (trace: Trace) => ReadonlyMap<ThreadIndex, readonly Spa
 /** Whether the run of a thread has tests. */
 export function hasTests(trace: Trace, thread: ThreadIndex): boolean {
   return testsByRun(trace).has(programThreadOf(trace, thread));
+}
+
+/** Whether a test in the run of a thread has failed. O(tests). */
+export function hasFailedTests(trace: Trace, thread: ThreadIndex): boolean {
+  const tests = testsByRun(trace).get(programThreadOf(trace, thread)) ?? [];
+  return tests.some((test) => trace.spans.outcome[test] === activityCode.failed);
 }
 
 /**

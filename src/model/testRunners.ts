@@ -17,8 +17,6 @@ export interface TestRunner {
   readonly internals: readonly string[];
   /** The packages that evaluate the user's files with `node:vm`. The first is loaded wherever its tests run. */
   readonly evaluators: readonly string[];
-  /** The packages that start V8's coverage through the inspector. */
-  readonly coverage: readonly string[];
   /** The arguments before the filter, the option that filters by title, and the arguments before the file. Null if it selects by line. */
   readonly args: readonly [before: readonly string[], filter: string | null, beforeFile: readonly string[]];
   /** In the error of a test that has timed out. */
@@ -38,7 +36,7 @@ export const testCalls = {
 /** In the name of a test, between the titles of its suites and its own. */
 export const titleSeparator = ' › ';
 
-const none = { hasGlobals: false, commands: [], internals: [], evaluators: [], coverage: [] };
+const none = { hasGlobals: false, commands: [], internals: [], evaluators: [] };
 
 export const testRunners: readonly TestRunner[] = [
   {
@@ -48,7 +46,6 @@ export const testRunners: readonly TestRunner[] = [
     script: 'vitest.mjs',
     internals: ['vitest', '@vitest', 'vite-node'],
     evaluators: ['vitest', 'vite-node'],
-    coverage: ['vitest'],
     args: [['run'], '--testNamePattern', []],
     timeout: /test timed out/i,
   },
@@ -60,7 +57,6 @@ export const testRunners: readonly TestRunner[] = [
     commands: ['jest-cli'],
     internals: ['jest*', '@jest'],
     evaluators: ['jest-runtime'],
-    coverage: ['collect-v8-coverage'],
     args: [[], '--testNamePattern', ['--runTestsByPath']],
     timeout: /exceeded timeout of/i,
   },

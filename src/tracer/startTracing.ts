@@ -228,7 +228,8 @@ const tracerFolders = ({ folder, cache, preload }: LaunchContract): readonly str
 
 function createFailureHandlers(loading: Loading | undefined, obstacles: Obstacles, expected: ExpectedErrors): FailureHandlers {
   return {
-    beforeMark: (event) => expected.beforeListeners(event),
+    beforeMark: (event, promise) => expected.beforeListeners(event, promise),
+    onRejectionHandled: (promise) => expected.onRejectionHandled(promise),
     beforeEnd: () => obstacles.recordChanges(),
     needsIdleEvent: () => loading?.unsettled.hasSuspended === true,
     onIdle: () => loading?.unsettled.print(),

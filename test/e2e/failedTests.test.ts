@@ -128,6 +128,21 @@ it('a runner that fails outside of its tests is an error, unlike a child that fa
   ]);
 });
 
+it('AVA: a rejection that a passing test handles late is information beside a failed test, and one that stays is an error', async () => {
+  const lines = [
+    "const { default: test } = require('ava'); const turn = () => new Promise(setImmediate);",
+    "test.serial('waits', async (t) => { const late = Promise.reject(new Error('wanted')); await turn(); await t.throwsAsync(late); });",
+    "test.serial('leaks', async (t) => { Promise.reject(new Error('leaked')); await turn(); t.pass(); });",
+    "test.serial('fails', (t) => t.fail('wrong'));",
+  ];
+  const args = ['node_modules/ava/entrypoints/cli.js', '--timeout=5m', 'a.cjs'];
+  expect(errorsOf(await recordProject(args, ensureRunners('current'), { 'a.cjs': lines.join('\n') }))).toEqual([
+    expect.stringMatching(/^error a.cjs:4 Test "fails"/),
+    expect.stringMatching(/^error a.cjs:3 .*leaked/),
+    expect.stringMatching(/^information a.cjs:2 .*wanted/),
+  ]);
+});
+
 it('Playwright Test: an assertion near the start of a compiled file has its line', async () => {
   const lines = ["const { test, expect } = require('@playwright/test'); test('adds', () => {", '  expect(17).toBe(42);', '});'];
   const args = ['node_modules/@playwright/test/cli.js', 'test', '--timeout=0'];

@@ -55,6 +55,10 @@ describe.each(nodes)('partly traced programs under Node $version', ({ path }) =>
     expect(lines.find(({ type }) => type === 'trace')?.gaps).toEqual([expect.stringContaining('while code coverage is collected')]);
   });
 
+  it.each(['require', 'import'])('coverage through the inspector has the same ranges, after %s', async (how) =>
+    expectUnchanged(await runBoth(path, ['--no-warnings', 'gaps/inspectorCoverage.cjs', how])),
+  );
+
   it.each([
     ['nodeOptions in a configuration file', '--experimental-config-file=gaps/node.config.json', 'gaps/options.cjs'],
     ['NODE_OPTIONS in an --env-file', '--no-deprecation', 'nodeBehavior/optionsBehindShell.cjs'],

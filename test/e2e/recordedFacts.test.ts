@@ -63,7 +63,7 @@ const inOtherTests = {
   'e2e/services.test.ts': ['command', 'link'],
   'e2e/merge.test.ts': ['tlsSession'],
   'e2e/watch.test.ts': ['omittedRequests'],
-  'e2e/failedTests.test.ts': ['errorExpected', 'suiteFailed', 'testReturned', 'failedTestDefined', 'runnerStarted'],
+  'e2e/failedTests.test.ts': ['errorExpected', 'rejection', 'suiteFailed', 'testReturned', 'failedTestDefined', 'runnerStarted'],
 };
 
 type RecordVisitor = Parameters<RecordReader['read']>[1];

@@ -1,5 +1,6 @@
 // Decides whether a test expected an uncaught error or an unhandled rejection, also under a runner whose tests are not recorded.
 
+import type { Observation } from '../../model/facts/observations.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -8,24 +9,30 @@ import { hasSucceeded, isProvokedByHook, isProvokedByTest } from '../findings/pr
 import { isListening } from '../handles/openHandles.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { hasTests } from '../tests.ts';
+import { hasFailedTests, hasTests } from '../tests.ts';
 
 /** The marks of the errors that went to a listener which was added for them. */
-const preparedFor = oncePerTrace((trace) => {
-  const marks = observationsOf(trace, 'errorExpected').map(({ task, timeNs }) => {
-    const thread = trace.threads[trace.tasks.thread[task]];
-    return eventAt(thread, countEventsBefore(trace, thread, timeNs) + 1);
-  });
-  return new Set(marks);
+const preparedFor = oncePerTrace((trace) => new Set(observationsOf(trace, 'errorExpected').map((row) => markAfter(trace, row))));
+
+/** The marks of the unhandled rejections whose promises got a handler later. */
+const handledLater = oncePerTrace((trace) => {
+  const byId = Map.groupBy(observationsOf(trace, 'rejection'), ({ task, id }) => `${trace.tasks.thread[task]} ${id}`);
+  return new Set([...byId.values()].flatMap(([first, next]) => (!first.isHandled && next?.isHandled ? [markAfter(trace, first)] : [])));
 });
+
+function markAfter(trace: Trace, { task, timeNs }: Observation<'errorExpected' | 'rejection'>): EventIndex {
+  const thread = trace.threads[trace.tasks.thread[task]];
+  return eventAt(thread, countEventsBefore(trace, thread, timeNs) + 1);
+}
 
 /** `event`: the mark of the error. */
 export function isExpectedError(trace: Trace, thread: ThreadIndex, event: EventIndex): boolean {
   const [isPrepared, isRunFine] = [preparedFor(trace).has(event), hasSucceeded(trace, thread)];
   const isTolerated = isPrepared || isToleratedChild(trace, thread);
   if (!hasTests(trace, thread)) return isRunFine && isTolerated;
-  // A runner that gets the error can let the test pass, and still fail the run.
-  const mayHaveFailedRun = !isRunFine && !isPrepared && hasOwnTests(trace, thread);
+  // A runner that gets the error can let the test pass, and still fail the run. Some runners forgive a rejection that is handled later.
+  const isForgiven = handledLater(trace).has(event) && hasFailedTests(trace, thread);
+  const mayHaveFailedRun = !isRunFine && !isPrepared && !isForgiven && hasOwnTests(trace, thread);
   const timeNs = trace.events.timeNs.at(event);
   return !mayHaveFailedRun && (isProvokedByTest(trace, thread, timeNs) || (isTolerated && isProvokedByHook(trace, thread, timeNs)));
 }

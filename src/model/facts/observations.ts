@@ -195,6 +195,8 @@ const rows = {
   failedTestDefined: { name: 'text' },
   /** The process runs the command of the test runner with this name. */
   runnerStarted: { name: 'text' },
+  /** In a thread with tests: the next unhandled rejection gets this `id`, or the promise of that rejection has now got a handler. */
+  rejection: { id: 'number', isHandled: 'flag' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

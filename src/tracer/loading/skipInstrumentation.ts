@@ -1,15 +1,14 @@
 // Disables instrumentation while code coverage is collected.
 
-import { inPackages, testRunners } from '../../model/testRunners.ts';
 import { patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import { isStartedWith } from '../process/startOptions.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
 import type { Transform } from './resultCache.ts';
 
-/** Returns a function that reports whether V8 collects coverage. Vitest and Jest start that through the inspector. */
+/** Returns a function that reports whether V8 collects coverage. Test runners start that through the inspector. */
 export function watchCoverage(triggers: LoadTriggers, registerPatch: RegisterPatch): () => boolean {
   let isCollected = Boolean(process.env['NODE_V8_COVERAGE']) || isStartedWith('--experimental-test-coverage');
-  triggers.add(inPackages(testRunners.flatMap(({ coverage }) => coverage)), () => {
+  triggers.add(/^node:inspector/, () => {
     patchMethod(process.getBuiltinModule('node:inspector').Session.prototype, 'post', registerPatch, (_session, args, proceed) => {
       isCollected ||= args[0] === 'Profiler.startPreciseCoverage';
       return proceed();

@@ -10,11 +10,11 @@ import { endRecording, prepareForFatalException } from '../process/exit.ts';
 import { installProcessEmit, type ProcessEvents } from '../process/processEmit.ts';
 import type { Recorder } from '../recorder.ts';
 
-export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 'onIdle' | 'onUnhandledRejection'> {
+export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 'onIdle' | 'onUnhandledRejection' | 'onRejectionHandled'> {
   /** Called before the last record of a thread that has run out of work. */
   beforeEnd(): void;
-  /** Called before the mark of an error, with the event whose listeners will get it. */
-  beforeMark(event: 'uncaughtException' | 'unhandledRejection'): void;
+  /** Called before the mark of an error, with the event whose listeners will get it, and the promise of a rejection. */
+  beforeMark(event: 'uncaughtException' | 'unhandledRejection', promise?: unknown): void;
   /** Called for an uncaught exception or a fatal rejection, before the program's listeners. */
   onFailure(error: unknown): void;
   /** Returns where an error was created, and then the callers; empty if unknown. */
@@ -68,11 +68,12 @@ export function installFailureMarks(
       guarded(handlers.beforeEnd);
       endRecording(recorder, process.exitCode ?? code);
     },
-    onUnhandledRejection: (reason) => {
-      guarded(() => handlers.beforeMark('unhandledRejection'));
+    onUnhandledRejection: (reason, promise) => {
+      guarded(() => handlers.beforeMark('unhandledRejection', promise));
       guarded(() => recordFailure('unhandledRejection', reason));
-      guarded(() => handlers.onUnhandledRejection(reason));
+      guarded(() => handlers.onUnhandledRejection(reason, promise));
     },
+    onRejectionHandled: (promise) => guarded(() => handlers.onRejectionHandled(promise)),
     onExiting: () => guarded(() => recorder.endLastTurn()),
     onSignal: (name) => guarded(() => recorder.mark(codeOf(markKinds, 'signal'), name)),
   };

@@ -38,7 +38,9 @@ export interface ProcessEvents {
   /** All `exit` listeners have run, and no more user code will. Not called after `process.exit`. */
   onExited(code: unknown): void;
   /** Called before the program's own `unhandledRejection` listeners. Without any, the rejection becomes an uncaught exception instead. */
-  onUnhandledRejection(reason: unknown): void;
+  onUnhandledRejection(reason: unknown, promise: unknown): void;
+  /** The promise of an unhandled rejection has got a handler. */
+  onRejectionHandled(promise: unknown): void;
   /** Called before the program's listeners. Signals without listeners are not reported. */
   onSignal(name: string): void;
 }
@@ -126,8 +128,9 @@ function withRejectionEvent(emit: Emit, events: ProcessEvents): Emit {
   const known = rejectionWrappers.get(emit);
   if (known !== undefined) return known;
   function emitRejection(this: unknown, ...args: unknown[]): unknown {
+    if (args[0] === 'rejectionHandled') events.onRejectionHandled(args[1]);
     if (args[0] !== 'unhandledRejection' || isEmittingRejection) return Reflect.apply(emit, this, args);
-    events.onUnhandledRejection(args[1]);
+    events.onUnhandledRejection(args[1], args[2]);
     isEmittingRejection = true;
     try {
       return Reflect.apply(emit, this, args);

@@ -42,17 +42,20 @@ export function createItem(row: Row, isPinned: boolean, actions: LabelActions): 
 }
 
 export function showFacts(item: HTMLElement, { kind, label, subtitle, location, facts, note }: Row): void {
-  const summary = kind === 'thread' ? `${subtitle} · ${facts} ${t('busy')}` : facts;
+  // An imported thread has no share of busy time.
+  const unit = facts === '' ? '' : t('busy');
+  const summary = kind === 'thread' ? [subtitle, `${facts} ${unit}`.trim()].filter(Boolean).join(' · ') : facts;
   const title = [label, location, summary, note].filter(Boolean).join(' · ');
   if (item.title === title) return;
   item.title = title;
   if (item.role === 'treeitem') item.ariaLabel = `${label} ${summary}`.trim();
   item.querySelector('.facts')!.textContent = facts;
   item.querySelector('.subtitle')?.replaceChildren(subtitle ?? '');
+  item.querySelector('.second-line > .unit')?.replaceChildren(unit);
 }
 
 function secondLine(): HTMLElement {
-  return element('span', { class: 'second-line' }, element('span', { class: 'subtitle' }), element('span', {}, t('busy')));
+  return element('span', { class: 'second-line' }, element('span', { class: 'subtitle' }), element('span', { class: 'unit' }));
 }
 
 /** A number or word at the end distinguishes similar names. A long name is cut before it, and first in its class name. */
