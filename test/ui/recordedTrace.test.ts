@@ -1,6 +1,7 @@
 // The timeline page of a recorded program, as `run --html` writes it.
 
 import { execFile } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -34,5 +35,15 @@ describe('page of a recorded program', () => {
     expect(await threads.first().getAttribute('aria-label')).toMatch(/^tree\.mjs main thread · .*% busy$/);
     expect(new Set(await threads.locator('.name').allTextContents()).size).toBe(4);
     expect({ pageErrors, requests }).toEqual({ pageErrors: [], requests: [] });
+  });
+
+  it('does not call an imported thread busy, because that is not known', async () => {
+    const [slices, trace, html] = ['json', 'ctrace', 'html'].map((extension) => join(fixture.folder, `slices.${extension}`));
+    writeFileSync(slices, JSON.stringify([{ name: 'build', ph: 'X', ts: 0, dur: 100, pid: 1, tid: 1 }]));
+    await promisify(execFile)(process.execPath, ['dist/cli.cjs', 'import', slices, '-o', trace]);
+    await promisify(execFile)(process.execPath, ['dist/cli.cjs', 'export', trace, '--format', 'html', '-o', html]);
+    const { page } = await fixture.openFile(html);
+    const thread = page.locator('.labels [data-kind=thread]', { hasText: 'main thread' });
+    expect([await thread.textContent(), await thread.getAttribute('aria-label')].join()).not.toContain('busy');
   });
 });
