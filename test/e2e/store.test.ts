@@ -58,7 +58,7 @@ it('a store that cannot be written changes nothing for the program, and the loss
   expect(ending).toMatchObject({
     code: 3,
     stdout: 'done\n',
-    stderr: expect.stringMatching(/store: an upload is lost \(1 so far\): .*ENOTDIR/),
+    stderr: expect.stringMatching(`store: an upload is lost \\(1 so far\\): .*${process.platform === 'win32' ? 'ENOENT' : 'ENOTDIR'}`),
   });
   expect(existsSync(join(cwd, 'run.ctrace'))).toBe(true);
 });
