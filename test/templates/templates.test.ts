@@ -172,9 +172,10 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
         isThorough && rule === 'event-loop-blocked' && severity !== 'information';
       const findings = [...untimedFindings(loaded), ...collectFindings(loaded).filter(isBlocked)];
       const unintended = findings.filter(({ rule }) => !intendedFindings[id]?.includes(rule));
-      expect(
-        unintended.map(({ rule, location, message }) => `${rule} at ${location?.file}:${location?.line}: ${translateText(message)}`),
-      ).toEqual([]);
+      const texts = unintended.map(
+        ({ rule, location, message }) => `${rule} at ${location?.file}:${location?.line}: ${translateText(message)}`,
+      );
+      expect(texts, texts.join('\n')).toEqual([]);
     });
 
     if (isLab) {

@@ -1,7 +1,7 @@
 // Switches between the timeline and the Messages view, and takes the selection along.
 
 import type { Selection } from '../../src/protocol/selection.ts';
-import { currentFinding } from '../state/currentFinding.ts';
+import { currentFinding, hasFindingArrived } from '../state/currentFinding.ts';
 import type { ViewState } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import { createMessagesView, type MessagesView } from './messagesView.ts';
@@ -22,8 +22,8 @@ export class ViewSwitch {
     this.#parts = parts;
     parts.context.store.subscribe((now, before) => {
       if (now.story !== before.story && now.story !== null) this.#traceChanged(before);
-      if (now.selection !== before.selection && now.selection !== null && now.selection !== this.#shared)
-        this.#selected(now, now.selection);
+      const isNew = now.selection !== before.selection || hasFindingArrived(now, before);
+      if (isNew && now.selection !== null && now.selection !== this.#shared) this.#selected(now, now.selection);
     });
     this.#openIfMain();
     const { source, onError } = parts.context;

@@ -18,6 +18,11 @@ export function currentFinding(state: FindingState): { readonly finding: Numbere
   return matches.find(({ finding }) => finding.id === visitedFinding) ?? matches[0] ?? null;
 }
 
+/** Whether a new story has a finding for a selection that had none. The editor can select evidence before the page knows its finding. */
+export function hasFindingArrived(now: FindingState, before: FindingState): boolean {
+  return now.story !== before.story && currentFinding(now) !== null && currentFinding({ ...now, story: before.story }) === null;
+}
+
 /** The panel shows the current finding above the details, which need not repeat it. */
 export function withoutShownFinding(detail: Detail, state: FindingState): Detail {
   const current = currentFinding(state);

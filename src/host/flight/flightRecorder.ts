@@ -39,6 +39,8 @@ export class FlightRecorder {
   readonly #steps = new Map<TriggerKind, { readonly action: 'save' | 'clear'; readonly atMs: number }>();
   readonly #pace: Pace;
   #cancel: (() => void) | undefined;
+  /** Whether the stall of the current trigger was found in progress, and not reported by its thread. */
+  #isStallOpen = false;
   /** Set with `--store` or `--otlp`. */
   readonly uploads: Uploads | undefined;
 
@@ -98,10 +100,14 @@ export class FlightRecorder {
   #advance(kind: TriggerKind): void {
     const step = this.#steps.get(kind);
     const nowMs = performance.now();
+    const delayMs = Math.min(maxDelayMs, (this.#limits.keepNs ?? Infinity) / 1e6 / 4);
     if (step === undefined) {
-      if (kind === 'stall') this.#reportEndlessStall();
-      const delayMs = Math.min(maxDelayMs, (this.#limits.keepNs ?? Infinity) / 1e6 / 4);
+      if (kind === 'stall') this.#isStallOpen = this.#reportEndlessStall();
       if (isReported(this.#folder, kind)) this.#steps.set(kind, { action: 'save', atMs: nowMs + delayMs });
+    } else if (nowMs >= step.atMs && kind === 'stall' && this.#isStallOpen && readCurrentStalls(this.#folder).length === 0) {
+      // It has ended since, perhaps just now. Its thread needs time to record it.
+      this.#isStallOpen = false;
+      this.#steps.set(kind, { ...step, atMs: nowMs + delayMs });
     } else if (nowMs >= step.atMs && step.action === 'save') {
       this.#steps.set(kind, { action: 'clear', atMs: nowMs + triggerTraits[kind].cooldownMs });
       const trigger = readTrigger(this.#folder, kind);
@@ -112,12 +118,15 @@ export class FlightRecorder {
     }
   }
 
-  #reportEndlessStall(): void {
+  /** Returns whether there is one. */
+  #reportEndlessStall(): boolean {
     for (const { startNs } of readCurrentStalls(this.#folder)) {
       const atNs = runTimeNs(readManifest(this.#folder));
-      if (atNs - startNs > Math.max(minEndlessNs, this.#limits.saveOn!.stall!))
-        reportTrigger(this.#folder, { kind: 'stall', atNs, durationNs: atNs - startNs, detail: '' });
+      if (atNs - startNs <= Math.max(minEndlessNs, this.#limits.saveOn!.stall!)) continue;
+      reportTrigger(this.#folder, { kind: 'stall', atNs, durationNs: atNs - startNs, detail: '' });
+      return true;
     }
+    return false;
   }
 
   #save(trigger: Trigger): void {

@@ -123,24 +123,23 @@ export class Engine implements Fetcher {
       const nowMs = performance.now();
       call.spentMs += nowMs - startMs;
       origin.record(answer, startMs, nowMs);
-      const isDown = origin.isDown(startMs);
       if (!this.#credentials.takes(call, origin, answer, startMs))
-        this.#handle(call, origin, cache?.update(key, cached, answer) ?? answer, exchange.isSent, isDown);
-      if (isDown) this.#giveUp(origin, answer);
+        this.#handle(call, origin, cache?.update(key, cached, answer) ?? answer, exchange.isSent, startMs);
+      if (origin.isDown(startMs)) this.#giveUp(origin, answer);
       this.#credentials.settle(origin);
       this.#scheduler.release(origin, connection);
     });
     exchange.send(call, cached ? { ...headers, ...conditionFor(cached) } : headers);
   }
 
-  #handle(call: Call, origin: Origin, answer: Answer, isSent: boolean, isDown: boolean): void {
+  #handle(call: Call, origin: Origin, answer: Answer, isSent: boolean, startMs: number): void {
     const last = isRedirect(answer) ? redirect(call, answer, this.#settings.maxRedirects) : answer;
     if (last === undefined) return this.#follow(call, answer);
     call.attempts++;
     const end = (why: string) => this.#finish(call, { ...last, error: `${last.error ?? `status ${last.status}`}; ${why}` });
     const isRefused = last.outcome === 'rateLimited';
     const isHarmless = isRefused || !isSent || isIdempotent(call.entry) || this.#settings.idempotencyHeader !== undefined;
-    if (isDown || !this.#mayRetry(call, last)) this.#finish(call, last);
+    if (origin.isDown(startMs) || !this.#mayRetry(call, last)) this.#finish(call, last);
     else if (!isHarmless) end('not repeated, because it may have been executed');
     else if (isRefused || origin.budget.spend()) void this.#backOff(call, last);
     else end('the retry budget of the origin is used up');
