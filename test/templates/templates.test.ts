@@ -48,10 +48,10 @@ const alwaysTraced = ['rpc', 'raft', 'threads'];
 const catalog = readCatalog(join(root, 'dist/templates.json'));
 const changed = catalog.filter((template) => isThorough || !isVerified(template));
 
-/** These examples cut connections on purpose, and one origin of `fetch` never responds. */
+/** These examples cut connections on purpose, and one origin of `fetch` never responds. The clients of `raft` repeat a request after 300 ms. */
 const intendedFindings: Readonly<Record<string, readonly string[]>> = {
   rpc: ['closed-by-peer'],
-  raft: ['closed-by-peer'],
+  raft: ['closed-by-peer', 'continues-after-timeout'],
   fetch: ['closed-by-peer', 'never-settled'],
 };
 

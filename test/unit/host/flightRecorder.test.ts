@@ -15,10 +15,9 @@ it.each([
   const samples = join(folder, process.pid + samplesFileSuffix);
   writeFileSync(samples, '0\t100\t/app.js\t4\t1\tblock\t\t0\t\n');
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
-  let pass = () => {};
-  const pace = { after: (_delayMs: number, check: () => void) => void (pass = check) };
+  const pace = { after: vi.fn() };
   const onSaved = vi.fn();
-  const recorder = new FlightRecorder(folder, { saveOn: { stall: 300e6 } }, { onSaved }, pace as never);
+  const recorder = new FlightRecorder(folder, { saveOn: { stall: 300e6 } } as never, { onSaved }, pace as never);
   onTestFinished(() => {
     now.mockRestore();
     recorder.stop({ code: 0, signal: null, atNs: 0 });
@@ -26,7 +25,7 @@ it.each([
   if (ends) rmSync(samples);
   const savedAt = (timeMs: number): number => {
     now.mockReturnValue(timeMs);
-    pass();
+    pace.after.mock.lastCall![1]();
     return onSaved.mock.calls.length;
   };
   expect([1000, 2000].map(savedAt)).toEqual(expected);
