@@ -1,34 +1,22 @@
-// What the analysis says about concurrent requests at level `watch`.
+// What the analysis says about concurrent requests at level `watch`. Their findings depend on durations, and are judged on the stored trace.
 
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { tasksOfActivity } from '../../src/analysis/activities/taskActivities.ts';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
-import { slowAwait } from '../../src/analysis/rules/slow-await/rule.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
-import { translateText } from '../../src/text/translate.ts';
 import { anchorOf } from '../../src/viewmodel/causes/anchor.ts';
 import { record } from './support/record.ts';
 import { programs } from './support/runs.ts';
 
-const file = join(programs, 'levels/concurrentRequests.mjs');
-const lines = readFileSync(file, 'utf8').split('\n');
+const file = join(programs, 'rules/slow-await/watchedRequests.mjs');
 
 describe('concurrent requests at level watch', () => {
   let trace: Trace;
   const request = (path: string): number => [...trace.spans.name].indexOf(trace.strings.indexOf(`GET ${path}`));
   beforeAll(async () => {
     trace = loadTrace((await record(['--level', 'watch', file], { node: process.execPath })).trace).trace;
-  });
-
-  it('have findings at the lines where they waited', () => {
-    const found = collectFindings(trace)
-      .filter(({ rule }) => rule === slowAwait.name)
-      .map(({ message, location }) => `${translateText(message).split(' ')[1]} at ${lines[location!.line - 1].split('// ')[1]}`);
-    expect(found.sort()).toEqual(['/filling', '/hook', '/nested', '/returned', '/wrapped'].map((path) => `${path} at ${path}`));
   });
 
   it('have no causes if a callback without records has answered them', () => {

@@ -13,6 +13,8 @@ import { corpusFolder, judge, loadTraceOf, type Verdict } from './ruleCorpus.ts'
 
 /** The first line of a program that needs options. */
 const nodeOptions = /^\/\/ NODE_OPTIONS=(?<NODE_OPTIONS>.*)/;
+/** The first line of a program that is recorded at that level. */
+const watchOption = '// --level watch\n';
 /** What a program prints when it hangs. */
 const stopRequest = 'stop me';
 /** After that request. Rules ignore shorter waits when a program is stopped, and a later stop changes nothing. */
@@ -33,7 +35,7 @@ export async function recordRuleProgram(program: string, cwd: string, { folder =
     kind: 'program',
     command: [file],
     cwd,
-    level: 'full',
+    level: readFileSync(file, 'utf8').startsWith(watchOption) ? 'watch' : 'full',
     out,
     preload: join(root, 'dist/preload.cjs'),
     lifeline: lifelineOf(stop.signal),

@@ -1,24 +1,25 @@
-// Slow requests overlap. Each waits at the line with its route in a comment; /shared, /soon and /callback wait in no async function of their own.
+// --level watch
+// Slow requests overlap. /shared, /soon and /callback wait in no async function of their own.
 
 import { once } from 'node:events';
 import { Agent, createServer, get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 async function loadPrice() {
-  await sleep(900); // /returned
+  await sleep(900); // finds: slow-await: GET /returned …
 }
 async function loadStock() {
   await sleep(5);
-  await sleep(700); // /nested
+  await sleep(700); // finds: slow-await: GET /nested …
 }
 async function authorize() {
-  await sleep(500); // /hook
+  await sleep(500); // finds: slow-await: GET /hook …
 }
 async function fillCache() {
-  await sleep(1100); // /filling
+  await sleep(1100); // finds: slow-await: GET /filling …
 }
 async function loadOrders() {
-  await sleep(600); // /wrapped
+  await sleep(600); // finds: slow-await: GET /wrapped …
 }
 async function withRetry(work) {
   return await work();
