@@ -3,13 +3,14 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import type { Finding } from '../../src/analysis/findings/finding.ts';
 import { longWaitNs } from '../../src/analysis/hangs/overdue.ts';
 import { lifelineOf } from '../../src/host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../src/host/launch/runTraced.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { makeFolder, root } from '../e2e/support/runs.ts';
 import { isTimed } from './anySpeed.ts';
-import { corpusFolder, judge, loadTraceOf, type Verdict } from './ruleCorpus.ts';
+import { announcedIn, corpusFolder, judge, loadTraceOf, type Verdict } from './ruleCorpus.ts';
 
 /** The first line of a program that needs options. */
 const nodeOptions = /^\/\/ NODE_OPTIONS=(?<NODE_OPTIONS>.*)/;
@@ -61,11 +62,13 @@ export async function freshTrace(program: string, options: Options = {}): Promis
   }
 }
 
-/** Judges a fresh recording. A rule about durations counts only in the programs that are written for it. */
+/** Judges a fresh recording. A rule about durations counts only in the programs that are written for it, or that announce it. */
 export async function checkAtAnySpeed(program: string, node: string): Promise<Verdict> {
   const findings = collectFindings(await freshTrace(program, { node }));
+  const isAnnounced = ({ rule, location }: Finding): boolean =>
+    announcedIn(program).some((text) => text.startsWith(`${location?.line}: ${rule}:`));
   return judge(
     program,
-    findings.filter(({ rule }) => !isTimed(rule) || program.startsWith(`${rule}/`)),
+    findings.filter((each) => !isTimed(each.rule) || program.startsWith(`${each.rule}/`) || isAnnounced(each)),
   );
 }
