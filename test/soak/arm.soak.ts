@@ -27,7 +27,7 @@ const parts: Readonly<Record<string, Part>> = {
   scripts: { files: [own], names: /^an npm script/ },
   runners: { files: [own], names: /^the test runner/, prepare: ensureArmRunners },
   explore: { files: ['e2e/explore.test.ts'], names: /^makes a flaky test fail/ },
-  // Only traces that are saved at the end: qemu tells a process another start time than the kernel has, so its helper misses it while it runs.
+  // Only traces that are saved at the end, because an emulated program is too slow for the thresholds of other triggers.
   register: {
     files: ['e2e/flightRecorder.test.ts'],
     names: /if it fails, in Node '?24|leaves nothing behind|if it was killed/,

@@ -64,7 +64,9 @@ function readProcess(pid: number): RunningProcess | null {
  * Returns null if the process has ended or there is no `/proc`.
  */
 export function readStat(pid: number | 'self'): readonly string[] | null {
-  const stat = valueOrNull(() => readFileSync(`/proc/${pid}/stat`, 'latin1'));
+  const read = (folder: string): string | null => valueOrNull(() => readFileSync(`/proc/${folder}/stat`, 'latin1'));
+  // qemu makes up a process's own file, with another start time than others see. That of its main thread is the real one.
+  const stat = (pid === 'self' || pid === process.pid ? read(`self/task/${process.pid}`) : null) ?? read(String(pid));
   return stat === null ? null : stat.slice(stat.lastIndexOf(')') + 2).split(' ');
 }
 
