@@ -131,9 +131,9 @@ it('a runner that fails outside of its tests is an error, unlike a child that fa
 it('AVA: a rejection that a passing test handles late is information beside a failed test, and one that stays is an error', async () => {
   const lines = [
     "const { default: test } = require('ava'); const turn = () => new Promise(setImmediate);",
-    "test.serial('waits', async (t) => { const late = Promise.reject(new Error('wanted')); await turn(); await t.throwsAsync(late); });",
+    "test('waits', async (t) => { const late = Promise.reject(new Error('wanted')); await turn(); await t.throwsAsync(late); });",
     "test.serial('leaks', async (t) => { Promise.reject(new Error('leaked')); await turn(); t.pass(); });",
-    "test.serial('fails', (t) => t.fail('wrong'));",
+    "test('fails', async (t) => { await turn(); await turn(); t.fail('wrong'); });",
   ];
   const args = ['node_modules/ava/entrypoints/cli.js', '--timeout=5m', 'a.cjs'];
   expect(errorsOf(await recordProject(args, ensureRunners('current'), { 'a.cjs': lines.join('\n') }))).toEqual([

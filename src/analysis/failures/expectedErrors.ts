@@ -30,9 +30,10 @@ export function isExpectedError(trace: Trace, thread: ThreadIndex, event: EventI
   const [isPrepared, isRunFine] = [preparedFor(trace).has(event), hasSucceeded(trace, thread)];
   const isTolerated = isPrepared || isToleratedChild(trace, thread);
   if (!hasTests(trace, thread)) return isRunFine && isTolerated;
-  // A runner that gets the error can let the test pass, and still fail the run. Some runners forgive a rejection that is handled later.
-  const isForgiven = handledLater(trace).has(event) && hasFailedTests(trace, thread);
-  const mayHaveFailedRun = !isRunFine && !isPrepared && !isForgiven && hasOwnTests(trace, thread);
+  // Some runners forgive a rejection that is handled later, and a failed test explains the exit code.
+  if (handledLater(trace).has(event) && hasFailedTests(trace, thread)) return true;
+  // A runner that gets the error can let the test pass, and still fail the run.
+  const mayHaveFailedRun = !isRunFine && !isPrepared && hasOwnTests(trace, thread);
   const timeNs = trace.events.timeNs.at(event);
   return !mayHaveFailedRun && (isProvokedByTest(trace, thread, timeNs) || (isTolerated && isProvokedByHook(trace, thread, timeNs)));
 }

@@ -4,7 +4,7 @@ import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { declaredNames } from '../declarations.ts';
 import { closest, contains, exitOf, type Path, reaches, scopeOf, statementOf } from '../sharedState/paths.ts';
-import { type FunctionNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
+import { type FunctionNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { addExitProbes, type Exit, findDuty, forEachPath, functionOf, probeCall } from './exits.ts';
 
@@ -183,11 +183,18 @@ function changeAt(path: Path): Change | undefined {
   return { path, ...placeAt(node.left), step };
 }
 
-/** A flag is set before the work that it stands for. A computed value that is stored after the check and an `await` is a result. */
-function isResult({ path: { node } }: Change, checks: readonly Use[], owner: Path): boolean {
+/**
+ * A flag is set before the work that it stands for. A computed value that is stored after the check and an `await` is a result, unless the
+ * function then awaits it.
+ */
+function isResult({ path: { node }, target }: Change, checks: readonly Use[], owner: Path): boolean {
   if (!is(node, 'AssignmentExpression') || is(unwrap(node.right), 'BooleanLiteral', 'NumericLiteral', 'StringLiteral')) return false;
-  const checkedAt = checks.findLast(({ path }) => contains(owner.node, path.node))?.path.node.start ?? owner.node.start;
-  return awaitsBetween(checkedAt, node.end, owner);
+  const check = checks.findLast(({ path }) => contains(owner.node, path.node))?.path.node ?? owner.node;
+  // A check that turns calls away, or lets them wait, may have awaits of its own.
+  const checkedAt = contains(check, node) ? check.start : check.end;
+  const awaits = awaitsIn(owner);
+  const isPending = awaits.some(({ start, argument }) => start > node.end && nameOf(placeAt(unwrap(argument)).target) === nameOf(target));
+  return !isPending && awaits.some(({ start, end }) => start > checkedAt && end <= node.end);
 }
 
 /** Whether the reset takes the change back after a failure: in a `catch` block, or in a branch that gives up before further work. */
@@ -196,19 +203,24 @@ function isRollback(reset: Path, owner: Path): boolean {
   for (let at = reset; at.node !== owner.node; at = at.parent!) {
     const { node } = at.parent!;
     if (is(node, 'CatchClause')) return true;
-    if (is(node, 'IfStatement') && at.node !== node.test && exitOf(at.node) !== undefined && awaitsBetween(node.end, owner.node.end, owner))
+    if (
+      is(node, 'IfStatement') &&
+      at.node !== node.test &&
+      exitOf(at.node) !== undefined &&
+      awaitsIn(owner).some(({ start }) => start > node.end)
+    )
       return true;
   }
   return false;
 }
 
-function awaitsBetween(start: number, end: number, owner: Path): boolean {
-  let isFound = false;
+function awaitsIn(owner: Path): readonly NodeOf<'AwaitExpression'>[] {
+  const awaits: NodeOf<'AwaitExpression'>[] = [];
   forEachPath(owner, ({ node }) => {
-    isFound ||= is(node, 'AwaitExpression') && node.start > start && node.end <= end;
+    if (is(node, 'AwaitExpression')) awaits.push(node);
     return !isFunction(node);
   });
-  return isFound;
+  return awaits;
 }
 
 /** Each call has its own. */
