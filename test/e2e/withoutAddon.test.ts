@@ -52,7 +52,19 @@ const loops = [
   ...onlyThorough(
     ['in a timer', 'setTimeout(() => {}, 1e6); setTimeout(() => { stop(); for (;;); }, 200);'],
     ['at the top level', 'setInterval(() => {}, 100); stop(); for (;;);'],
-    ['of awaits', 'async function main() { await pause(200); stop(); for (;;) { await 0; for (let i = 0; i < 1e5; i++); } } await main();'],
+    // It asks to be stopped only after many rounds, because a busy machine may hardly run it afterwards.
+    [
+      'of awaits',
+      `async function main() {
+        await pause(200);
+        for (let [round, dueMs] = [0, Date.now() + 3000]; ; round++) {
+          await 0;
+          for (let i = 0; i < 1e5; i++);
+          if (round > 5000 && Date.now() > dueMs) [dueMs] = [Infinity, stop()];
+        }
+      }
+      await main();`,
+    ],
   ),
 ];
 const levels = byEffort(['full'], ['full', 'watch']);
