@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { runNpm } from './npmEnvironment.mjs';
+import { installLocked } from './installLocked.mjs';
 
 const folder = resolve(import.meta.dirname, '../tools/nodes');
 const majors = [22, 26];
@@ -31,7 +31,7 @@ function checkMajor(major) {
  * Throws an Error with instructions if a version can't be installed.
  */
 export function ensureNodes() {
-  if (majors.some((major) => !existsSync(pathOf(major)))) runNpm(['ci'], { cwd: folder });
+  if (majors.some((major) => !existsSync(pathOf(major)))) installLocked(folder);
   const missing = majors.filter((major) => !existsSync(pathOf(major)));
   if (missing.length > 0) {
     throw new Error(

@@ -2,13 +2,13 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { runNpm } from './npmEnvironment.mjs';
+import { installLocked } from './installLocked.mjs';
 
 const folder = resolve(import.meta.dirname, '../tools', process.argv[2]);
 const packages = Object.keys(JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).dependencies);
 
 if (packages.some((name) => !existsSync(join(folder, 'node_modules', name, 'package.json')))) {
   // None of the packages needs its install script.
-  runNpm(['ci', '--ignore-scripts'], { cwd: folder });
+  installLocked(folder, ['--ignore-scripts']);
 }
 process.stdout.write(folder);

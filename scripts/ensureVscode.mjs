@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
+import { installLocked } from './installLocked.mjs';
 import { npmEnvironment, runNpm } from './npmEnvironment.mjs';
 
 const folder = resolve(import.meta.dirname, '../tools/vscode');
@@ -16,14 +17,11 @@ function lockHash() {
     .digest('hex');
 }
 
-/** Runs npm with the Node version that code-server needs, which is a package of the lock file, first on the PATH. */
-function npm(cwd, args) {
-  runNpm([...args, '--ignore-scripts'], {
-    cwd,
-    env: { ...npmEnvironment(), PATH: [join(modules, '.bin'), process.env.PATH].join(delimiter) },
-    stdio: ['ignore', 'ignore', 'inherit'],
-  });
-}
+/** npm runs with the Node version that code-server needs, which is a package of the lock file, first on the PATH. */
+const npmOptions = {
+  env: { ...npmEnvironment(), PATH: [join(modules, '.bin'), process.env.PATH].join(delimiter) },
+  stdio: ['ignore', 'ignore', 'inherit'],
+};
 
 /**
  * Returns the node_modules folder of code-server. Installs it again when the lock file has changed.
@@ -33,10 +31,10 @@ export function ensureVscode() {
   const hash = lockHash();
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === hash) return modules;
   try {
-    npm(folder, ['ci']);
+    installLocked(folder, ['--ignore-scripts'], npmOptions);
     // Not `npm ci`: the shrinkwrap of the workbench is incomplete.
-    npm(workbench, ['install', '--omit=dev']);
-    npm(join(workbench, 'extensions'), ['install', '--omit=dev']);
+    for (const cwd of [workbench, join(workbench, 'extensions')])
+      runNpm(['install', '--omit=dev', '--ignore-scripts'], { ...npmOptions, cwd });
   } catch (error) {
     throw new Error('The tests need code-server, which npm could not install. Set VSCODE_DESKTOP=stable to use the desktop VS Code.', {
       cause: error,

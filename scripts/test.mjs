@@ -13,12 +13,8 @@ import { countLeftToSoak } from './leftToSoak.mjs';
 import { isPathLeftOut, leftOutPaths } from './skips.mjs';
 import { readResults, reportOf } from './testReports.mjs';
 
-/** The suites of a row run in sequence, beside the other rows, because tests of real programs wait much of the time. */
-const rows = [
-  ['e2e', 'ui'],
-  ['architecture', 'templates'],
-  ['unit', 'vscode'],
-];
+/** The suites of a row run in sequence, beside the other rows, because `templates` and `vscode` can't keep two cores busy. */
+const rows = [['architecture', 'unit', 'e2e', 'ui'], ['templates'], ['vscode']];
 const suites = rows.flat();
 /** Options of vitest, by suite. */
 const optionsOf = {
