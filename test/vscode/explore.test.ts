@@ -42,7 +42,7 @@ it('Make This Test Fail explains a race, shows both runs, replays the failure, a
     Promise.all((await workbench.timelines()).map((timeline) => timeline.locator('.note-flags').innerText()));
   const secondEvents = async (): Promise<unknown> => (await notes()).map((text) => /Second: \w+/.exec(text)?.[0]).sort();
   await expect.poll(secondEvents).toEqual(['Second: writeFile']);
-  expect(await page.locator('.view-line', { hasText: 'deposit' }).first().isVisible()).toBe(true);
+  await expect.poll(() => page.locator('.view-line', { hasText: 'deposit' }).first().isVisible()).toBe(true);
   await workbench.takeScreenshot('explore-failure');
   await result.getByText('Show Both Timelines').click();
   await expect.poll(secondEvents).toEqual(['Second: readFile', 'Second: writeFile']);

@@ -36,7 +36,7 @@ describe('external runs', () => {
     onTestFinished(() => other.page.close());
     const listed = (await other.runs()).filter({ hasText: 'family.ts' });
     await listed.waitFor();
-    expect(await listed.getAttribute('aria-label')).toContain('recording');
+    await expect.poll(() => listed.getAttribute('aria-label')).toContain('recording');
     const offered = await other.listMenuItems(listed);
     expect(offered).toContain('Open Timeline');
     for (const item of ['Stop Program', 'Delete', 'Rename…']) expect(offered).not.toContain(item);

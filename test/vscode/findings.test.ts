@@ -69,7 +69,7 @@ describe('findings', () => {
     await problem.locator('a', { hasText: 'Show in Timeline' }).click();
     const timeline = await workbench.timeline();
     await expect.poll(() => detailOf(timeline), pollOptions).toContain('hang #1 has been waiting');
-    expect(await detailOf(timeline)).toContain('2 calls of hang never settled');
+    await expect.poll(() => detailOf(timeline)).toContain('2 calls of hang never settled');
     await workbench.takeScreenshot('evidence');
   });
 

@@ -19,7 +19,7 @@ useSharedWorkbench((shared) => {
 it('opens a log as text, and imports it by Open With', async () => {
   const { page } = workbench;
   await workbench.open('hosts.log');
-  expect(await page.locator('.editor-instance .view-lines').innerText()).toContain('pong');
+  await expect.poll(() => page.locator('.editor-instance .view-lines').innerText()).toContain('pong');
   await workbench.command('View: Reopen Editor With...');
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Import as Concurrency Trace' }).click();
   await page.locator('.tab.active[data-resource-name="hosts.log.ctrace"]').waitFor();

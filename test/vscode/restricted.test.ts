@@ -74,8 +74,8 @@ describe('Restricted Mode', () => {
     const timeline = await workbench.timeline();
     await timeline.locator('summary', { hasText: 'Estatísticas' }).first().waitFor({ state: 'attached' });
     const detail = await selectWithKeys(timeline, 'greet');
-    expect(await detail.innerText()).toMatch(/propriedades/i);
-    expect(await detail.innerText()).toMatch(/executou|esperou/);
+    await expect.poll(() => detail.innerText()).toMatch(/propriedades/i);
+    await expect.poll(() => detail.innerText()).toMatch(/executou|esperou/);
     await workbench.runs();
     await workbench.page.locator('.sidebar', { hasText: 'Abrir rastro' }).waitFor();
     await workbench.takeScreenshot('language');

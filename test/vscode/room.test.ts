@@ -68,7 +68,7 @@ it('shows the first finding with its line and six functions while the program ru
   // The extension shows the terminal when the program has printed, which can be after the first frame.
   await workbench.page.locator('.part.panel').waitFor();
   await expectRoom();
-  expect(await buttons()).toEqual(['Stop', 'Maximize or Restore']);
+  await expect.poll(() => buttons()).toEqual(['Stop', 'Maximize or Restore']);
   expect(await messageOf('Stop')).toBe('stop');
   await workbench.takeScreenshot('room-running');
 });
@@ -77,7 +77,7 @@ it('shows the same when it has ended, and offers to run it again', async () => {
   rmSync(keepFile);
   await timeline.locator('.status .counts').waitFor();
   await expectRoom();
-  expect(await buttons()).toEqual(['Run Again', 'Maximize or Restore']);
+  await expect.poll(() => buttons()).toEqual(['Run Again', 'Maximize or Restore']);
   expect(await messageOf('Run Again')).toBe('runAgain');
   await workbench.takeScreenshot('room-ended');
 });

@@ -225,8 +225,8 @@ describe('packaged extension', () => {
     await workbench.page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').click();
     const rows = workbench.page.locator('.sidebar .monaco-list-row');
     await rows.nth(1).waitFor();
-    expect(await rows.allInnerTexts()).toEqual(tracesIn(workspace).map(() => expect.stringContaining('slow.ts')));
-    expect(await rows.first().getAttribute('aria-label')).toContain('stopped');
+    await expect.poll(() => rows.allInnerTexts()).toEqual(tracesIn(workspace).map(() => expect.stringContaining('slow.ts')));
+    await expect.poll(() => rows.first().getAttribute('aria-label')).toContain('stopped');
     expect(await rows.last().getAttribute('aria-label')).not.toMatch(/failed|stopped/);
     await workbench.takeScreenshot('runs');
   });

@@ -26,6 +26,8 @@ export async function launchBrowser(): Promise<BrowserContext> {
     args: launchArguments,
     viewport: { width: 1400, height: 900 },
     reducedMotion: 'reduce',
+    // The server would compress all of VS Code for each window.
+    extraHTTPHeaders: { 'accept-encoding': 'identity' },
     permissions: ['clipboard-read', 'clipboard-write'],
   });
   browser.setDefaultTimeout(timeoutMs);

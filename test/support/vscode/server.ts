@@ -103,6 +103,7 @@ function serverArguments(home: string, port: number, { testDriver, trust, langua
   return [
     ...['--config', join(home, 'config.yaml'), '--bind-addr', `127.0.0.1:${port}`, '--auth', 'none'],
     ...['--disable-telemetry', '--disable-update-check', '--disable-getting-started-override', '--disable-proxy', '--ignore-last-opened'],
+    ...['--vscode-option', 'disable-websocket-compression'],
     ...(trust === true ? [] : ['--disable-workspace-trust']),
     ...(testDriver === true ? ['--vscode-option', 'enable-smoke-test-driver'] : []),
     ...(hasFewExtensions === true ? ['--vscode-option', `builtin-extensions-dir=${builtInFolderOf(home)}`] : []),

@@ -156,11 +156,12 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
     },
     async enterPath(path) {
       await page.locator('.quick-input-widget .quick-input-action .monaco-button:visible').first().waitFor();
+      // When the dialog has listed its first folder, it replaces the text of the input with the path that it suggests.
+      await page.locator('.quick-input-list .label-name', { hasText: /^\s*\.\.\s*$/ }).waitFor();
       await waitFor(async () => {
         if (await input.isHidden()) return true;
+        if ((await input.inputValue(shortTimeout)) !== path) return input.fill(path, shortTimeout).then(() => false);
         // Each input makes the dialog load a folder. Until it has, it can lose the key.
-        if ((await input.inputValue(shortTimeout)) !== path) await input.fill(path, shortTimeout);
-        await page.locator('.quick-input-progress.active').waitFor({ state: 'detached', ...shortTimeout });
         await input.press('Enter', shortTimeout);
         await input.waitFor({ state: 'hidden', ...shortTimeout });
         return true as const;
