@@ -121,7 +121,7 @@ const count = (key) => results.reduce((sum, result) => sum + result[key], 0);
 const repeated = results.flatMap((result) => result.repeated);
 process.exitCode = count('failed') === 0 ? 0 : 1;
 // At the end, because the log is long.
-console.log(`retries: ${repeated.length} passed on a second attempt, which only the tests in VS Code and the example of Raft get`);
+console.log(`retries: ${repeated.length} passed on a second attempt, which only the tests in VS Code get`);
 for (const test of repeated) console.log(`passed only when it was repeated: ${test}`);
 for (const failure of results.flatMap(({ failures }) => failures)) console.log(`failed: ${failure}`);
 console.log(`${count('leftToSoak')} further variants were left to npm run soak -- thorough`);

@@ -48,7 +48,7 @@ const alwaysTraced = ['rpc', 'raft', 'threads'];
 const catalog = readCatalog(join(root, 'dist/templates.json'));
 const changed = catalog.filter((template) => isThorough || !isVerified(template));
 
-/** These examples cut connections on purpose, and one origin of `fetch` never responds. The clients of `raft` repeat a request after 300 ms. */
+/** These examples cut connections on purpose, and one origin of `fetch` never responds. The clients of `raft` repeat a request that takes too long. */
 const intendedFindings: Readonly<Record<string, readonly string[]>> = {
   rpc: ['closed-by-peer'],
   raft: ['closed-by-peer', 'continues-after-timeout'],
@@ -147,12 +147,10 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
       itself('has snippets in its README that pass the type check and run as they are', () => checkSnippets(project));
     }
 
-    // The servers of Raft hold elections in real time. If a busy machine stops them for too long, the example takes another course.
-    const retry = id === 'raft' ? 1 : 0;
-    it('runs its example, and its trace has the properties that its README promises and no unintended findings', { retry }, async () => {
+    it('runs its example, and its trace has the properties that its README promises and no unintended findings', async () => {
       const trace = join(parent, 'run.ctrace');
-      // MARKS makes Raft record what the check of its safety properties needs.
-      const options = { cwd: project, env: { ...process.env, MARKS: 'all' } };
+      // MARKS makes Raft record what the check of its safety properties needs. PATIENCE lets it hold its elections on a busy machine.
+      const options = { cwd: project, env: { ...process.env, MARKS: 'all', PATIENCE: '4' } };
       const traced = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, start], options);
       expect(traced.stdout.split('\n').length).toBeGreaterThan(1);
       if (checksItself && !longExamples.includes(id)) {

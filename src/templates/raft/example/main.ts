@@ -25,11 +25,12 @@ const cluster = await Cluster.start(['1', '2', '3', '4', '5'], (server, observat
 });
 const scene = { cluster, history: new StoreHistory() };
 
-/** The clients give up after five seconds without an answer, whichever scene is playing. */
+/** The clients give up after some seconds without an answer, whichever scene is playing. */
 process.on('uncaughtException', function endEarly(error) {
   if (process.exitCode !== undefined) return;
   process.exitCode = 1;
-  const advice = 'The machine is probably too busy for five servers that hold elections in real time. Run it again when it is less busy.';
+  const advice =
+    'The machine is probably too busy for five servers that hold elections in real time. Run it again with PATIENCE=3, or more.';
   console.error(
     error instanceof ClientError ? `The example has stopped, because a client got no answer (${error.message}).\n${advice}` : error,
   );

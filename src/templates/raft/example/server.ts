@@ -12,6 +12,7 @@ import { type Server, startServer } from '../src/server.ts';
 import type { Disk } from '../src/storage/disk.ts';
 import { FaultyDisk } from '../test/support/faultyDisk.ts';
 import { describeObservation } from '../test/support/marks.ts';
+import { patience } from './patience.ts';
 
 export interface ServerSettings {
   readonly id: ServerId;
@@ -112,7 +113,8 @@ const disk: Disk = {
 limitSpace();
 let server: Server | undefined;
 const peers = await connectPeers(id, members[id]!, receive);
-server = await startServer({ id, folder, members, send, disk, observe });
+const electionTimeoutMs = { min: 500 * patience, max: 1000 * patience };
+server = await startServer({ id, folder, members, send, disk, observe, electionTimeoutMs, requestTimeoutMs: 5000 * patience });
 await serveHttp(server, http);
 report('started');
 

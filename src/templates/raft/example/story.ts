@@ -5,6 +5,7 @@ import { Client } from '../src/client.ts';
 import type { ServerId } from '../src/core/messages.ts';
 import type { StoreHistory } from '../test/support/linearizabilityOfStore.ts';
 import type { Cluster } from './cluster.ts';
+import { patience } from './patience.ts';
 
 export interface Scene {
   readonly cluster: Cluster;
@@ -15,7 +16,7 @@ const key = 'counter';
 const incrementEveryMs = 20;
 
 export function connect({ cluster }: Scene): Client {
-  return new Client({ servers: Object.values(cluster.addresses), attemptTimeoutMs: 300 });
+  return new Client({ servers: Object.values(cluster.addresses), timeoutMs: 5000 * patience, attemptTimeoutMs: 300 * patience });
 }
 
 export async function startCounter(scene: Scene): Promise<void> {
@@ -82,7 +83,7 @@ export async function splitCluster({ cluster }: Scene): Promise<{ readonly minor
 }
 
 async function writeToOldLeader(address: string): Promise<boolean> {
-  const client = new Client({ servers: [address], timeoutMs: 800, attemptTimeoutMs: 800, useSession: false });
+  const client = new Client({ servers: [address], timeoutMs: 800 * patience, attemptTimeoutMs: 800 * patience, useSession: false });
   const isWritten = await client.put('lost', 'only two of five servers have this').then(
     () => true,
     () => false,
