@@ -35,7 +35,7 @@ export function importContent(content: string | Uint8Array, options: ImportOptio
   // An imported run has no sections, so it is always loaded as a whole.
   checkCount(countRecords({ threads }), maxLoadedRecords, 'records');
   const stored = storedFormatOf(format);
-  const conversion = stored === format ? [] : [`The spans were converted from ${fileFormatLabels[format]}.`];
+  const conversion = stored === format ? [] : [`The spans were converted to OTLP from ${fileFormatLabels[format]}.`];
   const manifest = {
     version: formatVersion,
     runId,

@@ -73,7 +73,7 @@ describe('the import of Jaeger and Zipkin', () => {
       ['failed declined', 'succeeded'],
     ]);
     expect(trace.header.startedAt).toBe('2025-06-15T15:06:40.000Z');
-    expect(trace.header.imported).toEqual({ format: 'otlp', file: 'file', notes: [`The spans were converted from ${tool} JSON.`] });
+    expect(trace.header.imported).toEqual({ format: 'otlp', file: 'file', notes: [`The spans were converted to OTLP from ${tool} JSON.`] });
   });
 
   it('gives the children of a shared span to its server, also if only some have an address', () => {
