@@ -7,7 +7,7 @@ import { partOfRun, runOf } from '../model/trace/runs.ts';
 import type { ThreadGap, Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { activityOutcomes } from '../model/vocabulary.ts';
-import { spansByThread } from './time/spansByThread.ts';
+import { spansByThread } from './spansByThread.ts';
 
 /**
  * - `level full`: no call, callback or promise was omitted on purpose. There may be gaps.

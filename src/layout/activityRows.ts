@@ -1,7 +1,7 @@
 // Arranges the activities of each lane in rows, so that those that overlap in time don't hide each other.
 
+import { omittedRequests } from '../analysis/activities/omittedRequests.ts';
 import { retriesOf } from '../analysis/calls/retries.ts';
-import { omittedRequests } from '../analysis/requests/omittedRequests.ts';
 import { hasOutcome } from '../model/trace/hasOutcome.ts';
 import type { LaneIndex, SpanIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';

@@ -1,7 +1,7 @@
 // Counts the tests and requests of a run.
 
+import { omittedRequests } from '../analysis/activities/omittedRequests.ts';
 import { runHas, threadHas, traceHas } from '../analysis/coverage.ts';
-import { omittedRequests } from '../analysis/requests/omittedRequests.ts';
 import { recordedTime } from '../analysis/time/recordedTime.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../model/vocabulary.ts';

@@ -1,6 +1,6 @@
 // Connects a debugger with the trace: finds the task at a stop, and continues its call stack beyond `await`.
 
-import { pointOfThread } from '../analysis/path/blocks.ts';
+import { pointOfThread } from '../analysis/blocks/blocks.ts';
 import type { DebugPosition, TaskAddress } from '../model/contract/debugging.ts';
 import type { Column, LaneIndex, SourceIndex, SpanIndex, TaskIndex, WaitIndex } from '../model/trace/indexes.ts';
 import { sourceLocation } from '../model/trace/sourceLocation.ts';

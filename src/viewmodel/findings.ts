@@ -1,9 +1,9 @@
 // The findings of a trace: as a list and by timeline item.
 
-import { applyRules } from '../analysis/findings/collectFindings.ts';
 import { EvidenceMap } from '../analysis/findings/evidenceMap.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { Pausable } from '../analysis/pausable.ts';
+import { applyRules } from '../analysis/rules/collectFindings.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
 

@@ -1,7 +1,7 @@
 // The timeline shows an error at the call that threw it, and what its rejection led to.
 
 import { beforeAll, expect, it } from 'vitest';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { rowKey } from '../../src/layout/rows/rowKey.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';

@@ -4,7 +4,7 @@ import { chmodSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync, 
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { prepareRun } from '../../src/host/launch/prepareRun.ts';
 import { listProcesses } from '../../src/host/system/processes.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';

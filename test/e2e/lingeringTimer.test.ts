@@ -1,7 +1,7 @@
 // The advice for a timeout that delays the exit fits the way in which it was created.
 
 import { expect, it } from 'vitest';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { recordProject } from '../support/runners/checkJudgement.ts';
 import { root } from './support/runs.ts';

@@ -6,7 +6,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSyn
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { findNode } from '../../src/extension/programs/findNode.ts';
 import { isRunning } from '../../src/host/runFolder/writers.ts';
 import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';

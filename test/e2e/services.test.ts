@@ -1,7 +1,7 @@
 // Traces clients of real Postgres and Redis servers. The soak test `services` has further clients, servers and bugs.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { callsOf } from '../../src/analysis/services/commandCalls.ts';
 import { commandsOf, endedAt, hasFailed, nameOf, sentAt, unreadFrom } from '../../src/analysis/services/commandFacts.ts';
 import { describeServiceWait, serviceWaitOf } from '../../src/analysis/services/serviceWaits.ts';

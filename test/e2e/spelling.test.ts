@@ -3,8 +3,8 @@
 import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import { rules } from '../../src/analysis/rules/allRules.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { isTimed } from '../support/anySpeed.ts';
 import { freshTrace } from '../support/recordRuleProgram.ts';
 import { copyRenamed } from '../support/renamedRuleProgram.ts';

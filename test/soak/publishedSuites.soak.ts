@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { makeFolder, run, runTraced } from '../e2e/support/runs.ts';
 import { env, outcomesOf, resultsOf } from '../support/runners/checkRunner.ts';

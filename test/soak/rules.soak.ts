@@ -1,7 +1,7 @@
 // Counts the found, missed and false findings of each rule in fresh recordings of test/programs/rules. Needs a quiet machine.
 
 import { dirname } from 'node:path';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { freshTrace } from '../support/recordRuleProgram.ts';
 import { corpus, judge, type Verdict } from '../support/ruleCorpus.ts';
 import type { SoakResult } from './soak.ts';

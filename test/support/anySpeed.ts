@@ -1,7 +1,7 @@
 // Lets a test of a live recording have the same result on a machine of any speed. Durations are judged on stored traces, and by the soaks.
 
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import type { Finding } from '../../src/analysis/findings/finding.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import type { Thresholds } from '../../src/model/contract/launch.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 

@@ -2,9 +2,9 @@
 
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import type { Finding } from '../../src/analysis/findings/finding.ts';
-import { longWaitNs } from '../../src/analysis/hangs/overdue.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
+import { longWaitNs } from '../../src/analysis/waitGraph/overdue.ts';
 import { lifelineOf } from '../../src/host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../src/host/launch/runTraced.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';

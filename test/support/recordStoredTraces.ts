@@ -4,7 +4,7 @@
 
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { describeMachine } from '../../src/host/system/machine.ts';
 import { packRun } from '../../src/host/traces/packRun.ts';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { happensBefore, indexClocks } from '../../src/analysis/clocks/clocks.ts';
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { callsOf, sourceOfCommand } from '../../src/analysis/services/commandCalls.ts';
 import { commandsOf, nameOf } from '../../src/analysis/services/commandFacts.ts';
 import { runTraced } from '../../src/host/launch/runTraced.ts';

@@ -1,7 +1,7 @@
 // Merges a recorded run with runs that have nothing to do with it. Its findings must stay the same.
 
-import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import { threadOfEvidence } from '../../src/analysis/findings/evidenceTime.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { familyName, threadFile, threadName } from '../../src/analysis/threadNames.ts';
 import type { RunManifest } from '../../src/model/contract/launch.ts';
 import type { RecordedRun } from '../../src/model/stored/recordedRun.ts';

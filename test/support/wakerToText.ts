@@ -1,6 +1,6 @@
 // Formats the waker of a wait as text, for example `timer of chain`, `second` or `itself`.
 
-import { wakerOf } from '../../src/analysis/causes/waits.ts';
+import { wakerOf } from '../../src/analysis/blocks/waitCauses.ts';
 import { waitsOf } from '../../src/model/trace/taskHistory.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { taskKinds } from '../../src/model/vocabulary.ts';

@@ -10,8 +10,8 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, eventKinds, spanKinds } from '../../model/vocabulary.ts';
 import { isThrottled } from '../coverage.ts';
-import { statusOfEvent } from '../requests/statusOfEvent.ts';
 import { type ActivityLink, activitiesOf, linkOfTask } from './linksFromStart.ts';
+import { statusOfEvent } from './statusOfEvent.ts';
 
 /** Code without records, such as a framework, may take this long between two steps: a time, or a part of the request. */
 const maxBreak = { ns: 10e6, part: 1 / 10 };

@@ -9,7 +9,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { isThrottled, threadHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { spansByThread } from '../time/spansByThread.ts';
+import { spansByThread } from '../spansByThread.ts';
 
 /**
  * - `certain`: the task was created right after the start, and the thread records everything that could have come between

@@ -7,7 +7,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { testsByRun, testsOf } from '../tests.ts';
+import { testsByRun, testsOf } from './tests.ts';
 
 interface Timeline {
   /** By start. */

@@ -6,7 +6,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { isWatched } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { spansByThread } from '../time/spansByThread.ts';
+import { spansByThread } from '../spansByThread.ts';
 import { linksFromEnd } from './linksFromEnd.ts';
 import { type ActivityLink, lastOpenAt, linksFromStart } from './linksFromStart.ts';
 

@@ -4,8 +4,8 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { nearestUserCode, type UserCode } from '../causes/nearestUserCode.ts';
-import { spansByThread } from '../time/spansByThread.ts';
+import { nearestUserCode, type UserCode } from '../blocks/nearestUserCode.ts';
+import { spansByThread } from '../spansByThread.ts';
 
 export const outgoingCallsOf: ReturnType<typeof spansByThread> = spansByThread('outgoing');
 

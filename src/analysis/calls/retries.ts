@@ -5,10 +5,10 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { SliceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { pointOfTask } from '../blocks/blocks.ts';
 import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { pointOfTask } from '../path/blocks.ts';
 import { callStartedAt } from './outgoingCalls.ts';
 
 interface Retry {

@@ -7,10 +7,10 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { type EventKind, eventKinds, taskKinds } from '../../model/vocabulary.ts';
-import { blockOf, type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
+import { blockOf, type Point, pointOfEvent, threadOfSlice } from '../blocks/blocks.ts';
+import { actorOf } from '../blocks/waitCauses.ts';
 import { hopsInto } from './hops.ts';
 import { type ChainStep, eventStep, resumeStep } from './step.ts';
-import { actorOf } from './waits.ts';
 
 const shownKinds: ReadonlySet<EventKind> = new Set(['send', 'spawn', 'mark', 'abort']);
 /** The limits of one search, in blocks and events. */

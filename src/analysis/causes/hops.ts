@@ -2,8 +2,8 @@
 
 import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
-import { arrivalsIn } from '../path/arrivals.ts';
-import { type Point, pointOfEvent } from '../path/blocks.ts';
+import { arrivalsIn } from '../blocks/arrivals.ts';
+import { type Point, pointOfEvent } from '../blocks/blocks.ts';
 import { type Dependency, dependenciesOf } from '../path/dependencies.ts';
 
 export interface Hop extends Dependency {

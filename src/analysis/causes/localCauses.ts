@@ -5,7 +5,7 @@ import type { SliceIndex } from '../../model/trace/indexes.ts';
 import { resourceOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
-import { type Point, threadOfSlice } from '../path/blocks.ts';
+import { type Point, threadOfSlice } from '../blocks/blocks.ts';
 import { decidingHop } from './hops.ts';
 
 /** These only continue the work on a stream. */

@@ -4,7 +4,7 @@ import type { EventIndex, SliceIndex, ThreadIndex, WaitIndex } from '../../model
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { type Point, threadOfSlice } from '../path/blocks.ts';
+import { type Point, threadOfSlice } from '../blocks/blocks.ts';
 
 export interface Moment {
   readonly thread: ThreadIndex;

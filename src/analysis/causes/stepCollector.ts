@@ -7,11 +7,11 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { waitReasons } from '../../model/vocabulary.ts';
-import { type Point, threadOfSlice, waitBefore } from '../path/blocks.ts';
+import { type Point, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
+import { wakerOf } from '../blocks/waitCauses.ts';
 import { extendChain, type WaitChain } from '../path/pathSteps.ts';
 import type { Hop } from './hops.ts';
 import { arrivalStep, type ChainStep, momentOfPoint } from './step.ts';
-import { wakerOf } from './waits.ts';
 
 /** Shorter times in which code ran or was ready, and shorter waits inside of Node.js and libraries, are no steps. */
 export const minStepNs = 2e6;

@@ -3,7 +3,7 @@
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type ActivityOutcome, activityOutcomes } from '../../model/vocabulary.ts';
-import { testsOf } from '../tests.ts';
+import { testsOf } from '../activities/tests.ts';
 import type { Run, RunStep } from './step.ts';
 
 export interface ChangedTest {

@@ -5,7 +5,7 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import { aggregateModes, outcomes } from '../../model/vocabulary.ts';
-import { statusOfEvent } from '../requests/statusOfEvent.ts';
+import { statusOfEvent } from '../activities/statusOfEvent.ts';
 import { describeRunStep, lineOf, nameOfRunStep, placeOfRunStep } from './describeStep.ts';
 import { type Divergence, groupByLabel, happenedInBoth, type MatchedStep, type Run, type RunStep } from './step.ts';
 

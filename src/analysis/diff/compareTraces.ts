@@ -4,8 +4,8 @@ import { type TextValue, type TranslatableText, translatableText } from '../../m
 import { hasImported } from '../../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { traceHas } from '../coverage.ts';
-import { collectFindings, compareRank } from '../findings/collectFindings.ts';
 import type { Finding } from '../findings/finding.ts';
+import { collectFindings, compareRank } from '../rules/collectFindings.ts';
 import { type ChangedTest, findChangedTests, isDuring, nearestIn, timeOfTest } from './changedTests.ts';
 import { collectSteps, hasMessageNames, maxSteps } from './collectSteps.ts';
 import { compareCounts } from './compareCounts.ts';

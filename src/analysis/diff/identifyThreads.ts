@@ -3,7 +3,7 @@
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Thread, Trace } from '../../model/trace/trace.ts';
-import { testsOf } from '../tests.ts';
+import { testsOf } from '../activities/tests.ts';
 import { type Identities, withoutIds } from './identities.ts';
 
 export interface ThreadIdentity {

@@ -5,11 +5,11 @@ import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { hasOwnTests } from '../activities/runningTests.ts';
+import { hasFailedTests, hasTests } from '../activities/tests.ts';
 import { hasSucceeded, isProvokedByHook, isProvokedByTest } from '../findings/provoked.ts';
 import { isListening } from '../handles/openHandles.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { hasFailedTests, hasTests } from '../tests.ts';
 
 /** The marks of the errors that went to a listener which was added for them. */
 const preparedFor = oncePerTrace((trace) => new Set(observationsOf(trace, 'errorExpected').map((row) => markAfter(trace, row))));

@@ -10,7 +10,7 @@ import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf } from '../../model/vocabulary.ts';
-import { awaitBehind } from '../causes/awaitBehind.ts';
+import { awaitBehind } from '../blocks/awaitBehind.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { seenUntil } from '../traceEnd.ts';

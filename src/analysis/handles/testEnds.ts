@@ -4,8 +4,8 @@ import { activityCode } from '../../model/codes.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { testsOf } from '../activities/tests.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { testsOf } from '../tests.ts';
 
 /** Only threads that have tests. Infinite if one of them did not finish. */
 export const testEndsOf: (trace: Trace) => ReadonlyMap<ThreadIndex, Nanoseconds> = oncePerTrace((trace) => {

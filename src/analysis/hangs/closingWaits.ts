@@ -7,7 +7,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { relatedAt } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
 import { observationsOf } from '../observations.ts';
-import { placeOf } from './describeWaits.ts';
+import { placeOf } from '../waitGraph/describeWaits.ts';
 
 const closers = /^(?:end|close|destroy|drain|quit|\$?disconnect)$/;
 const maxSites = 3;

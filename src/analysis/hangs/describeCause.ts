@@ -6,13 +6,13 @@ import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
+import { isLooping, placeOf } from '../waitGraph/describeWaits.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 import { describeClosingPool } from './closingWaits.ts';
-import { isLooping, placeOf } from './describeWaits.ts';
 import { describeEndedChild } from './endedChildren.ts';
 import type { Unsettled } from './findUnsettled.ts';
 import { describeEmission, eventOf, missedEventOf } from './missedEvents.ts';
 import { skipBehind, sourceOfExit } from './skippedCallbacks.ts';
-import { waitGraphOf } from './waitGraph.ts';
 
 export const lateListenerAdvice: TranslatableText = translatableText(
   'Add the listener before the event can be emitted, or check first whether it has happened.',

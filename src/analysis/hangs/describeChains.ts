@@ -7,14 +7,14 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { findingId, relatedAt } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
+import { nameOfTask, placeOf } from '../waitGraph/describeWaits.ts';
+import { findDeadlocks, NodeSet, waitingBehind } from '../waitGraph/reachable.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 import { adviceFor, describeSkipBehind, lateListenerAdvice } from './describeCause.ts';
 import { expectedSkips } from './describeSkips.ts';
-import { nameOfTask, placeOf } from './describeWaits.ts';
 import { type Chain, findChains } from './findChains.ts';
 import { describeEmission, eventOf, missedEventOf } from './missedEvents.ts';
-import { findDeadlocks, NodeSet, waitingBehind } from './reachable.ts';
 import { isBehind } from './skippedCallbacks.ts';
-import { waitGraphOf } from './waitGraph.ts';
 
 const maxRelated = 5;
 /** The number of milliseconds in which such chains were started. */

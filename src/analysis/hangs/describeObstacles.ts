@@ -9,7 +9,9 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { type Evidence, findingId, type Severity } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
 import { isStillRunning } from '../traceEnd.ts';
-import { describeWaiters, evidenceOf, tasksAmong } from './describeWaits.ts';
+import { describeWaiters, evidenceOf, tasksAmong } from '../waitGraph/describeWaits.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
+import type { WaitNode } from '../waitGraph/waitNode.ts';
 import { findUnsettled } from './findUnsettled.ts';
 import { lastingObstacles, type Obstacle } from './lastingObstacles.ts';
 import {
@@ -24,8 +26,6 @@ import {
   victimsOfUndici,
   victimsOfWrite,
 } from './obstacleVictims.ts';
-import { waitGraphOf } from './waitGraph.ts';
-import type { WaitNode } from './waitNode.ts';
 
 interface Traits {
   readonly rule: 'resource-exhausted' | 'never-settled';

@@ -14,8 +14,8 @@ import { recordedGaps } from '../coverage.ts';
 import { findingId, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
 import { endlessStallOf } from '../traceEnd.ts';
-import { nameOfTask } from './describeWaits.ts';
-import { longWaitNs } from './overdue.ts';
+import { nameOfTask } from '../waitGraph/describeWaits.ts';
+import { longWaitNs } from '../waitGraph/overdue.ts';
 
 const maxRoutes = 20;
 const maxChain = 8;

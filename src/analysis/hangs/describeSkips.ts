@@ -9,11 +9,11 @@ import { findingId, relatedAt } from '../findings/finding.ts';
 import { isProvokedByTest } from '../findings/provoked.ts';
 import type { Found } from '../findings/rule.ts';
 import { anyRunReachesEnd, reachesEnd } from '../traceEnd.ts';
-import { describeWaiters, evidenceOf, tasksAmong } from './describeWaits.ts';
+import { describeWaiters, evidenceOf, tasksAmong } from '../waitGraph/describeWaits.ts';
+import { isOverdue } from '../waitGraph/overdue.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 import { findUnsettled } from './findUnsettled.ts';
-import { isOverdue } from './overdue.ts';
 import { findSkips, isBehind, type Skip, sourceOfExit } from './skippedCallbacks.ts';
-import { waitGraphOf } from './waitGraph.ts';
 
 /** Each takes a pass over the waits. */
 const maxPlaces = 20;

@@ -10,11 +10,11 @@ import type { Found } from '../findings/rule.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { describeServiceWait, serviceWaitOf } from '../services/serviceWaits.ts';
-import { describeWaiters, evidenceOf, foundAt, placeOf, sourceOfWait, tasksAmong } from './describeWaits.ts';
+import { describeWaiters, evidenceOf, foundAt, placeOf, sourceOfWait, tasksAmong } from '../waitGraph/describeWaits.ts';
+import { reachable } from '../waitGraph/reachable.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
+import type { WaitNode } from '../waitGraph/waitNode.ts';
 import type { Unsettled } from './findUnsettled.ts';
-import { reachable } from './reachable.ts';
-import { waitGraphOf } from './waitGraph.ts';
-import type { WaitNode } from './waitNode.ts';
 
 export function describeUnsettled(trace: Trace, unsettled: Unsettled): Omit<Found, 'message' | 'severity'> {
   const { ending, waiting, behind } = unsettled;

@@ -7,15 +7,15 @@ import type { PendingPromise } from '../../model/trace/pendingPromise.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type Transport, transports } from '../../model/vocabulary.ts';
+import { pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
 import { exitCallOf } from '../exitCalls.ts';
 import { relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { pointOfEvent, pointOfTask } from '../path/blocks.ts';
-import { sameEndNs } from './addThreads.ts';
-import { placeOf } from './describeWaits.ts';
+import { sameEndNs } from '../waitGraph/addThreads.ts';
+import { placeOf } from '../waitGraph/describeWaits.ts';
+import { isOverdue, longWaitNs } from '../waitGraph/overdue.ts';
 import type { Unsettled } from './findUnsettled.ts';
-import { isOverdue, longWaitNs } from './overdue.ts';
 
 /** A child that fails writes its error to its output. */
 const notAnswers: ReadonlySet<Transport> = new Set(['pipe', 'workerStdio', 'ipcInternal']);

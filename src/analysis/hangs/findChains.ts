@@ -11,9 +11,9 @@ import { threadHas } from '../coverage.ts';
 import { isProvokedByTest } from '../findings/provoked.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isStillRunning } from '../traceEnd.ts';
+import { lastProgress, timerOfPromise } from '../waitGraph/neededTasks.ts';
+import { hungActivityOf, isOverdue } from '../waitGraph/overdue.ts';
 import { missedEventOf } from './missedEvents.ts';
-import { lastProgress, timerOfPromise } from './neededTasks.ts';
-import { hungActivityOf, isOverdue } from './overdue.ts';
 import { skipBehind } from './skippedCallbacks.ts';
 
 export interface Chain {

@@ -11,13 +11,13 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isStillRunning } from '../traceEnd.ts';
-import { isAsleep } from './addThreads.ts';
-import { awaitedEventOf, isLooping, sourceOfWait } from './describeWaits.ts';
-import { neededTasks, outermostTasks, timerOfPromise } from './neededTasks.ts';
-import { hungActivityOf, isOverdue, withActiveChild } from './overdue.ts';
-import { NodeSet, reachable, waitingBehind } from './reachable.ts';
-import { waitGraphOf } from './waitGraph.ts';
-import type { WaitGraph, WaitNode } from './waitNode.ts';
+import { isAsleep } from '../waitGraph/addThreads.ts';
+import { awaitedEventOf, isLooping, sourceOfWait } from '../waitGraph/describeWaits.ts';
+import { neededTasks, outermostTasks, timerOfPromise } from '../waitGraph/neededTasks.ts';
+import { hungActivityOf, isOverdue, withActiveChild } from '../waitGraph/overdue.ts';
+import { NodeSet, reachable, waitingBehind } from '../waitGraph/reachable.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
+import type { WaitGraph, WaitNode } from '../waitGraph/waitNode.ts';
 
 /**
  * How a wait that never ended mattered: its thread ran out of work, or did so during a top-level await, a test timed out, or the run was

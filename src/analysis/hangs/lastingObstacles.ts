@@ -5,13 +5,13 @@ import { obstacleKinds } from '../../model/facts/observations.ts';
 import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { idleTime } from '../awaits/idleTime.ts';
 import { threadHas } from '../coverage.ts';
 import { isProvokedByTest } from '../findings/provoked.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { idleTime } from '../time/idleTime.ts';
 import { reachesEnd, seenUntil } from '../traceEnd.ts';
-import { isOverdue } from './overdue.ts';
+import { isOverdue } from '../waitGraph/overdue.ts';
 
 /** The oldest of the obstacles of one kind, thread and site. */
 export interface Obstacle {

@@ -8,9 +8,9 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
-import { isUnanswered, type LastHandler, lastHandlersOf, openWaitOfRequest, requestOf } from '../requests/unanswered.ts';
-import { placeOf } from './describeWaits.ts';
+import { placeOf } from '../waitGraph/describeWaits.ts';
 import { isLong, type LongWait, timeSince, usualFactor } from './longWait.ts';
+import { isUnanswered, type LastHandler, lastHandlersOf, openWaitOfRequest, requestOf } from './unansweredRequests.ts';
 
 const maxGroups = 20;
 

@@ -8,7 +8,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import type { Evidence } from '../findings/finding.ts';
 import { unheldTime } from '../time/heldTime.ts';
 import { endlessStallOf, isStillRunning, seenUntil } from '../traceEnd.ts';
-import { isOverdue } from './overdue.ts';
+import { isOverdue } from '../waitGraph/overdue.ts';
 
 /** The calls that wait at one line, or the requests to one route. */
 export interface LongWait {

@@ -10,18 +10,18 @@ import type { Evidence } from '../findings/finding.ts';
 import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
 import { isListening } from '../handles/openHandles.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { evidenceOf, isLooping, nameOfTask, placeOf, sourceOfWait } from '../waitGraph/describeWaits.ts';
+import { hungActivityOf } from '../waitGraph/overdue.ts';
+import { findCycles } from '../waitGraph/reachable.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
+import type { WaitGraph, WaitNode } from '../waitGraph/waitNode.ts';
 import { causeOf } from './describeCause.ts';
 import { obstaclesByVictim } from './describeObstacles.ts';
 import { describeSkips } from './describeSkips.ts';
 import { describeAwaited } from './describeUnsettled.ts';
-import { evidenceOf, isLooping, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
 import { findWithIdle, type Unsettled } from './findUnsettled.ts';
 import { findLongRequests } from './longRequests.ts';
 import { isLong, type LongWait, timeSince, usualFactor } from './longWait.ts';
-import { hungActivityOf } from './overdue.ts';
-import { findCycles } from './reachable.ts';
-import { waitGraphOf } from './waitGraph.ts';
-import type { WaitGraph, WaitNode } from './waitNode.ts';
 
 const maxListed = 20;
 

@@ -5,14 +5,14 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds, transports } from '../../model/vocabulary.ts';
 import { isStillRunning } from '../traceEnd.ts';
+import { awaitedEventOf, placeOf, sourceOfWait } from '../waitGraph/describeWaits.ts';
+import { isOverdue, longWaitNs } from '../waitGraph/overdue.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
+import type { WaitNode } from '../waitGraph/waitNode.ts';
 import { expectedSkips } from './describeSkips.ts';
-import { awaitedEventOf, placeOf, sourceOfWait } from './describeWaits.ts';
 import { findUnsettled } from './findUnsettled.ts';
 import { lastingObstacles, type Obstacle } from './lastingObstacles.ts';
-import { isOverdue, longWaitNs } from './overdue.ts';
 import { findStalledLeases } from './stalledLeases.ts';
-import { waitGraphOf } from './waitGraph.ts';
-import type { WaitNode } from './waitNode.ts';
 
 export type Victims = readonly WaitNode[] | null;
 

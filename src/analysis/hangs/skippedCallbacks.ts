@@ -10,7 +10,7 @@ import { isUserSource } from '../../model/userCode.ts';
 import { threadHas } from '../coverage.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { placeOf } from './describeWaits.ts';
+import { placeOf } from '../waitGraph/describeWaits.ts';
 
 export type Skip = Observation<'callbackSkipped'>;
 

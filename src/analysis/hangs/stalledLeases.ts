@@ -6,13 +6,13 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { reachesEnd } from '../traceEnd.ts';
+import type { LockObservation } from '../waitGraph/lock.ts';
+import { incompleteThreads } from '../waitGraph/lockUses.ts';
+import { isOverdue, unfinishedSince } from '../waitGraph/overdue.ts';
+import { reachable } from '../waitGraph/reachable.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
+import type { WaitNode } from '../waitGraph/waitNode.ts';
 import { findUnsettled } from './findUnsettled.ts';
-import type { LockObservation } from './lock.ts';
-import { incompleteThreads } from './lockUses.ts';
-import { isOverdue, unfinishedSince } from './overdue.ts';
-import { reachable } from './reachable.ts';
-import { waitGraphOf } from './waitGraph.ts';
-import type { WaitNode } from './waitNode.ts';
 
 type Rows = readonly LockObservation[];
 

@@ -5,9 +5,9 @@ import { aggregateOfWait, resourceOf } from '../../model/trace/taskHistory.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { aggregateModes, eventKinds, taskKinds } from '../../model/vocabulary.ts';
+import { arrivalsIn, isAccept } from '../blocks/arrivals.ts';
+import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { detailOf, threadHas } from '../coverage.ts';
-import { arrivalsIn, isAccept } from './arrivals.ts';
-import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
 import { endOfPreviousCommand, guessCause, type PresumedCause, presumedCauses } from './presumedCauses.ts';
 
 export interface Dependency extends PresumedCause {

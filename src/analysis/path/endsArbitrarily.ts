@@ -5,9 +5,9 @@ import { localMatchings, transportTraits } from '../../model/kinds/transports.ts
 import { hasImported, runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, spanKinds, transports } from '../../model/vocabulary.ts';
+import { hasTests } from '../activities/tests.ts';
 import { wasAnyThreadThrottled } from '../coverage.ts';
 import { hasListeningThread } from '../handles/openHandles.ts';
-import { hasTests } from '../tests.ts';
 import { threadOfLastRun } from './criticalPath.ts';
 
 /**

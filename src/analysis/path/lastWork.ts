@@ -6,7 +6,7 @@ import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
-import { blockOf, endOfBlock, type Point, threadOfSlice, waitBefore } from './blocks.ts';
+import { blockOf, endOfBlock, type Point, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { isPeriodic } from './periodicWork.ts';
 
 /** A timer that ends later than this after other code has kept its thread alive, or has done real work. */

@@ -4,8 +4,8 @@ import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { outcomes, taskKinds } from '../../model/vocabulary.ts';
+import { type Point, pointOfTask } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { type Point, pointOfTask } from './blocks.ts';
 import type { WaitChain } from './pathSteps.ts';
 
 const maxSearchedWaits = 16;

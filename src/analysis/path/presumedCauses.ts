@@ -9,11 +9,11 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import { arrivalsIn } from '../blocks/arrivals.ts';
+import { blockOf, endOfBlock, type Point, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { threadHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { laterCall } from './answeredCalls.ts';
-import { arrivalsIn } from './arrivals.ts';
-import { blockOf, endOfBlock, type Point, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
 import { lastPossibleCause } from './lastWork.ts';
 
 /** A microtask follows the code that made it ready without a break. */

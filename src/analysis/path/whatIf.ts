@@ -8,11 +8,11 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { eventKinds, outcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { blockOf, blocksOf, type Point, pointOfTask, threadOfSlice } from '../blocks/blocks.ts';
 import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { mayBeInContact, partWithContacts } from '../runContacts.ts';
 import { BlockQueue } from './blockQueue.ts';
-import { blockOf, blocksOf, type Point, pointOfTask, threadOfSlice } from './blocks.ts';
 import { lastPointOfRun, threadOfLastRun } from './criticalPath.ts';
 import { dependenciesOf } from './dependencies.ts';
 

@@ -3,8 +3,8 @@
 import type { Command } from '../../model/trace/commands.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { isOverdue } from '../hangs/overdue.ts';
 import { reachesEnd, seenUntil } from '../traceEnd.ts';
+import { isOverdue } from '../waitGraph/overdue.ts';
 import { commandsOf, endedAt, sentAt, serverOf, tableOf, threadOf } from './commandFacts.ts';
 import { runningCommand, type Transaction, transactionsAt } from './transactions.ts';
 

@@ -8,7 +8,7 @@ import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { namesPause } from '../../model/words.ts';
-import { findWaitCauses } from '../causes/waits.ts';
+import { findWaitCauses } from '../blocks/waitCauses.ts';
 import { detailOf } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { commandsOf, endedAt, nameOf, sentAt, threadOf } from './commandFacts.ts';

@@ -7,7 +7,7 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type Evidence, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
-import { nameOfTask, type Related } from '../hangs/describeWaits.ts';
+import { nameOfTask, type Related } from '../waitGraph/describeWaits.ts';
 import { endOfWait } from './libraryWaits.ts';
 import { settledAt } from './transactions.ts';
 

@@ -9,10 +9,10 @@ import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { namesPause } from '../../model/words.ts';
-import { findWaitCauses } from '../causes/waits.ts';
-import { timerOfPromise } from '../hangs/neededTasks.ts';
-import { waitGraphOf } from '../hangs/waitGraph.ts';
+import { findWaitCauses } from '../blocks/waitCauses.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { timerOfPromise } from '../waitGraph/neededTasks.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 
 /** Shorter waits explain no problem. */
 export const minLongNs: Nanoseconds = 40e6;

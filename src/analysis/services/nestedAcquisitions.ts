@@ -8,7 +8,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Evidence, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../findings/rule.ts';
-import { foundAt, nameOfTask, placeOf } from '../hangs/describeWaits.ts';
+import { foundAt, nameOfTask, placeOf } from '../waitGraph/describeWaits.ts';
 import { blockedCommands, lockHolders } from './blockedCommands.ts';
 import { callsOf } from './commandCalls.ts';
 import { nameOf, sentAt, serverOf } from './commandFacts.ts';

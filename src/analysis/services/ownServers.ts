@@ -5,8 +5,8 @@ import type { Command } from '../../model/trace/commands.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { busyTime } from '../path/blocks.ts';
-import { wasIdle } from '../path/idleTime.ts';
+import { busyTime } from '../blocks/blocks.ts';
+import { wasIdle } from '../blocks/idleTime.ts';
 import { unrecordedTime } from '../time/unrecordedWork.ts';
 import { threadOf } from './commandFacts.ts';
 

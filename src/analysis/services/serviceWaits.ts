@@ -1,6 +1,5 @@
 // Says which command a wait was for, and splits its time: queued in the library, behind another command, and at the server.
 
-import { countBefore } from '../../model/columns/binarySearch.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
@@ -8,9 +7,7 @@ import { runOf } from '../../model/trace/runs.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { taskKinds } from '../../model/vocabulary.ts';
 import { detailOf } from '../coverage.ts';
-import type { PathStep } from '../path/pathSteps.ts';
 import { seenUntil } from '../traceEnd.ts';
 import { answerThatEnded, callsOf } from './commandCalls.ts';
 import { endedAt, nameOf, sentAt, threadOf, unreadFrom } from './commandFacts.ts';
@@ -114,19 +111,4 @@ export function adviceFor({ queuedNs, behindNs, serverNs, busyNs }: ServiceWait)
   return behindNs > serverNs
     ? translatableText('Send slow commands on a connection of their own.')
     : translatableText('Check at the server what the command waits for, such as a lock or a missing index.');
-}
-
-/** The name of the command that a step of a critical path has waited for; undefined if there is none. */
-export function commandOfStep(trace: Trace, { what, row, chain, startNs, endNs }: PathStep): string | undefined {
-  if (trace.commands === undefined || what !== 'waited' || row?.kind !== 'wait' || chain === null) return undefined;
-  const kind = taskKinds[trace.tasks.kind[trace.waits.task[row.index]]];
-  if (kind !== 'io' && row.index !== chain.wait) return undefined;
-  const [own, middleNs] = [callsOf(trace).byWait.get(chain.wait) ?? [], (startNs + endNs) / 2];
-  const running = own[countBefore(own.length, (at) => sentAt(trace, own[at]) <= middleNs) - 1];
-  const service = serviceWaitOf(trace, chain.wait);
-  if (running === undefined || endedAt(trace, running) < middleNs || endedAt(trace, running) > endOfWait(trace, chain.wait))
-    return service?.name;
-  // The path follows only the member of a combinator that has settled last.
-  const isOnPath = aggregateOfWait(trace, chain.wait) < 0 || running.connection === service?.command.connection;
-  return isOnPath ? nameOf(trace, running) : service?.name;
 }

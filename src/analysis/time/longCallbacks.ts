@@ -5,7 +5,7 @@ import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { spansByThread } from './spansByThread.ts';
+import { spansByThread } from '../spansByThread.ts';
 
 const callbacksOf = spansByThread('callback');
 const minShare = 0.5;

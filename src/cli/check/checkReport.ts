@@ -1,6 +1,6 @@
 // The result of `check`: how the run went, its findings and its critical path. It is also the format of `check --json`.
 
-import { collectFindings } from '../../analysis/findings/collectFindings.ts';
+import { type FailedRequests, findFailedRequests } from '../../analysis/activities/failedRequests.ts';
 import { threadOfEvidence, timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import type { LongWait } from '../../analysis/hangs/longWait.ts';
@@ -10,7 +10,7 @@ import { criticalPath } from '../../analysis/path/criticalPath.ts';
 import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
-import { type FailedRequests, findFailedRequests } from '../../analysis/requests/failedRequests.ts';
+import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';

@@ -1,7 +1,7 @@
 // Checks a run of any length, one excerpt at a time.
 
-import { compareRank } from '../../analysis/findings/collectFindings.ts';
-import { type FailedRequests, findFailedRequests } from '../../analysis/requests/failedRequests.ts';
+import { type FailedRequests, findFailedRequests } from '../../analysis/activities/failedRequests.ts';
+import { compareRank } from '../../analysis/rules/collectFindings.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { divideRun, excerptOf } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';

@@ -1,9 +1,9 @@
 // Says what the name of a step of the critical path does not: a command, the reason of a back-off, or the package or callback that ran.
 
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
+import { commandOfStep } from '../../analysis/path/commandOfStep.ts';
 import type { PathPart } from '../../analysis/path/pathParts.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
-import { commandOfStep } from '../../analysis/services/serviceWaits.ts';
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import { longCallbackIn } from '../../analysis/time/longCallbacks.ts';
 import type { Trace } from '../../model/trace/trace.ts';

@@ -1,10 +1,10 @@
 // Finds the moment that represents an item in questions about causes and order.
 
 import { isAnsweredAtWatch, lastEventOfRequest } from '../../analysis/activities/taskActivities.ts';
+import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread } from '../../analysis/blocks/blocks.ts';
 import type { Code } from '../../analysis/causes/findEffects.ts';
 import { arrivalStep, type ChainStep, eventStep, momentOfPoint, resumeStep } from '../../analysis/causes/step.ts';
-import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread } from '../../analysis/path/blocks.ts';
-import { isUnanswered, lastPointOfRequest } from '../../analysis/requests/unanswered.ts';
+import { isUnanswered, lastPointOfRequest } from '../../analysis/hangs/unansweredRequests.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';

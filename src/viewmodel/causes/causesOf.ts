@@ -5,7 +5,7 @@ import { type CauseChain, type ChainEnd, findCauses } from '../../analysis/cause
 import { momentOfEvent } from '../../analysis/causes/step.ts';
 import type { ClockIndex } from '../../analysis/clocks/clocks.ts';
 import { traceHas } from '../../analysis/coverage.ts';
-import { isUnanswered, lastHandlerOf, openWaitOfRequest } from '../../analysis/requests/unanswered.ts';
+import { isUnanswered, lastHandlerOf, openWaitOfRequest } from '../../analysis/hangs/unansweredRequests.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import { hueOfThread } from '../../layout/hue.ts';

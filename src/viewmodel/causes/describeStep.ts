@@ -1,10 +1,10 @@
 // Words a step of a chain of causes, and chooses the item that it selects.
 
+import { isAccept } from '../../analysis/blocks/arrivals.ts';
+import { busyTime, waitBefore } from '../../analysis/blocks/blocks.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import type { ChainStep, Moment } from '../../analysis/causes/step.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
-import { isAccept } from '../../analysis/path/arrivals.ts';
-import { busyTime, waitBefore } from '../../analysis/path/blocks.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { hueOfThread } from '../../layout/hue.ts';

@@ -1,8 +1,8 @@
 // Lists what an item led to, with messages and spawns followed to the other thread.
 
+import { blocksOf } from '../../analysis/blocks/blocks.ts';
 import { findEffects } from '../../analysis/causes/findEffects.ts';
 import { arrivalStep, type ChainStep, resumeStep } from '../../analysis/causes/step.ts';
-import { blocksOf } from '../../analysis/path/blocks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
 import { firstSliceAfter } from '../../model/trace/taskHistory.ts';

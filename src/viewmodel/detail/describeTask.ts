@@ -1,6 +1,6 @@
 // Describes a task, a slice or a wait.
 
-import { waitBefore } from '../../analysis/path/blocks.ts';
+import { waitBefore } from '../../analysis/blocks/blocks.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../analysis/path/whatIf.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';

@@ -1,6 +1,6 @@
 // Builds the history of a task and the chain of causes of a wait, one line per step.
 
-import { type CauseHop, findWaitCauses } from '../../analysis/causes/waits.ts';
+import { type CauseHop, findWaitCauses } from '../../analysis/blocks/waitCauses.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';

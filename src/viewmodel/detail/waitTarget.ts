@@ -1,7 +1,7 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
+import { findWaitCauses, wakerOf } from '../../analysis/blocks/waitCauses.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
-import { findWaitCauses, wakerOf } from '../../analysis/causes/waits.ts';
 import { isForCalls } from '../../analysis/services/libraryWaits.ts';
 import { describeServiceWait, serviceWaitOf } from '../../analysis/services/serviceWaits.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';

@@ -1,6 +1,6 @@
 // Describes a point of a diagram: what happened, what became of it, and the states at its cut.
 
-import { nearestUserCode } from '../../analysis/causes/nearestUserCode.ts';
+import { nearestUserCode } from '../../analysis/blocks/nearestUserCode.ts';
 import { pastOf, type Status, statusesAt } from '../../analysis/nodes/cuts.ts';
 import { fateCode, type NodeGraph, pointCode, pointKinds } from '../../analysis/nodes/nodeGraph.ts';
 import { type Arrangement, describePartition, textOfPoint } from '../../layout/diagram/arrange.ts';

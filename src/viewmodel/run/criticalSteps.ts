@@ -1,11 +1,11 @@
 // The steps of a run's critical path, with the names and colors of the timeline.
 
+import { busyTime } from '../../analysis/blocks/blocks.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
-import { busyTime } from '../../analysis/path/blocks.ts';
+import { commandOfStep } from '../../analysis/path/commandOfStep.ts';
 import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
-import { commandOfStep } from '../../analysis/services/serviceWaits.ts';
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { longCallbackIn } from '../../analysis/time/longCallbacks.ts';

@@ -1,7 +1,7 @@
 // What the program ran and awaited at its top level, including a function such as `main` that does all the work.
 
+import { blocksOf, threadOfSlice } from '../../analysis/blocks/blocks.ts';
 import { threadHas } from '../../analysis/coverage.ts';
-import { blocksOf, threadOfSlice } from '../../analysis/path/blocks.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { awaitedCall } from '../../layout/calls/labelWaits.ts';
 import { hueOfThread } from '../../layout/hue.ts';

@@ -1,7 +1,7 @@
 // Resolves the rows of an area to the threads and functions that they show.
 
+import { omittedRequests } from '../../analysis/activities/omittedRequests.ts';
 import { traceHas } from '../../analysis/coverage.ts';
-import { omittedRequests } from '../../analysis/requests/omittedRequests.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { RowLayout } from '../../layout/rows.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';

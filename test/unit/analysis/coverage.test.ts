@@ -1,7 +1,7 @@
 // A rule applies to the threads that have the records which it needs.
 
 import { expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Edges } from '../../../src/analysis/hangs/edges.ts';
+import { Edges } from '../../../src/analysis/waitGraph/edges.ts';
 
 it('property: edges keep the last list of each node, and reverse it in ascending order', () => {
   const nodes = [0, 1, 2, 3, 4];

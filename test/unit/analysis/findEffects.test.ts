@@ -1,8 +1,8 @@
 // What code led to.
 
 import { expect, it } from 'vitest';
+import { blocksOf } from '../../../src/analysis/blocks/blocks.ts';
 import { findEffects } from '../../../src/analysis/causes/findEffects.ts';
-import { blocksOf } from '../../../src/analysis/path/blocks.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
 it.each([

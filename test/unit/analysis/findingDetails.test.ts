@@ -1,7 +1,7 @@
 // The severity and the related locations of findings, which the comments in the corpus don't announce.
 
 import { expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { storedTrace } from '../../support/storedRuleTraces.ts';
 

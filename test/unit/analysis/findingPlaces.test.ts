@@ -1,9 +1,9 @@
 // What is done to the findings of all rules: their place is moved to user code, and the advice of a consequence points to its cause.
 
 import { describe, expect, it } from 'vitest';
-import { withAdviceOfCause } from '../../../src/analysis/findings/consequences.ts';
 import type { Finding } from '../../../src/analysis/findings/finding.ts';
-import { atUserLine } from '../../../src/analysis/findings/userLine.ts';
+import { withAdviceOfCause } from '../../../src/analysis/rules/consequences.ts';
+import { atUserLine } from '../../../src/analysis/rules/userLine.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { traceFromText } from '../../support/traceFromText.ts';

@@ -1,8 +1,8 @@
 // Findings: which function each one names, how they are grouped, and what is not reported.
 
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
 import type { Finding } from '../../../src/analysis/findings/finding.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import type { RunManifest } from '../../../src/model/contract/launch.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { root } from '../../e2e/support/runs.ts';
 import { corpus, judge } from '../../support/ruleCorpus.ts';

@@ -1,7 +1,7 @@
 // A program is judged at the time when the launcher stopped it, however long a wrapper such as npm takes to end after that.
 
 import { expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';

@@ -1,7 +1,7 @@
 // What is reported about a runner that fails outside of its tests, and about the errors that hooks provoke.
 
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import type { RunManifest } from '../../../src/model/contract/launch.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { type ActivityOutcome, activityOutcomes, codeOf, markKinds, spanKinds } from '../../../src/model/vocabulary.ts';

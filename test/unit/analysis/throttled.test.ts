@@ -1,8 +1,8 @@
 // What readers conclude from the records of a throttled server, which are only samples.
 
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
 import { endsArbitrarily } from '../../../src/analysis/path/endsArbitrarily.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { activityFacts } from '../../../src/layout/activityRows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { observationKinds } from '../../../src/model/facts/observations.ts';

@@ -1,7 +1,7 @@
 // The chain of causes of a wait.
 
 import { describe, expect, it } from 'vitest';
-import { type CauseHop, findWaitCauses, wakerOf } from '../../../src/analysis/causes/waits.ts';
+import { type CauseHop, findWaitCauses, wakerOf } from '../../../src/analysis/blocks/waitCauses.ts';
 import { waitsOf } from '../../../src/model/trace/taskHistory.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, eventKinds, transports } from '../../../src/model/vocabulary.ts';

@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareTraces } from '../../../src/analysis/diff/compareTraces.ts';
-import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
 import { exportShiviz } from '../../../src/interchange/shiviz.ts';
 import { describeNoFindings, isWhole } from '../../../src/report/missing.ts';

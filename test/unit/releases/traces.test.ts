@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { summarize } from '../../../src/analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../../src/analysis/summary/totalsOfTrace.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';

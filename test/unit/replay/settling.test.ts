@@ -1,7 +1,7 @@
 // Finding the waker of a wait: the event that settled the awaited promise.
 
 import { describe, expect, it } from 'vitest';
-import { findWaitCauses, wakerOf } from '../../../src/analysis/causes/waits.ts';
+import { findWaitCauses, wakerOf } from '../../../src/analysis/blocks/waitCauses.ts';
 import { waitsOf } from '../../../src/model/trace/taskHistory.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { traceFromText } from '../../support/traceFromText.ts';

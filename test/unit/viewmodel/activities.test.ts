@@ -1,7 +1,7 @@
 // Activities such as tests, from their records to rows, search results and findings.
 
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { defaultRowOptions, layoutRows } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { type ActivityOutcome, activityOutcomes, codeOf, gapReasons, spanKinds } from '../../../src/model/vocabulary.ts';

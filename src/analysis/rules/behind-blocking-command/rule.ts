@@ -7,13 +7,13 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
-import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
-import { isOverdue } from '../../hangs/overdue.ts';
 import { callsOf, sourceOfCommand } from '../../services/commandCalls.ts';
 import { connectionsOf, endedAt, nameOf, sentAt, threadOf } from '../../services/commandFacts.ts';
 import { explainedBy } from '../../services/describeVictims.ts';
 import { hadTimeToServe, mayBeServedByOwnThread } from '../../services/ownServers.ts';
 import { reachesEnd, seenUntil } from '../../traceEnd.ts';
+import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
+import { isOverdue } from '../../waitGraph/overdue.ts';
 
 export const behindBlockingCommand: Rule = {
   name: 'behind-blocking-command',

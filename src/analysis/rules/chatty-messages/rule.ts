@@ -6,11 +6,11 @@ import { runOf } from '../../../model/trace/runs.ts';
 import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, taskKinds, transports } from '../../../model/vocabulary.ts';
-import { nearestUserCode } from '../../causes/nearestUserCode.ts';
+import { busyTime } from '../../blocks/blocks.ts';
+import { nearestUserCode } from '../../blocks/nearestUserCode.ts';
 import { threadHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
-import { busyTime } from '../../path/blocks.ts';
 import { threadName } from '../../threadNames.ts';
 
 export const chattyMessages: Rule = {

@@ -10,13 +10,13 @@ import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
-import { nearestUserCode } from '../../causes/nearestUserCode.ts';
+import { nearestUserCode } from '../../blocks/nearestUserCode.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
-import { mergeAlike } from '../../hangs/describeWaits.ts';
-import { isOverdue } from '../../hangs/overdue.ts';
 import { observationsOf } from '../../observations.ts';
 import { seenUntil } from '../../traceEnd.ts';
+import { mergeAlike } from '../../waitGraph/describeWaits.ts';
+import { isOverdue } from '../../waitGraph/overdue.ts';
 
 export const closeWaits: Rule = {
   name: 'close-waits',

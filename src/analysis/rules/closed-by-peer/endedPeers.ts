@@ -10,7 +10,7 @@ import { eventAt, threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { unmatchedReasons } from '../../../model/vocabulary.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
-import { nearestUserCode } from '../../causes/nearestUserCode.ts';
+import { nearestUserCode } from '../../blocks/nearestUserCode.ts';
 import { exitCallOf } from '../../exitCalls.ts';
 import { findingId } from '../../findings/finding.ts';
 import { hasSucceeded, isProvokedByTest } from '../../findings/provoked.ts';

@@ -5,8 +5,8 @@ import type { SliceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import type { OvertakenWork } from '../../../model/trace/promiseFacts.ts';
 import { adjacentEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { pointOfEvent, pointOfTask } from '../../blocks/blocks.ts';
 import { isTimerBlock, localCauses } from '../../causes/localCauses.ts';
-import { pointOfEvent, pointOfTask } from '../../path/blocks.ts';
 
 export interface Timeout extends OvertakenWork {
   readonly timer: TaskIndex;

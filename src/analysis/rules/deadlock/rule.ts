@@ -8,8 +8,10 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
-import { isAsleep } from '../../hangs/addThreads.ts';
-import { isStreamWrite } from '../../hangs/addUnreadPipes.ts';
+import { findNestedAcquisitions } from '../../services/nestedAcquisitions.ts';
+import { threadName } from '../../threadNames.ts';
+import { isAsleep } from '../../waitGraph/addThreads.ts';
+import { isStreamWrite } from '../../waitGraph/addUnreadPipes.ts';
 import {
   describeWaiters,
   evidenceOf,
@@ -19,13 +21,11 @@ import {
   placeOf,
   sourceOfWait,
   tasksAmong,
-} from '../../hangs/describeWaits.ts';
-import type { LockUse } from '../../hangs/lock.ts';
-import { findDeadlocks, NodeSet, waitingBehind } from '../../hangs/reachable.ts';
-import { waitGraphOf } from '../../hangs/waitGraph.ts';
-import type { WaitGraph, WaitNode } from '../../hangs/waitNode.ts';
-import { findNestedAcquisitions } from '../../services/nestedAcquisitions.ts';
-import { threadName } from '../../threadNames.ts';
+} from '../../waitGraph/describeWaits.ts';
+import type { LockUse } from '../../waitGraph/lock.ts';
+import { findDeadlocks, NodeSet, waitingBehind } from '../../waitGraph/reachable.ts';
+import { waitGraphOf } from '../../waitGraph/waitGraph.ts';
+import type { WaitGraph, WaitNode } from '../../waitGraph/waitNode.ts';
 
 /** A participant, and where it waits for the next one. */
 interface CycleStep {

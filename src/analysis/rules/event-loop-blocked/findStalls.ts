@@ -6,11 +6,11 @@ import { runsOf } from '../../../model/trace/runs.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { hasTests } from '../../activities/tests.ts';
 import { runHas, threadHas, traceHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
 import { createFrameFinder, packageOfStall, type StallFrame } from '../../stalls/stallFrames.ts';
-import { hasTests } from '../../tests.ts';
 import { longCallbackIn } from '../../time/longCallbacks.ts';
 
 interface Stall {

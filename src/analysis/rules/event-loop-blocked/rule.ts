@@ -9,7 +9,7 @@ import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Thread, Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
-import { awaitBehind } from '../../causes/awaitBehind.ts';
+import { awaitBehind } from '../../blocks/awaitBehind.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { findingId } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';

@@ -7,8 +7,8 @@ import { withCause } from '../../hangs/describeCause.ts';
 import { describeObstacles } from '../../hangs/describeObstacles.ts';
 import { describeSkips } from '../../hangs/describeSkips.ts';
 import { describeAwaited, describeUnsettled } from '../../hangs/describeUnsettled.ts';
-import { mergeAlike } from '../../hangs/describeWaits.ts';
 import { findUnsettled, type Unsettled } from '../../hangs/findUnsettled.ts';
+import { mergeAlike } from '../../waitGraph/describeWaits.ts';
 
 export const exitedEarly: Rule = {
   name: 'exited-early',

@@ -9,11 +9,11 @@ import { isUserSource } from '../../../model/userCode.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { isInFailedTest, isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
-import { mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
-import { isOverdue } from '../../hangs/overdue.ts';
 import { sourceOfExit } from '../../hangs/skippedCallbacks.ts';
 import { observationsOf } from '../../observations.ts';
 import { isStillRunning, reachesEnd } from '../../traceEnd.ts';
+import { mergeAlike, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
+import { isOverdue } from '../../waitGraph/overdue.ts';
 
 type Row = Observation<'flagLeft' | 'flagTested' | 'flagChanged'>;
 

@@ -5,7 +5,7 @@ import { nameOfSource, sourceLocation } from '../../../model/trace/sourceLocatio
 import { adviceForOverfill, amountOf, findOverfills } from '../../failures/overfilledBuffers.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
-import { mergeAlike, placeOf } from '../../hangs/describeWaits.ts';
+import { mergeAlike, placeOf } from '../../waitGraph/describeWaits.ts';
 
 export const ignoredBackpressure: Rule = {
   name: 'ignored-backpressure',

@@ -11,12 +11,12 @@ import { findingId, relatedAt } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { lateListenerAdvice } from '../../hangs/describeCause.ts';
-import { mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
 import { findChains } from '../../hangs/findChains.ts';
 import { findUnsettled } from '../../hangs/findUnsettled.ts';
 import { type LateListener, missedEventOf, waitDuring } from '../../hangs/missedEvents.ts';
 import { observationsOf } from '../../observations.ts';
 import { reachesEnd } from '../../traceEnd.ts';
+import { mergeAlike, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
 
 /** Streams emit these whether or not anybody cares, and a listener wants only the next one. */
 const signal = /^(?:drain|readable|pause|resume|prefinish|pipe|unpipe|timeout|error)$/;

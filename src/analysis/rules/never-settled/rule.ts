@@ -14,9 +14,9 @@ import { describeObstacles } from '../../hangs/describeObstacles.ts';
 import { describeOpenRequests } from '../../hangs/describeOpenRequests.ts';
 import { describeSkips } from '../../hangs/describeSkips.ts';
 import { describeAwaited, describeUnsettled } from '../../hangs/describeUnsettled.ts';
-import { mergeAlike } from '../../hangs/describeWaits.ts';
 import { findUnsettled, type Unsettled } from '../../hangs/findUnsettled.ts';
-import { waitGraphOf } from '../../hangs/waitGraph.ts';
+import { mergeAlike } from '../../waitGraph/describeWaits.ts';
+import { waitGraphOf } from '../../waitGraph/waitGraph.ts';
 
 export const neverSettled: Rule = {
   name: 'never-settled',

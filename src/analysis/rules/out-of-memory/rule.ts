@@ -8,6 +8,7 @@ import { type SourceLocation, sourceLocation } from '../../../model/trace/source
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { isUserSource } from '../../../model/userCode.ts';
+import { threadOfSlice } from '../../blocks/blocks.ts';
 import { threadHas } from '../../coverage.ts';
 import { type FullHeap, findFullHeaps, mayHaveAborted } from '../../failures/fullHeaps.ts';
 import { adviceForOverfill, amountOf, findOverfills } from '../../failures/overfilledBuffers.ts';
@@ -16,7 +17,6 @@ import { findingId } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
-import { threadOfSlice } from '../../path/blocks.ts';
 import { threadName } from '../../threadNames.ts';
 
 /** The program makes little progress during them. */

@@ -9,11 +9,11 @@ import { resourceOf, waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
-import { foundAt, mergeAlike, nameOfTask } from '../../hangs/describeWaits.ts';
-import type { Lock, LockUse } from '../../hangs/lock.ts';
-import { never } from '../../hangs/lock.ts';
-import { isMutex } from '../../hangs/lockFacts.ts';
-import { locksOf } from '../../hangs/lockUses.ts';
+import { foundAt, mergeAlike, nameOfTask } from '../../waitGraph/describeWaits.ts';
+import type { Lock, LockUse } from '../../waitGraph/lock.ts';
+import { never } from '../../waitGraph/lock.ts';
+import { isMutex } from '../../waitGraph/lockFacts.ts';
+import { locksOf } from '../../waitGraph/lockUses.ts';
 
 /** For each pair of locks and each order. */
 const maxCompared = 16;

@@ -4,12 +4,12 @@ import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../../findings/rule.ts';
-import { foundAt, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
 import { nameOf, serverOf } from '../../services/commandFacts.ts';
 import { describeVictims, explainedBy } from '../../services/describeVictims.ts';
 import { nestingsOf } from '../../services/nestedAcquisitions.ts';
 import { findStarvations, isAtServiceSite, type Starvation } from '../../services/starvedCalls.ts';
 import { callerOf, runningCommand, settledAt, sourceOfTransaction, type Transaction, waitAt } from '../../services/transactions.ts';
+import { foundAt, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
 
 /** Without the transactions that were left open, and those that wait for a connection themselves: other rules report them. */
 export function findHeldConnections(trace: Trace): readonly Found[] {

@@ -6,10 +6,10 @@ import { nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
-import { foundAt, placeOf } from '../../hangs/describeWaits.ts';
-import type { LockObservation } from '../../hangs/lock.ts';
 import { findSkips, sourceOfExit } from '../../hangs/skippedCallbacks.ts';
 import { observationsOf } from '../../observations.ts';
+import { foundAt, placeOf } from '../../waitGraph/describeWaits.ts';
+import type { LockObservation } from '../../waitGraph/lock.ts';
 
 /** A pool whose timer calls back has timed out, if the request had waited for `minTimeoutNs`. O(observations). */
 export function findSkippedReleases(trace: Trace, minTimeoutNs: number): readonly Found[] {

@@ -11,10 +11,10 @@ import { spanKinds } from '../../../model/vocabulary.ts';
 import { activityOfTask } from '../../activities/taskActivities.ts';
 import { type Evidence, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
-import { foundAt, nameOfTask } from '../../hangs/describeWaits.ts';
 import { callsOf, sourceOfCommand } from '../../services/commandCalls.ts';
 import { endedAt, nameOf, sentAt } from '../../services/commandFacts.ts';
 import { waitAt } from '../../services/transactions.ts';
+import { foundAt, nameOfTask } from '../../waitGraph/describeWaits.ts';
 
 interface Step {
   /** Of the function with the loop. */

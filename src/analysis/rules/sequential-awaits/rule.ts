@@ -7,9 +7,9 @@ import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts'
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { idleTime } from '../../awaits/idleTime.ts';
 import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { idleTime } from '../../time/idleTime.ts';
 import { findRepeatedQueries } from './repeatedQueries.ts';
 
 /** A test checks what happens in a certain order. */

@@ -6,7 +6,6 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { testAt } from '../../activities/taskActivities.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
-import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { sourceOfCommand } from '../../services/commandCalls.ts';
 import { commandsOf, nameOf, sentAt, serverOf, threadOf } from '../../services/commandFacts.ts';
@@ -19,6 +18,7 @@ import {
   type Transaction,
   transactionsOf,
 } from '../../services/transactions.ts';
+import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
 
 export const sharedTransaction: Rule = {
   name: 'shared-transaction',

@@ -8,15 +8,15 @@ import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
 import { purposeOf } from '../../../model/words.ts';
+import { wasIdle } from '../../blocks/idleTime.ts';
 import { threadHas } from '../../coverage.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
-import { foundAt, nameOfTask } from '../../hangs/describeWaits.ts';
-import { type LockUse, never } from '../../hangs/lock.ts';
-import { isMutex } from '../../hangs/lockFacts.ts';
-import { locksOf } from '../../hangs/lockUses.ts';
-import { wasIdle } from '../../path/idleTime.ts';
 import { waitLength } from '../../time/selfTime.ts';
+import { foundAt, nameOfTask } from '../../waitGraph/describeWaits.ts';
+import { type LockUse, never } from '../../waitGraph/lock.ts';
+import { isMutex } from '../../waitGraph/lockFacts.ts';
+import { locksOf } from '../../waitGraph/lockUses.ts';
 
 interface HeldWait {
   readonly hold: LockUse;

@@ -7,13 +7,13 @@ import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocati
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
 import { tasksOfActivity } from '../../activities/taskActivities.ts';
+import { hasTests } from '../../activities/tests.ts';
 import { reasonOfBackOff } from '../../calls/retries.ts';
 import { isWatched, runHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { criticalPath } from '../../path/criticalPath.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
-import { hasTests } from '../../tests.ts';
 import { findLockQueues } from './lockQueues.ts';
 import { type SlowLine, slowestLine } from './slowestLine.ts';
 import { slowestWatchedLine } from './watchedLine.ts';

@@ -8,8 +8,6 @@ import { lastWaitEndedBy } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
-import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../hangs/describeWaits.ts';
-import { isOverdue, longWaitNs } from '../../hangs/overdue.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { blockedCommands, lockHolders } from '../../services/blockedCommands.ts';
 import { callsOf, sourceOfCommand } from '../../services/commandCalls.ts';
@@ -18,6 +16,8 @@ import { describeVictims, explainedBy } from '../../services/describeVictims.ts'
 import { findStarvations, isAtServiceSite } from '../../services/starvedCalls.ts';
 import { callerOf, findInheritor, settledAt, type Transaction, transactionsOf } from '../../services/transactions.ts';
 import { reachesEnd } from '../../traceEnd.ts';
+import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
+import { isOverdue, longWaitNs } from '../../waitGraph/overdue.ts';
 
 export const transactionLeftOpen: Rule = {
   name: 'transaction-left-open',

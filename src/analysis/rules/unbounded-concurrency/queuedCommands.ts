@@ -9,10 +9,10 @@ import { aggregateOfWait } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
-import { foundAt } from '../../hangs/describeWaits.ts';
 import { callsOf } from '../../services/commandCalls.ts';
 import { sentAt } from '../../services/commandFacts.ts';
 import { endingTimer, endOfWait } from '../../services/libraryWaits.ts';
+import { foundAt } from '../../waitGraph/describeWaits.ts';
 
 interface CommandQueue {
   readonly service: Service;

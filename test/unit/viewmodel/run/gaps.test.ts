@@ -1,8 +1,8 @@
 // What the totals and findings of a run say if a part of it has no records.
 
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../../src/analysis/findings/collectFindings.ts';
 import { criticalPath } from '../../../../src/analysis/path/criticalPath.ts';
+import { collectFindings } from '../../../../src/analysis/rules/collectFindings.ts';
 import { summarize } from '../../../../src/analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../../../src/analysis/summary/totalsOfTrace.ts';
 import { summaryLines } from '../../../../src/cli/summary/summaryText.ts';

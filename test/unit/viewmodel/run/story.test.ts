@@ -1,8 +1,8 @@
 // The story of a run: its headline, bands, findings and messages, also for a time range.
 
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../../src/analysis/findings/collectFindings.ts';
 import { withoutPauses } from '../../../../src/analysis/pausable.ts';
+import { collectFindings } from '../../../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../../../src/host/traces/loadTrace.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
 import type { RunManifest } from '../../../../src/model/contract/launch.ts';

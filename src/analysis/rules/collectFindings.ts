@@ -5,13 +5,13 @@ import { createIgnoreCheck } from '../../model/source/ignoreComments.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
+import { EvidenceMap } from '../findings/evidenceMap.ts';
+import { threadOfEvidence } from '../findings/evidenceTime.ts';
+import type { Evidence, Finding, Severity } from '../findings/finding.ts';
+import type { Found, Rule } from '../findings/rule.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
-import { rules } from '../rules/allRules.ts';
+import { rules } from './allRules.ts';
 import { withAdviceOfCause } from './consequences.ts';
-import { EvidenceMap } from './evidenceMap.ts';
-import { threadOfEvidence } from './evidenceTime.ts';
-import type { Evidence, Finding, Severity } from './finding.ts';
-import type { Found, Rule } from './rule.ts';
 import { atUserLine } from './userLine.ts';
 
 const severities: readonly Severity[] = ['error', 'warning', 'information'];

@@ -1,12 +1,12 @@
 // Relates the tests of a trace to what else happened on their threads.
 
-import { activityCode, functionCodes, spanCode } from '../model/codes.ts';
-import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
-import { programThreadOf } from '../model/trace/runs.ts';
-import { type SourceLocation, sourceLocation } from '../model/trace/sourceLocation.ts';
-import type { Trace } from '../model/trace/trace.ts';
-import { testAt } from './activities/taskActivities.ts';
-import { oncePerTrace } from './oncePerTrace.ts';
+import { activityCode, functionCodes, spanCode } from '../../model/codes.ts';
+import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { programThreadOf } from '../../model/trace/runs.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { testAt } from './taskActivities.ts';
 
 export interface OpenWait {
   /** Of the function that waits. */

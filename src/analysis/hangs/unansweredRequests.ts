@@ -5,12 +5,12 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
-import { chainOf, waitOfHandler } from '../hangs/describeOpenRequests.ts';
-import { openObstacles } from '../hangs/lastingObstacles.ts';
-import { hasLastingCall } from '../hangs/obstacleVictims.ts';
+import { type Point, pointOfTask, pointOfThread } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { type Point, pointOfTask, pointOfThread } from '../path/blocks.ts';
 import { seenUntil } from '../traceEnd.ts';
+import { chainOf, waitOfHandler } from './describeOpenRequests.ts';
+import { openObstacles } from './lastingObstacles.ts';
+import { hasLastingCall } from './obstacleVictims.ts';
 
 export function isUnanswered({ spans }: Trace, span: SpanIndex): boolean {
   return spanKinds[spans.kind[span]] === 'request' && activityOutcomes[spans.outcome[span]] === 'unfinished' && spans.status[span] === 0;

@@ -5,10 +5,10 @@ import { translatableText } from '../../model/texts/translatableText.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { threadOfEvidence, timeOfEvidence } from '../findings/evidenceTime.ts';
+import type { Finding } from '../findings/finding.ts';
 import { isClosingWait } from '../hangs/closingWaits.ts';
 import { mayBeInContact } from '../runContacts.ts';
-import { threadOfEvidence, timeOfEvidence } from './evidenceTime.ts';
-import type { Finding } from './finding.ts';
 
 const hangs = /^(?:deadlock|resource-exhausted|never-settled|flag-left-set)$/;
 const failures = /^(?:unhandled-rejection|uncaught-exception)$/;

@@ -7,8 +7,8 @@ import { lastSliceBy, lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { actorOf } from '../causes/waits.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { actorOf } from './waitCauses.ts';
 
 /** A moment within a block. */
 export interface Point {

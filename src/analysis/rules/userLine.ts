@@ -4,10 +4,10 @@ import { translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isInPackage } from '../../model/userCode.ts';
-import { nearestUserCode } from '../causes/nearestUserCode.ts';
-import { timeOfEvidence } from './evidenceTime.ts';
-import type { Evidence } from './finding.ts';
-import type { Found } from './rule.ts';
+import { nearestUserCode } from '../blocks/nearestUserCode.ts';
+import { timeOfEvidence } from '../findings/evidenceTime.ts';
+import type { Evidence } from '../findings/finding.ts';
+import type { Found } from '../findings/rule.ts';
 
 /** The place in the package becomes a related location. The finding has no location if no line of user code leads to it. */
 export function atUserLine(trace: Trace, found: Found): Found {

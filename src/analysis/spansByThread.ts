@@ -1,9 +1,9 @@
 // Lists the spans of some kinds for each thread.
 
-import type { SpanIndex } from '../../model/trace/indexes.ts';
-import type { Trace } from '../../model/trace/trace.ts';
-import { type SpanKind, spanKinds } from '../../model/vocabulary.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
+import type { SpanIndex } from '../model/trace/indexes.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { type SpanKind, spanKinds } from '../model/vocabulary.ts';
+import { oncePerTrace } from './oncePerTrace.ts';
 
 /** The function returns a list for each thread, in order of start. O(spans log spans) once per trace. */
 export function spansByThread(...kinds: readonly SpanKind[]): (trace: Trace) => readonly (readonly SpanIndex[])[] {
