@@ -2,12 +2,6 @@
 
 #include "addon.h"
 
-napi_value fail(napi_env env, const char *what, int error) {
-  char text[128];
-  napi_throw_error(env, what, uv_strerror_r(error, text, sizeof text));
-  return NULL;
-}
-
 static void export_function(napi_env env, napi_value exports, const char *name, napi_callback callback) {
   napi_value function;
   if (napi_create_function(env, name, NAPI_AUTO_LENGTH, callback, NULL, &function) == napi_ok) {

@@ -7,7 +7,11 @@
 #define MAX_PATH_LENGTH 4096
 
 /** Throws an error whose code is `what`, with the text of a libuv error. Returns NULL. */
-napi_value fail(napi_env env, const char *what, int error);
+static inline napi_value fail(napi_env env, const char *what, int error) {
+  char text[128];
+  napi_throw_error(env, what, uv_strerror_r(error, text, sizeof text));
+  return NULL;
+}
 
 /** Makes room for the files of the calling thread. Returns false if that fails. */
 bool prepare_files(napi_env env);
