@@ -55,6 +55,9 @@ const intendedFindings: Readonly<Record<string, readonly string[]>> = {
   fetch: ['closed-by-peer', 'never-settled'],
 };
 
+/** The leader that `raft` cuts off can't answer, and a patient client waits long enough for that to be reported. */
+const cutOffLeader = /^never-settled at .*raft-.*network.http\.ts:\d+: .*got no response/;
+
 function countCode(source: string): number {
   return source.split('\n').filter((line) => !/^\s*(\/\/|\/\*|\*|$)/.test(line)).length;
 }
@@ -173,7 +176,10 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
       const texts = unintended.map(
         ({ rule, location, message }) => `${rule} at ${location?.file}:${location?.line}: ${translateText(message)}`,
       );
-      expect(texts, texts.join('\n')).toEqual([]);
+      expect(
+        texts.filter((text) => !cutOffLeader.test(text)),
+        texts.join('\n'),
+      ).toEqual([]);
     });
 
     if (isLab) {
