@@ -39,19 +39,6 @@ it.each([
   expect(errorsOf(trace)).toEqual([expect.stringMatching(/^error a.cjs:2 Test "hangs" failed/)]);
 });
 
-it.each([
-  ['node:test', ['a.cjs'], "const { it } = require('node:test');"],
-  ['Mocha', ['node_modules/mocha/bin/mocha.js', '--timeout=0', 'a.cjs'], ''],
-])('%s: an assertion that fails in a timer is reported once', async (name, args, start) => {
-  const lines = [
-    `${start} it('adds', (${name === 'Mocha' ? '' : '_t, '}_done) => void setTimeout(() => {`,
-    "  throw new Error('wrong');",
-    '}));',
-  ];
-  const trace = await recordProject(args, ensureRunners('current'), { 'a.cjs': lines.join('\n') });
-  expect(errorsOf(trace)).toEqual(['error a.cjs:2 Test "adds" failed: wrong']);
-});
-
 it('Jest: a test that times out has its line, and the runner still prints why it failed', async () => {
   const files = { 'a.test.js': "\nit('hangs', (_done) => {}, 1);" };
   const trace = await recordProject(['node_modules/jest/bin/jest.js'], ensureRunners('current'), files);

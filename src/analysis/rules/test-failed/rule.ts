@@ -17,7 +17,6 @@ import { observationsOf } from '../../observations.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { findFailedRunners } from './failedRunners.ts';
 import { findFailedSuites } from './failedSuites.ts';
-import { withUncaughtError } from './uncaughtErrors.ts';
 
 /** After Ctrl+C. */
 const interruptedExitCode = 130;
@@ -25,7 +24,7 @@ const interruptedExitCode = 130;
 export const testFailed: Rule = {
   name: 'test-failed',
   question: 'Which tests failed or hung?',
-  help: 'The test runner reported a test, a hook or a suite as failed, or a test was still running when its thread ended. The finding is at the line where the error was created, and has the values that an assertion compared. After a timeout, it is where the test waits or is defined. The related locations show where functions that started during the test were still waiting. An uncaught error with which the runner has failed the test is not reported a second time. A runner that fails although no recorded test, hook or error explains it is reported by itself, without a line. If a test has failed too, the exit code is taken as explained, so a failed global teardown or a file that AVA could not load is then only in the output of the runner.',
+  help: 'The test runner reported a test, a hook or a suite as failed, or a test was still running when its thread ended. The finding is at the line where the error was created, and has the values that an assertion compared. After a timeout, it is where the test waits or is defined. The related locations show where functions that started during the test were still waiting. A runner that fails although no recorded test, hook or error explains it is reported by itself, without a line. If a test has failed too, the exit code is taken as explained, so a failed global teardown or a file that AVA could not load is then only in the output of the runner.',
   severity: 'error',
   suggestion: null,
   find(trace) {
@@ -41,7 +40,7 @@ export const testFailed: Rule = {
       fixed.get(programThreadOf(trace, trace.spans.thread[evidence[0].index]))!.has(name);
     const ofTests = Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => {
       const first = alike.every(isFixed) ? asFixed(alike[0]) : alike[0];
-      return withUncaughtError(trace, { ...first, count: alike.length, evidence: alike.flatMap(({ evidence }) => evidence) });
+      return alike.length === 1 ? first : { ...first, count: alike.length, evidence: alike.flatMap(({ evidence }) => evidence) };
     });
     const isProvoked = ({ evidence }: Found): boolean =>
       evidence.every((row) => isStartedByPassingTest(trace, threadOfEvidence(trace, row)));
