@@ -7,6 +7,8 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runNpm } from './npmEnvironment.mjs';
 
+const copyIn = (folder) => join(folder, 'npm-shrinkwrap.json');
+
 function withAddresses(lock, registry) {
   const packages = Object.entries(lock.packages).map(([path, entry]) => {
     if (entry.integrity === undefined) return [path, entry];
@@ -16,15 +18,22 @@ function withAddresses(lock, registry) {
   return { ...lock, packages: Object.fromEntries(packages) };
 }
 
+function installWithAddresses(folder, args, options) {
+  const quiet = { ...options, cwd: folder, stdio: 'pipe', encoding: 'utf8' };
+  const registry = runNpm(['config', 'get', 'registry'], quiet).trim().replace(/\/$/, '');
+  const lock = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8'));
+  writeFileSync(copyIn(folder), JSON.stringify(withAddresses(lock, registry)));
+  runNpm(['ci', ...args], quiet);
+  rmSync(copyIn(folder));
+}
+
 /** `args`: further arguments of `npm ci`. `options`: those of its process. */
 export function installLocked(folder, args = [], options = {}) {
-  const registry = runNpm(['config', 'get', 'registry'], { cwd: folder, stdio: 'pipe', encoding: 'utf8' }).trim().replace(/\/$/, '');
-  const lock = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8'));
-  const copy = join(folder, 'npm-shrinkwrap.json');
-  writeFileSync(copy, JSON.stringify(withAddresses(lock, registry)));
   try {
+    installWithAddresses(folder, args, options);
+  } catch {
+    // npm does not print a registry whose address has a secret, and a scope can have a registry of its own.
+    rmSync(copyIn(folder), { force: true });
     runNpm(['ci', ...args], { ...options, cwd: folder });
-  } finally {
-    rmSync(copy, { force: true });
   }
 }
