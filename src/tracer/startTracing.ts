@@ -84,6 +84,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const obstacles = new Obstacles(recorder);
   const timeout = startFlushTimer(recorder, {
     afterActivity: (hasTurned) => {
+      const awaitsTurn = recorder.journal === undefined && stallDetector.endIdleTurn();
       stacks?.handles.recordChanges();
       obstacles.recordChanges();
       guarded(() => checkCalls?.());
@@ -93,7 +94,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
       const awaitsAnswer = services?.recordSlow(hasTurned) === true;
       levels?.update();
       counters?.sample();
-      return awaitsResponse || awaitsAnswer;
+      return awaitsTurn || awaitsResponse || awaitsAnswer;
     },
     notePoll: (hasTurned) => services?.notePoll(hasTurned),
     pollDelayMs: () => services?.pollDelayMs(),

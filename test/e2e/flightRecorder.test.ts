@@ -27,7 +27,7 @@ const files = {
     function block() {
       for (const start = process.cpuUsage(); process.cpuUsage(start).user < 400_000; ) for (let i = 0; i < 1e6; i++);
     }
-    const server = require('node:http').createServer(async ({ url }, response) => {
+    const server = require('node:http').createServer({ connectionsCheckingInterval: 1e9 }, async ({ url }, response) => {
       if (url === '/slow') await sleep(300);
       if (url === '/block') block();
       if (url === '/reject') Promise.reject(new RangeError('no stock'));
@@ -84,6 +84,7 @@ const childOf = ({ child }: Running): number => listProcesses().find(({ parentPi
 describe('a program under register', () => {
   it('saves a trace with its trigger for a slow request, a stall, an error and the signal, and continues', async () => {
     // The stall is the first turn of the event loop. On a busy machine, any turn before it could last long enough to be the trigger.
+    // No callback follows it, not even the timer with which the server checks its connections.
     // The first output loads the streams, which would be a second stall if it happened in a callback.
     const cwd = makeFolder({ ...files, 'stalling.cjs': "console.log('starting', 1); setImmediate(require('./server.cjs').block);" });
     const server = startRegistered(cwd, '--save-on slow-request=250ms,stall=300ms,error,signal', ['stalling.cjs']);

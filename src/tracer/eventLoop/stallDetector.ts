@@ -28,6 +28,8 @@ export class StallDetector {
   /** The last reading of the idle time, and when it was taken: at most {@link idleIntervalNs} before the start of the current turn. */
   #idleNs = 0;
   #idleReadAt = 0;
+  /** The start of the long turn that {@link endIdleTurn} has seen last. */
+  #seenStart = 0;
 
   constructor(recorder: Recorder, stallNs: number) {
     this.stallNs = stallNs;
@@ -61,6 +63,21 @@ export class StallDetector {
   endTurn(): void {
     const time = this.#recorder.clock.read();
     this.startTurn(time, time);
+  }
+
+  /**
+   * To be called between callbacks. A stall is recorded when the next turn starts, and an idle program may have no next turn. The first
+   * call after a stall leaves it to the callbacks that it has delayed, and the second one records it.
+   * @returns whether it must be called again
+   */
+  endIdleTurn(): boolean {
+    const { clock } = this.#recorder;
+    const lastActive = clock.time;
+    if (this.#start === 0 || lastActive - this.#start <= this.stallNs) return false;
+    const isFirstCall = this.#seenStart !== this.#start;
+    this.#seenStart = this.#start;
+    if (!isFirstCall) clock.keepingReading(() => this.startTurn(lastActive, clock.read()));
+    return isFirstCall;
   }
 
   /** Starts a turn after a time in which the turns were not reported. */
