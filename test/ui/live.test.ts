@@ -15,7 +15,7 @@ import { isThorough } from '../support/thorough.ts';
 import { buildLivePage, openLive, timing } from './support/openLive.ts';
 import { createUiFixture, type UiFixture, waitForPaint, windowText } from './support/openPage.ts';
 
-/** Runs two async functions for two seconds and until the file `enough` exists, and starts a worker after one second. */
+/** Runs two async functions for two seconds, at least 100 times, and until the file `enough` exists, and starts a worker after one second. */
 const program = `
 import { existsSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
@@ -25,7 +25,8 @@ async function saveBatch(n) { await sleep(3); return n; }
 const end = Date.now() + 2000;
 setTimeout(() => new Worker(new URL('data:text/javascript,' + encodeURIComponent(
   "let n = 0; const timer = setInterval(() => { if (++n > 60) clearInterval(timer); }, 20);")), { name: 'parser' }), 1000);
-while (Date.now() < end || !existsSync(new URL('enough', import.meta.url))) await Promise.all([fetchPage(1), fetchPage(2), saveBatch(3)]);
+for (let round = 0; round < 100 || Date.now() < end || !existsSync(new URL('enough', import.meta.url)); round++)
+  await Promise.all([fetchPage(1), fetchPage(2), saveBatch(3)]);
 async function hang() { await new Promise(() => {}); }
 void hang();
 `;
@@ -82,7 +83,8 @@ describe('live timeline', () => {
     const lanesAtMs = Date.now();
     expect(traced.exitCode).toBeNull();
     await page.getByRole('treeitem', { name: /fetchPage/ }).waitFor();
-    expect(await page.locator('.status .recording').textContent()).toMatch(/^recording \d.*s · [\d,]+ events$/);
+    // The rows can be one update ahead of the status.
+    await expect.poll(() => page.locator('.status .recording').textContent()).toMatch(/^recording \d.*s · [\d,]+ events$/);
     expect(await page.locator('[data-command=follow]').getAttribute('aria-pressed')).toBe('true');
     await takeScreenshot(page, '1-live');
     await page
