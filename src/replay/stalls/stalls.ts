@@ -1,10 +1,10 @@
 // Finds out what had to wait while a callback blocked the event loop.
 
+import { maxGapAfterStallNs } from '../../model/contract/stallGap.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { Resource } from '../thread/resourceState.ts';
 
-/** A callback that runs within this time after a stall was almost certainly due before. */
-const maxGapNs = ({ startNs, endNs }: ReplayedSpan): number => Math.max(1e6, (endNs - startNs) / 50);
+const maxGapNs = ({ startNs, endNs }: ReplayedSpan): number => maxGapAfterStallNs(endNs - startNs);
 
 /**
  * In a worker, a stall counts only if something else had to wait, because workers are meant to compute and then answer. In the main thread,

@@ -1,6 +1,7 @@
 // Detects callbacks that block the event loop, and records them as stalls.
 
 import { performance } from 'node:perf_hooks';
+import { maxGapAfterStallNs } from '../../model/contract/stallGap.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import type { Recorder } from '../recorder.ts';
 
@@ -28,8 +29,6 @@ export class StallDetector {
   /** The last reading of the idle time, and when it was taken: at most {@link idleIntervalNs} before the start of the current turn. */
   #idleNs = 0;
   #idleReadAt = 0;
-  /** The start of the long turn that {@link endIdleTurn} has seen last. */
-  #seenStart = 0;
 
   constructor(recorder: Recorder, stallNs: number) {
     this.stallNs = stallNs;
@@ -66,18 +65,19 @@ export class StallDetector {
   }
 
   /**
-   * To be called between callbacks. A stall is recorded when the next turn starts, and an idle program may have no next turn. The first
-   * call after a stall leaves it to the callbacks that it has delayed, and the second one records it.
+   * To be called between callbacks. A stall is recorded when the next turn starts, and an idle program may have no next turn. This
+   * records it as soon as no callback can count as delayed by it.
    * @returns whether it must be called again
    */
   endIdleTurn(): boolean {
     const { clock } = this.#recorder;
     const lastActive = clock.time;
     if (this.#start === 0 || lastActive - this.#start <= this.stallNs) return false;
-    const isFirstCall = this.#seenStart !== this.#start;
-    this.#seenStart = this.#start;
-    if (!isFirstCall) clock.keepingReading(() => this.startTurn(lastActive, clock.read()));
-    return isFirstCall;
+    return clock.keepingReading(() => {
+      const isEarly = clock.read() - lastActive <= maxGapAfterStallNs(lastActive - this.#start);
+      if (!isEarly) this.startTurn(lastActive, clock.time);
+      return isEarly;
+    });
   }
 
   /** Starts a turn after a time in which the turns were not reported. */
