@@ -29,6 +29,8 @@ export class StallDetector {
   /** The last reading of the idle time, and when it was taken: at most {@link idleIntervalNs} before the start of the current turn. */
   #idleNs = 0;
   #idleReadAt = 0;
+  /** The last long turn that {@link endIdleTurn} has seen, and when to end it. Fixed then, because the tracer's own work reads the clock too. */
+  #longTurn = { startNs: 0, dueNs: 0 };
 
   constructor(recorder: Recorder, stallNs: number) {
     this.stallNs = stallNs;
@@ -73,8 +75,10 @@ export class StallDetector {
     const { clock } = this.#recorder;
     const lastActive = clock.time;
     if (this.#start === 0 || lastActive - this.#start <= this.stallNs) return false;
+    if (this.#longTurn.startNs !== this.#start)
+      this.#longTurn = { startNs: this.#start, dueNs: lastActive + maxGapAfterStallNs(lastActive - this.#start) };
     return clock.keepingReading(() => {
-      const isEarly = clock.read() - lastActive <= maxGapAfterStallNs(lastActive - this.#start);
+      const isEarly = clock.read() <= this.#longTurn.dueNs;
       if (!isEarly) this.startTurn(lastActive, clock.time);
       return isEarly;
     });

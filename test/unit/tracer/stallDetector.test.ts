@@ -14,7 +14,9 @@ it('a stall before an idle time is recorded once, when no callback can count as 
   clock.read();
   const checkAt = (timeMs: number) => {
     nowMs = timeMs;
+    // The promise hooks also read the clock for the tracer's own timer.
+    clock.read();
     return `${detector.endIdleTurn() ? 'again' : 'done'} ${record.mock.calls.length}`;
   };
-  expect([5001, 5015, 5079, 5081, 5095].map(checkAt)).toEqual(['again 0', 'again 0', 'again 0', 'done 1', 'done 1']);
+  expect([5001, 5015, 5079, 5083, 5095].map(checkAt)).toEqual(['again 0', 'again 0', 'again 0', 'done 1', 'done 1']);
 });
