@@ -1,12 +1,12 @@
 // The Messages view in VS Code: while a program runs, under the debugger, and with invariants.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { pick, toggleBreakpoint } from '../support/vscode/debugging.ts';
 import { root } from '../support/vscode/server.ts';
 import { closeEditors, configure, runKey, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
-import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
+import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
@@ -49,7 +49,8 @@ it('a violated invariant is a problem that leads to its cut, and from there to i
 it('SVG saves the visible part', async () => {
   await (await workbench.timeline('.cut-table')).getByRole('button', { name: 'SVG' }).click();
   await workbench.enterPath(join(workspace, 'cut.svg'));
-  await waitFor(() => existsSync(join(workspace, 'cut.svg')), 'the picture');
+  await workbench.waitForNotification('Exported to cut.svg');
+  await workbench.clearNotifications();
   expect(readFileSync(join(workspace, 'cut.svg'), 'utf8')).toContain('leader · term 1');
 });
 
