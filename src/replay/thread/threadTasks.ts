@@ -1,5 +1,5 @@
-// The state of a thread's tasks: created, running on the stack, waiting or settled. Each change adds events, slices or waits.
-// All transitions between these states are here, hence its length.
+// The state of a thread's tasks: created, running on the stack, waiting or settled. Long because it has all transitions between them.
+// Each change adds events, slices or waits.
 
 import { eventCode, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import { TraceFormatError } from '../../model/errors.ts';

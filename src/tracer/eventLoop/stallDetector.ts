@@ -29,7 +29,7 @@ export class StallDetector {
   /** The last reading of the idle time, and when it was taken: at most {@link idleIntervalNs} before the start of the current turn. */
   #idleNs = 0;
   #idleReadAt = 0;
-  /** The last long turn that {@link endIdleTurn} has seen, and when to end it. Fixed then, because the tracer's own work reads the clock too. */
+  /** The last long turn that {@link endIdleTurn} has seen. Its due time is computed once, because the tracer also reads the clock. */
   #longTurn = { startNs: 0, dueNs: 0 };
 
   constructor(recorder: Recorder, stallNs: number) {

@@ -1,6 +1,6 @@
-// Writes one thread's records to its segment files: chooses how to write them, starts and ends gaps, and rotates the file.
+// Writes one thread's records to its segment files. Long because it has all transitions of one state machine.
 //
-// It is long because these are the transitions of one state machine, and each of them replaces the frame writer.
+// It chooses how to write the records, starts and ends gaps, and rotates the file. Each of these replaces the frame writer.
 
 import { join } from 'node:path';
 import { type RecordingLimits, type SegmentName, segmentFileName } from '../../model/contract/launch.ts';
