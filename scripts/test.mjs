@@ -20,8 +20,8 @@ const suites = rows.flat();
 const optionsOf = {
   // The longest suite. A third worker gives it a larger share of the cores.
   e2e: ['--maxWorkers=3'],
-  // The files share one window. A failed test runs once more, because VS Code can lose a key or a click when it moves the focus by itself.
-  vscode: ['--no-file-parallelism', '--retry=1'],
+  // The files share one window.
+  vscode: ['--no-file-parallelism'],
 };
 
 /** What provide.mjs installs before a suite starts. Suites that need nothing run meanwhile. */
@@ -97,7 +97,7 @@ async function runRow(row, namesBySuite, env, provided) {
 }
 
 function failed(error) {
-  return { passed: 0, failed: 1, leftToSoak: 0, failures: [String(error)], repeated: [] };
+  return { passed: 0, failed: 1, leftToSoak: 0, failures: [String(error)] };
 }
 
 async function runAll() {
@@ -118,11 +118,8 @@ async function runAll() {
 
 const results = await runAll().catch((error) => [failed(error)]);
 const count = (key) => results.reduce((sum, result) => sum + result[key], 0);
-const repeated = results.flatMap((result) => result.repeated);
 process.exitCode = count('failed') === 0 ? 0 : 1;
 // At the end, because the log is long.
-console.log(`retries: ${repeated.length} passed on a second attempt, which only the tests in VS Code get`);
-for (const test of repeated) console.log(`passed only when it was repeated: ${test}`);
 for (const failure of results.flatMap(({ failures }) => failures)) console.log(`failed: ${failure}`);
 console.log(`${count('leftToSoak')} further variants were left to npm run soak -- thorough`);
 console.log(`${count('passed')} passed, ${count('failed')} failed`);

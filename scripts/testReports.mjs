@@ -1,4 +1,4 @@
-// Reads the reports of a test run: which tests passed, failed, were skipped without a reason, or passed only when they were repeated.
+// Reads the reports of a test run: which tests passed, failed, or were skipped without a reason.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
@@ -17,17 +17,14 @@ function testFilesOf(name) {
   );
 }
 
-/**
- * Returns the tests of a report as { name, status, error }. A file that failed to load counts as one failed test.
- * A passed test has an error if its first attempt failed. A test that is repeated outside of vitest reports that as `meta.firstError`.
- */
+/** Returns the tests of a report as { name, status, error }. A file that failed to load counts as one failed test. */
 function testsOf(report) {
   return report.testResults.flatMap((file) =>
     file.assertionResults.length > 0
-      ? file.assertionResults.map(({ fullName, status, failureMessages, meta }) => ({
+      ? file.assertionResults.map(({ fullName, status, failureMessages }) => ({
           name: fullName,
           status,
-          error: indent(failureMessages.concat(meta?.firstError ?? []).join('\n')),
+          error: indent(failureMessages.join('\n')),
         }))
       : [{ name: file.name, status: 'failed', error: indent(file.message ?? '') }],
   );
@@ -42,13 +39,13 @@ function indent(text) {
 }
 
 /**
- * Returns the counts of a suite, and a text for each failed and each repeated test.
+ * Returns the counts of a suite, and a text for each failed test.
  * `names`: the suite itself, or paths in it. `exitCode`: of vitest, which also reports errors outside of tests.
  */
 export function readResults(suite, names, exitCode) {
   const files = [...new Set(names.flatMap(testFilesOf))];
   if (!existsSync(reportOf(suite))) {
-    return { passed: 0, skipped: 0, failed: Math.max(1, files.length), failures: [`${suite}: did not start`], repeated: [] };
+    return { passed: 0, skipped: 0, failed: Math.max(1, files.length), failures: [`${suite}: did not start`] };
   }
   const report = JSON.parse(readFileSync(reportOf(suite), 'utf8'));
   const reported = new Set(report.testResults.map((file) => relative('test', file.name)));
@@ -68,6 +65,5 @@ export function readResults(suite, names, exitCode) {
     skipped: skipped.length,
     failed: failures.length,
     failures,
-    repeated: passed.filter((test) => test.error !== '').map((test) => `${suite}: ${test.name}${test.error}`),
   };
 }

@@ -78,7 +78,7 @@ describe('window sizes and toolbar', () => {
 
   it('on a narrow page, the main commands are in the menu, which works with the arrow keys', async () => {
     await page.setViewportSize({ width: 400, height: 700 });
-    expect(await page.locator('.tools').isVisible()).toBe(false);
+    await expect.poll(() => page.locator('.tools').isVisible()).toBe(false);
     await page.getByRole('button', { name: 'More', exact: true }).focus();
     for (const key of ['Enter', 'ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
     await page.getByRole('dialog', { name: 'Share this view' }).waitFor();

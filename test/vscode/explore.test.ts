@@ -3,11 +3,10 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { programs } from '../e2e/support/runs.ts';
 import { isThorough } from '../support/thorough.ts';
-import { findProcesses } from '../support/vscode/processes.ts';
-import { configure, resetWindow, resetWorkbench, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { configure, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
@@ -16,13 +15,6 @@ vi.setConfig({ testTimeout: 10 * timeoutMs, hookTimeout: 3 * timeoutMs });
 let workbench: Workbench;
 useSharedWorkbench((shared) => {
   workbench = shared;
-});
-
-beforeEach(async ({ task }) => {
-  if (!task.result?.retryCount) return;
-  // The failed attempt has left its files and views, and may have left a search running.
-  for (const pid of findProcesses(workbench.server, 'cli.cjs', 'explore')) process.kill(pid);
-  await resetWorkbench(workbench);
 });
 
 it('Make This Test Fail explains a race, shows both runs, replays the failure, and confirms the fix', async () => {
@@ -99,7 +91,7 @@ it('Make This Test Fail is in the menus of a test that another extension lists, 
   await workbench.open('listed.test.cjs');
   await page.locator('.view-line', { hasText: 'broken' }).click();
   await workbench.command('Add Test Item at Cursor');
-  expect(await workbench.listMenuItems(page.locator('.testing-run-glyph'))).toContain('Make This Test Fail');
+  await expect.poll(() => workbench.listMenuItems(page.locator('.testing-run-glyph'))).toContain('Make This Test Fail');
   await page.locator('.view-line', { hasText: 'passes' }).click();
   await workbench.command('Testing: Focus on Test Explorer View');
   await workbench.chooseFromMenu(page.locator('.test-explorer .monaco-list-row', { hasText: 'listed test' }), 'Make This Test Fail');

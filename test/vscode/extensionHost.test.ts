@@ -62,11 +62,9 @@ describe('extension', () => {
   }, 660_000);
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  // The extension host has already repeated a failed test.
-  it.for(names)('%s', { retry: 0 }, (name, { task }) => {
+  it.for(names)('%s', (name) => {
     const result = report?.results.find((one) => one.name === name);
     expect(result, 'the test did not run').toBeDefined();
-    Object.assign(task.meta, { firstError: result?.firstError });
     expect(result?.error).toBeNull();
   });
 });

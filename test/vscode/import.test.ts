@@ -32,10 +32,19 @@ it('imports a file that is dropped on the Runs view', async () => {
   const { page } = workbench;
   await workbench.open('two words.ts');
   await workbench.command('Trace Concurrency: Run Current File');
+  // The timeline moves the tabs when it opens, and the end of the run replaces its row.
+  await workbench.timeline('text=ended normally');
+  await page.locator('.statusbar-item', { hasText: 'two words.ts' }).waitFor({ state: 'detached' });
   await workbench.open('dropped.log');
-  await workbench.command('Focus on Runs View');
-  const run = page.locator('.pane-body .customview-tree .monaco-list-row', { hasText: 'two words.ts' }).first();
-  await page.locator('.tab[data-resource-name="dropped.log"]').dragTo(run);
+  const run = (await workbench.runs()).filter({ hasText: 'two words.ts' }).first();
+  await run.waitFor();
+  await page.locator('.tab[data-resource-name="dropped.log"]').hover();
+  await page.mouse.down();
+  // The pointer moves in steps, because one jump does not always start a drag, and a list accepts a drop only after a move over it.
+  const { x, y, width, height } = (await run.boundingBox())!;
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 20 });
+  await page.locator('.sidebar .monaco-list-row.drop-target').waitFor();
+  await page.mouse.up();
   await page.locator('.tab[data-resource-name="dropped.log.ctrace"]').waitFor();
   await workbench.clearNotifications();
 });

@@ -49,7 +49,7 @@ describe('after an installation into a running window', () => {
       return text;
     };
     for (const title of ['Run Current File', 'Debug Current File', 'Run Test at Cursor']) await expect.poll(titles).toContain(title);
-    expect(await workbench.listMenuItems(page.locator('.view-line').first())).toContain('Make This Test Fail');
+    await expect.poll(() => workbench.listMenuItems(page.locator('.view-line').first())).toContain('Make This Test Fail');
   });
 
   it('opens the manual in the editor, with links that work and pictures', async () => {

@@ -54,7 +54,7 @@ async function expectRoom(): Promise<void> {
   await poll(() => timeline.evaluate(() => innerWidth)).toBeLessThan(700);
   await poll(() => timeline.evaluate(() => innerHeight)).toBeLessThan(560);
   await poll(() => measureRoom(timeline)).toMatchObject({ functions, findingLine: 'shop.mjs:16' });
-  expect((await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
+  await poll(async () => (await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
 }
 
 /** The position of the line "now" in the lanes, from 0 to 1; −1 if it is out of view. */
@@ -99,17 +99,19 @@ it('continues with F5 from the timeline, and leaves the time at the first stop o
   await workbench.page.waitForTimeout(2000);
   expect(await timeline.locator('.recording').textContent()).toBe(recorded);
   await timeline.locator('.axis').click();
-  expect(await timeline.evaluate(() => document.hasFocus())).toBe(true);
+  await expect.poll(() => timeline.evaluate(() => document.hasFocus())).toBe(true);
   await workbench.page.keyboard.press('F5');
   await timeline.locator('.headline:visible', { hasText: 'book #2' }).waitFor();
   await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
   // `sleep(30)` has lasted through the first stop. With that, it would be given in seconds.
-  expect(await timeline.locator('[data-page=selection]').textContent()).toMatch(/charge #2 waited for a timer.*?shop\.mjs:9\s*[\d.]+\sms/);
+  await expect
+    .poll(() => timeline.locator('[data-page=selection]').textContent())
+    .toMatch(/charge #2 waited for a timer.*?shop\.mjs:9\s*[\d.]+\sms/);
   await workbench.takeScreenshot('room-stop');
 });
 
 it('gives the lanes their room at a stop, where the step buttons cover no label', async () => {
-  expect((await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
+  await poll(async () => (await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
   const covered = await timeline.evaluate(() => {
     const boxes = (selector: string): DOMRect[] => Array.from(document.querySelectorAll(selector), (each) => each.getBoundingClientRect());
     const overlap = (a: DOMRect, b: DOMRect): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;

@@ -61,12 +61,9 @@ describe('workspaces', () => {
     }
     const runs = await workbench.runs();
     await waitFor(async () => (await runs.count()) === 4, 'two folders with a run each');
-    expect((await runs.allInnerTexts()).map((text) => text.split('\n')[0])).toEqual([
-      'odd',
-      expect.stringContaining('odd.ts'),
-      'plain',
-      expect.stringContaining('plain.ts'),
-    ]);
+    await expect
+      .poll(async () => (await runs.allInnerTexts()).map((text) => text.split('\n')[0]))
+      .toEqual(['odd', expect.stringContaining('odd.ts'), 'plain', expect.stringContaining('plain.ts')]);
     await workbench.takeScreenshot('multi-root');
   });
 

@@ -91,7 +91,7 @@ export async function closeEditors({ page }: Workbench): Promise<void> {
 }
 
 /** Restores the state that {@link useSharedWorkbench} describes. */
-export async function resetWorkbench(workbench: Workbench): Promise<void> {
+async function resetWorkbench(workbench: Workbench): Promise<void> {
   await resetWindow(workbench);
   await waitFor(() => findProcesses(workbench.server, 'cli.cjs').length === 0, 'the runs to end');
   restoreFiles();

@@ -31,10 +31,8 @@ export async function run(): Promise<void> {
   const names = JSON.parse(process.env.HOST_TESTS!) as readonly string[];
   for (const test of [...hostTests, ...findingTests, ...limitTests, ...agentTests].filter(({ name }) => names.includes(name))) {
     const startedAt = Date.now();
-    const first = await runTest(test, workspace);
-    // Failed tests run once more, like the other tests in VS Code. scripts/test.mjs lists them.
-    const error = first === null ? null : await runTest(test, workspace);
-    results.push({ name: test.name, error, firstError: first, ms: Date.now() - startedAt });
+    const error = await runTest(test, workspace);
+    results.push({ name: test.name, error, ms: Date.now() - startedAt });
     // Write the report after each test, in case the extension host crashes.
     writeFileSync(file, JSON.stringify({ vscode: vscode.version, node: process.version, results } satisfies HostReport));
   }

@@ -20,8 +20,6 @@ export interface HostResult {
   readonly name: string;
   /** Stack of the error, or null if the test passed. */
   readonly error: string | null;
-  /** Error of the first attempt, or null if that passed. */
-  readonly firstError: string | null;
   readonly ms: number;
 }
 
