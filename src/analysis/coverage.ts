@@ -6,7 +6,6 @@ import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { partOfRun, runOf } from '../model/trace/runs.ts';
 import type { ThreadGap, Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { activityOutcomes } from '../model/vocabulary.ts';
 import { spansByThread } from './spansByThread.ts';
 
 /**
@@ -69,13 +68,6 @@ export function detailOfLevel({ spans, strings }: Trace, level: SpanIndex): Deta
 export function isWatched(trace: Trace, span: SpanIndex): boolean {
   const { thread, startNs, endNs } = trace.spans;
   return detailOf(trace, thread[span], startNs.at(span), endNs.at(span)) !== 'full';
-}
-
-/** Whether the short calls around the arrival of a request, or around its response, are missing. */
-export function isThrottled(trace: Trace, request: SpanIndex): boolean {
-  const { thread, startNs, endNs, outcome } = trace.spans;
-  const times = activityOutcomes[outcome[request]] === 'unfinished' ? [startNs] : [startNs, endNs];
-  return times.some((time) => detailOf(trace, thread[request], time.at(request)) === 'throttled');
 }
 
 export function wasAnyThreadThrottled(trace: Trace): boolean {

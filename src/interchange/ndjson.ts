@@ -1,5 +1,6 @@
 // Exports a trace as newline-delimited JSON. docs/format.md describes the fields.
 
+import { ownerOf } from '../analysis/attribution/owners.ts';
 import { retriesOf } from '../analysis/calls/retries.ts';
 import { threadHas } from '../analysis/coverage.ts';
 import { deprecatedNameOf, deprecatedNames, levelInJson, withDeprecatedFields } from '../model/deprecatedNames.ts';
@@ -95,7 +96,7 @@ function* taskLines(trace: Trace, text: NdjsonText): Generator<string, void> {
     yield `{"type":"task","id":"t${task}","lane":"l${tasks.lane[task]}","thread":${text.threadLane(tasks.thread[task])}` +
       `,"parent":${text.task(tasks.parent[task])},"kind":"${taskKinds[tasks.kind[task]]}","name":${text.string(tasks.name[task])}` +
       `,"source":${text.source(tasks.source[task])},"createdNs":${text.time(tasks.createdNs.at(task))}` +
-      `,"settledNs":${text.time(tasks.settledNs.at(task))},"outcome":${known ? `"${outcome}"` : 'null'}}\n`;
+      `,"settledNs":${text.time(tasks.settledNs.at(task))},"outcome":${known ? `"${outcome}"` : 'null'}${ownerFields(trace, task)}}\n`;
   }
 }
 
@@ -188,6 +189,11 @@ function activityFields(trace: Trace, span: number, text: NdjsonText): string {
     (retry === undefined ? '' : `,"retryOf":"s${retry.failed}","attempt":${retry.attempt}`) +
     (spans.traceId[span] === 0 ? '' : `,"traceId":${text.string(spans.traceId[span])}`)
   );
+}
+
+function ownerFields(trace: Trace, task: number): string {
+  const owner = ownerOf(trace, task);
+  return owner === null ? '' : `,"owner":"s${owner.span}","ownerBasis":"${owner.basis}"`;
 }
 
 function statusField(status: number): string {

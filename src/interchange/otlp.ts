@@ -1,6 +1,6 @@
 // Exports a trace as OpenTelemetry spans: threads, activities, calls of the user's async functions, and both ends of each message.
 
-import { activityOfTask } from '../analysis/activities/taskActivities.ts';
+import { ownerOf } from '../analysis/attribution/owners.ts';
 import { threadName } from '../analysis/threadNames.ts';
 import { activityCode, outcomeCode, spanCode, taskCode } from '../model/codes.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
@@ -94,14 +94,12 @@ class Spans {
   /** The span of the task or of its nearest caller; else that of its request or test, if that is known; else that of the thread. */
   #around(thread: ThreadIndex, task: TaskIndex): Ids {
     const { tasks } = this.#trace;
-    for (let at = task, depth = 0; at >= 0 && depth < 100; at = tasks.parent[at], depth++) {
+    for (let at = task; at >= 0; at = tasks.kind[at] === taskCode['async function'] ? tasks.parent[at] : -1) {
       const own = this.#taskIds.get(at);
       if (own !== undefined) return own;
-      const { span, basis } = activityOfTask(this.#trace, at);
-      if (span >= 0 && basis !== 'possible') return this.#idsOfActivity(span, this.#threadIds[thread]);
-      if (tasks.kind[at] !== taskCode['async function']) break;
     }
-    return this.#threadIds[thread];
+    const owner = ownerOf(this.#trace, task);
+    return owner === null ? this.#threadIds[thread] : this.#idsOfActivity(owner.span, this.#threadIds[thread]);
   }
 
   #ofTask(task: TaskIndex): Span {

@@ -3,6 +3,7 @@
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { LongWait } from '../analysis/hangs/longWait.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
+import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
@@ -26,11 +27,31 @@ export interface RunStory extends RangeStory {
   readonly isAllClear: boolean;
   /** False if the program is running, so that a newer story will follow. */
   readonly isFinal: boolean;
+  readonly routes: Routes;
   /** Empty unless the program is running. */
   readonly waiting: readonly LongWait[];
   /** What the top-level code ran and awaited. In order of time and without overlaps, like `path`. */
   readonly program: readonly BandSegment[];
   readonly path: readonly BandSegment[];
+}
+
+export interface Routes {
+  /** Empty unless a server has answered a request. */
+  readonly routes: readonly Route[];
+  /** Sentences about what the numbers leave out; empty if there are none. */
+  readonly note: string;
+}
+
+/** The answered requests with one name. */
+export interface Route {
+  readonly name: string;
+  readonly count: number;
+  readonly failed: number;
+  readonly medianNs: Nanoseconds;
+  readonly slowestNs: Nanoseconds;
+  readonly slowest: SpanIndex;
+  /** What took the most time on the critical paths of some of them, and its part of their time. Null if no path is known. */
+  readonly largest: { readonly action: Action; readonly share: number } | null;
 }
 
 export interface StoryItem {

@@ -38,6 +38,7 @@ import type { RunStory } from './runStory.ts';
 import { isSelection, type Phrase, type Selection } from './selection.ts';
 import type { SiteTiming } from './siteTiming.ts';
 import { type Area, type AreaSummary, isArea, type LaneSummary, type Statistics } from './statistics.ts';
+import type { WorkTree } from './workTree.ts';
 
 export type { Phrase, Selection };
 
@@ -245,6 +246,8 @@ export interface Detail {
   /** Sentences to read first: the item's finding, and what a wait was for. */
   readonly lead: readonly (readonly Phrase[])[];
   readonly facts: readonly { readonly name: string; readonly value: readonly Phrase[] }[];
+  /** Only for a request or test. */
+  readonly work?: WorkTree;
   /** The history of the task or the causes of its wait, one line per step. `time` is formatted. */
   readonly history: {
     readonly title: string;

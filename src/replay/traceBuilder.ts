@@ -29,7 +29,9 @@ import { ProgramClock } from './standstills/programClock.ts';
 import { SegmentReplay, standsForTheRest } from './thread/segmentReplay.ts';
 
 /** The tables that depend on several threads, and are therefore built from all records each time. */
-interface DerivedTables extends Pick<Trace, 'aggregates' | 'promises' | 'messages' | 'spans' | 'commands'>, AssembledCounters {
+interface DerivedTables
+  extends Pick<Trace, 'aggregates' | 'promises' | 'messages' | 'spans' | 'commands' | 'attribution'>,
+    AssembledCounters {
   /** Those that only the messages show. */
   readonly gaps: readonly string[];
 }
@@ -162,12 +164,15 @@ export class TraceBuilder {
     const spans = assembleSpans(metadata.parts);
     blameStalls(spans, tables.tasks, tables.slices);
     const commands = metadata.parts.flatMap(({ replay }) => replay.commands.assemble());
+    const claims = metadata.parts.flatMap(({ replay }) => replay.claims.assemble(replay.activities));
+    const endedCalls = new Map(metadata.parts.flatMap(({ replay }) => [...replay.endedCalls.byWait]));
     return {
       aggregates: assembleAggregates(metadata.parts),
       promises: assemblePromises(metadata.parts),
       ...assembleMessages(metadata, this.#rows, this.#derived?.messages, this.#isClosed),
       spans,
       ...(commands.length > 0 && { commands }),
+      ...(claims.length + endedCalls.size > 0 && { attribution: { claims, endedCalls } }),
       ...assembleCounters(metadata, activityOf(tables, metadata.header.durationNs)),
     };
   }

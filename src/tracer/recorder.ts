@@ -198,9 +198,19 @@ export class Recorder extends TaskRecorder {
     this.begin(short.length).span(this.clock.read(), kind, startedAgoNs, durationNs, short);
   }
 
+  /** For an activity that may get its records later, or never. */
+  reserveActivityId(): number {
+    return ++this.#activities;
+  }
+
+  /** What the running code starts from now on is work for this request or test. At level `full`, the record of its start says that. */
+  claim(id: number, hasStartRecord: boolean): void {
+    if (this.journal !== undefined) this.journal.activity.enter(id);
+    else if (!hasStartRecord) this.observe('claim', 0, { activity: id, isFromContext: false });
+  }
+
   /** Starts a named interval, such as a test. `startNs`: if it has started earlier. */
-  startActivity(kind: SpanKind, name: string, startNs?: number): Activity {
-    const id = ++this.#activities;
+  startActivity(kind: SpanKind, name: string, startNs?: number, id: number = this.reserveActivityId()): Activity {
     this.runsTests ||= kind === 'test';
     const code = codeOf(spanKinds, kind);
     const short = truncate(name);

@@ -81,6 +81,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const counters = attempt('counters', () => new LoopCounters(recorder, process.platform));
   let loading: Loading | undefined;
   const isAttached = contract.attached?.program === process.pid;
+  const hasProgramHooks = (): boolean => isAttached || loading?.hasProgramHooks() === true;
   const obstacles = new Obstacles(recorder);
   const timeout = startFlushTimer(recorder, {
     afterActivity: (hasTurned) => {
@@ -118,7 +119,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
           promises,
           stallDetector,
           addon,
-          hasProgramHooks: () => isAttached || loading?.hasProgramHooks() === true,
+          hasProgramHooks,
         });
 
   loading = attempt('functions', () => load(recorder, levels, contract, scope));
@@ -192,7 +193,16 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const endpointOf = (handle: object): number => (resources.isEnabled ? (streams?.streams.of(handle)?.endpoint ?? 0) : 0);
   const services: Services | undefined = attempt(
     'services',
-    () => new Services({ recorder, registerPatch, recordsNames: contract.recordsNames === true, links, endpointOf, currentSite }),
+    () =>
+      new Services({
+        recorder,
+        registerPatch,
+        recordsNames: contract.recordsNames === true,
+        links,
+        endpointOf,
+        currentSite,
+        hasProgramHooks,
+      }),
   );
   const stacks = attempt('stacks', () =>
     installStacks({ contract, recorder, resources, stallDetector, loading, obstacles, watchdog: addon }),

@@ -13,6 +13,13 @@ import { PromiseStamp } from './tasks/promiseStamp.ts';
 const pendingKinds = { nothing: 0, reaction: 1, promise: 2, resume: 3, exit: 4, resumeExit: 5 } as const;
 type PendingKind = (typeof pendingKinds)[keyof typeof pendingKinds];
 
+/** The parts of watch/journal.ts that other probes use. */
+interface JournalOfRecorder {
+  readonly isThrottled: boolean;
+  readonly activity: { enter(id: number): void; leave(): void };
+  write(): void;
+}
+
 /** Every record is written through {@link begin}, as in `recorder.begin().throwing(task)`, or a method that calls it. Methods throw only if the stack overflows. */
 export abstract class TaskRecorder {
   readonly clock: Clock;
@@ -26,7 +33,7 @@ export abstract class TaskRecorder {
   /** The id of the coroutine that was entered last. The top-level code has the first. */
   lastTask = 1;
   /** Set at level `watch`: has the events of coroutines, which precede the next record. */
-  journal: { readonly isThrottled: boolean; write(): void } | undefined;
+  journal: JournalOfRecorder | undefined;
   #pending: PendingKind = pendingKinds.nothing;
   #pendingTask = 0;
   /** -0 makes V8 store the field as a double from the start. */

@@ -60,7 +60,8 @@ const inOtherFacts = [
 const inOtherTests = {
   'e2e/packageTime.test.ts': ['stallFrame', 'stallPackage'],
   'e2e/nodes.test.ts': ['annotation'],
-  'e2e/services.test.ts': ['command', 'link'],
+  'e2e/services.test.ts': ['command', 'link', 'answerHandled'],
+  'e2e/owners.test.ts': ['claim'],
   'e2e/merge.test.ts': ['tlsSession'],
   'e2e/watch.test.ts': ['omittedRequests'],
   'e2e/failedTests.test.ts': ['errorExpected', 'rejection', 'suiteFailed', 'testReturned', 'failedTestDefined', 'runnerStarted'],

@@ -1,15 +1,29 @@
 // Traces clients of real Postgres and Redis servers. The soak test `services` has further clients, servers and bugs.
 
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { callsOf, commandOfWait } from '../../src/analysis/attribution/commandCalls.ts';
+import { commandsOf, endedAt, hasFailed, nameOf, sentAt, unreadFrom } from '../../src/analysis/attribution/commandFacts.ts';
+import { commandOfStep } from '../../src/analysis/path/commandOfStep.ts';
+import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
-import { callsOf } from '../../src/analysis/services/commandCalls.ts';
-import { commandsOf, endedAt, hasFailed, nameOf, sentAt, unreadFrom } from '../../src/analysis/services/commandFacts.ts';
 import { describeServiceWait, serviceWaitOf } from '../../src/analysis/services/serviceWaits.ts';
 import { createCheckReport } from '../../src/cli/check/checkReport.ts';
+import { spanCode } from '../../src/model/codes.ts';
 import { aggregateOfWait } from '../../src/model/trace/taskHistory.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { translateText } from '../../src/text/translate.ts';
-import { type CaseOptions, checkBroker, checkClients, checkExplanation, checkFindings, recordCases } from '../support/serviceCases.ts';
+import { neverNs } from '../support/anySpeed.ts';
+import {
+  type CaseOptions,
+  checkBroker,
+  checkClients,
+  checkExplanation,
+  checkFindings,
+  recordCases,
+  serviceFolder,
+} from '../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../support/serviceServers.ts';
 import { onlyThorough } from '../support/thorough.ts';
 import { makeFolder } from './support/runs.ts';
@@ -79,6 +93,30 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
       expect(blockedLines(trace)).toEqual([]);
       expect(slowAwaits(trace).filter((message) => /Redis|^GET/.test(message))).toEqual([]);
     });
+  });
+
+  it.each(['full', 'watch'] as const)('gives each command to the wait that its answer ends, at level %s', async (level) => {
+    const cases = ['awaitedLater', 'sleepsFirst', 'besideUnawaited', 'failsLate', 'sleepsInAtomics', 'byAnotherName'];
+    const { trace } = await recordCases('waits', cases, { ...options, level, thresholds: { stallNs: neverNs, lookNs: 1 } });
+    const { waits, sources, spans } = trace;
+    const lines = readFileSync(join(serviceFolder, 'waits.mjs'), 'utf8').split('\n');
+    const lineOf = (wait: number) => lines[sources.line[waits.source[wait]] - 1]?.trim() ?? '';
+    const waitsAt = (text: string) => Array.from({ length: waits.count }, (_, wait) => wait).filter((wait) => lineOf(wait).includes(text));
+    const linksAt = (text: string) => waitsAt(text).map((wait) => commandOfWait(trace, wait));
+    expect(linksAt(' waits').map((link) => [link?.basis, link && hasFailed(trace, link.command)])).toEqual(
+      [false, false, true, false].map((isFailed) => ['recorded', isFailed]),
+    );
+    expect(linksAt('await handler()').map((link) => link?.command)).toEqual([linksAt('byAnotherName waits')[0]?.command]);
+    for (const text of ['await sleep(', 'setTimeout(resolve, 1)'])
+      expect(new Set(waitsAt(text).map((wait) => serviceWaitOf(trace, wait))), text).toEqual(new Set([null]));
+    const [queued] = waitsAt('sleepsFirst waits');
+    expect(serviceWaitOf(trace, queued)?.queuedNs ?? 0).toBeLessThan(waits.endNs.at(queued) - waits.startNs.at(queued));
+    expect(slowAwaits(trace).filter((message) => message.startsWith('GET /sleepsInAtomics'))).toEqual([]);
+    const index = [...spans.name].findIndex(
+      (name, span) => spans.kind[span] === spanCode.request && trace.strings[name] === 'GET /byAnotherName',
+    );
+    const path = Array.from(criticalPath(trace, { kind: 'span', index }), (step) => `${step.name} ${commandOfStep(trace, step)}`);
+    expect(path).toContain('load Postgres SELECT');
   });
 
   it('knows at level watch that a thread with short callbacks still polls', async () => {

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { tasksOfActivity } from '../../src/analysis/activities/taskActivities.ts';
+import { tasksOfActivity } from '../../src/analysis/attribution/owners.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
@@ -25,6 +25,6 @@ describe('concurrent requests at level watch', () => {
 
   it.each(['/shared', '/callback'])('are not connected to the calls of others: %s', (path) => {
     expect(request(path)).toBeGreaterThanOrEqual(0);
-    expect(tasksOfActivity(trace, request(path))).toEqual([]);
+    expect([...tasksOfActivity(trace, request(path))]).toEqual([]);
   });
 });

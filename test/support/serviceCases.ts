@@ -3,12 +3,13 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { callsOf, sourceOfCommand } from '../../src/analysis/attribution/commandCalls.ts';
+import { commandsOf, nameOf } from '../../src/analysis/attribution/commandFacts.ts';
 import { happensBefore, indexClocks } from '../../src/analysis/clocks/clocks.ts';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
-import { callsOf, sourceOfCommand } from '../../src/analysis/services/commandCalls.ts';
-import { commandsOf, nameOf } from '../../src/analysis/services/commandFacts.ts';
 import { runTraced } from '../../src/host/launch/runTraced.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import type { Thresholds } from '../../src/model/contract/launch.ts';
 import type { LevelOption } from '../../src/model/contract/levels.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { activityOutcomes } from '../../src/model/vocabulary.ts';
@@ -25,12 +26,13 @@ export interface CaseOptions {
   readonly client?: object;
   readonly level?: LevelOption;
   readonly recordsNames?: boolean;
+  readonly thresholds?: Partial<Thresholds>;
 }
 
 let runs = 0;
 
 export async function recordCases(program: string, names: readonly string[], options: CaseOptions) {
-  const { services, folder, client = {}, level = 'full', recordsNames = true } = options;
+  const { services, folder, client = {}, level = 'full', recordsNames = true, thresholds } = options;
   const file = join(folder, `${++runs}.ctrace`);
   let output = '';
   const { ended, failure } = await runTraced({
@@ -40,6 +42,7 @@ export async function recordCases(program: string, names: readonly string[], opt
     environment: { ...process.env, SERVICES: JSON.stringify(services), CLIENT_OPTIONS: JSON.stringify(client) },
     level,
     recordsNames,
+    ...(thresholds && { thresholds }),
     out: file,
     preload: join(root, 'dist/preload.cjs'),
     onOutput: (text) => {

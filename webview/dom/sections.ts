@@ -25,6 +25,10 @@ export interface Bar {
   readonly value: string;
   /** The length of the bar, from 0 to 1. */
   readonly fraction: number;
+  /** Where the bar starts, from 0 to 1. */
+  readonly start?: number;
+  /** For the rows of a tree, from 0. */
+  readonly depth?: number;
   /** A CSS color, such as `var(--tc-hue-0)`. */
   readonly color: string;
 }
@@ -33,9 +37,12 @@ export function barList(bars: readonly Bar[]): HTMLElement {
   return element('ol', { class: 'bars' }, ...bars.map(barItem));
 }
 
-function barItem({ label, value, fraction, color }: Bar): HTMLElement {
+function barItem({ label, value, fraction, start = 0, depth, color }: Bar): HTMLElement {
   const bar = element('span', { class: 'bar' });
   bar.style.width = `${Math.min(1, fraction) * 100}%`;
   bar.style.background = color;
-  return element('li', {}, element('span', {}, ...label), element('span', { class: 'value' }, value), bar);
+  bar.style.marginLeft = `min(${start * 100}%, 100% - 2px)`;
+  const text = element('span', {}, ...label);
+  if (depth !== undefined) text.style.paddingLeft = `${depth}em`;
+  return element('li', { 'aria-level': depth === undefined ? null : depth + 1 }, text, element('span', { class: 'value' }, value), bar);
 }

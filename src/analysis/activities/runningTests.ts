@@ -1,11 +1,10 @@
-// Finds the tests that were running at a time, and the one whose function has started a task.
+// Finds the tests that were running at a time.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { titleSeparator } from '../../model/testRunners.ts';
-import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { testsByRun, testsOf } from './tests.ts';
 
@@ -18,7 +17,6 @@ interface Timeline {
 
 /** Limits the work for a trace in which thousands of tests overlap. */
 const maxSearchedTests = 1000;
-const maxAncestors = 1000;
 
 const timelinesOfRuns = oncePerTrace((trace) => toTimelines(trace, testsByRun(trace)));
 const timelinesOfThreads = oncePerTrace((trace) =>
@@ -27,7 +25,6 @@ const timelinesOfThreads = oncePerTrace((trace) =>
     Map.groupBy(testsOf(trace), (test) => trace.spans.thread[test]),
   ),
 );
-const returnsByThread = oncePerTrace((trace) => byThread(trace, observationsOf(trace, 'testReturned')));
 
 function toTimelines(trace: Trace, groups: ReadonlyMap<ThreadIndex, readonly SpanIndex[]>): ReadonlyMap<ThreadIndex, Timeline> {
   return new Map(
@@ -72,21 +69,6 @@ function runningAt(trace: Trace, timeline: Timeline | undefined, timeNs: Nanosec
 
 function startedUntil({ spans }: Trace, tests: readonly SpanIndex[], timeNs: Nanoseconds): number {
   return countBefore(tests.length, (at) => spans.startNs.at(tests[at]) <= timeNs);
-}
-
-/** The test whose function has created the task or one of its ancestors before it returned; −1 if that is not recorded. */
-export function callingTestOf(trace: Trace, task: TaskIndex): SpanIndex {
-  const { tasks, spans } = trace;
-  const returns = returnsByThread(trace).get(tasks.thread[task]) ?? [];
-  const tests = timelinesOfThreads(trace).get(tasks.thread[task])?.tests ?? [];
-  for (let at = task, step = 0; at >= 0 && step < maxAncestors && returns.length > 0; at = tasks.parent[at], step++) {
-    const createdNs = tasks.createdNs.at(at);
-    const test = tests[startedUntil(trace, tests, createdNs) - 1];
-    if (test === undefined) break;
-    const returned = returns[countBefore(returns.length, (each) => returns[each].timeNs < spans.startNs.at(test))];
-    if (returned !== undefined && createdNs <= returned.timeNs) return test;
-  }
-  return -1;
 }
 
 /** Whether `part` is a subtest of `whole`, directly or not. */

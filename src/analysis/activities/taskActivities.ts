@@ -1,26 +1,19 @@
-// Answers which tasks belong to a test or request, and the reverse. Rules and views ask here, and do not search by time themselves.
+// Lists the tests and requests of each thread, and finds the one that was open at a time. Which calls belong to them: see attribution/.
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
-import { isWatched } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
-import { linksFromEnd } from './linksFromEnd.ts';
-import { type ActivityLink, lastOpenAt, linksFromStart } from './linksFromStart.ts';
 
-export { lastEventOfRequest } from './linksFromEnd.ts';
-export { type ActivityLink, activitiesOf, linkOfTask as activityOfTask } from './linksFromStart.ts';
+/** By thread, in the order of their starts. */
+export const activitiesOf: ReturnType<typeof spansByThread> = spansByThread('test', 'request');
 
-/** At level `watch`, the start of a request may lack records, so the search for an answered one begins at its end. */
-export function tasksOfActivity(trace: Trace, span: SpanIndex): readonly ActivityLink[] {
-  return isAnsweredAtWatch(trace, span) ? linksFromEnd(trace, span) : linksFromStart(trace, span);
-}
-
-export function isAnsweredAtWatch(trace: Trace, span: SpanIndex): boolean {
-  const { kind, outcome } = trace.spans;
-  return spanKinds[kind[span]] === 'request' && activityOutcomes[outcome[span]] !== 'unfinished' && isWatched(trace, span);
+/** The last of `sorted` that has started by a time; −1 if there is none, or it has ended before. */
+export function lastOpenAt({ spans }: Trace, sorted: readonly SpanIndex[], atNs: Nanoseconds): SpanIndex {
+  const last = sorted[countBefore(sorted.length, (at) => spans.startNs.at(sorted[at]) <= atNs) - 1];
+  return last === undefined || spans.endNs.at(last) < atNs ? -1 : last;
 }
 
 /** The test that runs at a time; −1 if there is none, or it overlaps with another one. */

@@ -7,7 +7,8 @@ import { programThreadOf, runOf } from '../../model/trace/runs.ts';
 import { countEventsBefore, eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { callingTestOf, hasOwnTests, isPartOf, testsOfRunAt, testsOfThreadAround, testsOfThreadAt } from '../activities/runningTests.ts';
+import { hasOwnTests, isPartOf, testsOfRunAt, testsOfThreadAround, testsOfThreadAt } from '../activities/runningTests.ts';
+import { testOfCode } from '../attribution/owners.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
@@ -91,7 +92,7 @@ function ownTestsAt(trace: Trace, thread: ThreadIndex, timeNs: Nanoseconds): rea
   const moment = momentAmongTests(trace, thread, timeNs);
   if (moment === null) return [];
   const tests = innermost(trace, testsOfThreadAt(trace, moment.thread, moment.timeNs));
-  const caller = tests.length > 1 ? callingTestOf(trace, moment.task) : -1;
+  const caller = tests.length > 1 ? testOfCode(trace, moment.task, moment.timeNs) : -1;
   return (tests.includes(caller) ? [caller] : tests).filter((test) => !(trace.spans.endNs.at(test) < timeNs));
 }
 

@@ -9,7 +9,7 @@ import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { ThreadGap, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
-import { tasksOfActivity } from '../activities/taskActivities.ts';
+import { ownerOf, tasksOfActivity } from '../attribution/owners.ts';
 import { recordedGaps } from '../coverage.ts';
 import { findingId, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
@@ -84,10 +84,10 @@ function explainGaps(gaps: readonly ThreadGap[]): TranslatableText {
     : translatableText('The line at which it waits is unknown, because the recording has a gap after its start.');
 }
 
-/** At level `watch`, other callbacks can run without a record. A call may then belong to other work, so only its time is stated. */
+/** Of a call that is only presumed to be for the request, only the time is stated. */
 function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitIndex[]): Pick<Found, 'name' | 'location' | 'related'> {
   const { spans, tasks, waits } = trace;
-  const isCertain = tasksOfActivity(trace, request)[0]?.basis === 'certain';
+  const isCertain = chain.length > 0 && ownerOf(trace, waits.task[chain.at(-1)!])?.basis === 'recorded';
   const nameOf = (wait: WaitIndex): string => nameOfTask(trace, waits.task[wait]);
   const related = (wait: WaitIndex): Found['related'] => {
     const name = capitalizedFunctionName(nameOf(wait));
@@ -97,7 +97,7 @@ function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitInd
       : translatableText('{0} was called {1} after the request arrived, and is waiting here', name, { ns });
     return relatedAt(trace, waits.source[wait], message);
   };
-  if (chain.length === 0 || !isCertain) return { name: '', location: null, related: chain.flatMap(related) };
+  if (!isCertain) return { name: '', location: null, related: chain.flatMap(related) };
   return { name: nameOf(chain[0]), location: sourceLocation(trace, waits.source[chain[0]]), related: chain.slice(1).flatMap(related) };
 }
 
@@ -105,7 +105,7 @@ function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitInd
 export function waitOfHandler(trace: Trace, request: SpanIndex): WaitIndex {
   const { durationNs } = runOf(trace, trace.spans.thread[request]);
   const isLong = (wait: WaitIndex): boolean => durationNs - trace.waits.startNs.at(wait) >= longWaitNs;
-  const open = tasksOfActivity(trace, request).map(({ task }) => openWaitOf(trace, task));
+  const open = Array.from(tasksOfActivity(trace, request), (task) => openWaitOf(trace, task));
   return open.find((wait) => isAwait(trace, wait) && isLong(wait)) ?? -1;
 }
 

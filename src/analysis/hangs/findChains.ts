@@ -7,11 +7,12 @@ import { type PendingPromise, pendingPromiseAt } from '../../model/trace/pending
 import { runOf } from '../../model/trace/runs.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { timerOfPromise } from '../blocks/pendingWaits.ts';
 import { threadHas } from '../coverage.ts';
 import { isProvokedByTest } from '../findings/provoked.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isStillRunning } from '../traceEnd.ts';
-import { lastProgress, timerOfPromise } from '../waitGraph/neededTasks.ts';
+import { lastProgress } from '../waitGraph/neededTasks.ts';
 import { hungActivityOf, isOverdue } from '../waitGraph/overdue.ts';
 import { missedEventOf } from './missedEvents.ts';
 import { skipBehind } from './skippedCallbacks.ts';

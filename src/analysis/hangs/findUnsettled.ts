@@ -9,11 +9,12 @@ import { type PendingPromise, pendingPromiseAt } from '../../model/trace/pending
 import { runOf, runsOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import { timerOfPromise } from '../blocks/pendingWaits.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isStillRunning } from '../traceEnd.ts';
 import { isAsleep } from '../waitGraph/addThreads.ts';
 import { awaitedEventOf, isLooping, sourceOfWait } from '../waitGraph/describeWaits.ts';
-import { neededTasks, outermostTasks, timerOfPromise } from '../waitGraph/neededTasks.ts';
+import { neededTasks, outermostTasks } from '../waitGraph/neededTasks.ts';
 import { hungActivityOf, isOverdue, withActiveChild } from '../waitGraph/overdue.ts';
 import { NodeSet, reachable, waitingBehind } from '../waitGraph/reachable.ts';
 import { waitGraphOf } from '../waitGraph/waitGraph.ts';

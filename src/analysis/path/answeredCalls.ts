@@ -3,10 +3,10 @@
 import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { callsOf } from '../attribution/commandCalls.ts';
+import { endedAt, threadOf, unreadFrom } from '../attribution/commandFacts.ts';
 import { type Point, pointOfEvent, pointOfTask, pointOfThread } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { callsOf } from '../services/commandCalls.ts';
-import { endedAt, threadOf, unreadFrom } from '../services/commandFacts.ts';
 
 /** By block: the wait for the first command that it has answered. */
 const waitsByBlock = oncePerTrace((trace) => {

@@ -4,9 +4,9 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
-import { callsOf } from '../services/commandCalls.ts';
-import { endedAt, nameOf, sentAt } from '../services/commandFacts.ts';
-import { endOfWait } from '../services/libraryWaits.ts';
+import { callsOf } from '../attribution/commandCalls.ts';
+import { endedAt, nameOf, sentAt } from '../attribution/commandFacts.ts';
+import { endOfWait } from '../attribution/libraryWaits.ts';
 import { serviceWaitOf } from '../services/serviceWaits.ts';
 import type { PathStep } from './pathSteps.ts';
 

@@ -8,6 +8,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
+import { lastPointOfActivity } from '../attribution/lastCode.ts';
 import { blocksOf, type Point, pointOfTask, pointOfThread, threadOfSlice } from '../blocks/blocks.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
 import { endlessStallOf } from '../traceEnd.ts';
@@ -99,7 +100,7 @@ function boundsOfSpan(trace: Trace, span: SpanIndex): Bounds {
   const { thread, startNs, endNs, outcome } = trace.spans;
   const [fromNs, toNs] = [startNs.at(span), endNs.at(span)];
   if (activityOutcomes[outcome[span]] === 'unfinished') return boundsOfUnfinished(trace, thread[span], fromNs, toNs);
-  return { fromNs, toNs, last: pointOfThread(trace, thread[span], toNs), open: [] };
+  return { fromNs, toNs, last: lastPointOfActivity(trace, span, toNs), open: [] };
 }
 
 /** What has not ended is blocked by the code that still runs, or else by its oldest function that still waits. */

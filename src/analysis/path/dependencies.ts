@@ -5,6 +5,7 @@ import { aggregateOfWait, resourceOf } from '../../model/trace/taskHistory.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { aggregateModes, eventKinds, taskKinds } from '../../model/vocabulary.ts';
+import { pointBeforeCall } from '../attribution/lastCode.ts';
 import { arrivalsIn, isAccept } from '../blocks/arrivals.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { detailOf, threadHas } from '../coverage.ts';
@@ -42,11 +43,12 @@ export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Depend
   }
   const wait = waitBefore(trace, block);
   for (const waker of wakersOf(trace, wait)) add('ready', pointOfEvent(trace, waker));
+  add('ready', pointOfEvent(trace, tasks.settleEvent[trace.attribution?.endedCalls.get(wait) ?? -1] ?? -1), -1, true);
   for (const arrival of arrivalsIn(trace, block))
     add(eventKinds[events.kind[arrival]] === 'join' ? 'waited' : 'message', pointOfEvent(trace, events.cause[arrival]), arrival);
   const hasCause = found.some(({ what }) => what !== 'waited') || (wait >= 0 && waits.readyNs.at(wait) <= waits.startNs.at(wait));
   const since: PresumedCause | null = (hasCause ? null : causeOfUnknownHandle(trace, block)) ?? startOfWait(trace, block);
-  if (!hasCause && isScheduledAtWatch(trace, block, since)) return found;
+  if (!hasCause && isScheduledAtWatch(trace, block)) return found;
   // The code in which the wait began is more than a guess.
   for (const point of hasCause ? [] : presumedCauses(trace, block, wait))
     add('waited', point?.isGuess && point.block === since?.block ? { ...point, isGuess: since.isGuess === true } : point, -1, true);
@@ -73,9 +75,9 @@ function causeOfUnknownHandle(trace: Trace, block: SliceIndex): PresumedCause | 
 }
 
 /** Such a callback can be of any kind, and the code before it has no records. */
-function isScheduledAtWatch(trace: Trace, block: SliceIndex, since: Point | null): boolean {
+function isScheduledAtWatch(trace: Trace, block: SliceIndex): boolean {
   const startNs = trace.slices.startNs.at(block);
-  return hasUnknownHandle(trace, block) && detailOf(trace, threadOfSlice(trace, block), since?.atNs ?? 0, startNs) !== 'full';
+  return hasUnknownHandle(trace, block) && detailOf(trace, threadOfSlice(trace, block), 0, startNs) !== 'full';
 }
 
 function hasUnknownHandle({ slices, tasks }: Trace, block: SliceIndex): boolean {
@@ -90,7 +92,8 @@ function startOfWait(trace: Trace, block: SliceIndex): Point | null {
   if (previous >= 0) return { block: blockOf(trace, previous), atNs: slices.endNs.at(previous) };
   const task = slices.task[block];
   // At level `watch`, the callback that has called a function has no records.
-  if (tasks.parent[task] < 0 && !threadHas(trace, tasks.thread[task], 'level full') && taskKinds[tasks.kind[task]] !== 'io') return null;
+  if (tasks.parent[task] < 0 && !threadHas(trace, tasks.thread[task], 'level full') && taskKinds[tasks.kind[task]] !== 'io')
+    return pointBeforeCall(trace, task);
   const createdNs = Math.min(tasks.createdNs.at(task), slices.startNs.at(block));
   return tasks.parent[task] < 0 ? pointOfThread(trace, tasks.thread[task], createdNs) : pointOfTask(trace, tasks.parent[task], createdNs);
 }

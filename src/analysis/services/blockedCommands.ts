@@ -3,9 +3,9 @@
 import type { Command } from '../../model/trace/commands.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { commandsOf, endedAt, sentAt, serverOf, tableOf, threadOf } from '../attribution/commandFacts.ts';
 import { reachesEnd, seenUntil } from '../traceEnd.ts';
 import { isOverdue } from '../waitGraph/overdue.ts';
-import { commandsOf, endedAt, sentAt, serverOf, tableOf, threadOf } from './commandFacts.ts';
 import { runningCommand, type Transaction, transactionsAt } from './transactions.ts';
 
 /** The codes of Postgres and MySQL for a command that has waited too long. */

@@ -5,10 +5,10 @@ import { translatableText } from '../../model/texts/translatableText.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { endOfWait } from '../attribution/libraryWaits.ts';
 import { type Evidence, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
 import { nameOfTask, type Related } from '../waitGraph/describeWaits.ts';
-import { endOfWait } from './libraryWaits.ts';
 import { settledAt } from './transactions.ts';
 
 const maxAncestors = 200;

@@ -6,12 +6,12 @@ import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { callsOf } from '../attribution/commandCalls.ts';
+import { nameOf, sentAt, serverOf } from '../attribution/commandFacts.ts';
 import { type Evidence, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../findings/rule.ts';
 import { foundAt, nameOfTask, placeOf } from '../waitGraph/describeWaits.ts';
 import { blockedCommands, lockHolders } from './blockedCommands.ts';
-import { callsOf } from './commandCalls.ts';
-import { nameOf, sentAt, serverOf } from './commandFacts.ts';
 import { describeVictims, explainedBy } from './describeVictims.ts';
 import { findStarvations, hasStarted, isAtServiceSite, type Starvation } from './starvedCalls.ts';
 import {

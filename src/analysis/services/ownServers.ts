@@ -5,10 +5,10 @@ import type { Command } from '../../model/trace/commands.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { threadOf } from '../attribution/commandFacts.ts';
 import { busyTime } from '../blocks/blocks.ts';
 import { wasIdle } from '../blocks/idleTime.ts';
 import { unrecordedTime } from '../time/unrecordedWork.ts';
-import { threadOf } from './commandFacts.ts';
 
 const anyHost: ReadonlySet<string> = new Set(['0.0.0.0', '[::]']);
 const tcpAddress = /^([\d.]+|\[.*\]):\d+$/;

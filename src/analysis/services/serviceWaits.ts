@@ -1,22 +1,24 @@
 // Says which command a wait was for, and splits its time: queued in the library, behind another command, and at the server.
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { Basis } from '../../model/trace/attribution.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { callsOf, commandOfWait } from '../attribution/commandCalls.ts';
+import { endedAt, nameOf, sentAt, threadOf, unreadFrom } from '../attribution/commandFacts.ts';
+import { endingTimer, endOfWait, lastCalleesOf } from '../attribution/libraryWaits.ts';
 import { detailOf } from '../coverage.ts';
 import { seenUntil } from '../traceEnd.ts';
-import { answerThatEnded, callsOf } from './commandCalls.ts';
-import { endedAt, nameOf, sentAt, threadOf, unreadFrom } from './commandFacts.ts';
-import { endingTimer, endOfWait, lastCalleesOf } from './libraryWaits.ts';
 import { mayBeServedByOwnThread } from './ownServers.ts';
 
 export interface ServiceWait {
   /** The one that has ended the wait, or else the last of its call. */
   readonly command: Command;
+  readonly basis: Basis;
   /** `Postgres UPDATE stock` */
   readonly name: string;
   readonly queuedNs: Nanoseconds;
@@ -31,9 +33,9 @@ export interface ServiceWait {
 export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null {
   if (trace.commands === undefined || wait < 0) return null;
   const own = callsOf(trace).byWait.get(wait) ?? [];
-  const last = answerThatEnded(trace, wait);
-  const command = last ?? own.at(-1);
-  if (command === undefined || (last === undefined && isOutlasted(trace, wait, command))) return null;
+  const link = commandOfWait(trace, wait);
+  if (link === null || (!link.hasEndedWait && isOutlasted(trace, wait, link.command))) return null;
+  const { command, basis } = link;
   const fromNs = trace.waits.startNs.at(wait);
   const lastNs = seenUntil(trace, threadOf(trace, command)) || runOf(trace, threadOf(trace, command)).durationNs;
   const toNs = Math.min(endOfWait(trace, wait), lastNs);
@@ -58,6 +60,7 @@ export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null
   const queuedNs = isOwn && start === command ? Math.max(0, sentNs - calledNs) : 0;
   return {
     command,
+    basis,
     name: nameOf(trace, command),
     queuedNs,
     behindNs: firstNs - sentNs,

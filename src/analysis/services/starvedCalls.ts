@@ -6,14 +6,14 @@ import { lastSliceBy } from '../../model/trace/taskHistory.ts';
 import { adjacentEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { callsOf, serviceSites } from '../attribution/commandCalls.ts';
+import { sentAt } from '../attribution/commandFacts.ts';
+import { endingTimer, endOfWait, isForCalls, longLibraryWaits, minLongNs } from '../attribution/libraryWaits.ts';
+import { awaitedPromise, timerOfPromise } from '../blocks/pendingWaits.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { reachesEnd, seenUntil } from '../traceEnd.ts';
-import { timerOfPromise } from '../waitGraph/neededTasks.ts';
 import { isOverdue } from '../waitGraph/overdue.ts';
 import { waitGraphOf } from '../waitGraph/waitGraph.ts';
-import { callsOf, serviceSites } from './commandCalls.ts';
-import { sentAt } from './commandFacts.ts';
-import { awaitedPromise, endingTimer, endOfWait, isForCalls, longLibraryWaits, minLongNs } from './libraryWaits.ts';
 import { type Transaction, transactionsAt, transactionsOf } from './transactions.ts';
 
 export interface Starvation {

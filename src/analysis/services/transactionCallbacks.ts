@@ -5,7 +5,7 @@ import type { Command } from '../../model/trace/commands.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { adjacentEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { bySettle } from './commandCalls.ts';
+import { bySettle } from '../attribution/commandCalls.ts';
 
 const maxEvents = 200;
 const maxAncestors = 50;

@@ -9,12 +9,12 @@ import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, lastWaitEndedBy, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { callsOf, sourceOfCommand } from '../attribution/commandCalls.ts';
+import { connectionsOf, endedAt, sentAt, threadOf } from '../attribution/commandFacts.ts';
+import { endOfWait } from '../attribution/libraryWaits.ts';
 import { threadHas } from '../coverage.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { callsOf, sourceOfCommand } from './commandCalls.ts';
-import { connectionsOf, endedAt, sentAt, threadOf } from './commandFacts.ts';
-import { endOfWait } from './libraryWaits.ts';
 import { callbackOf } from './transactionCallbacks.ts';
 
 export interface Transaction {

@@ -1,15 +1,13 @@
 // Decides which pending tasks the program still needed when it ended. The others are meant to wait, or the program went on without them.
 
 import { isBackgroundIn } from '../../model/backgroundTask.ts';
-import { callbackCodes, functionCodes, outcomeCode, taskCode, timerCodes } from '../../model/codes.ts';
+import { callbackCodes, functionCodes, outcomeCode, taskCode } from '../../model/codes.ts';
 import { filterRows } from '../../model/columns/selectRows.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import type { PendingPromise } from '../../model/trace/pendingPromise.ts';
-import { adjacentEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { pendingTimersOf } from '../blocks/pendingWaits.ts';
 import { threadHas } from '../coverage.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
 import { isLooping } from './describeWaits.ts';
 import { hungActivityOf } from './overdue.ts';
 import { NodeSet, reachable } from './reachable.ts';
@@ -135,22 +133,4 @@ function stateOf({ kind, outcome, parent }: Trace['tasks'], task: TaskIndex, sta
 function isBackground(graph: WaitGraph, node: WaitNode): boolean {
   const task = graph.taskOf(node);
   return isBackgroundIn(graph.trace, task, graph.waitOf(node), false, pendingTimersOf(graph.trace).has(task));
-}
-
-/** Finds the timers that had not fired when the run ended. By task: the last one that it has started. O(tasks). */
-const pendingTimersOf: (trace: Trace) => ReadonlyMap<TaskIndex, TaskIndex> = oncePerTrace(({ tasks }) => {
-  const timers = new Map<TaskIndex, TaskIndex>();
-  for (let task = 0; task < tasks.count; task++) {
-    if (tasks.outcome[task] === outcomeCode.pending && timerCodes.has(tasks.kind[task])) timers.set(tasks.parent[task], task);
-  }
-  return timers;
-});
-
-/** The pending timer that was started together with a promise, as in `new Promise((resolve) => setTimeout(resolve))`; otherwise −1. */
-export function timerOfPromise(trace: Trace, { creator, createdNs }: PendingPromise): TaskIndex {
-  const { tasks, events } = trace;
-  const timer = pendingTimersOf(trace).get(creator) ?? -1;
-  if (timer < 0 || tasks.createEvent[timer] < 0 || tasks.createdNs.at(timer) <= createdNs) return -1;
-  const before = adjacentEvent(trace, tasks.createEvent[timer], -1);
-  return before >= 0 && events.timeNs.at(before) <= createdNs ? timer : -1;
 }

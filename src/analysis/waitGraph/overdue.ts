@@ -1,5 +1,6 @@
 // Decides whether a wait at the end of a trace had lasted too long to be merely in progress.
 
+import { taskCode } from '../../model/codes.ts';
 import { testRunners } from '../../model/testRunners.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
@@ -7,7 +8,8 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
-import { activitiesOf, activityOfTask } from '../activities/taskActivities.ts';
+import { activitiesOf } from '../activities/taskActivities.ts';
+import { ownerOf } from '../attribution/owners.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { seenUntil } from '../traceEnd.ts';
 
@@ -48,8 +50,9 @@ export const withActiveChild: (trace: Trace) => ReadonlySet<ThreadIndex> = onceP
 
 /** Whether the task is the function of a test that timed out, or of a test or request that never ended. */
 export function hungActivityOf(trace: Trace, task: TaskIndex): 'timedOut' | 'unfinished' | null {
-  const { span } = activityOfTask(trace, task);
-  if (span < 0) return null;
+  const { kind, parent } = trace.tasks;
+  const span = ownerOf(trace, task)?.span ?? -1;
+  if (span < 0 || kind[parent[task]] === taskCode['async function']) return null;
   if (hasTimedOut(trace, span)) return 'timedOut';
   return activityOutcomes[trace.spans.outcome[span]] === 'unfinished' ? 'unfinished' : null;
 }

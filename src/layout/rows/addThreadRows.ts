@@ -10,6 +10,7 @@ import { formatPercent } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { busyTimeOf } from '../threads/busyTime.ts';
 import { foldThreads } from '../threads/foldThreads.ts';
+import { launchersOf } from '../threads/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import type { NewRow, RowBuilder, RowSize } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';
@@ -52,7 +53,7 @@ function addBand(builder: RowBuilder, index: TraceIndex, threads: readonly Threa
     threadId === 0 ? translateCount(threads.length, 'process', 'processes') : translateCount(threads.length, 'worker', 'workers');
   const families = names.length > 2 ? `${names[0]}, ${names[1]}, …` : names.join(', ');
   const texts = {
-    label: isOneNode ? threadName(trace, threads[0]) : count,
+    label: isOneNode ? threadName(trace, threads[0]) : threads.every((each) => launchersOf(trace).has(each)) ? t('Launchers') : count,
     subtitle: isOneNode ? translateCount(threads.length - 1, 'restart', 'restarts') : families,
     facts: busyShare(index, threads),
   };

@@ -1,7 +1,9 @@
-// Arranges the functions of a thread in a tree: each is below the function that calls it most.
+// Arranges the functions of a thread in a tree: each is below the function that calls it most. In a server, a function with several
+// callers is a root, because its calls for one route would otherwise be drawn below another.
 
 import type { LaneIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { TaskGroup } from '../calls/taskGroup.ts';
+import { serversOf } from '../threads/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 
 /** By lane; −1 for a root. */
@@ -65,8 +67,11 @@ export class CallTrees {
   }
 
   #mainCaller(lane: LaneIndex): LaneIndex {
+    const { trace, groups } = this.#index;
+    const callers = countCalls(this.#index, groups.get(lane)!);
+    if (serversOf(trace).has(trace.lanes[lane].thread) && callers.size - Number(callers.has(lane)) > 1) return -1;
     let best = { caller: -1, score: 0 };
-    for (const [caller, calls] of countCalls(this.#index, this.#index.groups.get(lane)!)) {
+    for (const [caller, calls] of callers) {
       const score = caller === this.#earlier?.[lane] ? calls * hysteresis : calls;
       if (score <= best.score) continue;
       if (caller < 0 || this.#ancestors[caller] === absent) best = { caller: -1, score };

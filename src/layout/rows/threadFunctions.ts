@@ -5,6 +5,7 @@ import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import { codeOf, taskKinds } from '../../model/vocabulary.ts';
 import { fairLimit } from '../fairLimit.ts';
+import { launchersOf } from '../threads/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { type Callers, hysteresis } from './callTree.ts';
 
@@ -54,11 +55,13 @@ export function functionsOfThread(
 export function planFirstScreen({ trace }: TraceIndex, threads: readonly ThreadFunctions[]): FirstScreen {
   const withFunctions = threads.filter(({ functions }) => functions.length > 0);
   const firsts = Array.from(Map.groupBy(withFunctions, ({ thread }) => familyKey(trace, thread)).values(), ([first]) => first);
-  const ranked = [...new Set([...firsts, ...withFunctions, ...threads])];
+  const launchers = launchersOf(trace);
+  const others = threads.filter(({ thread }) => launchers.size < 2 || !launchers.has(thread));
+  const ranked = [...new Set([...firsts, ...withFunctions, ...others])];
   const total = withFunctions.reduce((sum, { functions }) => sum + functions.length, 0);
   const fitsAll = total <= maxFunctionRows && withFunctions.length <= maxListedThreads;
   const expanded =
-    total === 0 ? threads.slice(0, 1) : fitsAll ? withFunctions : firsts.slice(0, firsts.length > maxExpandedThreads ? 1 : undefined);
+    total === 0 ? others.slice(0, 1) : fitsAll ? withFunctions : firsts.slice(0, firsts.length > maxExpandedThreads ? 1 : undefined);
   const sizes = expanded.map(({ functions }) => functions.length);
   return {
     listed: new Set(ranked.length > maxListedThreads + 1 ? ranked.slice(0, maxListedThreads) : ranked),

@@ -4,6 +4,7 @@ import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { familyKey, inOrderOfCreation, livesOf } from '../../analysis/threadNames.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { launchersOf } from './launchers.ts';
 
 type Band = readonly ThreadIndex[];
 
@@ -11,7 +12,7 @@ const maxStrips = 12;
 const minBandSize = 3;
 
 /**
- * Returns every thread once, alone or in a band. A node and its restarts are always one band. Folds threads that run the same file; if that
+ * Returns every thread once, alone or in a band. A node and its restarts are always one band, and so are the launchers of a server. Folds threads that run the same file; if that
  * is not enough, those that the same code started, such as the processes of a test runner; finally all workers and all child processes.
  */
 export const foldThreads: (trace: Trace) => readonly Band[] = oncePerTrace((trace) => {
@@ -19,7 +20,8 @@ export const foldThreads: (trace: Trace) => readonly Band[] = oncePerTrace((trac
   const byFamily = (thread: ThreadIndex): string => (threads[thread] === undefined ? '' : familyKey(trace, thread));
   const byKind = (thread: ThreadIndex): string => (thread === 0 ? '' : String(threads[thread].threadId === 0));
   const byCreator = (thread: ThreadIndex): string => `${byKind(thread)} ${byFamily(threads[thread].creator)}`;
-  let bands: readonly Band[] = [...Map.groupBy(inOrderOfCreation(trace), (thread) => livesOf(trace)[thread].first).values()];
+  const bandOf = (thread: ThreadIndex): number => (launchersOf(trace).has(thread) ? -1 : livesOf(trace)[thread].first);
+  let bands: readonly Band[] = [...Map.groupBy(inOrderOfCreation(trace), bandOf).values()];
   for (const keyOf of [byFamily, byCreator, byKind]) {
     if (bands.length <= maxStrips) break;
     const groups = Map.groupBy(bands, ([first]) => keyOf(first));

@@ -197,6 +197,10 @@ const rows = {
   runnerStarted: { name: 'text' },
   /** In a thread with tests: the next unhandled rejection gets this `id`, or the promise of that rejection has now got a handler. */
   rejection: { id: 'number', isHandled: 'flag' },
+  /** The running task works for the activity with this id, which may have no records yet. Replay turns it into a `Claim`. */
+  claim: { activity: 'number', isFromContext: 'flag' },
+  /** At level `watch`: the callback that has read the last answer of a service is over. Replay gives that answer to its wait. */
+  answerHandled: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

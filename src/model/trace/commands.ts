@@ -2,6 +2,7 @@
 
 import type { CommandRole, Service } from '../kinds/serviceKinds.ts';
 import type { Nanoseconds } from '../units.ts';
+import type { Basis } from './attribution.ts';
 import type { EventIndex, SourceIndex, SpanIndex, StringIndex, TaskIndex, WaitIndex } from './indexes.ts';
 
 /** A command that waits this long behind a blocking one is reported. The tracer watches it until that is certain. */
@@ -39,8 +40,8 @@ export interface Command {
   readonly polledNs: Nanoseconds;
   /** The settle of the promise that its answer was for; −1 if unknown. */
   readonly settle: EventIndex;
-  /** The call that has created that promise. */
-  readonly answered: UserCall | null;
+  /** The call that has created that promise. At level `watch`: the function that has resumed in the callback of the answer. */
+  readonly answered: (UserCall & { readonly basis: Basis }) | null;
   /** The call during which it was written. A library with a queue also writes the commands of other calls. */
   readonly writer: UserCall | null;
   /** The user's line that was on the stack during the write; 0 if unknown, as for most commands. */

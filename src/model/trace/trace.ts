@@ -16,6 +16,7 @@ import type { MachineDescription, ProcessDescription, SamplerDescription } from 
 import type { MergedMachine } from '../stored/merged.ts';
 import type { Nanoseconds } from '../units.ts';
 import type { GapReason, LaneKind } from '../vocabulary.ts';
+import type { Attribution } from './attribution.ts';
 import type { Command } from './commands.ts';
 import type { CounterTable } from './counters.ts';
 import type { TimeRange } from './excerpt.ts';
@@ -59,6 +60,8 @@ export interface Trace {
   readonly spans: SpanTable;
   /** Absent if there are none. */
   readonly commands?: readonly Command[];
+  /** Absent if it would be empty. */
+  readonly attribution?: Attribution;
   /** Those of one thread are in order of time. */
   readonly observations: readonly Observation[];
   /** Empty unless the trace reaches the end of the run, or the present. */

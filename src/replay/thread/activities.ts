@@ -7,6 +7,7 @@ import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
 import { createSpan } from './replayedSpan.ts';
 
 interface ActivitySpan extends ReplayedSpan {
+  readonly id: number;
   name: number;
   readonly activity: ReplayedActivity;
 }
@@ -28,7 +29,7 @@ export class Activities {
     if (known !== undefined) return this.#reopen(known);
     if (spanTraits[spanKinds[kind]]?.group === undefined) return;
     const activity = { lane: -1, outcome: activityCode.unfinished, detail: 0, status: 0, source: 0, traceId: 0 };
-    const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, task), { activity });
+    const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, task), { id, activity });
     this.list.push(span);
     if (spanKinds[kind] === 'test') this.testCount++;
     this.#open.set(id, span);

@@ -4,6 +4,8 @@ import { activityCode, spanCode, taskCode } from '../../model/codes.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import type { Command, UserCall } from '../../model/trace/commands.ts';
 import type { Activities } from './activities.ts';
+import { type Delivery, pairAnswers } from './deliveries.ts';
+import type { Levels } from './levels.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
@@ -14,25 +16,6 @@ interface Call extends UserCall {
 
 type Fields = { -readonly [Key in Exclude<keyof Command, 'span' | 'writer'>]: Command[Key] };
 type ReplayedCommand = Fields & { readonly row: ReplayedSpan['row']; readonly writer: Call | null };
-
-interface Settled {
-  readonly event: number;
-  readonly createdNs: number;
-  readonly call: UserCall | null;
-}
-
-/** A read with answers. While the library handles it, it settles the promises of their calls, in their order. */
-interface Delivery {
-  readonly task: number;
-  readonly slice: number;
-  readonly timeNs: number;
-  readonly answers: number;
-  /** By position; only those with records. */
-  readonly commands: Map<number, ReplayedCommand>;
-  readonly settled: Settled[];
-  /** Whether the last answer is an incomplete error, which only some libraries handle at once. */
-  isLastPartial: boolean;
-}
 
 const outcomes = {
   succeeded: activityCode.succeeded,
@@ -49,18 +32,22 @@ const maxSettledPerAnswer = 8;
 export class Commands {
   readonly #thread: ThreadTasks;
   readonly #activities: Activities;
+  readonly #levels: Levels;
   readonly #list: ReplayedCommand[] = [];
   readonly #open = new Map<number, ReplayedCommand>();
   #delivery: Delivery | undefined;
+  /** Of the functions that have resumed in the delivery. They resume because those have ended, not because of an answer. */
+  readonly #callers = new Set<number>();
 
-  constructor(thread: ThreadTasks, activities: Activities) {
+  constructor(thread: ThreadTasks, activities: Activities, levels: Levels) {
     this.#thread = thread;
     this.#activities = activities;
+    this.#levels = levels;
   }
 
   /** To be called after the spans have their indexes. */
   assemble(): readonly Command[] {
-    if (this.#delivery !== undefined) pair(this.#delivery);
+    if (this.#delivery !== undefined) pairAnswers(this.#delivery);
     for (const { writer } of this.#open.values()) if (writer?.wait === -1) this.#findWait(writer);
     return this.#list.map(({ row, ...command }) => ({ ...command, span: row.index! }));
   }
@@ -101,12 +88,15 @@ export class Commands {
     return command;
   }
 
-  #deliver(command: ReplayedCommand, { timeNs, answers, position, step }: Observation<'command'>): void {
+  #deliver(command: ReplayedCommand, { timeNs, ageNs, answers, position, step }: Observation<'command'>): void {
     const { task = -1, slice = -1 } = this.#thread.stack.top ?? {};
     if (this.#delivery?.timeNs !== timeNs) {
-      if (this.#delivery !== undefined) pair(this.#delivery);
-      this.#delivery = { task, slice, timeNs, answers, commands: new Map(), settled: [], isLastPartial: false };
+      if (this.#delivery !== undefined) pairAnswers(this.#delivery);
+      const seen = { settled: [], resumed: null, knowsEnd: !this.#levels.isWatching, isOver: false, isLastPartial: false };
+      this.#delivery = { task, slice, timeNs, answers, commands: new Map(), ...seen };
+      this.#callers.clear();
     }
+    if (this.#levels.hasWatchedSince(timeNs - ageNs)) this.#delivery.resumed ??= [];
     this.#delivery.isLastPartial = step === 'failing';
     this.#delivery.commands.set(position, command);
   }
@@ -120,6 +110,27 @@ export class Commands {
       return;
     const createdNs = promises.createdNs[promise];
     delivery.settled.push({ event: promises.settleEvent[promise], createdNs, call: this.#callOf(promises.creator[promise], createdNs) });
+  }
+
+  /** To be called when a function has resumed, if the thread has been at level `watch`. */
+  onResume(task: number): void {
+    const delivery = this.#delivery;
+    if (!delivery?.resumed || delivery.isOver || delivery.resumed.length > delivery.answers) return;
+    const { tasks, waits, nowNs } = this.#thread;
+    const wait = tasks.lastWait[task];
+    if (waits.startNs[wait] <= delivery.timeNs && !this.#callers.has(task)) delivery.resumed.push({ task, wait, atNs: nowNs });
+    for (let at = tasks.parent[task], step = 0; at >= 0 && step < maxAncestors && !this.#callers.has(at); at = tasks.parent[at], step++)
+      this.#callers.add(at);
+  }
+
+  /** The callback of the last read is over, with its ticks and microtasks. */
+  onHandled(): void {
+    if (this.#delivery !== undefined && !this.#delivery.isOver) this.#delivery.knowsEnd = true;
+    this.endTurn();
+  }
+
+  endTurn(): void {
+    if (this.#delivery !== undefined) this.#delivery.isOver = true;
   }
 
   /** Whether the callback of the read is running, or a tick that it has queued. */
@@ -161,22 +172,5 @@ export class Commands {
       [found, wait] = [wait, waits.previous[wait]];
     }
     call.wait = found;
-  }
-}
-
-/** Gives each answer of a read its promise, unless their numbers leave a doubt. */
-function pair({ answers: all, commands, settled, isLastPartial }: Delivery): void {
-  if (settled.length === 0) return;
-  const answers = isLastPartial && settled.length < all ? all - 1 : all;
-  const isSameCall = (a: Settled, b: Settled): boolean => a.call?.task === b.call?.task && a.call?.wait === b.call?.wait;
-  const calls = settled.length === answers ? settled : settled.filter((each, at) => at === 0 || !isSameCall(each, settled[at - 1]));
-  // A pool can pass the connection on to a call that waits for it, and that call is younger.
-  const only = answers === 1 || calls.length === 1 ? calls.reduce((a, b) => (b.createdNs < a.createdNs ? b : a)) : undefined;
-  for (const [position, command] of commands) {
-    const own = only ?? (calls.length === answers ? calls[position] : undefined);
-    if (own === undefined || position >= answers || (command.settle >= 0 && command.settle !== own.event && command.answered !== null))
-      continue;
-    command.settle = own.event;
-    command.answered = own.call;
   }
 }

@@ -204,16 +204,17 @@ export class Coroutines {
     if (awaited === 0 && !isYield) thread.readyBy(thread.tasks.openWait[task], event);
   }
 
-  resume(time: number, id: number): void {
+  /** @returns the task; −1 if it was not waiting */
+  resume(time: number, id: number): number {
     const thread = this.#thread;
     const task = this.#find(id);
-    if (task < 0) return;
+    if (task < 0) return -1;
     const at = thread.stack.find(task);
     if (at >= 0 && thread.stack.frameAt(at).forAwaitSite < 0) {
       // The probe in a `catch` or `finally` was reached by a synchronous throw: the coroutine had not suspended.
       thread.nowNs = time;
       thread.unwindTo(at + 1);
-      return;
+      return -1;
     }
     thread.beginOnEmptyStack(time, false);
     // A call that ended in an earlier turn has returned a thenable, which the task has waited for since.
@@ -221,6 +222,7 @@ export class Coroutines {
     this.#settling.reaction = 0;
     this.#settling.forget();
     thread.wake(task);
+    return task;
   }
 
   resumeYield(time: number, id: number): void {
@@ -265,12 +267,13 @@ export class Coroutines {
     if (own !== promise && tasks.kind[task] === taskCode['async function']) promises.follows[own] = promise;
   }
 
-  exit(time: number, id: number): void {
+  /** @returns the task; −1 if the id is invalid */
+  exit(time: number, id: number): number {
     const thread = this.#thread;
     const { tasks, promises } = thread;
     thread.nowNs = time;
     const task = this.#bringToTop(id);
-    if (task < 0) return;
+    if (task < 0) return -1;
     if (id !== rootId && !thread.hasFlag(task, taskFlags.exited)) this.unfinishedCount--;
     thread.setFlag(task, taskFlags.exited);
     thread.pop();
@@ -279,6 +282,7 @@ export class Coroutines {
     else if (promise === 0 || tasks.kind[task] === taskCode['async generator']) thread.finish(task, thread.outcomeOf(task));
     else if (id <= this.#lastWatchedId) this.#settleWatched(task, promise);
     else if (promises.follows[promise] > 0) thread.block(task, reasonCode.await, 0, promises.follows[promise]);
+    return task;
   }
 
   #settleWatched(task: number, promise: number): void {

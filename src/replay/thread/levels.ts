@@ -36,6 +36,11 @@ export class Levels {
     return this.#spans.at(-1)?.kind === spanCode.watch;
   }
 
+  /** Whether the thread has been at level `watch` at any time since `timeNs`. */
+  hasWatchedSince(timeNs: number): boolean {
+    return this.isWatching || (this.#spans.at(-1)?.startNs ?? -1) > timeNs;
+  }
+
   /** `records`: how many the thread has so far. @throws TraceFormatError if there are implausibly many changes */
   startWatch(timeNs: number, isThrottled: boolean, records: number): void {
     this.#start(spanCode.watch, timeNs, isThrottled ? this.#texts.intern(throttledName) : 0, records);

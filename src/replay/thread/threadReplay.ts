@@ -3,7 +3,7 @@
 import { eventCode, markCode, outcomeCode, spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import { interruptedExitCode, type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
-import { type ObservationKind, observationTypes, obstacleKinds } from '../../model/facts/observations.ts';
+import { type Observation, type ObservationKind, observationTypes, obstacleKinds } from '../../model/facts/observations.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import type { SamplerDescription } from '../../model/stored/machine.ts';
 import { counterScale } from '../../model/trace/counters.ts';
@@ -27,8 +27,10 @@ import { SharedMemory } from '../synchronization/sharedMemory.ts';
 import type { ThreadSharing } from '../synchronization/threadSharing.ts';
 import { Aborts } from './aborts.ts';
 import { Activities } from './activities.ts';
+import { Claims } from './claims.ts';
 import { Commands } from './commands.ts';
 import { Coroutines } from './coroutines.ts';
+import { EndedCalls } from './endedCalls.ts';
 import { IdToRow } from './idToRow.ts';
 import { Levels, throttledNote } from './levels.ts';
 import { LoopUtilization } from './loopUtilization.ts';
@@ -113,6 +115,8 @@ export class ThreadReplay implements Records {
   readonly messages: MessageOperationsBuilder;
   readonly node: NodeFacts;
   readonly commands: Commands;
+  readonly claims: Claims = new Claims();
+  readonly endedCalls: EndedCalls;
   readonly counters: SegmentCounters = new SegmentCounters();
   readonly #reader = new RecordReader();
   readonly #settling: Settling;
@@ -158,7 +162,8 @@ export class ThreadReplay implements Records {
     this.budget = rows.budget;
     this.messages = messages;
     this.node = new NodeFacts(state, rows.observations !== undefined);
-    this.commands = new Commands(state, this.activities);
+    this.commands = new Commands(state, this.activities, this.levels);
+    this.endedCalls = new EndedCalls(state);
     this.state = state;
     this.#settling = new Settling(state);
     this.#coroutines = new Coroutines(state, this.#settling);
@@ -208,6 +213,7 @@ export class ThreadReplay implements Records {
     const definitions = texts.sites.length + texts.fileCount + this.messages.endpointCount + this.counters.series.length;
     // An activity also becomes a span.
     const spans = this.spans.length + 2 * this.activities.list.length;
+    const attributed = this.claims.size + this.endedCalls.byWait.size;
     return costOfRows({
       events: events.length,
       slices: slices.added,
@@ -218,7 +224,7 @@ export class ThreadReplay implements Records {
       runningTasks: stack.depth + this.#runningAtEnd,
       resources: this.#resources.createdCount,
       combinators: aggregates.addedCount,
-      entries: (this.#observations?.length ?? 0) + texts.strings.length + this.messages.size + this.sharing.size,
+      entries: (this.#observations?.length ?? 0) + texts.strings.length + this.messages.size + this.sharing.size + attributed,
       sockets: this.messages.socketCount,
       objects: definitions + spans + this.ignoredCalls.length + this.childExits.length + this.node.size,
       analyzed: this.#analyzed,
@@ -315,7 +321,8 @@ export class ThreadReplay implements Records {
   }
 
   exit(time: number, task: number): void {
-    this.#coroutines.exit(time, task);
+    const call = this.#coroutines.exit(time, task);
+    if (call >= 0 && this.state.stack.depth === 0 && this.#lacksPromises) this.endedCalls.onExit(call);
   }
 
   throwing(task: number): void {
@@ -332,7 +339,15 @@ export class ThreadReplay implements Records {
   }
 
   resume(time: number, task: number): void {
-    this.#coroutines.resume(time, task);
+    const resumed = this.#coroutines.resume(time, task);
+    if (resumed < 0 || !this.#lacksPromises) return;
+    this.endedCalls.onResume(resumed);
+    this.commands.onResume(resumed);
+  }
+
+  /** Whether a wait can be for a promise without records, because the thread has been at level `watch`. Totals need no links. */
+  get #lacksPromises(): boolean {
+    return this.levels.hasSpans && this.#observations !== undefined;
   }
 
   returnPromise(task: number, promise: number): void {
@@ -382,6 +397,18 @@ export class ThreadReplay implements Records {
   asyncBefore(time: number, asyncId: number): void {
     this.#resources.before(time, asyncId);
     this.#aborts.before(time, asyncId);
+    if (this.#lacksPromises && this.#startsTurn()) this.#endTurn();
+  }
+
+  /** Ticks and microtasks are a part of the callback before them. */
+  #startsTurn(): boolean {
+    const { stack, tasks } = this.state;
+    return stack.depth === 1 && tasks.kind[stack.task] !== taskCode.tick && tasks.kind[stack.task] !== taskCode.microtask;
+  }
+
+  #endTurn(): void {
+    this.endedCalls.endTurn();
+    this.commands.endTurn();
   }
 
   asyncAfter(time: number, asyncId: number): void {
@@ -449,6 +476,7 @@ export class ThreadReplay implements Records {
     this.spans.push(createSpan(spanCode.gap, state.nowNs, time, state.texts.intern(text), -1));
     this.#analyzed++;
     this.activities.skipGap(state.nowNs, time);
+    this.#endTurn();
     this.messages.forgetLastSend();
     this.node.skipGap();
     this.pauses.end(state.nowNs);
@@ -612,6 +640,8 @@ export class ThreadReplay implements Records {
   activityStart(time: number, id: number, kind: number, name: string): void {
     this.state.nowNs = time;
     this.activities.start(time, id, kind, this.state.texts.intern(name), kind === spanCode.outgoing ? this.state.stack.task : -1);
+    const canOwnCalls = kind === spanCode.request || kind === spanCode.test;
+    if (canOwnCalls && !this.levels.isWatching && this.#observations !== undefined) this.claims.add('start', this.state.stack.task, id);
   }
 
   lateActivityStart(time: number, id: number, kind: number, name: string, startedAgo: number): void {
@@ -655,11 +685,17 @@ export class ThreadReplay implements Records {
     if (observation?.kind === 'tlsSession') return this.messages.setSession(observation.endpoint, observation.session);
     if (observation === null || this.node.take(observation) || this.#observations === undefined) return;
     if (observation.kind === 'command') return this.commands.take(observation, (id) => this.#ids.recorded(id));
+    if (observation.kind === 'answerHandled') return this.commands.onHandled();
+    if (observation.kind === 'claim') return this.#claim(observation);
     this.#observations.push(observation);
     if (analyzedKinds.has(observation.kind)) this.#analyzed++;
     if (observation.kind !== 'ignoredPromise') return;
     const { source, task: caller, newer, alternatives } = observation;
     this.ignoredCalls.push({ source, caller, returnedNs: time, promise: this.state.promises.length - 1 - newer, alternatives });
+  }
+
+  #claim({ activity, isFromContext }: Observation<'claim'>): void {
+    this.claims.add(!this.levels.isWatching ? 'start' : isFromContext ? 'context' : 'callback', this.state.stack.task, activity);
   }
 
   pauseStart(time: number): void {
@@ -703,6 +739,7 @@ export class ThreadReplay implements Records {
   turnEnd(time: number): void {
     this.state.beginOnEmptyStack(time, false);
     this.#coroutines.turnEndNs = time;
+    this.endedCalls.endTurn();
   }
 
   sampler(headerJson: string): void {

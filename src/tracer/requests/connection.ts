@@ -13,6 +13,8 @@ export interface Exchange {
 }
 
 export interface OpenRequest {
+  /** Of its activity. Its calls are recorded with it, also while it has no record itself. */
+  readonly id: number;
   readonly exchange: Exchange;
   /** As received: routers change `url`. */
   readonly url: string;

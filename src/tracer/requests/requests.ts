@@ -121,17 +121,20 @@ export class Requests {
   }
 
   #startLate(open: OpenRequest, name: string = this.#nameOf(open)): Activity {
-    return this.#recorder.startActivity('request', name, open.startNs);
+    return this.#recorder.startActivity('request', name, open.startNs, open.id);
   }
 
   #start(exchange: Exchange): void {
     const { request, socket } = exchange;
     const handle = socket._handle;
     if (!handle) return;
-    const startNs = this.#recorder.now();
+    const recorder = this.#recorder;
+    const startNs = recorder.now();
     this.#onStart(handle, request);
-    const activity = this.#budget.take(startNs, this.#recorder.journal?.isThrottled) ? this.#startNow(request) : undefined;
-    Connection.append(handle, { exchange, url: request.url!, startNs, activity, isExplained: false, next: undefined });
+    const activity = this.#budget.take(startNs, recorder.journal?.isThrottled) ? this.#startNow(request) : undefined;
+    const id = activity?.id ?? recorder.reserveActivityId();
+    recorder.claim(id, activity !== undefined);
+    Connection.append(handle, { id, exchange, url: request.url!, startNs, activity, isExplained: false, next: undefined });
   }
 
   #startNow({ method, url }: Exchange['request']): Activity {

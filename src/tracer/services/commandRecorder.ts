@@ -6,6 +6,7 @@ import { type CommandStep, commandRoles, commandSteps, type Service, services } 
 import { minBlockedNs } from '../../model/trace/commands.ts';
 import type { Recorder } from '../recorder.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
+import type { AnswerEnd } from './answerEnd.ts';
 import { type Statement, unnamed } from './decoder.ts';
 import type { Polls } from './polls.ts';
 
@@ -46,6 +47,7 @@ export interface Address {
 export class CommandRecorder {
   readonly #recorder: Recorder;
   readonly #polls: Polls;
+  readonly #answerEnd: AnswerEnd;
   readonly #recordsNames: boolean;
   readonly #currentSite: (key: string) => number;
   readonly #budget: RequestBudget;
@@ -54,9 +56,10 @@ export class CommandRecorder {
   readonly #names: Record<Service, Map<string, number>> = { Postgres: new Map(), MySQL: new Map(), Redis: new Map(), MongoDB: new Map() };
   #commands = 0;
 
-  constructor(recorder: Recorder, polls: Polls, recordsNames: boolean, currentSite: (key: string) => number) {
+  constructor(recorder: Recorder, polls: Polls, answerEnd: AnswerEnd, recordsNames: boolean, currentSite: (key: string) => number) {
     this.#recorder = recorder;
     this.#polls = polls;
+    this.#answerEnd = answerEnd;
     this.#recordsNames = recordsNames;
     this.#currentSite = currentSite;
     const note = 'Under load, the lanes of services show only slow or failed commands, transactions, and samples of the others.';
@@ -82,8 +85,10 @@ export class CommandRecorder {
     if (command.statement === null) return;
     const { journal, clock } = this.#recorder;
     const isNotable = step === 'failed' || step === 'lost' || clock.time - command.sentNs > slowNs;
-    if (command.id !== 0 || (changesState && journal === undefined) || (isNotable && this.#lateBudget.take(clock.time)))
-      this.#write(address, command, step, 0, position, answers);
+    const isRecorded = command.id !== 0 || (changesState && journal === undefined) || (isNotable && this.#lateBudget.take(clock.time));
+    if (!isRecorded) return;
+    this.#write(address, command, step, 0, position, answers);
+    if (journal !== undefined && answers > 0) this.#answerEnd.expect();
   }
 
   /** Records a slow command, because it may never be answered. Repeats that after a gap. @returns false if it has to wait for the budget */

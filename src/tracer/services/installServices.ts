@@ -7,6 +7,7 @@ import type { StreamHandle } from '../messages/streams.ts';
 import { type Method, type RegisterPatch, withPropertiesOf, wrapMethod } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import { ReturnsItsArgument } from '../tasks/promiseStamp.ts';
+import { AnswerEnd } from './answerEnd.ts';
 import { CommandRecorder } from './commandRecorder.ts';
 import type { Conversation } from './decoder.ts';
 import { Polls } from './polls.ts';
@@ -23,6 +24,7 @@ export interface ServiceDependencies {
   /** 0 unless the writes and reads of the handle have records. */
   endpointOf(handle: object): number;
   currentSite(key: string, depth: number): number;
+  hasProgramHooks(): boolean;
 }
 
 type NodeSocket = Socket & { readonly _handle?: StreamHandle | null; readonly server?: unknown };
@@ -58,7 +60,8 @@ export class Services {
 
   constructor(parts: ServiceDependencies) {
     this.#parts = parts;
-    this.#commands = new CommandRecorder(parts.recorder, this.#polls, parts.recordsNames, (key) => parts.currentSite(key, 0));
+    const answerEnd = new AnswerEnd(parts.recorder, parts.hasProgramHooks);
+    this.#commands = new CommandRecorder(parts.recorder, this.#polls, answerEnd, parts.recordsNames, (key) => parts.currentSite(key, 0));
     const { clock } = parts.recorder;
     const onFirstWrite = this.#onFirstWrite.bind(this);
     wrapMethod(process.getBuiltinModule('node:net').Socket.prototype, '_writeGeneric', parts.registerPatch, (original) => {

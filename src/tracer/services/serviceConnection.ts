@@ -58,6 +58,8 @@ export class ServiceConnection implements Conversation {
   read(bytes: Buffer, length: number): void {
     let isUnderstood = true;
     this.#parts.recorder.now();
+    // The socket has the context of the request that opened it, but a pool uses it for all of them.
+    this.#parts.recorder.journal?.activity.leave();
     try {
       this.#decoder?.read(bytes, length);
     } catch {

@@ -250,10 +250,22 @@ function enableHook(hook: AsyncHook, ignoresPromises: boolean): void {
 }
 
 // Captured at startup, because the program may replace them.
-const { getStore } = AsyncLocalStorage.prototype;
+const { enterWith, getStore } = AsyncLocalStorage.prototype;
 const { apply, getPrototypeOf } = Reflect;
 
 export const currentAsyncId: () => number = executionAsyncId;
+
+export interface Context {
+  enter(id: number): void;
+  read(): number | undefined;
+}
+
+/** A number that follows the async context. Undefined if Node.js would enable hooks for it: only that kind of storage has `_enable`. */
+export function createContext(): Context | undefined {
+  if ('_enable' in AsyncLocalStorage.prototype) return undefined;
+  const storage = new AsyncLocalStorage<number>();
+  return { enter: enterWith.bind(storage), read: getStore.bind(storage) };
+}
 
 /** The current store of an `AsyncLocalStorage`; null for any other value. */
 export function storeOf(storage: unknown): unknown {

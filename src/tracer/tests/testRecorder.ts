@@ -44,7 +44,9 @@ export class TestRecorder {
   start(test: object, titles: readonly string[]): void {
     if (this.#running.has(test)) return;
     this.#expected.beforeTest();
-    this.#running.set(test, this.#recorder.startActivity('test', nameOf(titles)));
+    const activity = this.#recorder.startActivity('test', nameOf(titles));
+    this.#running.set(test, activity);
+    this.#recorder.claim(activity.id, true);
     this.#recorder.flush();
   }
 

@@ -16,6 +16,8 @@ export const siteShift = 5;
 const codes = new Int32Array(maxEntries);
 const tasks = new Float64Array(maxEntries);
 const times = new Float64Array(maxEntries);
+/** Only for the start of a call: the id of its request or test, or 0. */
+const activities = new Float64Array(maxEntries);
 /** By id of a new task, counted from the first: 1 if it has ended. */
 const hasEnded = new Uint8Array(maxEntries);
 /** The positions of the entries that are kept, the last one first. */
@@ -45,6 +47,11 @@ export class Entries {
   addWithTime(code: number, task: number): void {
     times[this.length] = this.#recorder.clock.time;
     this.add(code | hasTime, task);
+  }
+
+  /** For the last entry. */
+  setActivity(id: number): void {
+    activities[this.length - 1] = id;
   }
 
   /** Writes the records and removes all entries. Changes the clock's last reading. */
@@ -85,6 +92,7 @@ export class Entries {
     // A stack overflow may have lost the start of the task.
     if (kind !== entryKinds.turnEnd) this.#writer.skipTo(this.firstTask - 1);
     this.#writer.write(kind, tasks[at]!, codes[at]! >> siteShift, followsDropped);
+    if (kind === entryKinds.enter && activities[at] !== 0) this.#writer.claim(activities[at]!);
   }
 }
 

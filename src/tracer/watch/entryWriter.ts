@@ -28,6 +28,7 @@ export class EntryWriter {
   #isMainScript = false;
   readonly #recorder: Recorder;
   readonly #awaitedCalls: AwaitedCalls;
+  readonly #followsContext: boolean;
   /** The recorded calls that have not returned yet, the innermost last: for each its task, site and promise. */
   readonly #calls: number[] = [];
   #callsLength = 0;
@@ -35,9 +36,10 @@ export class EntryWriter {
   #returnedPromise = 0;
   #returnedSite = 0;
 
-  constructor(recorder: Recorder, awaitedCalls: AwaitedCalls) {
+  constructor(recorder: Recorder, awaitedCalls: AwaitedCalls, followsContext: boolean) {
     this.#recorder = recorder;
     this.#awaitedCalls = awaitedCalls;
+    this.#followsContext = followsContext;
   }
 
   /** To be called at the start of level `watch`, when no async function is running. */
@@ -64,6 +66,11 @@ export class EntryWriter {
     if (kind === entryKinds.exit) writer.at(clock).exitNow(task);
     else writer.at(clock).suspendNow(task, site, isAwaited ? returned : unknownAwaited);
     this.#returnFrom(task);
+  }
+
+  /** The call that has just started works for this request or test. */
+  claim(activity: number): void {
+    this.#recorder.observe('claim', 0, { activity, isFromContext: this.#followsContext }, true);
   }
 
   /** The ids up to `task` that have no `enter` record belong to dropped calls. */

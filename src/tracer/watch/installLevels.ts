@@ -95,14 +95,11 @@ function createWatchProbes(
     journal.add(entryKinds.suspend | (site << siteShift), task);
   };
   return {
-    e(site) {
-      journal.add(entryKinds.enter | (site << siteShift), recorder.lastTask + 1);
-      return ++recorder.lastTask;
-    },
+    e: (site) => journal.enter(site),
     b(site) {
-      journal.add(entryKinds.enter | (site << siteShift), recorder.lastTask + 1);
+      const task = journal.enter(site);
       journal.expectInstant();
-      return ++recorder.lastTask;
+      return task;
     },
     x: (task) => journal.add(entryKinds.exit, task),
     s: suspend,

@@ -4,7 +4,8 @@ import { throttledCallNs } from '../../model/contract/levels.ts';
 import type { Recorder } from '../recorder.ts';
 import { currentAsyncId } from '../tasks/asyncResources.ts';
 import type { AwaitedCalls } from './awaitedCalls.ts';
-import { Entries, kindOf, maxDroppedNs, maxEntries } from './entries.ts';
+import { CurrentActivity } from './currentActivity.ts';
+import { Entries, kindOf, maxDroppedNs, maxEntries, siteShift } from './entries.ts';
 import { EntryWriter, entryKinds } from './entryWriter.ts';
 import type { Turns } from './turns.ts';
 
@@ -23,6 +24,7 @@ const noTask = 0;
 export class Journal {
   /** Whether entries stay for {@link throttledCallNs}, also beyond their turn, so that only longer calls need records. */
   isThrottled = false;
+  readonly activity: CurrentActivity = new CurrentActivity();
   readonly #recorder: Recorder;
   readonly #turns: Turns;
   readonly #count: Int32Array;
@@ -48,7 +50,7 @@ export class Journal {
     this.#recorder = recorder;
     this.#turns = turns;
     this.#count = turns.count;
-    this.#writer = new EntryWriter(recorder, awaitedCalls);
+    this.#writer = new EntryWriter(recorder, awaitedCalls, this.activity.followsContext);
     this.#entries = new Entries(recorder, this.#writer);
   }
 
@@ -66,6 +68,13 @@ export class Journal {
   /** Whether the task has records, because it started before the oldest entry. */
   isRecorded(task: number): boolean {
     return task < this.#entries.firstTask;
+  }
+
+  /** A call starts. @returns its task id */
+  enter(site: number): number {
+    this.add(entryKinds.enter | (site << siteShift), this.#recorder.lastTask + 1);
+    this.#entries.setActivity(this.activity.id);
+    return ++this.#recorder.lastTask;
   }
 
   /** `code`: one of {@link entryKinds}, and the site from bit `siteShift` on. */

@@ -1,6 +1,7 @@
 // Finds the moment that represents an item in questions about causes and order.
 
-import { isAnsweredAtWatch, lastEventOfRequest } from '../../analysis/activities/taskActivities.ts';
+import { lastPointOfActivity } from '../../analysis/attribution/lastCode.ts';
+import { hasOwnWork } from '../../analysis/attribution/workTree.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread } from '../../analysis/blocks/blocks.ts';
 import type { Code } from '../../analysis/causes/findEffects.ts';
 import { arrivalStep, type ChainStep, eventStep, momentOfPoint, resumeStep } from '../../analysis/causes/step.ts';
@@ -87,12 +88,8 @@ function anchorOfSpan(index: TraceIndex, span: SpanIndex, event: EventIndex): An
 function lastPointOfSpan(index: TraceIndex, span: SpanIndex): Point | null {
   const { trace } = index;
   if (isUnanswered(trace, span)) return lastPointOfRequest(trace, span);
-  return hasUnknownEnd(trace, span) ? null : pointOfThread(trace, trace.spans.thread[span], endOfSpan(index, span));
-}
-
-/** At level `watch`, a callback without records may have answered a request. The last recorded code then belongs to another one. */
-function hasUnknownEnd(trace: Trace, span: SpanIndex): boolean {
-  return isAnsweredAtWatch(trace, span) && lastEventOfRequest(trace, span) < 0;
+  const endNs = endOfSpan(index, span);
+  return hasOwnWork(trace, span) ? lastPointOfActivity(trace, span, endNs) : pointOfThread(trace, trace.spans.thread[span], endNs);
 }
 
 function restOfBlock({ slices }: Trace, start: Point | null): Anchor['code'] {

@@ -77,6 +77,9 @@ function plainDetail(description: Description, vectorClock: Detail['vectorClock'
   const lines = [description.title, description.kind];
   for (const { name, value } of description.facts) lines.push(`${name}: ${plainText(value)}`);
   if (vectorClock.length > 0) lines.push(`${t('clock')}: ${vectorClock.map(({ thread, value }) => `${thread} ${value}`).join(' · ')}`);
+  if (description.work?.rows.length) lines.push('', t('Its calls'));
+  for (const { depth, label, time, remarks } of description.work?.rows ?? [])
+    lines.push(`${'  '.repeat(depth)}${label}  ${time}${remarks && ` (${remarks})`}`);
   if (description.history.lines.length > 0) lines.push('', description.history.title);
   for (const { time, text } of description.history.lines) lines.push(`${time}  ${plainText(text)}`);
   return lines.join('\n');

@@ -1,5 +1,6 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
+import { hasOwnWork } from '../../analysis/attribution/workTree.ts';
 import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
 import { retriesOf } from '../../analysis/calls/retries.ts';
 import { detailOfLevel } from '../../analysis/coverage.ts';
@@ -19,6 +20,7 @@ import { spanKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { describePause } from './describePause.ts';
+import { describeWork } from './describeWork.ts';
 import { type Description, fact, noHistory, sourceOrTask } from './description.ts';
 import { historyOfTask } from './history.ts';
 import { cpuFacts } from './machineFacts.ts';
@@ -45,6 +47,7 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
       { name: t('thread'), value: [threadPhrase(index.trace, thread)] },
       ...(task >= 0 ? [{ name: t('task'), value: [taskPhrase(index, task)] }] : []),
     ],
+    ...(hasOwnWork(index.trace, span) && { work: describeWork(index, span) }),
     history: task >= 0 ? historyOfTask(index, task) : noHistory,
     messages: [],
   };

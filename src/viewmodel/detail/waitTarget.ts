@@ -1,8 +1,8 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
+import { isForCalls } from '../../analysis/attribution/libraryWaits.ts';
 import { findWaitCauses, wakerOf } from '../../analysis/blocks/waitCauses.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
-import { isForCalls } from '../../analysis/services/libraryWaits.ts';
 import { describeServiceWait, serviceWaitOf } from '../../analysis/services/serviceWaits.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -48,7 +48,7 @@ export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] 
   const service = serviceWaitOf(trace, wait);
   if (aggregate >= 0 && (service === null || isForCalls(trace, wait))) return aggregatePhrases(index, aggregate);
   if (service !== null)
-    return translatePhrases('for {0}', {
+    return translatePhrases(service.basis === 'recorded' ? translatable('for {0}') : translatable('probably for {0}'), {
       text: translateText(describeServiceWait(trace, service)),
       select: { kind: 'span', index: service.command.span },
     });

@@ -25,6 +25,7 @@ import { ActionSteps } from './actionSteps.ts';
 import { criticalSteps } from './criticalSteps.ts';
 import { isOnLanes, numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
+import { routesOf } from './routes.ts';
 import { binSteps, totalsByAction } from './steps.ts';
 import { createTraffic } from './traffic.ts';
 
@@ -75,6 +76,7 @@ export function* createStory({ trace, loadedNs, lastOutput }: StoryInput, findin
   yield;
   const program = binSteps(programSteps(trace, loadedNs), binNs);
   yield;
+  const routes = yield* routesOf(trace);
   const failure = describeUnexplainedFailure(trace);
   // The last line of an error report is a fragment of it, and the findings say more.
   const endsWithReport = gotStuck(trace, findings) || countActivities(trace, 'test', ['failed']) > 0;
@@ -88,6 +90,7 @@ export function* createStory({ trace, loadedNs, lastOutput }: StoryInput, findin
     missing: trace.threads.length === 0 ? [] : trace.header.gaps.slice(0, maxMissing),
     isAllClear: failure === null && isWhole(trace),
     isFinal: !trace.header.isRunning || trace.header.trigger !== undefined,
+    routes,
     waiting: findLongWaits(trace),
     program,
     path: binSteps(path, binNs),

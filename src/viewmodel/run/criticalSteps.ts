@@ -1,9 +1,9 @@
-// The steps of a run's critical path, with the names and colors of the timeline.
+// The steps of a critical path, with the names and colors of the timeline.
 
 import { busyTime } from '../../analysis/blocks/blocks.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import { commandOfStep } from '../../analysis/path/commandOfStep.ts';
-import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
+import { type PathEnd, searchCriticalPath } from '../../analysis/path/criticalPath.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
@@ -28,13 +28,17 @@ const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', inter
 /** Callbacks without a name are named after the function that they were passed to. */
 const anonymous = /^(?:then|catch|finally|set(?:Timeout|Interval|Immediate)|top-level code|)$/;
 
-export function* criticalSteps(trace: Trace): Pausable<ActionSteps> {
+export function criticalSteps(trace: Trace): Pausable<ActionSteps> {
   const isLive = trace.header.ended === null && trace.header.excerpt === null;
+  return stepsOfPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks);
+}
+
+export function* stepsOfPath(trace: Trace, end: PathEnd, blocks: number): Pausable<ActionSteps> {
   const actionOf = createActions();
   const steps = new ActionSteps();
   /** The end of the last wait for a timer, unless a message has followed it. */
   let timerEndNs = -1;
-  for (const step of yield* searchCriticalPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks)) {
+  for (const step of yield* searchCriticalPath(trace, end, blocks)) {
     const wait = step.row?.kind === 'wait' ? step.row.index : -1;
     const command = commandOfStep(trace, step);
     steps.push({

@@ -39,9 +39,10 @@ function traceOf(write: (records: RecordWriter) => void): Trace {
   return replay({ ...running, level: 'watch', trigger }, [segment]);
 }
 
-function startCall(records: RecordWriter, atMs: number, callSite = callOfF): number {
+function startCall(records: RecordWriter, atMs: number, claim?: number, callSite = callOfF): number {
   records.promise(0);
   records.enter(atMs * ms, callSite);
+  if (claim !== undefined) records.observation(atMs * ms, codeOf(observationKinds, 'claim'), 0, [claim, 1]);
   records.suspend(atMs * ms, records.tasks, awaitInF, unknownAwaited);
   records.turnEnd(atMs * ms);
   return records.tasks;
@@ -52,84 +53,65 @@ function endCall(records: RecordWriter, task: number, atMs: number): void {
   records.exit(atMs * ms, task);
 }
 
-function endRequest(records: RecordWriter, id: number, atMs: number, outcome: ActivityOutcome = 'succeeded'): void {
-  records.activityEnd(atMs * ms, id, request, 'GET /', 0, codeOf(activityOutcomes, outcome), '', 200);
+function endRequest(records: RecordWriter, id: number, atMs: number, outcome: ActivityOutcome = 'succeeded', name = 'GET /'): void {
+  records.activityEnd(atMs * ms, id, request, name, 0, codeOf(activityOutcomes, outcome), '', 200);
 }
 
-/** Requests of 200 ms, one each second. During each, a call runs between these times. */
-function slowRequests(calls: readonly (readonly [fromMs: number, toMs: number])[], throttledCount = calls.length): Trace {
-  return traceOf((records) =>
-    calls.forEach(([fromMs, toMs], at) => {
-      const startMs = (at + 1) * 1000;
-      if (at === throttledCount) records.watchStart((startMs - 1) * ms);
-      records.activityStart(startMs * ms, at + 1, request, 'GET /');
-      endCall(records, startCall(records, startMs + fromMs), startMs + toMs);
-      endRequest(records, at + 1, startMs + 200);
-    }),
-  );
-}
-
-/** As {@link slowRequests}. A call spans each, while another long call runs. `otherRoute` has a request right before the first call. */
-function requestsWithRival(count: number, otherRoute?: string, rivalSite = callOfG): Trace {
+/** A request of 200 ms, during which a call runs between these times. `claim`: the id that the call has in its async context. */
+function slowRequest(fromMs: number, toMs: number, claim?: number): Trace {
   return traceOf((records) => {
-    for (let id = 1; id <= count; id++) {
-      const startMs = id * 1000;
-      records.activityStart(startMs * ms, id, request, 'GET /');
-      if (otherRoute !== undefined) records.activityStart((startMs + 4) * ms, count + id, request, otherRoute);
-      const [spanning, rival] = [startCall(records, startMs + 5), startCall(records, startMs + 20, rivalSite)];
-      endCall(records, rival, startMs + 190);
-      endCall(records, spanning, startMs + 199.8);
-      endRequest(records, id, startMs + 200);
-    }
+    records.activityStart(1000 * ms, 1, request, 'GET /');
+    endCall(records, startCall(records, 1000 + fromMs, claim), 1000 + toMs);
+    endRequest(records, 1, 1200);
   });
 }
+
+const messagesOf = (trace: Trace) => collectFindings(trace).map(({ message }) => translateText(message));
 
 describe('a throttled server', () => {
-  const [spanning, late, early] = [
-    [5, 199.8],
-    [15, 199.8],
-    [5, 198],
-  ] as const;
-
   it.each([
-    ['a call that spans the request', [spanning], [2]],
-    ['a call that began later', [late], []],
-    ['a call that ended earlier', [early], []],
-    ['calls that span most requests', [spanning, late, spanning], [2]],
-    ['a call that spans one of three requests', [spanning, late, early], [undefined]],
-  ])('with %s has slow awaits at these lines', (_what, calls, lines) => {
-    expect(collectFindings(slowRequests(calls)).map(({ location }) => location?.line)).toEqual(lines);
+    ['of the request', 15, 199.8, 1, ['GET / took 200 ms, of which f waited 185 ms at app.ts:2.']],
+    ['of the request that ended long before it', 1, 150, 1, []],
+    [
+      'without a record of its request that began with it',
+      1,
+      199.8,
+      undefined,
+      ['GET / took 200 ms, probably because f waited 199 ms at app.ts:2.'],
+    ],
+    ['without a record of its request that began later', 15, 199.8, undefined, []],
+  ])('with a call %s has these findings', (_what, fromMs, toMs, claim, messages) => {
+    expect(messagesOf(slowRequest(fromMs, toMs, claim))).toEqual(messages);
   });
 
-  it.each([
-    [1, 'GET / took 200 ms, but the line at which it waited is unknown, because its thread was throttled.'],
-    [2, 'GET / took 200 ms, but the line at which it waited is unknown, because its thread was throttled.'],
-    [3, 'GET / took 200 ms, of which f waited 195 ms at app.ts:2.'],
-  ])('with other long calls during %d slow requests reports "%s"', (count, text) => {
-    expect(collectFindings(requestsWithRival(count)).map(({ message }) => translateText(message))).toEqual([text]);
+  it('names the line of each of two requests with the same times, which get their records only at their ends', () => {
+    const trace = traceOf((records) => {
+      const [ofSecond, ofFirst] = [startCall(records, 1001, 2, callOfG), startCall(records, 1001, 1)];
+      for (const task of [ofSecond, ofFirst]) endCall(records, task, 1199);
+      for (const id of [1, 2]) {
+        records.lateActivityStart(1200 * ms, id, request, 'GET /', 200 * ms);
+        endRequest(records, id, 1200, 'succeeded', `GET /${id}`);
+      }
+    });
+    expect(messagesOf(trace)).toEqual([
+      'GET /1 took 200 ms, of which f waited 198 ms at app.ts:2.',
+      'GET /2 took 200 ms, of which g waited 198 ms at app.ts:2.',
+    ]);
   });
 
-  it('names no line of a function that has more long calls than there are slow requests', () => {
-    expect(collectFindings(requestsWithRival(3, undefined, callOfF)).map(({ location }) => location)).toEqual([null]);
+  it('does not presume that a call of a request without records belongs to the one that arrived before', () => {
+    expect(messagesOf(slowRequest(1, 199.8, 7))).toEqual([]);
   });
 
   it('has no critical path', () => {
-    const trace = slowRequests([spanning]);
+    const trace = slowRequest(1, 199.8);
     const { trigger: _trigger, ...header } = trace.header;
     expect(endsArbitrarily({ ...trace, header })).toBe(true);
   });
 
-  it('does not take a call that followed a request to another route', () => {
-    expect(collectFindings(requestsWithRival(3, 'GET /other')).filter(({ rule }) => rule === 'slow-await')).toEqual([]);
-  });
-
-  it('keeps the slow await of a request that came when it was not throttled', () => {
-    expect(collectFindings(slowRequests([late, late, spanning], 2)).map(({ location }) => location?.line)).toEqual([2]);
-  });
-
   it.each([
     [0.1, [2]],
-    [5, []],
+    [6, []],
   ])('relates a call that began %d ms after an open request to it at the lines %j', (delayMs, lines) => {
     const trace = traceOf((records) => {
       records.activityStart(1000 * ms, 1, request, 'GET /');
@@ -168,7 +150,7 @@ describe('a throttled server', () => {
   });
 
   it('is at level watch, and has no timings for code lenses', () => {
-    const trace = slowRequests([spanning]);
+    const trace = slowRequest(1, 199.8);
     expect([trace.header.level, siteTimings(trace)]).toEqual(['watch', []]);
   });
 });

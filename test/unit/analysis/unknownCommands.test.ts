@@ -1,7 +1,7 @@
 // What readers conclude from a command whose outcome is unknown.
 
 import { expect, it } from 'vitest';
-import { commandsOf } from '../../../src/analysis/services/commandFacts.ts';
+import { commandsOf } from '../../../src/analysis/attribution/commandFacts.ts';
 import { serviceWaitOf, unansweredTime } from '../../../src/analysis/services/serviceWaits.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
 import type { CommandStep } from '../../../src/model/kinds/serviceKinds.ts';

@@ -10,6 +10,7 @@ import { withDurations } from '../../dom/durations.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { pageHeading, section } from '../../dom/sections.ts';
 import { sourceLink } from '../phrases.ts';
+import { routeSection } from './routeSection.ts';
 import type { StoryActions } from './storyActions.ts';
 import { findingSection, timeAndTraffic } from './storySections.ts';
 
@@ -20,6 +21,7 @@ export function runPage(story: RunStory | null, actions: StoryActions, hint: Chi
     pageHeading(element('span', {}, ...withDurations(story.headline)), outputLink(story, actions)),
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
     waitingSection(story.waiting, actions),
+    routeSection(story.routes, actions),
     story.findingCount > 0 ? null : noFindingsSection(story),
     ...timeAndTraffic(story, actions),
   ];

@@ -11,6 +11,7 @@ import type { Selected } from '../../state/viewState.ts';
 import { phraseNodes, sourceLink } from '../phrases.ts';
 import { causeSections, pairSections, type SelectionActions } from './causeSections.ts';
 import { ownThread } from './selectionText.ts';
+import { workSection } from './workSection.ts';
 
 export function selectionPage(detail: Detail, selected: Selected, actions: SelectionActions): Child[] {
   const { causes, trail, pair } = selected;
@@ -20,6 +21,7 @@ export function selectionPage(detail: Detail, selected: Selected, actions: Selec
   if (causes !== null) facts.unshift(element('dt', {}, t('kind')), element('dd', {}, detail.kind));
   return [
     heading(detail, selected, actions),
+    detail.work === undefined ? null : workSection(detail.work, causes?.own.hue ?? 0, actions),
     ...(causes === null ? [] : [...causeSections(causes, trail, actions), orderButton(selected, actions)]),
     facts.length === 0 ? null : section(t('Properties'), copy, element('dl', { class: 'properties' }, ...facts)),
     history(detail, actions),

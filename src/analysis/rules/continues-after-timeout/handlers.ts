@@ -8,6 +8,7 @@ import { adjacentEvent, threadOfEvent } from '../../../model/trace/threadEvents.
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
+import { tasksOfActivity } from '../../attribution/owners.ts';
 import { retriesOf } from '../../calls/retries.ts';
 
 export interface ContinuedHandler {
@@ -22,21 +23,14 @@ export interface ContinuedHandler {
   readonly hasSucceeded: boolean;
 }
 
-interface ReceivedRequest {
-  readonly span: SpanIndex;
-  /** The callbacks of the parser, which also pass on the body. */
-  readonly receiver: TaskIndex;
-}
-
 /** HTTP allows a client to repeat a request with any other method. */
 const notIdempotent = /^(?:POST|PATCH) /;
 /** A handler that is cancelled ends within this time after its connection. */
 const cancellationNs = 20e6;
 const maxRetries = 200;
-const maxTasks = 100_000;
 const maxEvents = 200;
 
-/** O(messages + retries × {@link maxTasks}). */
+/** O(messages + tasks). */
 export function findContinuedHandlers(trace: Trace): readonly ContinuedHandler[] {
   const { spans, strings, messages, events } = trace;
   const retries = [...retriesOf(trace).byCall].filter(
@@ -50,14 +44,14 @@ export function findContinuedHandlers(trace: Trace): readonly ContinuedHandler[]
     .sort((a, b) => events.timeNs.at(messages.send[a]) - events.timeNs.at(messages.send[b]));
   return retries.slice(0, maxRetries).flatMap(([retry, { failed: first }]) => {
     const [request, second] = [first, retry].map((call) => requestOfCall(trace, requests, call));
-    if (request === null || second === null || spans.outcome[request.span] !== activityCode.unfinished) return [];
+    if (request === null || second === null || spans.outcome[request] !== activityCode.unfinished) return [];
     const found = continuedWork(trace, request, second);
-    return found === null ? [] : [{ ...found, first, retry, request: request.span }];
+    return found === null ? [] : [{ ...found, first, retry, request }];
   });
 }
 
 /** Null if the server is not traced. `requests`: in the order of their sends. */
-function requestOfCall(trace: Trace, requests: readonly MessageIndex[], call: SpanIndex): ReceivedRequest | null {
+function requestOfCall(trace: Trace, requests: readonly MessageIndex[], call: SpanIndex): SpanIndex | null {
   const { spans, messages, events, strings } = trace;
   const sentNs = (at: number): Nanoseconds => events.timeNs.at(messages.send[requests[at]]);
   const route = strings[spans.name[call]].replace(/ [^/]*/, ' ').split('/');
@@ -72,29 +66,29 @@ function requestOfCall(trace: Trace, requests: readonly MessageIndex[], call: Sp
 }
 
 /** The activity that starts in the callback of a receive. */
-function requestAfter(trace: Trace, receive: EventIndex): ReceivedRequest | null {
+function requestAfter(trace: Trace, receive: EventIndex): SpanIndex | null {
   const { spans, events } = trace;
   const own = activitiesOf(trace)[threadOfEvent(trace, receive)];
   const span = own[countBefore(own.length, (at) => spans.startNs.at(own[at]) < events.timeNs.at(receive))];
-  return span === undefined ? null : { span, receiver: events.task[receive] };
+  return span ?? null;
 }
 
 /** A retry that only waits for the result of the first request, as with an idempotency key, does not reach the same place. */
 function continuedWork(
   trace: Trace,
-  first: ReceivedRequest,
-  second: ReceivedRequest,
+  first: SpanIndex,
+  second: SpanIndex,
 ): Pick<ContinuedHandler, 'handler' | 'source' | 'hasSucceeded'> | null {
   const { spans, tasks, waits } = trace;
-  const atNs = Math.max(spans.endNs.at(first.span), spans.startNs.at(second.span));
+  const atNs = Math.max(spans.endNs.at(first), spans.startNs.at(second));
   const pending = workOf(trace, first).filter(
     (task) => tasks.createdNs.at(task) <= atNs && !(tasks.settledNs.at(task) <= atNs + cancellationNs),
   );
   const [handler, innermost] = [pending[0], pending.at(-1)];
-  if (innermost === undefined || trace.threads[spans.thread[first.span]].endNs <= atNs + cancellationNs) return null;
+  if (innermost === undefined || trace.threads[spans.thread[first]].endNs <= atNs + cancellationNs) return null;
   const source = waits.source[waitsOf(trace, innermost).findLast((wait) => waits.startNs.at(wait) <= atNs) ?? -1];
   const isRepeated = workOf(trace, second).some((task) => waitsOf(trace, task).some((wait) => waits.source[wait] === source));
-  if (!source || !isRepeated || isEndedByAbort(trace, innermost, spans.endNs.at(first.span))) return null;
+  if (!source || !isRepeated || isEndedByAbort(trace, innermost, spans.endNs.at(first))) return null;
   return {
     handler,
     source,
@@ -103,14 +97,9 @@ function continuedWork(
 }
 
 /** The calls of the user's async functions for a request, in the order of their starts. Without any, the timers that its handler started. */
-function workOf({ tasks, spans }: Trace, { span, receiver }: ReceivedRequest): readonly TaskIndex[] {
-  const isDuringRequest = (ns: Nanoseconds): boolean => ns >= spans.startNs.at(span) && ns <= spans.endNs.at(span);
-  const work = new Set<TaskIndex>();
-  for (let task = receiver + 1; task < tasks.count && task <= receiver + maxTasks; task++) {
-    const parent = tasks.parent[task];
-    if (parent === receiver ? isDuringRequest(tasks.createdNs.at(task)) : work.has(parent)) work.add(task);
-  }
-  const own = [...work].filter((task) => tasks.source[task] !== 0);
+function workOf(trace: Trace, request: SpanIndex): readonly TaskIndex[] {
+  const { tasks } = trace;
+  const own = [...tasksOfActivity(trace, request)];
   const calls = own.filter((task) => tasks.kind[task] === taskCode['async function']);
   return calls.length > 0
     ? calls

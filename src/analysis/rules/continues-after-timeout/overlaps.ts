@@ -6,13 +6,13 @@ import { entryOf } from '../../../model/entryOf.ts';
 import type { LaneIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { commandsOf, endedAt, hasFailed } from '../../attribution/commandFacts.ts';
 import { type Point, pointOfEvent, pointOfTask } from '../../blocks/blocks.ts';
 import { nearestUserCode, type UserCode } from '../../blocks/nearestUserCode.ts';
 import { callerOf, callStartedAt } from '../../calls/outgoingCalls.ts';
 import { isTimerBlock, localCauses } from '../../causes/localCauses.ts';
 import type { Evidence } from '../../findings/finding.ts';
 import { observationsOf } from '../../observations.ts';
-import { commandsOf, endedAt, hasFailed } from '../../services/commandFacts.ts';
 import { callerOf as callerOfCommand, callsUpTo } from '../../services/transactions.ts';
 import { findTimeouts, isFollowedByAbort, type Timeout } from './timeouts.ts';
 

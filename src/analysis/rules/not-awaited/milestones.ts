@@ -9,7 +9,7 @@ import { programThreadOf } from '../../../model/trace/runs.ts';
 import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
-import { testAt } from '../../activities/taskActivities.ts';
+import { testOfCode } from '../../attribution/owners.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 
 const failureMarks = [codeOf(markKinds, 'uncaughtException'), codeOf(markKinds, 'unhandledRejection')];
@@ -65,7 +65,7 @@ export function isCutOff(trace: Trace, { caller, settledNs }: IgnoredPromise): b
 
 /** The test in which the call was made; −1 if there is none. */
 export function testOf(trace: Trace, { caller, returnedNs }: IgnoredPromise): SpanIndex {
-  return testAt(trace, trace.tasks.thread[caller], returnedNs);
+  return testOfCode(trace, caller, returnedNs);
 }
 
 /** The task and its callers, up to the first one that is not an async function. */

@@ -2,9 +2,9 @@
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { nameOf, serverOf } from '../../attribution/commandFacts.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../../findings/rule.ts';
-import { nameOf, serverOf } from '../../services/commandFacts.ts';
 import { describeVictims, explainedBy } from '../../services/describeVictims.ts';
 import { nestingsOf } from '../../services/nestedAcquisitions.ts';
 import { findStarvations, isAtServiceSite, type Starvation } from '../../services/starvedCalls.ts';

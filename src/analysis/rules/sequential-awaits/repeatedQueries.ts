@@ -8,11 +8,11 @@ import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { spanKinds } from '../../../model/vocabulary.ts';
-import { activityOfTask } from '../../activities/taskActivities.ts';
+import { callsOf, sourceOfCommand } from '../../attribution/commandCalls.ts';
+import { endedAt, nameOf, sentAt } from '../../attribution/commandFacts.ts';
+import { ownerOf } from '../../attribution/owners.ts';
 import { type Evidence, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
-import { callsOf, sourceOfCommand } from '../../services/commandCalls.ts';
-import { endedAt, nameOf, sentAt } from '../../services/commandFacts.ts';
 import { waitAt } from '../../services/transactions.ts';
 import { foundAt, nameOfTask } from '../../waitGraph/describeWaits.ts';
 
@@ -78,12 +78,8 @@ function isWorthCombining(trace: Trace, task: TaskIndex, steps: readonly Step[],
 }
 
 function isInRequest(trace: Trace, task: TaskIndex, untilNs: number): boolean {
-  const { tasks, spans } = trace;
-  for (let call = task, step = 0; call >= 0 && step < maxCallers; call = tasks.parent[call], step++) {
-    const { span } = activityOfTask(trace, call);
-    if (span >= 0) return spanKinds[spans.kind[span]] === 'request' && spans.endNs.at(span) >= untilNs;
-  }
-  return false;
+  const span = ownerOf(trace, task)?.span ?? -1;
+  return spanKinds[trace.spans.kind[span]] === 'request' && trace.spans.endNs.at(span) >= untilNs;
 }
 
 function describe(trace: Trace, steps: readonly Step[], alike: readonly (readonly Step[])[]): Found {

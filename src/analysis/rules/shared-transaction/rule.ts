@@ -4,11 +4,11 @@ import { type TranslatableText, translatableText } from '../../../model/texts/tr
 import type { Command } from '../../../model/trace/commands.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { testAt } from '../../activities/taskActivities.ts';
+import { sourceOfCommand } from '../../attribution/commandCalls.ts';
+import { commandsOf, nameOf, sentAt, serverOf, threadOf } from '../../attribution/commandFacts.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
-import { sourceOfCommand } from '../../services/commandCalls.ts';
-import { commandsOf, nameOf, sentAt, serverOf, threadOf } from '../../services/commandFacts.ts';
 import {
   callerOf,
   callsUpTo,

@@ -1,23 +1,24 @@
 // The rule `slow-await`: one `await` that accounts for most of the time of a request, a test or the run.
 
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { Basis } from '../../../model/trace/attribution.ts';
 import type { SpanIndex, ThreadIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { programThreadsOf, runLengthOf, runOf, runStartOf } from '../../../model/trace/runs.ts';
 import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
-import { tasksOfActivity } from '../../activities/taskActivities.ts';
 import { hasTests } from '../../activities/tests.ts';
+import { ownerOf } from '../../attribution/owners.ts';
+import { hasOwnWork } from '../../attribution/workTree.ts';
 import { reasonOfBackOff } from '../../calls/retries.ts';
 import { isWatched, runHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { criticalPath } from '../../path/criticalPath.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
+import { adviceFor, describeServiceWait, serviceWaitOf } from '../../services/serviceWaits.ts';
 import { findLockQueues } from './lockQueues.ts';
 import { type SlowLine, slowestLine } from './slowestLine.ts';
-import { slowestWatchedLine } from './watchedLine.ts';
-import { withService } from './withService.ts';
 
 export const slowAwait: Rule = {
   name: 'slow-await',
@@ -26,7 +27,7 @@ export const slowAwait: Rule = {
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
-The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, and a sleep directly in a test or at top level. At level \`watch\`, it checks only requests, and only if the trace shows which calls handled them. To follow a call by another name, as in \`await handler()\`, the rule presumes that an \`await\` was for a function that was called right before it, and that ended at most 1 ms before it did. That can also be a function in the background that awaits the same promise. If a call of a throttled thread may match by chance, the finding has no line.
+The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, and a sleep directly in a test or at top level. At level \`watch\`, it checks requests and tests, if one of their own async functions ran right before their end. The finding says "probably" where the [link to the request or to the command](../attribution.md) is presumed.
 
 A busy thread can make any wait long. So at level \`full\`, the rule ignores a wait if the thread was busy for most of it. At level \`watch\`, it does so only if stalls fill most of it. At both levels, it still reports a wait for a [database or broker](../services.md) if the thread polled its sockets and found no answer for most of that time. If that server runs on the same thread, as a mock does, the rule ignores the wait at both levels if the thread was busy for most of it.`,
   severity: 'information',
@@ -79,30 +80,28 @@ function slowActivities({ spans }: Trace): readonly SpanIndex[] {
 function findInActivity(trace: Trace, span: SpanIndex): Found | null {
   const { spans, strings } = trace;
   const isTest = spanKinds[spans.kind[span]] === 'test';
+  if (isWatched(trace, span) && !hasOwnWork(trace, span)) return null;
   const ns = spans.endNs.at(span) - spans.startNs.at(span);
-  if (isWatched(trace, span)) return isTest ? null : findInWatchedRequest(trace, span, ns);
   const path = criticalPath(trace, { kind: 'span', index: span }, maxBlocks.activity);
   const line = slowestLine(trace, path, Math.max(ns / 2, isTest ? minNs.test : minNs.request));
   if (line === null || (isTest && isPlainSleep(trace, line))) return null;
   const subject = isTest ? translatableText('The test "{0}"', strings[spans.name[span]]) : strings[spans.name[span]];
-  return findingOf(trace, line, subject, ns);
+  // Level `full` records what led to the end. At level `watch`, that depends on the owner of the call.
+  const owner = ownerOf(trace, trace.waits.task[line.chain.wait]);
+  const isRecorded = !isWatched(trace, span) || (owner?.span === span && owner.basis === 'recorded');
+  return findingOf(trace, line, subject, ns, isRecorded ? 'recorded' : 'presumed');
 }
 
-function findInWatchedRequest(trace: Trace, request: SpanIndex, ns: number): Found | null {
-  const [route, calls] = [trace.strings[trace.spans.name[request]], tasksOfActivity(trace, request)];
-  const line = slowestWatchedLine(trace, request, calls, Math.max(ns / 2, minNs.request));
-  if (line === null || calls[0].basis !== 'possible') return line && findingOf(trace, line, route, ns);
-  return {
-    id: findingId('slowAwait', null, route),
-    severity: 'information',
-    name: '',
-    location: null,
-    count: 1,
-    message: translatableText('{0} took {1}, but the line at which it waited is unknown, because its thread was throttled.', route, { ns }),
-    suggestion: translatableText('To get the line, repeat the request during a closer look, or under less load.'),
-    related: [],
-    evidence: [{ kind: 'span', index: request }],
-  };
+function withService(trace: Trace, found: Found): Found {
+  const [{ kind, index }] = found.evidence;
+  const service = kind === 'wait' ? serviceWaitOf(trace, index) : null;
+  if (service === null) return found;
+  const command = describeServiceWait(trace, service);
+  const message =
+    service.basis === 'recorded'
+      ? translatableText('{0} It waited for {1}.', found.message, command)
+      : translatableText('{0} It probably waited for {1}.', found.message, command);
+  return service.command.role === 'blocking' ? { ...found, message } : { ...found, message, suggestion: adviceFor(service) };
 }
 
 /** `run`: its main thread. */
@@ -133,7 +132,13 @@ function isPlainSleep(trace: Trace, { chain, cause }: SlowLine): boolean {
   return taskKinds[trace.tasks.kind[trace.waits.task[cause]]] !== 'io' && (chain.outer === null || waiterOf(trace, chain.wait) === 'main');
 }
 
-function findingOf(trace: Trace, { chain, cause, ns }: SlowLine, subject: TranslatableText | string, totalNs: number): Found {
+function findingOf(
+  trace: Trace,
+  { chain, cause, ns }: SlowLine,
+  subject: TranslatableText | string,
+  totalNs: number,
+  basis: Basis = 'recorded',
+): Found {
   const { waits } = trace;
   const name = waiterOf(trace, chain.wait);
   const location = sourceLocation(trace, waits.source[chain.wait])!;
@@ -148,20 +153,17 @@ function findingOf(trace: Trace, { chain, cause, ns }: SlowLine, subject: Transl
       location: sourceLocation(trace, waits.source[inner.outer.wait])!,
     });
   }
+  const parts = [subject, { ns: totalNs }, functionName(name), { ns }, shortLocation(location)] as const;
   return {
     id: findingId('slowAwait', location, name),
     severity: 'information',
     name,
     location,
     count: 1,
-    message: translatableText(
-      '{0} took {1}, of which {2} waited {3} at {4}.',
-      subject,
-      { ns: totalNs },
-      functionName(name),
-      { ns },
-      shortLocation(location),
-    ),
+    message:
+      basis === 'recorded'
+        ? translatableText('{0} took {1}, of which {2} waited {3} at {4}.', ...parts)
+        : translatableText('{0} took {1}, probably because {2} waited {3} at {4}.', ...parts),
     ...(backOff !== null && {
       message: translatableText(
         '{0} took {1}, of which {2} backed off for {3} after {4}.',

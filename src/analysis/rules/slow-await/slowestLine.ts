@@ -2,15 +2,18 @@
 
 import { callbackCodes } from '../../../model/codes.ts';
 import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
-import type { SourceIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import type { SourceIndex, SpanIndex, ThreadIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { waitReasons } from '../../../model/vocabulary.ts';
 import { isInterrupted, wasIdle } from '../../blocks/idleTime.ts';
+import { detailOf } from '../../coverage.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import type { PathStep, WaitChain } from '../../path/pathSteps.ts';
-import { unansweredTime } from '../../services/serviceWaits.ts';
+import { hadTimeToServe, mayBeServedByOwnThread } from '../../services/ownServers.ts';
+import { serviceWaitOf, unansweredTime } from '../../services/serviceWaits.ts';
+import { spansByThread } from '../../spansByThread.ts';
 import { waitLength } from '../../time/selfTime.ts';
 
 export interface SlowLine {
@@ -29,27 +32,36 @@ export interface SlowLine {
 const ignoredHandles: readonly ResourceKind[] = ['signal', 'terminal', 'port', 'worker', 'server', 'http request', 'watcher'];
 /** If the longest wait is a smaller part of its line's time, the line is frequent, not slow. */
 const minLongestPart = 1 / 4;
-export const maxWrappers = 8;
+const maxWrappers = 8;
 
-/** The {@link dominantLine} of a path, if its thread was idle meanwhile, or a server was certainly slow. O(steps). */
+/** The {@link dominantLine} of a path, unless its own thread explains the wait. O(steps + spans). */
 export function slowestLine(trace: Trace, path: Iterable<PathStep>, minNs: Nanoseconds): SlowLine | null {
   const waited = Array.from(path, (step) => outsideWaitOf(trace, step)).filter((line) => line !== null);
   const line = dominantLine(trace, waited, minNs);
   if (line === null) return null;
   const [thread, { startNs, endNs }] = [trace.tasks.thread[trace.waits.task[line.cause]], line];
-  return wasIdle(trace, thread, startNs, endNs) ||
-    (hasSlowServer(trace, line.chain.wait, line) && !isInterrupted(trace, thread, startNs, endNs))
-    ? line
-    : null;
+  if (isInterrupted(trace, thread, startNs, endNs)) return null;
+  const hasSlowServer = unansweredTime(trace, line.chain.wait, startNs, endNs) > (endNs - startNs) / 2;
+  return hasSlowServer || !wasThreadBusy(trace, thread, line) ? line : null;
 }
 
-/** Whether the thread has polled in vain for the answer to the command of `wait` during most of the line's longest wait. */
-export function hasSlowServer(trace: Trace, wait: WaitIndex, { startNs, endNs }: SlowLine): boolean {
-  return unansweredTime(trace, wait, startNs, endNs) > (endNs - startNs) / 2;
+/**
+ * Level `watch` is for servers under load, whose short callbacks delay no wait by much. There, only stalls and sleeps count, unless the wait
+ * was for a server on the same thread, such as a mock.
+ */
+function wasThreadBusy(trace: Trace, thread: ThreadIndex, { chain, startNs, endNs }: SlowLine): boolean {
+  if (detailOf(trace, thread, startNs, endNs) === 'full') return !wasIdle(trace, thread, startNs, endNs);
+  const command = serviceWaitOf(trace, chain.wait)?.command;
+  if (command !== undefined && mayBeServedByOwnThread(trace, command) && !hadTimeToServe(trace, thread, startNs, endNs)) return true;
+  const { spans } = trace;
+  const overlapOf = (stall: SpanIndex): number => Math.min(endNs, spans.endNs.at(stall)) - Math.max(startNs, spans.startNs.at(stall));
+  return stallsOf(trace)[thread].reduce((sum, stall) => sum + Math.max(0, overlapOf(stall) || 0), 0) >= (endNs - startNs) / 2;
 }
+
+const stallsOf = spansByThread('stall');
 
 /** Adds up the waits at each line. Null unless one line took at least `minNs`, and twice as long as any other. */
-export function dominantLine(trace: Trace, waited: readonly SlowLine[], minNs: Nanoseconds): SlowLine | null {
+function dominantLine(trace: Trace, waited: readonly SlowLine[], minNs: Nanoseconds): SlowLine | null {
   const lines = Array.from(Map.groupBy(waited, ({ chain }) => trace.waits.source[chain.wait]).values(), (own) => ({
     longest: own.reduce((a, b) => (b.ns > a.ns ? b : a)),
     ns: own.reduce((sum, { ns }) => sum + ns, 0),
@@ -64,14 +76,16 @@ function outsideWaitOf(trace: Trace, { what, row, chain, startNs, endNs }: PathS
   const { waits, tasks } = trace;
   if (what !== 'waited' || row?.kind !== 'wait' || chain === null || waitReasons[waits.reason[chain.wait]] === 'for await') return null;
   const callback = waits.task[row.index];
-  if (!callbackCodes.has(tasks.kind[callback]) || ignoredHandles.includes(resourceOf(trace, callback))) return null;
+  // At level `watch`, the callback has no records, and the path has the wait of the function itself.
+  const isOutside = callbackCodes.has(tasks.kind[callback]) || detailOf(trace, tasks.thread[callback], startNs, endNs) !== 'full';
+  if (!isOutside || ignoredHandles.includes(resourceOf(trace, callback))) return null;
   const blamed = withoutWrappers(trace, chain);
   const ns = Math.max(0, endNs - Math.max(startNs, waits.startNs.at(blamed.wait)));
   return { chain: blamed, cause: row.index, startNs: endNs - ns, endNs, ns };
 }
 
 /** A function with one `await` that is quick for other callers, such as `query`, is as slow as its caller makes it. */
-export function withoutWrappers(trace: Trace, chain: WaitChain): WaitChain {
+function withoutWrappers(trace: Trace, chain: WaitChain): WaitChain {
   const { waits, tasks } = trace;
   let inner = chain;
   for (let depth = 0; depth < maxWrappers && inner.outer !== null; depth++) {

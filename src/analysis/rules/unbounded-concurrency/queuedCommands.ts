@@ -8,10 +8,10 @@ import { runOf } from '../../../model/trace/runs.ts';
 import { aggregateOfWait } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { callsOf } from '../../attribution/commandCalls.ts';
+import { sentAt } from '../../attribution/commandFacts.ts';
+import { endingTimer, endOfWait } from '../../attribution/libraryWaits.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
-import { callsOf } from '../../services/commandCalls.ts';
-import { sentAt } from '../../services/commandFacts.ts';
-import { endingTimer, endOfWait } from '../../services/libraryWaits.ts';
 import { foundAt } from '../../waitGraph/describeWaits.ts';
 
 interface CommandQueue {

@@ -2,59 +2,59 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import type { Basis } from '../../model/trace/attribution.ts';
 import type { Command, UserCall } from '../../model/trace/commands.ts';
 import type { EventIndex, SourceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { namesPause } from '../../model/words.ts';
 import { findWaitCauses } from '../blocks/waitCauses.ts';
-import { detailOf } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { commandsOf, endedAt, nameOf, sentAt, threadOf } from './commandFacts.ts';
-import { endingTimer, endOfWait, isForCalls, isLibraryWait, isSleep, lastCalleesOf, longLibraryWaits } from './libraryWaits.ts';
+import { endingTimer, endOfWait, isForCalls, isLibraryWait, isSleep, longLibraryWaits } from './libraryWaits.ts';
 
 interface Calls {
   /** Its wait is −1 unless the task has waited for the command. */
-  readonly byCommand: Map<Command, UserCall>;
+  readonly byCommand: Map<Command, UserCall & { readonly basis: Basis }>;
   /** In the order in which they were sent. */
   readonly byWait: Map<WaitIndex, Command[]>;
 }
 
+type Add = (command: Command, call: NonNullable<Command['answered']>) => void;
+
 /** Of commands and waits that are compared by their times. */
 const maxComparisons = 2e6;
-/** At level `watch`: between an answer and the function that it resumes. After a long command, up to half its duration is no chance either. */
-const maxResumeNs = 5e6;
-const maxLateResumeNs = 100e6;
 
 /** O(commands × hops of a wait + waits). */
 export const callsOf: (trace: Trace) => Calls = oncePerTrace((trace) => {
   const calls: Calls = { byCommand: new Map(), byWait: new Map() };
-  const add = (command: Command, call: UserCall): void => {
+  const add: Add = (command, call) => {
     calls.byCommand.set(command, call);
     if (call.wait >= 0) entryOf(calls.byWait, call.wait, () => []).push(command);
   };
   const forService = new Map<WaitIndex, boolean>();
-  const rest: Command[] = [];
+  const unanswered: Command[] = [];
   for (const command of commandsOf(trace)) {
     const { answered } = command;
     if (answered === null) {
-      if (command.isFollowed) rest.push(command);
-    } else {
-      const { task, wait } = answered;
-      const covers = wait >= 0 && endOfWait(trace, wait) >= sentAt(trace, command);
-      add(command, covers && entryOf(forService, wait, () => isForService(trace, wait)) ? answered : { task, wait: -1 });
+      if (command.isFollowed && !command.isAnswered) unanswered.push(command);
+      continue;
     }
+    const { wait } = answered;
+    const covers = wait >= 0 && endOfWait(trace, wait) >= sentAt(trace, command);
+    const isForIt = covers && entryOf(forService, wait, () => isForService(trace, wait, command.settle >= 0));
+    // Without a promise, the wait is all that connects the function to the command.
+    if (isForIt || command.settle >= 0) add(command, isForIt ? answered : { ...answered, wait: -1 });
   }
-  if (rest.length > 0) addByTime(trace, rest, calls, add);
+  if (unanswered.length > 0) addUnanswered(trace, unanswered, calls, add);
   for (const own of calls.byWait.values()) own.sort((a, b) => sentAt(trace, a) - sentAt(trace, b));
   return calls;
 });
 
 /** A function can also send a command without waiting for it, and then wait for something else. */
-function isForService(trace: Trace, wait: WaitIndex): boolean {
+function isForService(trace: Trace, wait: WaitIndex, hasPromise: boolean): boolean {
   if (!isLibraryWait(trace, wait) || isForCalls(trace, wait) || isSleep(trace, wait)) return false;
-  if (Number.isNaN(trace.waits.endNs.at(wait)) || aggregateOfWait(trace, wait) >= 0) return true;
+  if (!hasPromise || Number.isNaN(trace.waits.endNs.at(wait)) || aggregateOfWait(trace, wait) >= 0) return true;
   return answerThatEnded(trace, wait) !== undefined || endingTimer(trace, wait) >= 0;
 }
 
@@ -64,7 +64,7 @@ export const bySettle: (trace: Trace) => ReadonlyMap<EventIndex, Command> = once
 );
 
 /** The command whose answer is in the chain of causes of a wait, possibly by way of other functions. */
-export function answerThatEnded(trace: Trace, wait: WaitIndex): Command | undefined {
+function answerThatEnded(trace: Trace, wait: WaitIndex): Command | undefined {
   if (trace.commands === undefined) return undefined;
   for (const hop of findWaitCauses(trace, wait)) {
     if (hop.kind === 'wait') continue;
@@ -74,69 +74,58 @@ export function answerThatEnded(trace: Trace, wait: WaitIndex): Command | undefi
   return undefined;
 }
 
-/** For the commands without an answer, and those that have spent any time at level `watch`. Each wait gets at most one of them. */
-function addByTime(trace: Trace, commands: readonly Command[], calls: Calls, add: (command: Command, call: UserCall) => void): void {
+export interface CommandLink {
+  readonly command: Command;
+  readonly basis: Basis;
+  /** Whether the promise of its answer is among the causes of the wait's end. */
+  readonly hasEndedWait: boolean;
+}
+
+/** Wrappers such as `query`, each of which ends right after the call that it awaits. */
+const maxCallees = 64;
+
+/**
+ * The command whose answer has ended a wait, or else the last one of its call. Null if unknown. At level `watch`, only the innermost wait
+ * is connected to the answer, so the search goes down the calls that have ended the outer ones.
+ */
+export function commandOfWait(trace: Trace, wait: WaitIndex): CommandLink | null {
+  const { byWait, byCommand } = callsOf(trace);
+  const { waits, tasks } = trace;
+  const last = answerThatEnded(trace, wait);
+  if (last !== undefined) return { command: last, basis: last.answered?.basis ?? 'recorded', hasEndedWait: true };
+  for (let inner = wait, depth = 0; inner >= 0 && depth < maxCallees; depth++) {
+    const command = byWait.get(inner)?.at(-1);
+    if (command !== undefined)
+      return inner === wait || command.settle < 0 ? { command, basis: byCommand.get(command)!.basis, hasEndedWait: false } : null;
+    const callee = trace.attribution?.endedCalls.get(inner) ?? waits.awaited[inner];
+    inner = callee >= 0 && !Number.isNaN(waits.endNs.at(inner)) ? tasks.lastWait[callee] : -1;
+  }
+  return null;
+}
+
+/** No answer shows their calls, so all of these links are presumed. Each wait gets at most one of them. */
+function addUnanswered(trace: Trace, commands: readonly Command[], calls: Calls, add: Add): void {
   const { waits, tasks } = trace;
   const long = longLibraryWaits(trace).filter((wait) => !isForCalls(trace, wait));
-  const byEnd = long.filter((wait) => !Number.isNaN(waits.endNs.at(wait))).sort((a, b) => waits.endNs.at(a) - waits.endNs.at(b));
   const namesAt = new Set([...calls.byWait].flatMap(([wait, own]) => own.map((each) => `${waits.source[wait]} ${nameOf(trace, each)}`)));
   const taken = new Set<WaitIndex>();
-  let comparisons = 0;
-  const match = (command: Command, lateNs: number): void => {
-    const [thread, sentNs, endNs] = [threadOf(trace, command), sentAt(trace, command), endedAt(trace, command)];
+  for (const command of commands.slice(0, Math.ceil(maxComparisons / long.length))) {
+    const [thread, sentNs] = [threadOf(trace, command), sentAt(trace, command)];
     const isCandidate = (wait: WaitIndex): boolean =>
       !taken.has(wait) && tasks.thread[waits.task[wait]] === thread && endOfWait(trace, wait) > sentNs && hadBegun(trace, wait, command);
-    let wait: WaitIndex | undefined;
-    if (command.isAnswered && detailOf(trace, thread, sentNs, endNs) !== 'full')
-      wait = firstResumed(trace, byEnd, Math.min(lateNs, (endNs - sentNs) / 2), endNs, isCandidate);
-    else if (!command.isAnswered && comparisons < maxComparisons) {
-      comparisons += long.length;
-      wait = chooseWait(trace, command, long.filter(isCandidate), namesAt);
-    }
-    if (wait === undefined) return;
+    const wait = chooseWait(trace, command, long.filter(isCandidate), namesAt);
+    if (wait === undefined) continue;
     taken.add(wait);
-    add(command, { task: waits.task[wait], wait });
-  };
-  // Waits that end right after an answer are given out first.
-  for (const command of commands) if (command.isAnswered) match(command, 0);
-  for (const command of commands) if (!calls.byCommand.has(command)) match(command, maxLateResumeNs);
+    add(command, { task: waits.task[wait], wait, basis: 'presumed' });
+  }
 }
 
-/** Whether a wait is early enough for a command. A library can write before the function has begun to wait. */
+/** Whether a wait is early enough for a command. A library can write while the function still runs, before it begins to wait. */
 function hadBegun(trace: Trace, wait: WaitIndex, command: Command): boolean {
   const { waits, tasks } = trace;
-  const [startNs, sentNs] = [waits.startNs.at(wait), sentAt(trace, command)];
-  if (command.writer !== null) return wait === command.writer.wait || startNs <= sentNs;
-  const runningSinceNs = waits.previous[wait] < 0 ? tasks.createdNs.at(waits.task[wait]) : waits.endNs.at(waits.previous[wait]);
-  // That the function was running is enough only if the time of the answer confirms it.
-  return startNs <= sentNs + maxResumeNs || (command.isAnswered && runningSinceNs <= sentNs);
-}
-
-function firstResumed(
-  trace: Trace,
-  byEnd: readonly WaitIndex[],
-  lateNs: number,
-  answeredNs: number,
-  isCandidate: (wait: WaitIndex) => boolean,
-): WaitIndex | undefined {
-  const untilNs = answeredNs + Math.max(maxResumeNs, lateNs);
-  const { endNs } = trace.waits;
-  for (let at = countBefore(byEnd.length, (each) => endNs.at(byEnd[each]) < answeredNs); at < byEnd.length; at++) {
-    if (endNs.at(byEnd[at]) > untilNs) break;
-    if (!isCandidate(byEnd[at])) continue;
-    // A function that has ended since the answer may be what has resumed its caller, and whatever resumes later.
-    const callee = lastCalleesOf(trace).get(byEnd[at]);
-    if (callee !== undefined && trace.tasks.settledNs.at(callee) >= answeredNs) return undefined;
-    const isLate = endNs.at(byEnd[at]) > answeredNs + maxResumeNs;
-    return isLate && endsByItself(trace, byEnd[at]) ? undefined : byEnd[at];
-  }
-  return undefined;
-}
-
-/** If such a wait ends late, something else has probably ended it. Level `watch` records no causes, so this goes by the name. */
-function endsByItself(trace: Trace, wait: WaitIndex): boolean {
-  const { awaitedName = '' } = factsAt(trace, trace.waits.source[wait]);
-  return ['', 'all', 'allSettled', 'then', 'fetch', 'setTimeout'].includes(awaitedName) || namesPause(awaitedName);
+  const sentNs = sentAt(trace, command);
+  if (command.writer !== null) return wait === command.writer.wait || waits.startNs.at(wait) <= sentNs;
+  return (waits.previous[wait] < 0 ? tasks.createdNs.at(waits.task[wait]) : waits.endNs.at(waits.previous[wait])) <= sentNs;
 }
 
 /** A library serves its calls in their order, so of equal candidates it is the oldest. */

@@ -3,16 +3,14 @@
 import { functionCodes, reasonCode, taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { type PendingPromise, pendingPromiseAt } from '../../model/trace/pendingPromise.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { namesPause } from '../../model/words.ts';
+import { awaitedPromise, timerOfPromise } from '../blocks/pendingWaits.ts';
 import { findWaitCauses } from '../blocks/waitCauses.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { timerOfPromise } from '../waitGraph/neededTasks.ts';
-import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 
 /** Shorter waits explain no problem. */
 export const minLongNs: Nanoseconds = 40e6;
@@ -88,12 +86,4 @@ export function endingTimer(trace: Trace, wait: WaitIndex): TaskIndex {
     if (tasks.kind[task] === taskCode.io || functionCodes.has(tasks.kind[task])) break;
   }
   return -1;
-}
-
-/** Null unless the wait is open. */
-export function awaitedPromise(trace: Trace, wait: WaitIndex): PendingPromise | null {
-  if (!Number.isNaN(trace.waits.endNs.at(wait))) return null;
-  const graph = waitGraphOf(trace);
-  const node = graph.ofTask(trace.waits.task[wait]);
-  return node < 0 ? null : pendingPromiseAt(trace.pendingPromises, graph.promiseOf(graph.needs.at(node, 0)));
 }

@@ -1,0 +1,39 @@
+// Finds the code that has led to the end of a request or test, or to one of its calls, where level `watch` records no callbacks.
+
+import { presumedWithinNs } from '../../model/trace/attribution.ts';
+import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { lastSliceBy } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { type Point, pointOfTask, pointOfThread } from '../blocks/blocks.ts';
+import { detailOf } from '../coverage.ts';
+import { ownerOf, tasksOfActivity } from './owners.ts';
+
+/** A framework needs some time between two calls, and for sending the response. After more than this part, something else has come between. */
+const maxUnseenShare = 1 / 10;
+
+/** Null if code without records has ended the activity. The last code of the thread then belongs to another one. */
+export function lastPointOfActivity(trace: Trace, span: SpanIndex, endNs: Nanoseconds): Point | null {
+  const thread = trace.spans.thread[span];
+  return detailOf(trace, thread, endNs) === 'full' ? pointOfThread(trace, thread, endNs) : lastOwnPoint(trace, span, endNs, -1);
+}
+
+/** For a call that code without records has made, such as the handler after a hook: where the previous call of its activity has stopped. */
+export function pointBeforeCall(trace: Trace, call: TaskIndex): Point | null {
+  const owner = ownerOf(trace, call);
+  return owner && lastOwnPoint(trace, owner.span, trace.tasks.createdNs.at(call), call);
+}
+
+/** `except`: a call that starts at `atNs`. O(calls of the activity). */
+function lastOwnPoint(trace: Trace, span: SpanIndex, atNs: Nanoseconds, except: TaskIndex): Point | null {
+  const { slices, spans } = trace;
+  let last = { task: -1, endNs: -1 };
+  for (const task of tasksOfActivity(trace, span)) {
+    if (except >= 0 && task >= except) break;
+    const slice = lastSliceBy(trace, task, atNs);
+    const endNs = slice < 0 ? -1 : Math.min(atNs, slices.endNs.at(slice));
+    if (endNs > last.endNs) last = { task, endNs };
+  }
+  const maxUnseenNs = Math.max(presumedWithinNs, (atNs - spans.startNs.at(span)) * maxUnseenShare);
+  return last.task >= 0 && atNs - last.endNs <= maxUnseenNs ? pointOfTask(trace, last.task, last.endNs) : null;
+}

@@ -1,0 +1,68 @@
+// Arranges the calls, commands and outgoing calls of one request or test as a tree.
+
+import { functionCodes, spanCode } from '../../model/codes.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import type { Basis } from '../../model/trace/attribution.ts';
+import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { spansByThread } from '../spansByThread.ts';
+import { callsOf } from './commandCalls.ts';
+import { ownerAt, ownerOf, tasksOfActivity } from './owners.ts';
+
+export interface Work {
+  /** A call of an async function, or the span of a command or an outgoing call. */
+  readonly item: { readonly kind: 'task'; readonly index: TaskIndex } | { readonly kind: 'span'; readonly index: SpanIndex };
+  readonly basis: Basis;
+  readonly startNs: Nanoseconds;
+  /** 0 for work that no call of the activity has started. */
+  readonly depth: number;
+}
+
+type Child = Omit<Work, 'depth'>;
+
+const outgoingOf = spansByThread('outgoing');
+
+/** In preorder, and the children of a call by their starts. O(its tasks + commands + outgoing calls). */
+export function* workOfActivity(trace: Trace, activity: SpanIndex): Generator<Work> {
+  const children = childrenByCall(trace, activity);
+  const below = (call: TaskIndex, depth: number): Work[] =>
+    (children.get(call) ?? []).map((child) => ({ ...child, depth })).sort((a, b) => b.startNs - a.startNs);
+  const stack = below(-1, 0);
+  for (let work = stack.pop(); work !== undefined; work = stack.pop()) {
+    yield work;
+    if (work.item.kind === 'task') for (const child of below(work.item.index, work.depth + 1)) stack.push(child);
+  }
+}
+
+function childrenByCall(trace: Trace, activity: SpanIndex): ReadonlyMap<TaskIndex, readonly Child[]> {
+  const { tasks, spans } = trace;
+  const children = new Map<TaskIndex, Child[]>();
+  /** By task of the activity: itself if it is a call, or else the call that has led to it through timers and libraries. */
+  const calls = new Map<TaskIndex, TaskIndex>();
+  const add = (creator: TaskIndex, child: Child): void => {
+    const passed: TaskIndex[] = [];
+    let at = creator;
+    for (; !calls.has(at) && ownerOf(trace, at)?.span === activity; at = tasks.parent[at]) passed.push(at);
+    const call = calls.get(at) ?? -1;
+    for (const task of passed) calls.set(task, call);
+    entryOf(children, call, () => []).push(child);
+  };
+  for (const index of tasksOfActivity(trace, activity)) {
+    if (!functionCodes.has(tasks.kind[index])) continue;
+    add(tasks.parent[index], { item: { kind: 'task', index }, basis: ownerOf(trace, index)!.basis, startNs: tasks.createdNs.at(index) });
+    calls.set(index, index);
+  }
+  const addSpan = (index: SpanIndex, task: TaskIndex, basis: Basis): void => {
+    const startNs = spans.startNs.at(index);
+    const owner = functionCodes.has(tasks.kind[task]) ? ownerOf(trace, task) : ownerAt(trace, task, startNs);
+    if (owner?.span === activity) add(task, { item: { kind: 'span', index }, basis: basis === 'recorded' ? owner.basis : basis, startNs });
+  };
+  for (const [{ span }, { task, basis }] of callsOf(trace).byCommand) addSpan(span, task, basis);
+  for (const span of outgoingOf(trace)[spans.thread[activity]]) addSpan(span, spans.task[span], 'recorded');
+  return children;
+}
+
+export function hasOwnWork({ spans }: Trace, span: SpanIndex): boolean {
+  return spans.kind[span] === spanCode.request || spans.kind[span] === spanCode.test;
+}

@@ -1,0 +1,35 @@
+// The records that connect calls to requests and tests. Read them through `analysis/attribution/`, which adds what follows from them.
+
+import type { Nanoseconds } from '../units.ts';
+import type { SpanIndex, TaskIndex, WaitIndex } from './indexes.ts';
+
+/** Whether records show a link, or it is only the likeliest one. */
+export type Basis = 'recorded' | 'presumed';
+
+/**
+ * The one rule for links without a record: what a thread does next is presumed to follow from what it did before, if at most this time
+ * is between them. A call then belongs to the request that has just arrived, and a resumed function to the answer that was just read.
+ */
+export const presumedWithinNs: Nanoseconds = 5e6;
+
+/**
+ * - `start`: at level `full`, the task was running when the activity started. What it creates from then on belongs to the activity.
+ * - `callback`: at level `watch`, the task is a call in the callback in which the request arrived.
+ * - `context`: at level `watch`, the task is a call in the async context of the activity.
+ */
+export type ClaimKind = 'start' | 'callback' | 'context';
+
+/** A record that connects a task to a request or a test. */
+export interface Claim {
+  readonly kind: ClaimKind;
+  readonly task: TaskIndex;
+  /** −1 for a call whose request has no records, because the server was under load. */
+  readonly span: SpanIndex;
+}
+
+export interface Attribution {
+  /** Those of one thread are in order of time. */
+  readonly claims: readonly Claim[];
+  /** By wait without a waker: the call that its task made right before it, and that has ended in the same turn of the event loop. */
+  readonly endedCalls: ReadonlyMap<WaitIndex, TaskIndex>;
+}

@@ -1,0 +1,67 @@
+// Gives each answer in one read of a service's connection to the call that it was for.
+
+import { type Basis, presumedWithinNs } from '../../model/trace/attribution.ts';
+import type { Command, UserCall } from '../../model/trace/commands.ts';
+
+interface Settled {
+  readonly event: number;
+  readonly createdNs: number;
+  readonly call: UserCall | null;
+}
+
+/** A read with answers. While the library handles it, it settles the promises of their calls, in their order. */
+export interface Delivery {
+  readonly task: number;
+  readonly slice: number;
+  readonly timeNs: number;
+  readonly answers: number;
+  /** By position; only those with records. */
+  readonly commands: Map<number, { -readonly [Key in 'settle' | 'answered']: Command[Key] }>;
+  readonly settled: Settled[];
+  /** If a command was sent at level `watch`, its promise has no records. The functions that resume after the read then take its place. */
+  resumed: (UserCall & { readonly atNs: number })[] | null;
+  /** Whether the records show which of these have resumed in the callback of the read. */
+  knowsEnd: boolean;
+  isOver: boolean;
+  /** Whether the last answer is an incomplete error, which only some libraries handle at once. */
+  isLastPartial: boolean;
+}
+
+/**
+ * A connection answers in the order of its commands, and a library passes the answers on in that order:
+ *
+ *     read with 2 answers   settles p1, p2        answer 1 → p1, answer 2 → p2     recorded
+ *     read with 1 answer    settles p7, p3        → p3, which is older: p7 has waited for the connection     presumed
+ *     read with 3 answers   settles p1, p2        one of them had a callback, so all three stay unknown
+ */
+export function pairAnswers(delivery: Delivery): void {
+  if (delivery.settled.length > 0) pairWithPromises(delivery);
+  else if (delivery.resumed !== null) pairWithWaits(delivery, delivery.resumed);
+}
+
+function pairWithPromises({ answers: all, commands, settled, isLastPartial }: Delivery): void {
+  const answers = isLastPartial && settled.length < all ? all - 1 : all;
+  const isSameCall = (a: Settled, b: Settled): boolean => a.call?.task === b.call?.task && a.call?.wait === b.call?.wait;
+  const calls = settled.length === answers ? settled : settled.filter((each, at) => at === 0 || !isSameCall(each, settled[at - 1]));
+  const only = answers === 1 || calls.length === 1 ? calls.reduce((a, b) => (b.createdNs < a.createdNs ? b : a)) : undefined;
+  const basis: Basis = calls.length === answers ? 'recorded' : 'presumed';
+  for (const [position, command] of commands) {
+    const own = only ?? (calls.length === answers ? calls[position] : undefined);
+    if (own === undefined || position >= answers || (command.settle >= 0 && command.settle !== own.event && command.answered !== null))
+      continue;
+    command.settle = own.event;
+    command.answered = own.call && { ...own.call, basis };
+  }
+}
+
+/** Functions need different numbers of microtasks to resume, so their order proves nothing. Only a single one is certain. */
+function pairWithWaits({ timeNs, answers, commands, knowsEnd }: Delivery, resumed: NonNullable<Delivery['resumed']>): void {
+  const calls = knowsEnd ? resumed : resumed.filter(({ atNs }) => atNs - timeNs <= presumedWithinNs);
+  const basis: Basis = knowsEnd && answers === 1 && calls.length === 1 ? 'recorded' : 'presumed';
+  for (const [position, command] of commands) {
+    const own = calls.length === 1 ? calls[0] : calls.length >= answers ? calls[position] : undefined;
+    // The start of an error has already ended the wait.
+    const isTaken = command.answered !== null && command.answered.wait !== own?.wait;
+    if (own !== undefined && !isTaken) command.answered = { task: own.task, wait: own.wait, basis };
+  }
+}

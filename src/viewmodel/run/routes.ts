@@ -1,0 +1,69 @@
+// Sums up the requests of a server by route: how many, how long, and what they waited for.
+
+import { omittedRequests } from '../../analysis/activities/omittedRequests.ts';
+import { activitiesOf } from '../../analysis/activities/taskActivities.ts';
+import type { Pausable } from '../../analysis/pausable.ts';
+import { activityCode, spanCode } from '../../model/codes.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import type { Route, Routes } from '../../protocol/runStory.ts';
+import { formatCount } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
+import { allTime } from '../statistics/laneTimes.ts';
+import { stepsOfPath } from './criticalSteps.ts';
+import { type ActionStep, totalsByAction } from './steps.ts';
+
+/** More would push the other sections off the first screen. */
+const maxRoutes = 8;
+/** A path costs about as much as its blocks, so only some requests of a route get one: from the fastest to the slowest, evenly. */
+const maxPathsPerRoute = 9;
+const maxBlocks = 500;
+
+/** The routes that took the most time first. Requests without a response have no duration, and are left out. O(spans log spans). */
+export function* routesOf(trace: Trace): Pausable<Routes> {
+  const { kind, name, outcome } = trace.spans;
+  const isAnswered = (span: SpanIndex): boolean =>
+    kind[span] === spanCode.request && (outcome[span] === activityCode.succeeded || outcome[span] === activityCode.failed);
+  const totalOf = (own: readonly SpanIndex[]): Nanoseconds => own.reduce((sum, span) => sum + lengthOf(trace, span), 0);
+  const all = Array.from(Map.groupBy(activitiesOf(trace).flat().filter(isAnswered), (span) => name[span]).values(), (own) => ({
+    own,
+    totalNs: totalOf(own),
+  })).sort((a, b) => b.totalNs - a.totalNs);
+  const routes: Route[] = [];
+  for (const { own } of all.slice(0, maxRoutes)) routes.push(yield* describeRoute(trace, own));
+  const notes = [
+    all.length > maxRoutes && t('Routes not listed: {0}.', formatCount(all.length - maxRoutes)),
+    omittedRequests(trace).count > 0 && t('These numbers include slow or failed requests, but only samples of the others.'),
+  ];
+  return { routes, note: notes.filter(Boolean).join(' ') };
+}
+
+function lengthOf({ spans }: Trace, span: SpanIndex): Nanoseconds {
+  return spans.endNs.at(span) - spans.startNs.at(span);
+}
+
+function* describeRoute(trace: Trace, requests: readonly SpanIndex[]): Pausable<Route> {
+  const { spans, strings } = trace;
+  const sorted = requests.toSorted((a, b) => lengthOf(trace, a) - lengthOf(trace, b));
+  const [count, slowest] = [sorted.length, sorted.at(-1)!];
+  const samples = new Set(
+    Array.from({ length: maxPathsPerRoute }, (_, at) => sorted[Math.round((at * (count - 1)) / (maxPathsPerRoute - 1))]),
+  );
+  const steps: ActionStep[] = [];
+  let sampledNs = 0;
+  for (const index of samples) {
+    for (const step of yield* stepsOfPath(trace, { kind: 'span', index }, maxBlocks)) steps.push(step);
+    sampledNs += lengthOf(trace, index);
+  }
+  const largest = totalsByAction(steps, allTime).at(0);
+  return {
+    name: strings[spans.name[slowest]],
+    count,
+    failed: requests.filter((span) => spans.outcome[span] === activityCode.failed).length,
+    medianNs: (lengthOf(trace, sorted[(count - 1) >> 1]) + lengthOf(trace, sorted[count >> 1])) / 2,
+    slowestNs: lengthOf(trace, slowest),
+    slowest,
+    largest: largest === undefined ? null : { action: largest.action, share: largest.ns / sampledNs },
+  };
+}

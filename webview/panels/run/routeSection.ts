@@ -1,0 +1,35 @@
+// The section "Routes" of a server's run.
+
+import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
+import type { Route, Routes } from '../../../src/protocol/runStory.ts';
+import { formatCount, formatDuration, formatPercent } from '../../../src/text/format.ts';
+import { t } from '../../../src/text/translate.ts';
+import { button, type Child, element } from '../../dom/element.ts';
+import { section } from '../../dom/sections.ts';
+import { type LinkActions, sourceLink } from '../phrases.ts';
+
+export function routeSection({ routes, note }: Routes, links: LinkActions): Child {
+  if (routes.length === 0) return null;
+  const titles = [t('route'), t('count'), t('median'), t('slowest')].map((title) => element('th', { scope: 'col' }, title));
+  const table = element(
+    'table',
+    { class: 'routes' },
+    element('thead', {}, element('tr', {}, ...titles)),
+    ...routes.map((route) => rowsOf(route, links)),
+  );
+  return section(t('Routes'), null, table, note === '' ? null : element('p', { class: 'dim' }, note));
+}
+
+function rowsOf({ name, count, failed, medianNs, slowestNs, slowest, largest }: Route, links: LinkActions): HTMLElement {
+  const attributes = { class: 'link', 'data-key': `route ${name}`, title: t('Select the slowest request') };
+  const title = button(attributes, () => links.select({ kind: 'span', index: slowest }), name);
+  const cells = [formatCount(count), formatDuration(medianNs), formatDuration(slowestNs)].map((text) => element('td', {}, text));
+  const source = largest?.action.source;
+  const remarks: Child[] = [
+    failed === 0 ? null : `${t('{0} failed', formatCount(failed))}${largest === null ? '' : ' · '}`,
+    largest && `${formatPercent(largest.share)} ${largest.action.cost} `,
+    source ? sourceLink(source, links.reveal, shortLocation(source)) : null,
+  ];
+  const second = failed === 0 && largest === null ? null : element('tr', {}, element('td', { class: 'dim', colspan: 4 }, ...remarks));
+  return element('tbody', {}, element('tr', {}, element('th', { scope: 'row' }, title), ...cells), second);
+}
