@@ -1,6 +1,7 @@
 // Says what a trace lacks, and which threads were therefore not fully checked.
 
 import { threadHas, traceHas } from '../analysis/coverage.ts';
+import { describeCutSearches } from '../analysis/cutSearches.ts';
 import { familyName, threadName } from '../analysis/threadNames.ts';
 import type { OlderLayout } from '../model/contract/launch.ts';
 import type { TraceLevel } from '../model/contract/levels.ts';
@@ -43,6 +44,7 @@ export function missingFromAnalysis(trace: Trace, damage: string | null, skipped
     ...(damage === null ? [] : [`The trace is damaged. Only the part before the damage was read: ${damage}`]),
     ...skipped,
     ...missingTexts(trace),
+    ...describeCutSearches(trace),
     ...(convertedFrom === undefined ? [] : [olderLayoutTexts[convertedFrom]]),
   ];
 }
@@ -56,7 +58,12 @@ export function describeEmptyRun({ header, threads }: Run): string | null {
 /** Whether the lack of findings speaks for the whole run. A program that was stopped may have been hanging. */
 export function isWhole(trace: Trace): boolean {
   const { ended, excerpt, gaps } = trace.header;
-  return endingOf(ended) === 'succeeded' && excerpt === null && traceHas(trace, 'all records') && gaps.length === 0;
+  return (
+    endingOf(ended) === 'succeeded' &&
+    excerpt === null &&
+    traceHas(trace, 'all records') &&
+    gaps.length + describeCutSearches(trace).length === 0
+  );
 }
 
 export function describeNoFindings(trace: Trace): string {

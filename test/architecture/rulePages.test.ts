@@ -10,7 +10,13 @@ import { corpus, corpusFolder } from '../support/ruleCorpus.ts';
 
 const folder = join(import.meta.dirname, '../../docs/findings');
 
-function pageOf({ name, question, help, severity }: Rule): string {
+function thresholdsOf({ thresholds = {} }: Rule): string {
+  const rows = Object.values(thresholds).map(({ text, meaning }) => `| ${text} | ${meaning} |\n`);
+  return rows.length === 0 ? '' : `## Thresholds\n\n| value | meaning |\n|---|---|\n${rows.join('')}\n`;
+}
+
+function pageOf(rule: Rule): string {
+  const { name, question, help, severity } = rule;
   const example = readFileSync(join(corpusFolder, corpus.find((program) => program.startsWith(`${name}/example.`))!), 'utf8');
   return `# ${name}
 
@@ -23,7 +29,7 @@ ${help}
 \`\`\`ts
 ${example.replaceAll(/^( *)(.*?) *\/\/ finds: [a-z-]+: (.*)$/gm, '$1$2\n$1// ↑ $3').replaceAll(/^ *console\.log\('stop me'\);\n/gm, '')}\`\`\`
 
-To [silence](README.md#silence-a-finding) a finding, add \`// ${ignoreComment} ${name}\` above its line.
+${thresholdsOf(rule)}To [silence](README.md#silence-a-finding) a finding, add \`// ${ignoreComment} ${name}\` above its line.
 `;
 }
 

@@ -69,9 +69,9 @@ async function countLinks(node: string, level: 'full' | 'watch') {
 it.for(
   allNodes
     .flatMap((node) => (['full', 'watch'] as const).map((level) => ({ ...node, level })))
-    .filter(({ version, level }) => byEffort(version === '24' || (version === '22' && level === 'watch'), true)),
+    .filter(({ version, level }) => byEffort(version === '24' || (version === '22.18' && level === 'watch'), true)),
 )('no recorded link is wrong on Node.js $version at level $level', async ({ path, version, level }) => {
-  const counts = await countLinks(path, level);
+  const counts = await countLinks(path!, level);
   if (isThorough) console.log(version, level, JSON.stringify(counts));
   expect(counts.wrongRecorded).toBe(0);
   // Without an async context, only the calls that start with the request, and theirs, are known.

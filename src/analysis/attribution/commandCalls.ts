@@ -4,11 +4,13 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
 import type { Command, UserCall } from '../../model/trace/commands.ts';
-import type { EventIndex, SourceIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { findAncestor } from '../ancestors.ts';
 import { findWaitCauses } from '../blocks/waitCauses.ts';
+import { noteCutSearch } from '../cutSearches.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { commandsOf, endedAt, nameOf, sentAt, threadOf } from './commandFacts.ts';
 import { endingTimer, endOfWait, isForCalls, isLibraryWait, isSleep, longLibraryWaits } from './libraryWaits.ts';
@@ -109,7 +111,9 @@ function addUnanswered(trace: Trace, commands: readonly Command[], calls: Calls,
   const long = longLibraryWaits(trace).filter((wait) => !isForCalls(trace, wait));
   const namesAt = new Set([...calls.byWait].flatMap(([wait, own]) => own.map((each) => `${waits.source[wait]} ${nameOf(trace, each)}`)));
   const taken = new Set<WaitIndex>();
-  for (const command of commands.slice(0, Math.ceil(maxComparisons / long.length))) {
+  const maxCommands = Math.ceil(maxComparisons / long.length);
+  if (commands.length > maxCommands) noteCutSearch(trace, 'unansweredCommands');
+  for (const command of commands.slice(0, maxCommands)) {
     const [thread, sentNs] = [threadOf(trace, command), sentAt(trace, command)];
     const isCandidate = (wait: WaitIndex): boolean =>
       !taken.has(wait) && tasks.thread[waits.task[wait]] === thread && endOfWait(trace, wait) > sentNs && hadBegun(trace, wait, command);
@@ -158,17 +162,15 @@ export function sourceOfCommand(trace: Trace, command: Command): SourceIndex {
   return trace.waits.source[call?.wait ?? -1] || (isOwnStack && command.source) || (trace.tasks.source[call?.task ?? -1] ?? 0);
 }
 
-const maxCallers = 10;
-
 /** A function that has returned a promise is not on the stack. The first line there is then the `await` of one of its callers. */
 function isLineOfCaller(trace: Trace, { task }: UserCall, command: Command): boolean {
   const [source, atNs] = [command.source, sentAt(trace, command)];
   const { tasks, waits, sources } = trace;
   const isThere = (own: SourceIndex): boolean => sources.file[own] === sources.file[source] && sources.line[own] === sources.line[source];
-  for (let at = tasks.parent[task], step = 0; at >= 0 && step < maxCallers; at = tasks.parent[at], step++) {
-    const own = waitsOf(trace, at);
+  const waitsThere = (caller: TaskIndex): boolean => {
+    const own = waitsOf(trace, caller);
     const wait = own[countBefore(own.length, (each) => waits.startNs.at(own[each]) <= atNs) - 1];
-    if (wait !== undefined && endOfWait(trace, wait) > atNs && isThere(waits.source[wait])) return true;
-  }
-  return false;
+    return wait !== undefined && endOfWait(trace, wait) > atNs && isThere(waits.source[wait]);
+  };
+  return findAncestor(trace, tasks.parent[task], waitsThere) >= 0;
 }

@@ -4,17 +4,16 @@ import { functionCodes } from '../../model/codes.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { findAncestor } from '../ancestors.ts';
 
-const maxAncestors = 64;
 const maxLaterWaits = 10_000;
 
 /** The wait that a function began right after it started the work that led to `task`, if it still lasted at `timeNs`; otherwise −1. */
-export function awaitBehind({ tasks, waits }: Trace, task: TaskIndex, timeNs: Nanoseconds): WaitIndex {
-  let child = task;
-  for (let step = 0; step < maxAncestors && tasks.parent[child] >= 0 && !functionCodes.has(tasks.kind[tasks.parent[child]]); step++)
-    child = tasks.parent[child];
+export function awaitBehind(trace: Trace, task: TaskIndex, timeNs: Nanoseconds): WaitIndex {
+  const { tasks, waits } = trace;
+  const child = findAncestor(trace, task, (at) => functionCodes.has(tasks.kind[tasks.parent[at]]));
+  if (child < 0) return -1;
   const parent = tasks.parent[child];
-  if (parent < 0 || !functionCodes.has(tasks.kind[parent])) return -1;
   let found = -1;
   let wait = tasks.lastWait[parent];
   for (let step = 0; step < maxLaterWaits && wait >= 0 && waits.startNs.at(wait) >= tasks.createdNs.at(child); step++) {

@@ -6,6 +6,7 @@ import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLoc
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { findAncestor } from '../ancestors.ts';
 
 export interface UserCode {
   /** Of the function; empty if unknown. */
@@ -13,17 +14,15 @@ export interface UserCode {
   readonly location: SourceLocation | null;
 }
 
-const maxAncestors = 16;
-
 /** The next `await` of the task that ran at `atNs`, or else its definition. Without either, the same for the task that created it. */
 export function nearestUserCode(trace: Trace, running: TaskIndex, atNs: Nanoseconds): UserCode {
   const { tasks, waits, strings } = trace;
-  for (let task = running, sinceNs = atNs, depth = 0; task >= 0 && depth < maxAncestors; task = tasks.parent[task], depth++) {
-    const own = waitsOf(trace, task);
-    const next = own[countBefore(own.length, (at) => waits.startNs.at(own[at]) < sinceNs)];
-    const location = sourceLocation(trace, waits.source[next] || tasks.source[task]);
-    if (location !== null) return { name: strings[tasks.name[task]], location };
-    sinceNs = tasks.createdNs.at(task);
-  }
-  return { name: '', location: null };
+  let [sinceNs, source] = [atNs, 0];
+  const task = findAncestor(trace, running, (at) => {
+    const own = waitsOf(trace, at);
+    source = waits.source[own[countBefore(own.length, (each) => waits.startNs.at(own[each]) < sinceNs)]] || tasks.source[at];
+    sinceNs = tasks.createdNs.at(at);
+    return source !== 0;
+  });
+  return task < 0 ? { name: '', location: null } : { name: strings[tasks.name[task]], location: sourceLocation(trace, source) };
 }

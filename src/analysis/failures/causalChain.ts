@@ -5,12 +5,12 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { EventIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { findAncestor } from '../ancestors.ts';
 import type { Finding } from '../findings/finding.ts';
 import { functionName } from '../findings/rule.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
-const maxAncestors = 200;
 const maxPlaces = 8;
 
 /** By the source where an error was created: the callers of the first error from there. */
@@ -43,11 +43,12 @@ export function causalChain(
   };
   const callers = callersOf(trace).get(events.source[event]) ?? [];
   for (const caller of callers) add(caller, translatableText('Called from here'));
-  for (let step = 0, at = task; step < maxAncestors && at >= 0; step++, at = tasks.parent[at]) {
+  findAncestor(trace, task, (at) => {
     const name = strings[tasks.name[at]];
     if (!functionCodes.has(tasks.kind[at])) add(tasks.source[at], translatableText('Scheduled here by {0}', name));
     else if (at !== task && !callers.some((caller) => strings[sources.name[caller]] === name))
       add(tasks.source[at], translatableText('Started by {0}', functionName(name)));
-  }
+    return chain.length >= maxPlaces;
+  });
   return chain.slice(0, maxPlaces);
 }

@@ -5,6 +5,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import type { Coverage } from '../coverage.ts';
 import type { Evidence, Finding, Severity } from './finding.ts';
+import type { Thresholds } from './threshold.ts';
 
 export interface Rule {
   /** Identifies the rule in exports: `never-settled`. */
@@ -15,6 +16,8 @@ export interface Rule {
   readonly help: string;
   /** The highest severity of its findings. */
   readonly severity: Severity;
+  /** The numbers that decide whether it reports something. Its page lists them. Limits of its searches are not among them. */
+  readonly thresholds?: Thresholds;
   /** What to try next, in one sentence. Null if that depends on the program. */
   readonly suggestion: TranslatableText | null;
   /** Set if the rule concludes from what a trace lacks, or from counts. Its findings are then limited to the threads that have this. */

@@ -10,6 +10,7 @@ import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf } from '../../model/vocabulary.ts';
+import { findAncestor } from '../ancestors.ts';
 import { awaitBehind } from '../blocks/awaitBehind.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -66,8 +67,6 @@ function describeHandle(
   return location && { kind, port: remotePort, location, caller: sourceLocation(trace, caller) };
 }
 
-const maxAncestors = 64;
-
 const callsByTask = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'watchRequested'), (row) => row.task));
 
 /**
@@ -76,11 +75,10 @@ const callsByTask = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'w
  */
 function watchCallBehind(trace: Trace, task: TaskIndex): SourceIndex {
   const { parent, createdNs } = trace.tasks;
-  for (let child = task, step = 0; step < maxAncestors && parent[child] >= 0; child = parent[child], step++) {
-    const source = nextCallInSlice(trace, parent[child], createdNs.at(child));
-    if (source !== 0) return source;
-  }
-  return 0;
+  const callBefore = (child: TaskIndex): SourceIndex =>
+    parent[child] < 0 ? 0 : nextCallInSlice(trace, parent[child], createdNs.at(child));
+  const child = findAncestor(trace, task, (at) => callBefore(at) !== 0);
+  return child < 0 ? 0 : callBefore(child);
 }
 
 function nextCallInSlice(trace: Trace, task: TaskIndex, fromNs: Nanoseconds): SourceIndex {

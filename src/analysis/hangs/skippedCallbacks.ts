@@ -1,12 +1,13 @@
 // Finds the calls that left without calling their completion callback, and that never made up for it.
 
 import type { Observation } from '../../model/facts/observations.ts';
-import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { SourceIndex } from '../../model/trace/indexes.ts';
 import type { PendingPromise } from '../../model/trace/pendingPromise.ts';
 import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource } from '../../model/userCode.ts';
+import { descendsFrom } from '../ancestors.ts';
 import { threadHas } from '../coverage.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -14,7 +15,6 @@ import { placeOf } from '../waitGraph/describeWaits.ts';
 
 export type Skip = Observation<'callbackSkipped'>;
 
-const maxAncestors = 64;
 const maxSearchedSkips = 1000;
 
 /** The last exit of each such call. O(observations). */
@@ -37,9 +37,7 @@ function isOfExecutor(trace: Trace, skip: Skip): boolean {
 export function isBehind(trace: Trace, skip: Skip, { creator, createdNs, source }: PendingPromise): boolean {
   if (skip.timeNs < createdNs) return false;
   if (isOfExecutor(trace, skip)) return source !== 0 && placeOf(trace, skip.ownerSource) === placeOf(trace, source);
-  let task: TaskIndex = skip.task;
-  for (let depth = 0; task >= 0 && task !== creator && depth < maxAncestors; depth++) task = trace.tasks.parent[task];
-  return task === creator;
+  return descendsFrom(trace, skip.task, creator);
 }
 
 export function skipBehind(trace: Trace, promise: PendingPromise): Skip | undefined {

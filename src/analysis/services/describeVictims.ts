@@ -5,13 +5,12 @@ import { translatableText } from '../../model/texts/translatableText.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { ancestorsUpTo } from '../ancestors.ts';
 import { endOfWait } from '../attribution/libraryWaits.ts';
 import { type Evidence, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
 import { nameOfTask, type Related } from '../waitGraph/describeWaits.ts';
 import { settledAt } from './transactions.ts';
-
-const maxAncestors = 200;
 
 /** One entry for each line. */
 export function describeVictims(trace: Trace, waits: readonly WaitIndex[]): Related {
@@ -30,11 +29,9 @@ export function explainedBy(trace: Trace, waits: readonly WaitIndex[]): readonly
   const { tasks } = trace;
   const found = new Set<TaskIndex>();
   const rows = waits.map((index): Evidence => ({ kind: 'wait', index }));
-  for (const wait of waits) {
-    let task = trace.waits.task[wait];
-    for (let step = 0; step < maxAncestors && task >= 0 && !found.has(task); step++, task = tasks.parent[task])
+  for (const wait of waits)
+    for (const task of ancestorsUpTo(trace, trace.waits.task[wait], (at) => found.has(at)))
       if (functionCodes.has(tasks.kind[task]) && settledAt(trace, task) >= endOfWait(trace, wait)) found.add(task);
-  }
   // Top-level code that has gone on can have other problems.
   const isLasting = waits.some((wait) => endOfWait(trace, wait) === Number.POSITIVE_INFINITY);
   const calls = [...found].filter((task) => isLasting || tasks.source[task] !== 0);

@@ -29,7 +29,16 @@ export interface ServiceWait {
   readonly busyNs: Nanoseconds;
 }
 
-/** Null unless the wait is known to be for a command. O(hops of the wait + commands of its call). */
+/**
+ * Null unless the wait is known to be for a command, and that command explains at least half of it. Each part is cut to the wait:
+ *
+ *     the wait      ├──────────────────────────────────────────────────┤
+ *     the command              write      first in line      last poll      answer read
+ *     the parts     │  queued  │  behind  │  at the server   │  busy    │
+ *
+ * In `const rows = query(); await other; await rows`, the write precedes the second wait, so nothing of that wait counts as queued.
+ * O(hops of the wait + commands of its call).
+ */
 export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null {
   if (trace.commands === undefined || wait < 0) return null;
   const own = callsOf(trace).byWait.get(wait) ?? [];

@@ -6,6 +6,7 @@ import { lastSliceBy } from '../../model/trace/taskHistory.ts';
 import { adjacentEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { findAncestor } from '../ancestors.ts';
 import { callsOf, serviceSites } from '../attribution/commandCalls.ts';
 import { sentAt } from '../attribution/commandFacts.ts';
 import { endingTimer, endOfWait, isForCalls, longLibraryWaits, minLongNs } from '../attribution/libraryWaits.ts';
@@ -28,7 +29,6 @@ export interface Starvation {
 
 const maxTimeouts = 10;
 const maxSearchedEvents = 2000;
-const maxAncestors = 100;
 
 /** O(waits + moments × (long waits + transactions)). */
 export const findStarvations: (trace: Trace) => readonly Starvation[] = oncePerTrace((trace) => {
@@ -101,12 +101,8 @@ export function hasStarted(trace: Trace, wait: WaitIndex, kind: number): boolean
   const { events, tasks, waits, slices } = trace;
   const caller = waits.task[wait];
   const sinceNs = slices.startNs.at(Math.max(0, lastSliceBy(trace, caller, waits.startNs.at(wait))));
-  const isOwn = (task: TaskIndex): boolean => {
-    let at = task;
-    for (let step = 0; step < maxAncestors && at > caller && tasks.source[at] === 0 && tasks.createdNs.at(at) >= sinceNs; step++)
-      at = tasks.parent[at];
-    return at === caller;
-  };
+  const isOwn = (task: TaskIndex): boolean =>
+    findAncestor(trace, task, (at) => at <= caller || tasks.source[at] !== 0 || tasks.createdNs.at(at) < sinceNs) === caller;
   let event = waits.previous[wait] < 0 ? tasks.createEvent[caller] : waits.wokenBy[waits.previous[wait]];
   for (let step = 0; step < maxSearchedEvents && event >= 0; step++, event = adjacentEvent(trace, event, 1)) {
     if (events.timeNs.at(event) >= endOfWait(trace, wait)) break;

@@ -5,10 +5,10 @@ import type { Command } from '../../model/trace/commands.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { adjacentEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { findAncestor } from '../ancestors.ts';
 import { bySettle } from '../attribution/commandCalls.ts';
 
 const maxEvents = 200;
-const maxAncestors = 50;
 
 /** The first function that starts after the answer to `begin`, if only library code is between it and `opener`; otherwise −1. */
 export function callbackOf(trace: Trace, begin: Command, opener: TaskIndex): TaskIndex {
@@ -22,8 +22,8 @@ export function callbackOf(trace: Trace, begin: Command, opener: TaskIndex): Tas
   return -1;
 }
 
-function isCalledByLibrary({ tasks }: Trace, task: TaskIndex, opener: TaskIndex): boolean {
-  let at = tasks.parent[task];
-  for (let step = 0; step < maxAncestors && at > opener && tasks.source[at] === 0; step++) at = tasks.parent[at];
+function isCalledByLibrary(trace: Trace, task: TaskIndex, opener: TaskIndex): boolean {
+  const { tasks } = trace;
+  const at = findAncestor(trace, tasks.parent[task], (each) => each <= opener || tasks.source[each] !== 0);
   return at === opener && tasks.parent[task] !== opener;
 }

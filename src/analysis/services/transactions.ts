@@ -2,13 +2,13 @@
 
 import { functionCodes, outcomeCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
-import { aggregateOfWait, lastWaitEndedBy, waitsOf } from '../../model/trace/taskHistory.ts';
+import { aggregateOfWait, lastWaitEndedBy, resourceOf, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { ancestorsUpTo } from '../ancestors.ts';
 import { callsOf, sourceOfCommand } from '../attribution/commandCalls.ts';
 import { connectionsOf, endedAt, sentAt, threadOf } from '../attribution/commandFacts.ts';
 import { endOfWait } from '../attribution/libraryWaits.ts';
@@ -34,7 +34,6 @@ export interface Transaction {
   readonly isManaged: boolean;
 }
 
-const maxAncestors = 200;
 const maxWrappers = 4;
 const maxSetupCommands = 3;
 
@@ -120,15 +119,11 @@ export function waitAt(trace: Trace, task: TaskIndex, atNs: Nanoseconds): WaitIn
 }
 
 /** The functions from a task up to one of its ancestors, both included. Empty if that is no ancestor. */
-export function callsUpTo({ tasks }: Trace, task: TaskIndex, ancestor: TaskIndex): readonly TaskIndex[] {
-  const calls: TaskIndex[] = [];
-  for (let at = task, step = 0; at >= ancestor && ancestor >= 0 && step < maxAncestors; at = tasks.parent[at], step++) {
-    if (functionCodes.has(tasks.kind[at]) || at === ancestor) calls.push(at);
-    if (at === ancestor) return calls;
-    // The requests of a server are no part of the function that has started it.
-    if (resourceKinds[tasks.resource[at]] === 'http request' || resourceKinds[tasks.resource[at]] === 'server') break;
-  }
-  return [];
+export function callsUpTo(trace: Trace, task: TaskIndex, ancestor: TaskIndex): readonly TaskIndex[] {
+  if (ancestor < 0) return [];
+  // The requests of a server are no part of the function that has started it.
+  const path = ancestorsUpTo(trace, task, (at) => at <= ancestor || ['http request', 'server'].includes(resourceOf(trace, at)));
+  return path.at(-1) === ancestor ? path.filter((at) => functionCodes.has(trace.tasks.kind[at]) || at === ancestor) : [];
 }
 
 /** Infinite while the task is pending. */

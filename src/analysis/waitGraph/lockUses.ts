@@ -5,15 +5,13 @@ import { entryOf } from '../../model/entryOf.ts';
 import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { findAncestor } from '../ancestors.ts';
 import { threadHas } from '../coverage.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { anyRunReachesEnd, reachesEnd } from '../traceEnd.ts';
 import type { LockObservation } from './lock.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
-
-/** Maximum number of tasks between one that acquires a lock and the callback that releases it. */
-const maxCallbackDepth = 8;
 
 /** Empty for an earlier part of a run. Ignores threads in which a release may be missing. O(observations). */
 export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) => {
@@ -66,13 +64,11 @@ function replayAcquisitions(trace: Trace, thread: ThreadIndex, rows: readonly Lo
 }
 
 /** Ends the hold of the running task or, in a callback, of the task that started it. */
-function release({ tasks, sources }: Trace, row: LockObservation, held: Map<number, LockUse[]>): void {
-  for (let task = row.task, depth = 0; task >= 0 && depth < maxCallbackDepth; task = tasks.parent[task], depth++) {
-    const own = held.get(task * sources.count + row.source) ?? [];
-    if (own.length === 0 || (depth > 0 && own[0].kind === 'direct')) continue;
-    own.pop()!.releasedNs = row.timeNs;
-    return;
-  }
+function release(trace: Trace, row: LockObservation, held: Map<number, LockUse[]>): void {
+  const holdsOf = (task: TaskIndex): LockUse[] => held.get(task * trace.sources.count + row.source) ?? [];
+  const isHolder = (task: TaskIndex): boolean => holdsOf(task).length > 0 && (task === row.task || holdsOf(task)[0].kind !== 'direct');
+  const holder = findAncestor(trace, row.task, isHolder);
+  if (holder >= 0) holdsOf(holder).pop()!.releasedNs = row.timeNs;
 }
 
 /** The jobs of one call site start in the order in which they were queued. */

@@ -1,6 +1,7 @@
 // Checks a run of any length, one excerpt at a time.
 
 import { type FailedRequests, findFailedRequests } from '../../analysis/activities/failedRequests.ts';
+import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import { compareRank } from '../../analysis/rules/collectFindings.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { divideRun, excerptOf } from '../../model/trace/excerpt.ts';
@@ -20,7 +21,11 @@ export function checkRun(
   const parts = chooseParts(run, maxRecords);
   const earlier = parts.slice(0, -1).map((part) => {
     const trace = load(part);
-    return { findings: reportFindings(trace), missing: missingTexts(trace), failedRequests: findFailedRequests(trace) };
+    return {
+      findings: reportFindings(trace),
+      missing: [...missingTexts(trace), ...describeCutSearches(trace)],
+      failedRequests: findFailedRequests(trace),
+    };
   });
   const trace = load(parts.at(-1)!);
   const last = createCheckReport(trace, run.damage, parts[0]!.manifest.excerpt?.fromNs);

@@ -1,6 +1,7 @@
 // The report that `run` prints after the program has ended: short, so that the program's own output stays on the screen.
 
 import { statSync } from 'node:fs';
+import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import { summarize } from '../../analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
 import type { PackedRun } from '../../host/launch/superviseRun.ts';
@@ -68,7 +69,11 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
     ...excerptLines(header, showPath(result.trace), style),
     ...findingSection(report, showPath(result.trace), style, stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY),
     ...failedRequestLines(report, maxFailedRoutes, style),
-    ...missingSection(missingTexts({ ...trace, header: { ...header, gaps } }), showPath(result.trace), style),
+    ...missingSection(
+      [...missingTexts({ ...trace, header: { ...header, gaps } }), ...describeCutSearches(trace)],
+      showPath(result.trace),
+      style,
+    ),
     ...fileLines(result, page, style),
   ];
   stream.write(`\n${lines.join('\n')}\n`);

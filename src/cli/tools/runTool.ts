@@ -74,8 +74,8 @@ function ask(path: string, answer: (index: TraceIndex) => string): string {
   const { trace, damage } = loadTrace(path, (run) => endOfRun(run, maxLoadedRecords));
   const { excerpt } = trace.header;
   const unloaded = excerpt === null ? [] : [`The first ${formatDuration(excerpt.fromNs)} were not loaded.`];
-  const missing = missingFromAnalysis(trace, damage, unloaded);
-  return joinBlocks(traceLine(path), answer(new TraceIndex(trace)), missingList(missing));
+  const text = answer(new TraceIndex(trace));
+  return joinBlocks(traceLine(path), text, missingList(missingFromAnalysis(trace, damage, unloaded)));
 }
 
 function traceLine(path: string): string {

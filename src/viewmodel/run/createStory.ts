@@ -1,6 +1,7 @@
 // Computes the story of a run once, and that of any time range from it.
 
 import { traceHas } from '../../analysis/coverage.ts';
+import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
@@ -87,7 +88,7 @@ export function* createStory({ trace, loadedNs, lastOutput }: StoryInput, findin
     lastOutput: endsWithReport ? null : lastOutput,
     noFindings: failure ?? describeNoFindings(trace),
     // An empty trace has a page of its own, which says why.
-    missing: trace.threads.length === 0 ? [] : trace.header.gaps.slice(0, maxMissing),
+    missing: trace.threads.length === 0 ? [] : [...trace.header.gaps, ...describeCutSearches(trace)].slice(0, maxMissing),
     isAllClear: failure === null && isWhole(trace),
     isFinal: !trace.header.isRunning || trace.header.trigger !== undefined,
     routes,

@@ -14,7 +14,7 @@ const maxDepth = 8;
 export function workSection({ rows, note }: WorkTree, hue: number, links: LinkActions): HTMLElement {
   const barOf = ({ select, depth, label, source, remarks, time, from, to }: WorkRow) => ({
     label: [
-      button({ class: 'link', 'data-link': 'select' }, () => links.select(select), label),
+      button({ class: 'link text', 'data-link': 'select' }, () => links.select(select), label),
       ' ',
       source && sourceLink(source, links.reveal, shortLocation(source)),
       remarks === '' ? null : element('span', { class: 'dim' }, ` (${remarks})`),

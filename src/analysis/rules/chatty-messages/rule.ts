@@ -12,16 +12,18 @@ import { threadHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { threadName } from '../../threadNames.ts';
+import { thresholds } from './thresholds.ts';
 
 export const chattyMessages: Rule = {
   name: 'chatty-messages',
   question: 'Are there too many small messages?',
-  help: `A thread sent at least 2,000 messages to a worker or another process in quick succession, and the receiver typically needed less than 0.1 ms for each. Copying a message and waking its receiver then costs about as much as the work, or more.
+  help: `A thread sent at least ${thresholds.minMessages.text} messages to a worker or another process in quick succession, and the receiver typically needed less than ${thresholds.maxWorkNs.text} for each. Copying a message and waking its receiver then costs about as much as the work, or more.
 
 Send an array of items in one message, or share the data in a \`SharedArrayBuffer\`. Work that is this short may be faster without a second thread.
 
 The rule ignores sockets, messages that a timer paces, and messages that take a small part of the run. Recording adds to the time of each message. The line of a send is not recorded, so the finding is at the sender's next \`await\`, or at its function.`,
   severity: 'information',
+  thresholds,
   needs: 'level full',
   suggestion: translatableText('Send many items in one message.'),
   find(trace) {
@@ -36,15 +38,6 @@ The rule ignores sockets, messages that a timer paces, and messages that take a 
 type Direction = readonly MessageIndex[];
 
 const portCodes = new Set((['messagePort', 'worker', 'ipc', 'workerMessage'] as const).map((name) => codeOf(transports, name)));
-const minMessages = 2000;
-const maxWorkNs = 100e3;
-/** Timers can't send this fast. */
-const maxIntervalNs = 500e3;
-/** A longer time without a message is a break. */
-const maxBreakNs = 50e6;
-const minActiveNs = 50e6;
-/** From the first message on, because start-up says nothing about the program. */
-const minPartOfRun = 1 / 20;
 const samples = 100;
 
 /** For each pair of threads, the directions with many messages. The one that began is first. O(messages). */
@@ -58,7 +51,7 @@ function conversationsOf(trace: Trace): readonly (readonly Direction[])[] {
     if (!directions.has(key)) directions.set(key, []);
     if (from !== to) directions.get(key)!.push(message);
   }
-  const frequent = [...directions].filter(([, own]) => own.length >= minMessages);
+  const frequent = [...directions].filter(([, own]) => own.length >= thresholds.minMessages.value);
   for (const [, own] of frequent) own.sort((a, b) => messages.receive[a] - messages.receive[b]);
   frequent.sort(([, a], [, b]) => events.timeNs.at(messages.send[a[0]]) - events.timeNs.at(messages.send[b[0]]));
   return Array.from(Map.groupBy(frequent, ([key]) => Math.floor(key / 2)).values(), (pair) => pair.map(([, own]) => own));
@@ -74,12 +67,13 @@ function isChatty(trace: Trace, own: Direction): boolean {
     Float64Array.from({ length: samples }, (_, at) => measure(Math.floor((at * (own.length - 1)) / samples))).sort()[samples / 2];
   let activeNs = 0;
   for (let at = 1; at < own.length; at++)
-    if (receivedNs(at) - receivedNs(at - 1) < maxBreakNs) activeNs += receivedNs(at) - receivedNs(at - 1);
+    if (receivedNs(at) - receivedNs(at - 1) < thresholds.maxBreakNs.value) activeNs += receivedNs(at) - receivedNs(at - 1);
   return (
     threadHas(trace, receiver, 'level full') &&
-    activeNs >= Math.max(minActiveNs, (runOf(trace, receiver).durationNs - receivedNs(0)) * minPartOfRun) &&
-    median((at) => sentNs(at + 1) - sentNs(at)) < maxIntervalNs &&
-    median((at) => busyTime(trace, receiver, receivedNs(at), receivedNs(at + 1))) < maxWorkNs
+    activeNs >=
+      Math.max(thresholds.minActiveNs.value, (runOf(trace, receiver).durationNs - receivedNs(0)) * thresholds.minPartOfRun.value) &&
+    median((at) => sentNs(at + 1) - sentNs(at)) < thresholds.maxIntervalNs.value &&
+    median((at) => busyTime(trace, receiver, receivedNs(at), receivedNs(at + 1))) < thresholds.maxWorkNs.value
   );
 }
 

@@ -17,9 +17,7 @@ import { hasSucceeded, isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
 import { threadName } from '../../threadNames.ts';
-
-/** A client notices the end of its server within this time. */
-const maxDelayNs = 2e9;
+import { thresholds } from './thresholds.ts';
 
 const streamTexts: Readonly<Record<CutStream, TranslatableText>> = {
   ipc: translatableText('its messages to another process'),
@@ -91,7 +89,7 @@ function findLostAnswers(trace: Trace): readonly Found[] {
     const request = requests.get(`${tasks.thread[failed.task]} ${failed.serverPort}`);
     const exit = request === undefined ? -1 : exits[threadOfEvent(trace, messages.receive[request])];
     const delayNs = exit < 0 ? -1 : failed.timeNs - trace.events.timeNs.at(exit);
-    return delayNs >= 0 && delayNs < maxDelayNs ? [describeLostAnswer(trace, exit, request!, failed)] : [];
+    return delayNs >= 0 && delayNs < thresholds.maxNoticeNs.value ? [describeLostAnswer(trace, exit, request!, failed)] : [];
   });
 }
 

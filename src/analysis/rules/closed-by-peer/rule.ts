@@ -11,6 +11,7 @@ import type { Found, Rule } from '../../findings/rule.ts';
 import { handlesOpenDuring } from '../../handles/openHandles.ts';
 import { observationsOf } from '../../observations.ts';
 import { findEndedPeers } from './endedPeers.ts';
+import { thresholds } from './thresholds.ts';
 
 const suggestion = translatableText('Let requests finish before the server closes their connection, or retry them on a new one.');
 
@@ -24,6 +25,7 @@ export const closedByPeer: Rule = {
     'Both ends of a connection must be traced. The rule is silent if the server is killed or crashes, if a client goes away, and during passing tests. If the run succeeds, the error of a client is information.',
   ].join('\n\n'),
   severity: 'warning',
+  thresholds,
   needs: 'level full',
   suggestion,
   find(trace) {
@@ -44,8 +46,6 @@ interface Cut {
 }
 
 const maxFindings = 20;
-/** After this time, the same ports may belong to another connection. */
-const maxDelayNs = 10e9;
 
 /** Each end can have several observations, such as a shutdown and a close. The first one counts. O(n log n) for n observations. */
 function findCuts(trace: Trace): readonly Cut[] {
@@ -56,7 +56,7 @@ function findCuts(trace: Trace): readonly Cut[] {
   const cuts: Cut[] = [];
   for (const row of rows.sort((a, b) => a.timeNs - b.timeNs)) {
     const closed = closes.get(portsOf(row));
-    const isRecent = closed !== undefined && row.timeNs - closed.timeNs < maxDelayNs;
+    const isRecent = closed !== undefined && row.timeNs - closed.timeNs < thresholds.maxPortAgeNs.value;
     if (row.kind === 'connectionClosed') closes.set(portsOf(row), isRecent ? closed : row);
     else if (closes.delete(portsOf(row)) && isRecent && !isProvokedByTest(trace, trace.tasks.thread[row.task], row.timeNs))
       cuts.push({ closed, failed: row });

@@ -10,6 +10,7 @@ import type { Nanoseconds } from '../../../model/units.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
 import { tasksOfActivity } from '../../attribution/owners.ts';
 import { retriesOf } from '../../calls/retries.ts';
+import { thresholds } from './thresholds.ts';
 
 export interface ContinuedHandler {
   /** The outgoing calls. */
@@ -25,8 +26,6 @@ export interface ContinuedHandler {
 
 /** HTTP allows a client to repeat a request with any other method. */
 const notIdempotent = /^(?:POST|PATCH) /;
-/** A handler that is cancelled ends within this time after its connection. */
-const cancellationNs = 20e6;
 const maxRetries = 200;
 const maxEvents = 200;
 
@@ -82,10 +81,10 @@ function continuedWork(
   const { spans, tasks, waits } = trace;
   const atNs = Math.max(spans.endNs.at(first), spans.startNs.at(second));
   const pending = workOf(trace, first).filter(
-    (task) => tasks.createdNs.at(task) <= atNs && !(tasks.settledNs.at(task) <= atNs + cancellationNs),
+    (task) => tasks.createdNs.at(task) <= atNs && !(tasks.settledNs.at(task) <= atNs + thresholds.cancellationNs.value),
   );
   const [handler, innermost] = [pending[0], pending.at(-1)];
-  if (innermost === undefined || trace.threads[spans.thread[first]].endNs <= atNs + cancellationNs) return null;
+  if (innermost === undefined || trace.threads[spans.thread[first]].endNs <= atNs + thresholds.cancellationNs.value) return null;
   const source = waits.source[waitsOf(trace, innermost).findLast((wait) => waits.startNs.at(wait) <= atNs) ?? -1];
   const isRepeated = workOf(trace, second).some((task) => waitsOf(trace, task).some((wait) => waits.source[wait] === source));
   if (!source || !isRepeated || isEndedByAbort(trace, innermost, spans.endNs.at(first))) return null;

@@ -12,6 +12,7 @@ import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { type ContinuedHandler, findContinuedHandlers } from './handlers.ts';
 import { findOverlaps, type Overlap } from './overlaps.ts';
+import { thresholds } from './thresholds.ts';
 
 const suggestion = translatableText('Cancel the work at the timeout with an AbortSignal, or make it safe to run twice.');
 
@@ -25,6 +26,7 @@ export const continuesAfterTimeout: Rule = {
     'The rule sees calls of your async functions and outgoing HTTP calls. The timeout must reject or resolve a promise that waits for the call, as `Promise.race` and `p-queue` do. The rule misses a timeout that only calls a callback, such as `async.timeout`, and a retry that comes back through a server, such as a job of Bull with `timeout` and `attempts`. It warns if the first call went on to succeed, and otherwise informs. It does not know the arguments of a function, so the second call can be for another item. It is silent during passing tests. It is also silent for a function if a signal was aborted after the timeout, as `p-queue` does, even if the function ignores that signal. The exception is a function whose write to a [service](../services.md) succeeds after the retry has begun.',
   ].join('\n\n'),
   severity: 'warning',
+  thresholds,
   needs: 'level full',
   suggestion,
   find(trace) {

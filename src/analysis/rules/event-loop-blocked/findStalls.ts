@@ -12,6 +12,7 @@ import { findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
 import { createFrameFinder, packageOfStall, type StallFrame } from '../../stalls/stallFrames.ts';
 import { longCallbackIn } from '../../time/longCallbacks.ts';
+import { thresholds } from './thresholds.ts';
 
 interface Stall {
   readonly span: SpanIndex;
@@ -37,9 +38,6 @@ export interface StallGroup extends Omit<Found, 'message' | 'related'> {
 }
 
 type Culprit = Pick<StallGroup, 'id' | 'name' | 'location' | 'frames'>;
-
-/** From this length on, users notice the delay. Without the time in which the thread waited for a CPU. */
-const noticeableNs = 200e6;
 
 /** The main scripts of dev servers that compile modules while requests wait. The last one is that of `next dev`. */
 const devServerName = /^(?:vite|nuxt|nuxi|start-server)(?:\.m?js)?(?: |$)/;
@@ -114,7 +112,7 @@ export function findStalls(trace: Trace): readonly StallGroup[] {
   const groups = [...Map.groupBy(blamed, ({ culprit }) => culprit.id).values()].filter((own) => own.some(({ isNotable }) => isNotable));
   return groups.map((stalls) => ({
     ...stalls[0].culprit,
-    severity: stalls.some(({ durationNs, waitedNs }) => durationNs - waitedNs >= noticeableNs) ? 'warning' : 'information',
+    severity: stalls.some(({ durationNs, waitedNs }) => durationNs - waitedNs >= thresholds.noticeableNs.value) ? 'warning' : 'information',
     count: stalls.length,
     packageName: packageOfStall(trace, stalls[0].span)?.name ?? '',
     longestNs: stalls[0].durationNs,

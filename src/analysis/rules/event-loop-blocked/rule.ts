@@ -20,20 +20,18 @@ import { findSeries, integralOf } from '../../time/counterTimes.ts';
 import { endlessStallOf, reachesEnd } from '../../traceEnd.ts';
 import { findStalls, type StallGroup } from './findStalls.ts';
 import { findStarvedStart, withStarvation } from './starvation.ts';
-
-const minDurationNs = 500e6;
-/** On a busy machine, shorter work may only seem endless. */
-const minSuspiciousNs = 1e9;
+import { thresholds } from './thresholds.ts';
 
 export const eventLoopBlocked: Rule = {
   name: 'event-loop-blocked',
   question: 'What blocked the event loop?',
   help: [
-    'Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. If an installed package ran for most of the time, the finding names it. It also shows an endless loop, if you stop the program. If such a loop only awaits settled promises, or is a chain of ticks, it shows the line that repeats and the timers that could not run. A loop of awaits that ends by itself is a stall like any other. If it runs before the first callback of the program, it is information, and only if it lasts a second while a timer is pending.',
+    `Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. If an installed package ran for most of the time, the finding names it. It also shows an endless loop, if you stop the program. If such a loop only awaits settled promises, or is a chain of ticks, it shows the line that repeats and the timers that could not run. A loop of awaits that ends by itself is a stall like any other. If it runs before the first callback of the program, it is information, and only if it lasts ${thresholds.minStartNs.text} while a timer is pending.`,
     'Use the asynchronous version of a `…Sync` function, move computations to a worker thread, or split them with `await setImmediate()` from `node:timers/promises`.',
-    'Stalls under 50 ms and time spent waiting for a CPU do not count. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.',
+    `Stalls under ${thresholds.minStallNs.text} and time spent waiting for a CPU do not count. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.`,
   ].join('\n\n'),
   severity: 'warning',
+  thresholds,
   suggestion: translatableText('Split the work into smaller parts, or move it to a worker thread.'),
   find: (trace) =>
     findEndlessStalls(trace).concat(
@@ -50,8 +48,6 @@ export const eventLoopBlocked: Rule = {
     ),
 };
 
-/** Minimum part of the duration in which the thread waited for a CPU, to be mentioned. */
-const notableShare = 1 / 4;
 const maxSearchedStalls = 5;
 
 function messageOf({ name, frames, packageName, count, longestNs, totalNs, waitedNs }: StallGroup): TranslatableText {
@@ -59,7 +55,7 @@ function messageOf({ name, frames, packageName, count, longestNs, totalNs, waite
   const longest = { ns: longestNs };
   const total = { ns: totalNs };
   const waited = { ns: waitedNs };
-  if (waitedNs < totalNs * notableShare) {
+  if (waitedNs < totalNs * thresholds.notableShare.value) {
     return count === 1
       ? translatableText('{0} blocked the event loop for {1}.', subject, longest)
       : translatableText('{0} blocked the event loop {1} times, for up to {2} ({3} in total).', subject, { count }, longest, total);
@@ -128,7 +124,7 @@ function findEndlessStalls(trace: Trace): readonly Found[] {
     const header = runOf(trace, index);
     const thread = Number.isNaN(own.endNs) ? { ...own, endNs: header.durationNs } : own;
     const stall = reachesEnd(trace, index) && thread.exitCode === null && thread.eventCount > 0 ? endlessStallOf(trace, index) : undefined;
-    const isLong = stall !== undefined && stall.startNs >= thread.startNs && thread.endNs - stall.startNs >= minDurationNs;
+    const isLong = stall !== undefined && stall.startNs >= thread.startNs && thread.endNs - stall.startNs >= thresholds.minEndlessNs.value;
     return isLong && !isProvokedByTest(trace, index, stall.startNs)
       ? [
           withStarvation(
@@ -155,7 +151,7 @@ function describeStall(thread: Thread, { name, file, line, startNs }: EndlessSta
   const duration = { ns: thread.endNs - startNs };
   return {
     id: findingId('endlessStall', location, name),
-    severity: waitedNs > duration.ns / 2 && duration.ns - waitedNs < minSuspiciousNs ? 'information' : 'warning',
+    severity: waitedNs > duration.ns / 2 && duration.ns - waitedNs < thresholds.minSuspiciousNs.value ? 'information' : 'warning',
     name,
     location,
     count: 1,

@@ -11,6 +11,7 @@ import { isUserSource } from '../../../model/userCode.ts';
 import { threadHas } from '../../coverage.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
+import { thresholds } from './thresholds.ts';
 
 interface Rounds {
   count: number;
@@ -27,11 +28,7 @@ interface EarlyWaits {
   readonly last: WaitIndex;
 }
 
-const minRounds = 50;
 const maxTimers = 3;
-const minStartNs = 1e9;
-/** On average. Slower rounds may have waited for something that has no callback. */
-const maxRoundNs = 5e6;
 
 /**
  * Changes the finding of a stall that lasted from `fromNs` to `toNs`, if the rounds of a loop went on until its end. The stack is of no
@@ -104,14 +101,14 @@ export function findStarvedStart(trace: Trace): readonly Found[] {
 
 function describeStart(trace: Trace, thread: ThreadIndex, rounds: EarlyWaits): readonly Found[] {
   const { tasks, waits } = trace;
-  if (rounds.count < minRounds) return [];
+  if (rounds.count < thresholds.minRounds.value) return [];
   const [fromNs, toNs] = [waits.startNs.at(rounds.first), waits.endNs.at(rounds.last)];
   const hasTimer = (): boolean => {
     for (let task = 0; task < tasks.count; task++)
       if (timerCodes.has(tasks.kind[task]) && tasks.thread[task] === thread && isPendingDuring(trace, task, fromNs, toNs)) return true;
     return false;
   };
-  if (toNs - fromNs < minStartNs || (toNs - fromNs) / rounds.count > maxRoundNs || !hasTimer()) return [];
+  if (toNs - fromNs < thresholds.minStartNs.value || (toNs - fromNs) / rounds.count > thresholds.maxRoundNs.value || !hasTimer()) return [];
   const evidence = [{ kind: 'wait', index: rounds.last }] as const;
   const base = { severity: 'information', count: 1, evidence } as const;
   const loop = describeLoop(trace, thread, fromNs, toNs);
@@ -132,7 +129,7 @@ function findLoop(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: 
     if (!isJob(trace, waits.task[wait])) add(waits.source[wait], waits.task[wait], waits.startNs.at(wait));
   for (let task = 0; task < tasks.count; task++) if (isJob(trace, task)) add(tasks.source[task], task, tasks.createdNs.at(task));
   const loops = [...bySource].filter(
-    ([source, { count, lastNs }]) => count >= minRounds && lastNs > (fromNs + toNs) / 2 && isUserSource(trace, source),
+    ([source, { count, lastNs }]) => count >= thresholds.minRounds.value && lastNs > (fromNs + toNs) / 2 && isUserSource(trace, source),
   );
   const ageOf = ({ repeats, count, task }: Rounds): number => (repeats > count / 2 ? task : tasks.count);
   return loops.sort(([, a], [, b]) => ageOf(a) - ageOf(b) || b.count - a.count)[0];

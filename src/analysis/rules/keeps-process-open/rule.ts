@@ -16,6 +16,7 @@ import type { OpenHandle } from '../../handles/openHandles.ts';
 import { handlesOpenDuring } from '../../handles/openHandles.ts';
 import { findStops, type Stop } from '../../handles/stoppedProcesses.ts';
 import { testEndsOf } from '../../handles/testEnds.ts';
+import { thresholds } from './thresholds.ts';
 
 const suggestion = translatableText('If the process should end by itself, close or clear these handles, or call unref() on them.');
 
@@ -29,7 +30,6 @@ interface Lingering {
   readonly isForgotten: boolean;
 }
 
-const minDurationNs = 900e6;
 const maxSearchedEvents = 50_000;
 const race = codeOf(aggregateModes, 'race');
 
@@ -37,11 +37,12 @@ export const keepsProcessOpen: Rule = {
   name: 'keeps-process-open',
   question: 'Why does the process not exit?',
   help: [
-    'Node.js runs as long as a server, socket, timer, worker, message port, file watcher, child process or reader of stdin is open. Stop the program with Ctrl+C, and the finding lists these handles with the lines that created them, also through a library. The rule also reports a timeout that delayed the exit by a second or more and then had no visible effect, such as the loser of a `Promise.race`.',
+    `Node.js runs as long as a server, socket, timer, worker, message port, file watcher, child process or reader of stdin is open. Stop the program with Ctrl+C, and the finding lists these handles with the lines that created them, also through a library. The rule also reports a timeout that delayed the exit by ${thresholds.minDelayNs.text} or more and then had no visible effect, such as the loser of a \`Promise.race\`.`,
     'Close each handle in a `finally` block or in an `after` hook of the tests. Call `unref()` on those that should not keep the process running.',
     'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server gets none, because it is meant to stay. A UDP socket is a server if the program has called `bind` and listens for messages. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
   ].join('\n\n'),
   severity: 'warning',
+  thresholds,
   headlines: { stop: (finding, trace) => translatableText('Did not exit, and was stopped after {0}', runLengthOfFinding(trace, finding)) },
   needs: 'level full',
   suggestion,
@@ -155,7 +156,7 @@ function lingeringIn(trace: Trace, thread: ThreadIndex): Lingering | null {
   const timer = events.task[fired];
   const doneNs = events.timeNs.at(work);
   const durationNs = events.timeNs.at(fired) - doneNs;
-  if (durationNs < minDurationNs || tasks.createdNs.at(timer) > doneNs) return null;
+  if (durationNs < thresholds.minDelayNs.value || tasks.createdNs.at(timer) > doneNs) return null;
   if (ranBetween(trace, thread, doneNs, doneNs + durationNs) > durationNs / 2) return null;
   const open = handlesOpenDuring(trace, thread, doneNs + durationNs / 2, doneNs + durationNs / 2);
   const own = sourceLocation(trace, tasks.source[timer]);

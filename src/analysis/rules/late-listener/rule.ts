@@ -7,6 +7,7 @@ import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { lastSliceBy, waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { findAncestor } from '../../ancestors.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
@@ -17,14 +18,12 @@ import { type LateListener, missedEventOf, waitDuring } from '../../hangs/missed
 import { observationsOf } from '../../observations.ts';
 import { reachesEnd } from '../../traceEnd.ts';
 import { mergeAlike, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
+import { thresholds } from './thresholds.ts';
 
 /** Streams emit these whether or not anybody cares, and a listener wants only the next one. */
 const signal = /^(?:drain|readable|pause|resume|prefinish|pipe|unpipe|timeout|error)$/;
 /** Each of these has a content that comes only once. */
 const content = /^(?:line|data|message)$/;
-/** Between the creation of an emitter and the call of the handler that gets it, if nothing else links the two. */
-const maxHandOverNs = 20e6;
-const maxCallbacks = 20;
 
 export const lateListener: Rule = {
   name: 'late-listener',
@@ -32,9 +31,10 @@ export const lateListener: Rule = {
   help: [
     'An event emitter does not keep its events. If a function creates or receives one, awaits something else, and only then adds a listener or starts a `for await` loop, the events in between are lost. The finding is at that `await`, and says how many they were. If a callback adds the listener of `line`, `data` or `message`, the finding is at its timer or `then`, or else at the listener. If the source has closed meanwhile, the loop never ends. The rule also reports a listener of an event that comes only once, such as `exit` or `end`, if that had passed.',
     'Add the listener or start the loop right after the emitter is created, or create the emitter after the `await`.',
-    'The rule sees every `EventEmitter`, but no `EventTarget`. It counts only listeners that your code adds itself. If a library overrides `on`, they count only if that method does nothing but call `super.on`, as on a socket of a Socket.IO server. The rule needs level `full` and no debugger. Of each class, the first 200 emitters are watched, and then 20 per second. The call of a handler must follow from the callback that created its emitter, as for a new connection, or come within 20 ms of the creation. Lost events other than `line`, `data` and `message` may be unwanted, and are information. An `await` that hangs because of a missed event is reported by [never-settled](never-settled.md).',
+    `The rule sees every \`EventEmitter\`, but no \`EventTarget\`. It counts only listeners that your code adds itself. If a library overrides \`on\`, they count only if that method does nothing but call \`super.on\`, as on a socket of a Socket.IO server. The rule needs level \`full\` and no debugger. Of each class, the first 200 emitters are watched, and then 20 per second. The call of a handler must follow from the callback that created its emitter, as for a new connection, or come within ${thresholds.maxHandOverNs.text} of the creation. Lost events other than \`line\`, \`data\` and \`message\` may be unwanted, and are information. An \`await\` that hangs because of a missed event is reported by [never-settled](never-settled.md).`,
   ].join('\n\n'),
   severity: 'error',
+  thresholds,
   needs: 'level full',
   suggestion: lateListenerAdvice,
   find(trace) {
@@ -107,25 +107,20 @@ function describe(trace: Trace, group: readonly LateListener[]): readonly Found[
 /** Whether the emitter is new to the listening function, or the callback that has created it has also led to that call. */
 function isHandedOver(trace: Trace, { task, createdNs }: LateListener): boolean {
   const { tasks, slices } = trace;
-  if (createdNs >= tasks.createdNs.at(task) - maxHandOverNs) return true;
-  for (let at = task, step = 0; step < maxCallbacks && tasks.parent[at] >= 0; step++, at = tasks.parent[at]) {
-    const parent = tasks.parent[at];
-    const slice = lastSliceBy(trace, parent, tasks.createdNs.at(at));
-    if (slice < 0 || slices.startNs.at(slice) > createdNs) continue;
-    // What top-level code or an async function creates is often shared by all later calls.
-    return tasks.createdNs.at(at) >= createdNs && !functionCodes.has(tasks.kind[parent]);
-  }
-  return false;
+  if (createdNs >= tasks.createdNs.at(task) - thresholds.maxHandOverNs.value) return true;
+  const startOfCreator = (at: TaskIndex): number => slices.startNs.at(lastSliceBy(trace, tasks.parent[at], tasks.createdNs.at(at)));
+  const at = findAncestor(trace, task, (each) => tasks.parent[each] >= 0 && startOfCreator(each) <= createdNs);
+  // What top-level code or an async function creates is often shared by all later calls.
+  return at >= 0 && tasks.createdNs.at(at) >= createdNs && !functionCodes.has(tasks.kind[tasks.parent[at]]);
 }
 
 /** The callback that leads to the listener, if it was scheduled when the emitter was new, and before the first event; otherwise −1. */
-function callbackDuring({ tasks }: Trace, { task, createdNs, firstNs }: LateListener): TaskIndex {
-  let at = task;
-  for (let step = 0; step < maxCallbacks && at >= 0 && !functionCodes.has(tasks.kind[at]); step++, at = tasks.parent[at]) {
-    const scheduledNs = tasks.createdNs.at(at);
-    if (scheduledNs <= firstNs) return Math.abs(scheduledNs - createdNs) <= maxHandOverNs ? at : -1;
-  }
-  return -1;
+function callbackDuring(trace: Trace, { task, createdNs, firstNs }: LateListener): TaskIndex {
+  const { tasks } = trace;
+  const at = findAncestor(trace, task, (each) => functionCodes.has(tasks.kind[each]) || tasks.createdNs.at(each) <= firstNs);
+  return at >= 0 && !functionCodes.has(tasks.kind[at]) && Math.abs(tasks.createdNs.at(at) - createdNs) <= thresholds.maxHandOverNs.value
+    ? at
+    : -1;
 }
 
 function messageOf({ missed, event }: LateListener, what: TranslatableText, isDuringAwait: boolean, hangs: boolean): TranslatableText {

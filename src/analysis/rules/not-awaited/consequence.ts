@@ -3,12 +3,13 @@
 import { maxWaitsPerRound } from '../../../model/backgroundTask.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { lastName } from '../../../model/facts/sites.ts';
-import type { SourceIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import type { TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
 import { programThreadOf } from '../../../model/trace/runs.ts';
 import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, outcomes, taskKinds, waitReasons } from '../../../model/vocabulary.ts';
 import { hasWord, type Purpose } from '../../../model/words.ts';
+import { findAncestor } from '../../ancestors.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { hasRunEnded } from '../../traceEnd.ts';
@@ -32,8 +33,6 @@ export const consequences = [
   'inconsistent',
 ] as const;
 export type Consequence = (typeof consequences)[number];
-
-const maxAncestors = 16;
 
 /** By source: whether some call of that function was awaited. */
 const awaitedFunctions = oncePerTrace(({ sources, tasks }) => {
@@ -182,11 +181,8 @@ function outlivedInput(trace: Trace, { source, task, settledNs }: UnawaitedCall)
   const [last, prints] = [lastCalls(trace).get(functionInRun(trace, task))!, announcements(trace).get(runOfTask(trace, task)) ?? []];
   const print = prints[countBefore(prints.length, (at) => events.timeNs.at(prints[at]) < tasks.createdNs.at(last))];
   if (print === undefined || task === last || settledNs <= events.timeNs.at(print)) return false;
-  return tasks.thread[events.task[print]] === tasks.thread[task] && !descendsFrom(trace, events.task[print], source);
-}
-
-function descendsFrom({ tasks }: Trace, task: TaskIndex, source: SourceIndex): boolean {
-  for (let at = task, depth = 0; at >= 0 && depth < maxAncestors; at = tasks.parent[at], depth++)
-    if (tasks.source[at] === source) return true;
-  return false;
+  return (
+    tasks.thread[events.task[print]] === tasks.thread[task] &&
+    findAncestor(trace, events.task[print], (at) => tasks.source[at] === source) < 0
+  );
 }

@@ -9,12 +9,12 @@ import { programThreadOf } from '../../../model/trace/runs.ts';
 import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
+import { ancestorsUpTo } from '../../ancestors.ts';
 import { testOfCode } from '../../attribution/owners.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 
 const failureMarks = [codeOf(markKinds, 'uncaughtException'), codeOf(markKinds, 'unhandledRejection')];
 const missingValue = /Cannot read properties of (?:undefined|null)/;
-const maxCallers = 16;
 
 interface Marks {
   readonly exits: ReadonlyMap<ThreadIndex, TaskIndex>;
@@ -69,9 +69,6 @@ export function testOf(trace: Trace, { caller, returnedNs }: IgnoredPromise): Sp
 }
 
 /** The task and its callers, up to the first one that is not an async function. */
-export function callersOf({ tasks }: Trace, task: TaskIndex): readonly TaskIndex[] {
-  const callers = [task];
-  const isCall = (at: TaskIndex): boolean => tasks.kind[at] === taskCode['async function'] && tasks.parent[at] >= 0;
-  for (let at = task; isCall(at) && callers.length < maxCallers; at = tasks.parent[at]) callers.push(tasks.parent[at]);
-  return callers;
+export function callersOf(trace: Trace, task: TaskIndex): readonly TaskIndex[] {
+  return ancestorsUpTo(trace, task, (at) => trace.tasks.kind[at] !== taskCode['async function']);
 }

@@ -18,9 +18,7 @@ import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
 import { threadName } from '../../threadNames.ts';
-
-/** The program makes little progress during them. */
-const lastCollectionsNs = 10e9;
+import { thresholds } from './thresholds.ts';
 
 export const outOfMemory: Rule = {
   name: 'out-of-memory',
@@ -32,6 +30,7 @@ export const outOfMemory: Rule = {
     'A worker that runs out of memory does not abort the process. It is reported even if the program handles its error.',
   ].join('\n\n'),
   severity: 'error',
+  thresholds,
   headlines: {
     abort: ({ evidence }, trace) => {
       const thread = threadOfEvidence(trace, evidence[0]);
@@ -101,7 +100,10 @@ function describeWorkers(trace: Trace): readonly Found[] {
 /** A buffer that had not stopped growing long before the end is the likely cause. */
 function withWriter(trace: Trace, thread: ThreadIndex, found: Found): Found {
   const fill = findOverfills(trace).find(({ task }) => trace.tasks.thread[task] === thread);
-  if (fill === undefined || fill.timeNs < (trace.threads[thread].startNs + trace.threads[thread].endNs) / 2 - lastCollectionsNs)
+  if (
+    fill === undefined ||
+    fill.timeNs < (trace.threads[thread].startNs + trace.threads[thread].endNs) / 2 - thresholds.lastCollectionsNs.value
+  )
     return found;
   return {
     ...found,

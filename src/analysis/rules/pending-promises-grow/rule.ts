@@ -7,10 +7,8 @@ import { factsAt, nameOfSource, sourceLocation } from '../../../model/trace/sour
 import type { Trace } from '../../../model/trace/trace.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
+import { thresholds } from './thresholds.ts';
 
-/** If the promises do settle, a shorter growth is only a burst. */
-const minGrowthNs = 300e6;
-const minSlowdown = 10;
 const maxBacklogs = 50;
 
 export const pendingPromisesGrow: Rule = {
@@ -22,6 +20,7 @@ export const pendingPromisesGrow: Rule = {
     'The rule needs at least 200 pending promises, level `full` and a recording without gaps. It is silent for a batch that is created at once, for promises that wait for a timer, and for those that have lost a race. It can’t see whether a pending promise was garbage collected.',
   ].join('\n\n'),
   severity: 'warning',
+  thresholds,
   suggestion: translatableText('Settle each promise, also if no reply arrives, or let the producer wait for the consumer.'),
   find(trace) {
     const growing = trace.promises.backlogs
@@ -44,7 +43,10 @@ function isGrowing({ pending }: Backlog): boolean {
 }
 
 function fallsBehind({ startNs, endNs, firstLifetimeNs, longestLifetimeNs }: Backlog): boolean {
-  return Number.isNaN(firstLifetimeNs) || (endNs - startNs >= minGrowthNs && longestLifetimeNs >= minSlowdown * firstLifetimeNs);
+  return (
+    Number.isNaN(firstLifetimeNs) ||
+    (endNs - startNs >= thresholds.minGrowthNs.value && longestLifetimeNs >= thresholds.minSlowdown.value * firstLifetimeNs)
+  );
 }
 
 /** Whether the promises were created in a few runs of synchronous code. */

@@ -14,24 +14,25 @@ import { capitalizedFunctionName, type Found, functionName, type Rule } from '..
 import { processorsOf } from '../../summary/machineUse.ts';
 import { findSeries, integralOf, sumSeries, timeGridFor } from '../../time/counterTimes.ts';
 import { occupantsDuring, type PoolQueue, type PoolRequest, poolQueuesOf } from './poolQueue.ts';
+import { thresholds } from './thresholds.ts';
 
 export const poolSize: Rule = {
   name: 'pool-size',
   question: 'Is a thread pool too small or too large?',
   help: `File operations, \`dns.lookup\` and asynchronous \`crypto\` functions share the libuv thread pool, which has 4 threads by default. When slow requests occupy all of them, even a quick one has to wait. The finding is at the code that occupied the pool. Run fewer of these requests at once, or set \`UV_THREADPOOL_SIZE\` before Node.js starts.
 
-The rule also reports three or more busy worker threads per CPU. They finish no sooner than one per CPU, and they take memory and slow down the main thread.
+The rule also reports ${thresholds.minWorkersPerCpu.text} or more busy worker threads per CPU. They finish no sooner than one per CPU, and they take memory and slow down the main thread.
 
 It ignores queues of quick requests, and computations that only wait for each other while the pool has a thread for every CPU. It can't see when \`zlib\` or native addons use the pool, or requests that never finished. Workers are checked only where threads are sampled, which is on Linux.`,
   severity: 'information',
+  thresholds,
   needs: 'level full',
   suggestion: translatableText('Run fewer of these requests at once, or increase UV_THREADPOOL_SIZE.'),
-  find: (trace) => [...poolQueuesOf(trace, minQueuedNs).flatMap((queue) => findFullPool(trace, queue)), ...findTooManyWorkers(trace)],
+  find: (trace) => [
+    ...poolQueuesOf(trace, thresholds.minQueuedNs.value).flatMap((queue) => findFullPool(trace, queue)),
+    ...findTooManyWorkers(trace),
+  ],
 };
-
-const minQueuedNs = 100e6;
-/** How long an occupant must take. On a busy machine, any file operation can take tens of milliseconds. */
-const minOccupiedNs = { computation: 10e6, io: 100e6 };
 
 const queuedNs = ({ createdNs, startNs }: PoolRequest): number => startNs - createdNs;
 const kindOf = ({ strings, tasks }: Trace, { task }: PoolRequest): string => strings[tasks.name[task]];
@@ -40,7 +41,9 @@ const callerOf = (trace: Trace, { task, createdNs }: PoolRequest): UserCode => n
 
 /** Checks the request of each kind that was queued for longest. */
 function findFullPool(trace: Trace, queue: PoolQueue): readonly Found[] {
-  const delayed = queue.requests.filter((request) => queuedNs(request) >= minQueuedNs).sort((a, b) => queuedNs(b) - queuedNs(a));
+  const delayed = queue.requests
+    .filter((request) => queuedNs(request) >= thresholds.minQueuedNs.value)
+    .sort((a, b) => queuedNs(b) - queuedNs(a));
   const byKind = [...Map.groupBy(delayed, (request) => kindOf(trace, request))].slice(0, 10);
   for (const [kind, own] of byKind.sort(([, a], [, b]) => Number(isComputation(trace, a)) - Number(isComputation(trace, b)))) {
     const { task, createdNs, startNs } = own[0];
@@ -59,7 +62,9 @@ function findFullPool(trace: Trace, queue: PoolQueue): readonly Found[] {
 /** One of the slow requests of the kind that took most of the pool's time while `queued` waited; null if there is no such kind. */
 function mainOccupant(trace: Trace, queue: PoolQueue, queued: PoolRequest): PoolRequest | null {
   for (const own of Map.groupBy(occupantsDuring(queue, queued), (request) => kindOf(trace, request)).values()) {
-    const slow = own.filter(({ startNs, endNs }) => endNs - startNs >= minOccupiedNs[isComputation(trace, own) ? 'computation' : 'io']);
+    const slow = own.filter(
+      ({ startNs, endNs }) => endNs - startNs >= thresholds[isComputation(trace, own) ? 'minComputationNs' : 'minFileOperationNs'].value,
+    );
     const usedNs = slow.reduce((sum, { startNs, endNs }) => sum + Math.min(endNs, queued.startNs) - Math.max(startNs, queued.createdNs), 0);
     if (usedNs > (queuedNs(queued) * queue.size) / 2) return slow[slow.length >> 1];
   }
@@ -139,23 +144,18 @@ interface BusyWorkers {
   readonly forNs: Nanoseconds;
 }
 
-const minWorkersPerCpu = 3;
-/** More CPU time than starting a worker takes. Unlike the time waiting for a CPU, it does not depend on other programs. */
-const minRunningNs = 250e6;
-const minDurationNs = 500e6;
-
 /**
  * Finds worker threads that competed with each other for the CPUs.
  * Null if there were not too many, or threads were not sampled. O(samples + workers × 5,000).
  */
 function findBusyWorkers(trace: Trace, run: ThreadIndex, all: readonly number[], cpus: number): BusyWorkers | null {
   const { counters } = trace;
-  const running = findSeries(trace, all, 'running').filter((series) => integralOf(trace, series) >= minRunningNs);
-  const limit = Math.max(1, cpus) * minWorkersPerCpu;
+  const running = findSeries(trace, all, 'running').filter((series) => integralOf(trace, series) >= thresholds.minRunningNs.value);
+  const limit = Math.max(1, cpus) * thresholds.minWorkersPerCpu.value;
   if (running.length < limit) return null;
   const workers = new Set(running.map((series) => counters.series[series].thread));
   const times = timeGridFor(runLengthOf(trace, run), runStartOf(trace, run));
   const wanted = sumSeries(trace, [...running, ...findSeries(trace, all, 'runnable', (_, thread) => workers.has(thread))], times);
   const forNs = wanted.filter((count) => Math.round(count) >= limit).length * times.stepNs;
-  return forNs < minDurationNs ? null : { workers: [...workers], forNs };
+  return forNs < thresholds.minCrowdedNs.value ? null : { workers: [...workers], forNs };
 }

@@ -8,6 +8,7 @@ import { baseName, nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import { countEventsBefore, eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { eventKinds, markKinds } from '../../../model/vocabulary.ts';
+import { descendsFrom } from '../../ancestors.ts';
 import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
 import type { Rule } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
@@ -85,14 +86,10 @@ function occurrenceOf({ kind, first, second, other }: Conflict, texts: Texts): O
   return { severity: 'warning', source: write.source, tasks: [second.task, other.task], related, ...texts };
 }
 
-const maxCallDepth = 64;
-
 /** A function can expect the changes of the functions that it calls. But a recursive call of the same update is lost like any other. */
-function isOwnWrite({ tasks }: Trace, { kind, second, other }: Conflict): boolean {
+function isOwnWrite(trace: Trace, { kind, second, other }: Conflict): boolean {
   if (kind === 'update' && other.source === second.source) return other.task === second.task;
-  let { task } = other;
-  for (let depth = 0; depth < maxCallDepth && task > second.task; depth++) task = tasks.parent[task];
-  return task === second.task;
+  return descendsFrom(trace, other.task, second.task);
 }
 
 /** Finds updates of a file that overlap with an update by another thread or process. */

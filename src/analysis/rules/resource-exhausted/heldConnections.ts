@@ -10,6 +10,7 @@ import { nestingsOf } from '../../services/nestedAcquisitions.ts';
 import { findStarvations, isAtServiceSite, type Starvation } from '../../services/starvedCalls.ts';
 import { callerOf, runningCommand, settledAt, sourceOfTransaction, type Transaction, waitAt } from '../../services/transactions.ts';
 import { foundAt, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
+import { thresholds } from './thresholds.ts';
 
 /** Without the transactions that were left open, and those that wait for a connection themselves: other rules report them. */
 export function findHeldConnections(trace: Trace): readonly Found[] {
@@ -19,13 +20,11 @@ export function findHeldConnections(trace: Trace): readonly Found[] {
     const [held] = [...Map.groupBy(transactions, ({ begin }) => serverOf(trace, begin)).values()].sort((a, b) => b.length - a.length);
     const live = held.filter(({ holder }) => holder >= 0 && settledAt(trace, holder) > atNs);
     // A transaction that is younger than the waits shows that the pool still serves calls.
-    const isStalled = failed >= 0 || live.every(({ begin }) => atNs - trace.spans.startNs.at(begin.span) >= minHeldNs);
+    const isStalled = failed >= 0 || live.every(({ begin }) => atNs - trace.spans.startNs.at(begin.span) >= thresholds.minHeldNs.value);
     if (victims.length === 0 || 2 * live.length <= held.length || !isStalled || nestingsOf(trace, starvation, held).length > 0) return [];
     return [describe(trace, { ...starvation, waits: victims }, live, held.length)];
   });
 }
-
-const minHeldNs = 1e9;
 
 function describe(trace: Trace, { waits, atNs, failed }: Starvation, live: readonly Transaction[], total: number): Found {
   const groups = [...Map.groupBy(live, (each) => sourceOfTransaction(trace, each))].sort(([, a], [, b]) => b.length - a.length);

@@ -25,9 +25,7 @@ import { waitGraphOf } from '../../waitGraph/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../../waitGraph/waitNode.ts';
 import { findHeldConnections } from './heldConnections.ts';
 import { findSkippedReleases } from './skippedReleases.ts';
-
-/** A request that fails sooner did not wait for a timeout. */
-const minTimeoutNs = 5e7;
+import { thresholds } from './thresholds.ts';
 
 export const resourceExhausted: Rule = {
   name: 'resource-exhausted',
@@ -39,6 +37,7 @@ export const resourceExhausted: Rule = {
     'With [Postgres and MySQL](../services.md#findings), it also names the transactions that hold the connections, whichever library has begun them. That is a warning if a call has given up.',
   ].join('\n\n'),
   severity: 'error',
+  thresholds,
   causes: 'hang',
   suggestion: translatableText('Release it in a finally block, so that no path can skip the release.'),
   find(trace) {
@@ -55,7 +54,7 @@ export const resourceExhausted: Rule = {
           stalled,
           describeObstacles(trace, 'resource-exhausted'),
           findHeldConnections(trace),
-          findSkippedReleases(trace, minTimeoutNs),
+          findSkippedReleases(trace, thresholds.minTimeoutNs.value),
         ),
     );
   },
@@ -81,7 +80,7 @@ function describeFailed(trace: Trace, lock: Lock): readonly Found[] {
     return wait < 0 ? Number.NaN : trace.waits.endNs.at(wait);
   };
   const failed = lock.uses.findLast(
-    (use) => use.kind === 'direct' && use.grantedNs === never && endOf(use) - use.requestedNs >= minTimeoutNs,
+    (use) => use.kind === 'direct' && use.grantedNs === never && endOf(use) - use.requestedNs >= thresholds.minTimeoutNs.value,
   );
   if (failed === undefined) return [];
   const holds = holdersAt(lock, endOf(failed));

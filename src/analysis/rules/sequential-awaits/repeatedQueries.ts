@@ -15,6 +15,7 @@ import { type Evidence, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
 import { waitAt } from '../../services/transactions.ts';
 import { foundAt, nameOfTask } from '../../waitGraph/describeWaits.ts';
+import { thresholds } from './thresholds.ts';
 
 interface Step {
   /** Of the function with the loop. */
@@ -22,20 +23,17 @@ interface Step {
   readonly command: Command;
 }
 
-const minSteps = 10;
-/** Of the loop's time. The rest of a loop that polls is its pause. */
-const minWaitedShare = 0.5;
 const maxCallers = 6;
 
 /** For each line, the longest series. O(commands × callers). */
 export function findRepeatedQueries(trace: Trace): readonly Found[] {
   if (trace.commands === undefined) return [];
   const series = [...stepsByTask(trace)].flatMap(([task, all]) =>
-    all.length < minSteps
+    all.length < thresholds.minQueries.value
       ? []
       : [...Map.groupBy(all, ({ wait, command }) => `${trace.waits.source[wait]} ${nameOf(trace, command)}`).values()]
           .map((steps) => steps.filter(({ wait }, at) => wait !== steps[at - 1]?.wait))
-          .filter((steps) => steps.length >= minSteps && isWorthCombining(trace, task, steps, all)),
+          .filter((steps) => steps.length >= thresholds.minQueries.value && isWorthCombining(trace, task, steps, all)),
   );
   return [...Map.groupBy(series, ([{ wait }]) => trace.waits.source[wait]).values()].map((alike) =>
     describe(
@@ -74,7 +72,10 @@ function isWorthCombining(trace: Trace, task: TaskIndex, steps: readonly Step[],
   const pausedNs = others.reduce((sum, wait) => sum + waits.endNs.at(wait) - waits.startNs.at(wait), 0);
   // Pages have about the same number of rows, and each depends on the one before.
   const isPaged = !isPerRow && steps.slice(1, -1).every(({ command }) => command.rows > 1 && command.rows === steps[0].command.rows);
-  return !isPaged && pausedNs < (spans.endNs.at(steps.at(-1)!.command.span) - sentAt(trace, steps[0].command)) * (1 - minWaitedShare);
+  return (
+    !isPaged &&
+    pausedNs < (spans.endNs.at(steps.at(-1)!.command.span) - sentAt(trace, steps[0].command)) * (1 - thresholds.minWaitedShare.value)
+  );
 }
 
 function isInRequest(trace: Trace, task: TaskIndex, untilNs: number): boolean {

@@ -11,6 +11,7 @@ import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { idleTime } from '../../time/idleTime.ts';
 import { findRepeatedQueries } from './repeatedQueries.ts';
+import { thresholds } from './thresholds.ts';
 
 /** A test checks what happens in a certain order. */
 const testCallback = new RegExp(`^(?:\\w+\\.)?(?:${testCalls.test})(?:\\.\\w+)?\\(`);
@@ -28,11 +29,6 @@ interface SeriesStep {
   endNs: Nanoseconds;
 }
 
-const minSavingNs = 25e6;
-/** Of the duration of the series. */
-const minSavingShare = 0.25;
-/** Shorter waits, as for a cached file, are mostly work of other threads or a wait for a CPU. */
-const minMedianIdleNs = 1.5e6;
 const maxInnerSteps = 32;
 
 export const sequentialAwaits: Rule = {
@@ -41,10 +37,11 @@ export const sequentialAwaits: Rule = {
   help: [
     'A function awaits calls one after another, although none of them uses the result of another: in consecutive statements, or once for each item of a loop (the N+1 problem). The estimate assumes that the calls don’t slow each other down.',
     'Start the calls together and await `Promise.all`, or request all items in one call. For a long list, limit how many run at once.',
-    'The rule reports only calls whose results are used, and only if at least 25 ms can be saved. A function of the same file counts if it only reads, as with `fetch`, `readFile` or `query`, or only waits for one timer and returns a value from its arguments. It does not count if it also prints, changes something or pauses. A function of another file counts in a loop, if it waited for nothing but reads. A name such as `getUser` is taken at its word, and one that suggests a change, such as `createUser`, silences the rule. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.',
-    'With a [database](../services.md#findings), it also reports a loop that sends the same read or write at least ten times, whatever its code looks like and however fast the server is. The loop must be part of a request, or have one round for each row of an earlier result. Loops that pause, and those that read pages of equal size, don’t count.',
+    `The rule reports only calls whose results are used, and only if at least ${thresholds.minSavingNs.text} can be saved. A function of the same file counts if it only reads, as with \`fetch\`, \`readFile\` or \`query\`, or only waits for one timer and returns a value from its arguments. It does not count if it also prints, changes something or pauses. A function of another file counts in a loop, if it waited for nothing but reads. A name such as \`getUser\` is taken at its word, and one that suggests a change, such as \`createUser\`, silences the rule. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.`,
+    `With a [database](../services.md#findings), it also reports a loop that sends the same read or write at least ${thresholds.minQueries.text} times, whatever its code looks like and however fast the server is. The loop must be part of a request, or have one round for each row of an earlier result. Loops that pause, and those that read pages of equal size, don’t count.`,
   ].join('\n\n'),
   severity: 'information',
+  thresholds,
   needs: 'level full',
   suggestion: translatableText('Start the calls together with Promise.all, or combine them into one request.'),
   find(trace) {
@@ -98,7 +95,8 @@ function findSeries(trace: Trace): readonly Series[] {
   const isRepeated = sources.facts.map(({ step }) => step === 'next step' || step?.endsWith('loop step'));
   const tasks = new Set<TaskIndex>();
   for (let wait = 0; wait < waits.count; wait++)
-    if (isRepeated[waits.source[wait]] && waits.endNs.at(wait) - waits.startNs.at(wait) >= minMedianIdleNs) tasks.add(waits.task[wait]);
+    if (isRepeated[waits.source[wait]] && waits.endNs.at(wait) - waits.startNs.at(wait) >= thresholds.minMedianIdleNs.value)
+      tasks.add(waits.task[wait]);
   return [...tasks].flatMap((task) => seriesOf(trace, task).flatMap((steps) => measure(trace, task, steps)));
 }
 
@@ -134,9 +132,11 @@ function seriesOf(trace: Trace, task: TaskIndex): readonly (readonly SeriesStep[
 function measure(trace: Trace, task: TaskIndex, steps: readonly SeriesStep[]): Series[] {
   const { waits, tasks } = trace;
   const durationNs = steps.at(-1)!.endNs - waits.startNs.at(steps[0].wait);
-  if (durationNs < minSavingNs) return [];
+  if (durationNs < thresholds.minSavingNs.value) return [];
   const idle = Float64Array.from(steps, ({ wait, endNs }) => idleTime(trace, tasks.thread[task], waits.startNs.at(wait), endNs)).sort();
   const savingNs = idle.subarray(0, -1).reduce((sum, ns) => sum + ns, 0);
-  const isWorthwhile = savingNs >= Math.max(minSavingNs, durationNs * minSavingShare) && idle[idle.length >> 1] >= minMedianIdleNs;
+  const isWorthwhile =
+    savingNs >= Math.max(thresholds.minSavingNs.value, durationNs * thresholds.minSavingShare.value) &&
+    idle[idle.length >> 1] >= thresholds.minMedianIdleNs.value;
   return isWorthwhile ? [{ steps: steps.map(({ wait }) => wait), durationNs, savingNs }] : [];
 }

@@ -17,16 +17,13 @@ import { foundAt, nameOfTask } from '../../waitGraph/describeWaits.ts';
 import { type LockUse, never } from '../../waitGraph/lock.ts';
 import { isMutex } from '../../waitGraph/lockFacts.ts';
 import { locksOf } from '../../waitGraph/lockUses.ts';
+import { thresholds } from './thresholds.ts';
 
 interface HeldWait {
   readonly hold: LockUse;
   readonly wait: WaitIndex;
 }
 
-const minQueuedNs = 500e6;
-const minWaitNs = 50e6;
-/** A single slow holder is often an initialization that the others need. */
-const minHolds = 3;
 const maxLocks = 5;
 
 const queuedNs = ({ requestedNs, grantedNs }: LockUse): number => (grantedNs < never ? grantedNs - requestedNs : 0);
@@ -35,7 +32,7 @@ const queuedNs = ({ requestedNs, grantedNs }: LockUse): number => (grantedNs < n
 export function findLockQueues(trace: Trace): readonly Found[] {
   return locksOf(trace)
     .filter(({ thread }) => threadHas(trace, thread, 'level full'))
-    .filter((lock) => lock.uses.some((use) => queuedNs(use) >= minQueuedNs) && isMutex(trace, lock))
+    .filter((lock) => lock.uses.some((use) => queuedNs(use) >= thresholds.minQueuedNs.value) && isMutex(trace, lock))
     .map(({ uses }) => uses.reduce((a, b) => (queuedNs(b) > queuedNs(a) ? b : a)))
     .sort((a, b) => queuedNs(b) - queuedNs(a))
     .slice(0, maxLocks)
@@ -47,11 +44,13 @@ function explainQueue(trace: Trace, queued: LockUse): Found | null {
   const slow = lock.uses
     .filter(({ holder, releasedNs }) => holder >= 0 && requestedNs < releasedNs && releasedNs <= grantedNs)
     .flatMap((hold) => waitsDuring(trace, hold))
-    .filter(({ wait }) => trace.waits.source[wait] !== 0 && waitLength(trace, wait) >= minWaitNs && !isPause(trace, wait));
+    .filter(
+      ({ wait }) => trace.waits.source[wait] !== 0 && waitLength(trace, wait) >= thresholds.minHeldWaitNs.value && !isPause(trace, wait),
+    );
   const line = [...Map.groupBy(slow, ({ wait }) => trace.waits.source[wait]).values()].find(
     (own) => own.reduce((sum, { wait }) => sum + waitLength(trace, wait), 0) > (queuedNs(queued) * 2) / 3,
   );
-  if (line === undefined || new Set(line.map(({ hold }) => hold)).size < minHolds) return null;
+  if (line === undefined || new Set(line.map(({ hold }) => hold)).size < thresholds.minHolds.value) return null;
   return wasIdle(trace, lock.thread, requestedNs, grantedNs) ? describeQueue(trace, queued, line) : null;
 }
 

@@ -19,11 +19,12 @@ import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatI
 import { adviceFor, describeServiceWait, serviceWaitOf } from '../../services/serviceWaits.ts';
 import { findLockQueues } from './lockQueues.ts';
 import { type SlowLine, slowestLine } from './slowestLine.ts';
+import { thresholds } from './thresholds.ts';
 
 export const slowAwait: Rule = {
   name: 'slow-await',
   question: 'Which await is slow?',
-  help: `One \`await\` on the critical path took at least half of the time of a request (100 ms or more), of a test (1 s or more) or of the run (250 ms or more, not counting start-up). The finding is at the innermost \`await\` in your code, outside of helpers such as \`sleep\` or \`query\`. Its related locations are the functions that waited because of it. If the time was the back-off before a retry, the finding names the call that failed. The rule also reports an \`await\` during which three or more calls in turn held a mutex, if another call waited 500 ms or more for them.
+  help: `One \`await\` on the critical path took at least half of the time of a request (${thresholds.minRequestNs.text} or more), of a test (${thresholds.minTestNs.text} or more) or of the run (${thresholds.minRunNs.text} or more, not counting start-up). The finding is at the innermost \`await\` in your code, outside of helpers such as \`sleep\` or \`query\`. Its related locations are the functions that waited because of it. If the time was the back-off before a retry, the finding names the call that failed. The rule also reports an \`await\` during which ${thresholds.minHolds.text} or more calls in turn held a mutex, if another call waited ${thresholds.minQueuedNs.text} or more for them.
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
@@ -31,6 +32,7 @@ The rule checks the slowest answered requests of each route, and tests that pass
 
 A busy thread can make any wait long. So at level \`full\`, the rule ignores a wait if the thread was busy for most of it. At level \`watch\`, it does so only if stalls fill most of it. At both levels, it still reports a wait for a [database or broker](../services.md) if the thread polled its sockets and found no answer for most of that time. If that server runs on the same thread, as a mock does, the rule ignores the wait at both levels if the thread was busy for most of it.`,
   severity: 'information',
+  thresholds,
   suggestion: translatableText('Make this operation faster, cache its result, or start it earlier.'),
   find(trace) {
     if (!hasLongWait(trace)) return [];
@@ -47,7 +49,6 @@ A busy thread can make any wait long. So at level \`full\`, the rule ignores a w
   },
 };
 
-const minNs = { request: 100e6, test: 1e9, run: 250e6 };
 const maxFindings = 5;
 const maxActivities = 30;
 const maxActivitiesPerName = 3;
@@ -56,7 +57,7 @@ const maxChain = 8;
 
 function hasLongWait({ waits }: Trace): boolean {
   for (let wait = 0; wait < waits.count; wait++)
-    if (waits.source[wait] !== 0 && waits.endNs.at(wait) - waits.startNs.at(wait) >= minNs.request / 4) return true;
+    if (waits.source[wait] !== 0 && waits.endNs.at(wait) - waits.startNs.at(wait) >= thresholds.minRequestNs.value / 4) return true;
   return false;
 }
 
@@ -69,7 +70,7 @@ function slowActivities({ spans }: Trace): readonly SpanIndex[] {
     return outcome === 'succeeded' || (outcome === 'failed' && spanKinds[spans.kind[span]] === 'request');
   };
   const slow: SpanIndex[] = [];
-  for (let span = 0; span < spans.count; span++) if (hasCompleted(span) && lengthOf(span) >= minNs.request) slow.push(span);
+  for (let span = 0; span < spans.count; span++) if (hasCompleted(span) && lengthOf(span) >= thresholds.minRequestNs.value) slow.push(span);
   // A call to one's own server is a little longer than its request, and leads to the same line.
   const isOwn = (span: SpanIndex): number => Number(['request', 'test'].includes(spanKinds[spans.kind[span]]));
   slow.sort((a, b) => isOwn(b) - isOwn(a) || lengthOf(b) - lengthOf(a));
@@ -83,7 +84,7 @@ function findInActivity(trace: Trace, span: SpanIndex): Found | null {
   if (isWatched(trace, span) && !hasOwnWork(trace, span)) return null;
   const ns = spans.endNs.at(span) - spans.startNs.at(span);
   const path = criticalPath(trace, { kind: 'span', index: span }, maxBlocks.activity);
-  const line = slowestLine(trace, path, Math.max(ns / 2, isTest ? minNs.test : minNs.request));
+  const line = slowestLine(trace, path, Math.max(ns / 2, isTest ? thresholds.minTestNs.value : thresholds.minRequestNs.value));
   if (line === null || (isTest && isPlainSleep(trace, line))) return null;
   const subject = isTest ? translatableText('The test "{0}"', strings[spans.name[span]]) : strings[spans.name[span]];
   // Level `full` records what led to the end. At level `watch`, that depends on the owner of the call.
@@ -111,7 +112,7 @@ function slowLineOfRun(trace: Trace, run: ThreadIndex): { readonly run: ThreadIn
   const path = [...criticalPath(trace, { kind: 'run', of: run }, maxBlocks.run)];
   const firstNs = path.at(0)?.what === 'started' ? path.find(({ location }) => location !== null)?.startNs : undefined;
   const startUpNs = firstNs ?? runStartOf(trace, run);
-  const line = slowestLine(trace, path, Math.max(minNs.run, ((path.at(-1)?.endNs ?? 0) - startUpNs) / 2));
+  const line = slowestLine(trace, path, Math.max(thresholds.minRunNs.value, ((path.at(-1)?.endNs ?? 0) - startUpNs) / 2));
   return line === null || isPlainSleep(trace, line) ? null : { run, line };
 }
 

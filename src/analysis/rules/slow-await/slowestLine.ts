@@ -15,6 +15,7 @@ import { hadTimeToServe, mayBeServedByOwnThread } from '../../services/ownServer
 import { serviceWaitOf, unansweredTime } from '../../services/serviceWaits.ts';
 import { spansByThread } from '../../spansByThread.ts';
 import { waitLength } from '../../time/selfTime.ts';
+import { thresholds } from './thresholds.ts';
 
 export interface SlowLine {
   /** Starts with the longest wait at the line. */
@@ -30,8 +31,6 @@ export interface SlowLine {
 
 /** These wait for the user, for clients, or for another thread whose part is unknown, such as a worker that starts. */
 const ignoredHandles: readonly ResourceKind[] = ['signal', 'terminal', 'port', 'worker', 'server', 'http request', 'watcher'];
-/** If the longest wait is a smaller part of its line's time, the line is frequent, not slow. */
-const minLongestPart = 1 / 4;
 const maxWrappers = 8;
 
 /** The {@link dominantLine} of a path, unless its own thread explains the wait. O(steps + spans). */
@@ -68,7 +67,7 @@ function dominantLine(trace: Trace, waited: readonly SlowLine[], minNs: Nanoseco
   })).sort((a, b) => b.ns - a.ns);
   if (lines.length === 0) return null;
   const { longest, ns } = lines[0];
-  if (ns < minNs || longest.ns < ns * minLongestPart || ns < 2 * (lines.at(1)?.ns ?? 0)) return null;
+  if (ns < minNs || longest.ns < ns * thresholds.minLongestPart.value || ns < 2 * (lines.at(1)?.ns ?? 0)) return null;
   return { ...longest, ns };
 }
 

@@ -8,6 +8,7 @@ import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import { resourceOf, waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { isUserTask } from '../../../model/userCode.ts';
+import { ancestorsUpTo } from '../../ancestors.ts';
 
 export interface FanOut {
   readonly starter: TaskIndex;
@@ -65,16 +66,13 @@ function startingSource(trace: Trace, starter: TaskIndex, child: TaskIndex): Sou
   return call?.source || (next === undefined ? 0 : waits.source[next]) || tasks.source[starter] || (isUserCode ? tasks.source[child] : 0);
 }
 
-const maxAncestors = 16;
-
 /**
  * As {@link findFanOut}, if only the task of one of `count` operations is known. If it has started them all itself, `started` is empty.
  * O(tasks).
  */
 export function findFanOutAround(trace: Trace, task: TaskIndex, count: number): FanOut | null {
   const { tasks } = trace;
-  const ancestors = [task];
-  while (ancestors.length < maxAncestors && tasks.parent[ancestors.at(-1)!] >= 0) ancestors.push(tasks.parent[ancestors.at(-1)!]);
+  const ancestors = ancestorsUpTo(trace, task, () => false);
   const siblings = new Map(ancestors.slice(1).map((parent, at) => [parent, { child: ancestors[at], started: [] as TaskIndex[] }]));
   for (let other = 0; other < tasks.count; other++) {
     const known = siblings.get(tasks.parent[other]);

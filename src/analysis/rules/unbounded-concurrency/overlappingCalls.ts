@@ -5,9 +5,7 @@ import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { hasWord } from '../../../model/words.ts';
-
-/** A single one can be due to a busy machine. */
-const minOverlaps = 2;
+import { thresholds } from './thresholds.ts';
 
 /** For each such interval and function, the calls that started too early. O(sources + tasks + waits). */
 export function findOverlappingCalls(trace: Trace): readonly (readonly TaskIndex[])[] {
@@ -21,7 +19,7 @@ export function findOverlappingCalls(trace: Trace): readonly (readonly TaskIndex
   return [...Map.groupBy(calls, (task) => `${tasks.parent[task]} ${tasks.source[task]}`).values()]
     .filter((all) => isJob(trace, all[0]) && all.length <= countTicks(trace, tasks.parent[all[0]], all.length))
     .map((all) => all.filter((task, at) => at > 0 && overlaps(trace, all[at - 1], task)))
-    .filter((early) => early.length >= minOverlaps);
+    .filter((early) => early.length >= thresholds.minOverlaps.value);
 }
 
 /** Counts up to `max`. More calls than ticks work on different items. */

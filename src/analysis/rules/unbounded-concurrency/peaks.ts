@@ -13,6 +13,7 @@ import { resourceOf, slicesOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { threadHas } from '../../coverage.ts';
+import { thresholds } from './thresholds.ts';
 
 /** `calls`: those of one async function, of which many have failed. */
 export type Resource = 'pool' | 'connections' | 'processes' | 'calls';
@@ -33,8 +34,6 @@ const limited: Partial<Record<ResourceKind, Resource>> = {
   'crypto request': 'pool',
   zlib: 'pool',
 };
-const minOperations = 50;
-const minRejected = 20;
 
 /** O(tasks + operations log operations). */
 export function findPeaks(trace: Trace): readonly Peak[] {
@@ -44,7 +43,7 @@ export function findPeaks(trace: Trace): readonly Peak[] {
   const groups = new Map<string, { readonly resource: Resource; readonly operations: IntegerColumn }>();
   for (let task = 0; task < tasks.count; task++) {
     const lane = tasks.lane[task];
-    const resource = failures[lane] >= minRejected ? 'calls' : limited[resourceOf(trace, task)];
+    const resource = failures[lane] >= thresholds.minFailed.value ? 'calls' : limited[resourceOf(trace, task)];
     if (resource !== undefined)
       entryOf(groups, `${resource} ${resource === 'calls' ? lane : tasks.thread[task]}`, () => ({
         resource,
@@ -53,7 +52,7 @@ export function findPeaks(trace: Trace): readonly Peak[] {
   }
   return [...groups.values()]
     .map(({ resource, operations }) => peakOf(trace, resource, operations.drain()))
-    .filter(({ operations }) => operations.length >= minOperations)
+    .filter(({ operations }) => operations.length >= thresholds.minOperations.value)
     .sort((a, b) => Number(a.resource === 'calls') - Number(b.resource === 'calls') || b.operations.length - a.operations.length);
 }
 

@@ -13,6 +13,7 @@ import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
 import { seenUntil } from '../../traceEnd.ts';
 import { type FanOut, findFanOutAround } from './fanOut.ts';
+import { thresholds } from './thresholds.ts';
 
 interface Queue {
   /** One of its first calls. */
@@ -21,9 +22,6 @@ interface Queue {
   readonly endNs: Nanoseconds;
 }
 
-const excessive = 1000;
-const minFailed = 20;
-const longQueueNs = 1e9;
 /** Each takes a pass over the tasks. */
 const maxQueues = 10;
 
@@ -51,7 +49,7 @@ function describe(trace: Trace, queue: Queue): readonly Found[] {
   const { call, count } = queue;
   const fanOut = findFanOutAround(trace, trace.spans.task[call], count);
   const harm = fanOut && harmOf(trace, queue, fanOut);
-  if (fanOut === null || (harm === null && count < excessive)) return [];
+  if (fanOut === null || (harm === null && count < thresholds.excessiveQueue.value)) return [];
   const caller = callerOf(trace, call);
   const location = sourceLocation(trace, fanOut.source) ?? caller.location;
   const name = fanOut.source === 0 ? caller.name : trace.strings[trace.tasks.name[fanOut.starter]];
@@ -89,6 +87,8 @@ function harmOf(trace: Trace, { call, count, endNs }: Queue, { started }: FanOut
       .length,
     started.filter((task) => tasks.outcome[task] === outcomeCode.rejected).length,
   );
-  if (failed >= minFailed) return translatableText('{0} of them failed', { count: failed });
-  return count >= excessive && endNs - startNs >= longQueueNs ? translatableText('they took up to {0}', { ns: endNs - startNs }) : null;
+  if (failed >= thresholds.minFailed.value) return translatableText('{0} of them failed', { count: failed });
+  return count >= thresholds.excessiveQueue.value && endNs - startNs >= thresholds.longQueueNs.value
+    ? translatableText('they took up to {0}', { ns: endNs - startNs })
+    : null;
 }

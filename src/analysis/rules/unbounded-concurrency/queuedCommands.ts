@@ -13,6 +13,7 @@ import { sentAt } from '../../attribution/commandFacts.ts';
 import { endingTimer, endOfWait } from '../../attribution/libraryWaits.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
 import { foundAt } from '../../waitGraph/describeWaits.ts';
+import { thresholds } from './thresholds.ts';
 
 interface CommandQueue {
   readonly service: Service;
@@ -32,28 +33,23 @@ interface QueuedCall {
 
 type FindStart = (trace: Trace, calls: readonly TaskIndex[]) => { readonly starter: TaskIndex; readonly source: SourceIndex } | null;
 
-const minCalls = 50;
-const excessive = 1000;
-const minTimeouts = 20;
-const longQueueNs = 1e9;
-
 /** `findStart`: the line that has started most of the calls. */
 export function findQueuedCommands(trace: Trace, findStart: FindStart): readonly Found[] {
   return findCommandQueues(trace).flatMap(({ service, waits, tasks, longestNs, timeouts }): Found[] => {
-    if (waits.length < excessive && timeouts < minTimeouts) return [];
+    if (waits.length < thresholds.excessiveQueue.value && timeouts < thresholds.minFailed.value) return [];
     const isOneWait = tasks.length === 1 && trace.waits.source[waits[0]] !== 0;
     const start = isOneWait ? { starter: tasks[0], source: trace.waits.source[waits[0]] } : findStart(trace, tasks);
     if (start === null) return [];
     const found = foundAt(trace, 'unboundedConcurrency', start.starter, start.source);
     const harm =
-      timeouts >= minTimeouts
+      timeouts >= thresholds.minFailed.value
         ? translatableText('{0} of them failed', { count: timeouts })
         : translatableText('they took up to {0}', { ns: longestNs });
     const values = [capitalizedFunctionName(found.name), { count: waits.length }, service, harm];
     return [
       {
         ...found,
-        severity: timeouts >= minTimeouts || longestNs >= longQueueNs ? 'warning' : 'information',
+        severity: timeouts >= thresholds.minFailed.value || longestNs >= thresholds.longQueueNs.value ? 'warning' : 'information',
         count: 1,
         message: translatableText('{0} started so many calls that {1} were queued for the connections to {2}, and {3}.', ...values),
         suggestion: translatableText('Start only as many calls as the pool has connections, or combine them into a few statements.'),
@@ -83,7 +79,9 @@ function findCommandQueues(trace: Trace): readonly CommandQueue[] {
     for (const command of own === undefined ? [] : aggregateOfWait(trace, wait) >= 0 ? own : own.slice(0, 1))
       calls.push({ wait, fromNs, toNs: Math.min(sentAt(trace, command) + command.behindNs, spans.endNs.at(command.span) || Infinity) });
   }
-  return [...queues.values()].flatMap(({ service, calls }) => (calls.length < minCalls ? [] : describePeak(trace, service, calls)));
+  return [...queues.values()].flatMap(({ service, calls }) =>
+    calls.length < thresholds.minOperations.value ? [] : describePeak(trace, service, calls),
+  );
 }
 
 function endOfRun(trace: Trace, wait: WaitIndex): Nanoseconds {
@@ -98,7 +96,7 @@ function describePeak(trace: Trace, service: Service, calls: readonly QueuedCall
     while (ends[ended] <= startNs) ended++;
     if (at + 1 - ended > most) [most, atNs] = [at + 1 - ended, startNs];
   }
-  if (most < minCalls) return [];
+  if (most < thresholds.minOperations.value) return [];
   const queued = calls.filter(({ fromNs, toNs }) => fromNs <= atNs && atNs < toNs);
   const waits = queued.map(({ wait }) => wait);
   const unique = [...new Set(waits)];

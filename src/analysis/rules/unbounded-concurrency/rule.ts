@@ -15,6 +15,7 @@ import { findOverlappingCalls } from './overlappingCalls.ts';
 import { findPeaks, type Peak, type Resource } from './peaks.ts';
 import { findQueuedCalls } from './queuedCalls.ts';
 import { findQueuedCommands } from './queuedCommands.ts';
+import { thresholds } from './thresholds.ts';
 
 const errors: Record<Resource, RegExp | null> = {
   pool: /\bE[MN]FILE\b/,
@@ -23,9 +24,13 @@ const errors: Record<Resource, RegExp | null> = {
   calls: null,
 };
 /** The number of operations that is worth a finding without any error. */
-const excessive: Record<Resource, number> = { pool: 500, connections: 300, processes: 100, calls: Number.POSITIVE_INFINITY };
+const excessive: Record<Resource, number> = {
+  pool: thresholds.excessivePoolRequests.value,
+  connections: thresholds.excessiveConnections.value,
+  processes: thresholds.excessiveProcesses.value,
+  calls: Number.POSITIVE_INFINITY,
+};
 const overloadStatuses = [429, 503];
-const longQueueNs = 1e9;
 /** Each takes a pass over the tasks. */
 const maxPeaks = 10;
 
@@ -35,10 +40,11 @@ export const unboundedConcurrency: Rule = {
   help: [
     'One function started many operations at the same time, typically with `Promise.all(items.map(…))`. They compete for file descriptors, connections, memory and the threads of the libuv pool, where all other file, DNS and crypto work has to queue behind them.',
     'Limit the concurrency: let a fixed number of loops take items from the list, or use a package such as `p-limit`.',
-    'From 50 operations on, the rule warns if an error such as `EMFILE` or HTTP 429 followed, if the first calls succeeded and the later ones failed, or if the queue of the pool lasted a second. Otherwise it only informs, from 500 requests to the pool, 300 connections or 100 processes on. It is silent for timers, for calls that wait in a limiter, and for the load that clients put on a server. It also informs if the calls of a function overlap because `setInterval` does not wait for them, provided that a name such as `poll` or `sync` suggests a job.',
-    'An `http.Agent` or a pool of undici limits its connections, but not its queue, and the timeout of a call already runs while it waits there. The rule informs from 1,000 queued calls on, and warns if they took a second. From 100 on, it warns if 20 calls or more timed out or were aborted.',
+    `From ${thresholds.minOperations.text} operations on, the rule warns if an error such as \`EMFILE\` or HTTP 429 followed, if the first calls succeeded and the later ones failed, or if the queue of the pool lasted ${thresholds.longQueueNs.text}. Otherwise it only informs, from ${thresholds.excessivePoolRequests.text} requests to the pool, ${thresholds.excessiveConnections.text} connections or ${thresholds.excessiveProcesses.text} processes on. It is silent for timers, for calls that wait in a limiter, and for the load that clients put on a server. It also informs if the calls of a function overlap because \`setInterval\` does not wait for them, provided that a name such as \`poll\` or \`sync\` suggests a job.`,
+    `An \`http.Agent\` or a pool of undici limits its connections, but not its queue, and the timeout of a call already runs while it waits there. The rule informs from ${thresholds.excessiveQueue.text} queued calls on, and warns if they took ${thresholds.longQueueNs.text}. From 100 on, it warns if ${thresholds.minFailed.text} calls or more timed out or were aborted.`,
   ].join('\n\n'),
   severity: 'warning',
+  thresholds,
   needs: 'level full',
   suggestion: translatableText('Limit how many run at once, for example with p-limit or a fixed number of loops.'),
   find(trace) {
@@ -80,7 +86,9 @@ function harmOf(trace: Trace, peak: Peak): TranslatableText | null {
   if (error !== undefined) return translatableText('{0} followed', error);
   if (resource === 'pool') {
     // If the thread is busy or paused, it delays the callbacks itself.
-    const isLong = longestNs >= longQueueNs && idleTime(trace, trace.tasks.thread[operations[0]], atNs, atNs + longestNs) >= longQueueNs;
+    const isLong =
+      longestNs >= thresholds.longQueueNs.value &&
+      idleTime(trace, trace.tasks.thread[operations[0]], atNs, atNs + longestNs) >= thresholds.longQueueNs.value;
     return isLong ? translatableText('they took up to {0}', { ns: longestNs }) : null;
   }
   const failed = Array.from(operations, (task) => outcomes[trace.tasks.outcome[task]] === 'rejected');
@@ -99,7 +107,7 @@ function errorAfter(trace: Trace, { resource, operations, atNs, longestNs }: Pea
       const status = hasOverload ? statusOfEvent(trace, event) : 0;
       const code = overloadStatuses.includes(status) ? `HTTP ${status}` : codes[events.name[event]];
       const sinceNs = code === undefined ? -1 : events.timeNs.at(event) - atNs;
-      if (sinceNs >= 0 && sinceNs <= 4 * longestNs + longQueueNs) return code;
+      if (sinceNs >= 0 && sinceNs <= 4 * longestNs + thresholds.longQueueNs.value) return code;
     }
   }
   return undefined;

@@ -1,0 +1,10 @@
+// The thresholds of the rule `continues-after-timeout`.
+
+import { duration, type Thresholds } from '../../findings/threshold.ts';
+
+export const thresholds: Thresholds<'cancellationNs'> = {
+  cancellationNs: duration(
+    20e6,
+    'A handler that is cancelled ends within this time after its connection. One that lasts longer has continued.',
+  ),
+};
