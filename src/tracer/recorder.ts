@@ -206,7 +206,7 @@ export class Recorder extends TaskRecorder {
   /** What the running code starts from now on is work for this request or test. At level `full`, the record of its start says that. */
   claim(id: number, hasStartRecord: boolean): void {
     if (this.journal !== undefined) this.journal.activity.enter(id);
-    else if (!hasStartRecord) this.observe('claim', 0, { activity: id, isFromContext: false });
+    else if (!hasStartRecord) this.observe('claim', 0, { activity: id, claim: 'start' });
   }
 
   /** Starts a named interval, such as a test. `startNs`: if it has started earlier. */

@@ -51,19 +51,21 @@ async function countLinks(node: string, level: 'full' | 'watch') {
   const run = startDirectly(node, join(programs, 'levels/ownTruth.mjs'), { level, thresholds: { ...noStalls, lookNs: 1 } });
   const lines = createInterface(run.child.stdout)[Symbol.asyncIterator]();
   await sendRequests(Number((await lines.next()).value));
-  const truth: number[] = JSON.parse((await lines.next()).value);
+  const truth: number[] = JSON.parse((await lines.next()).value!);
   const trace = await run.trace;
   const { tasks, spans, strings } = trace;
   const counts = { recorded: 0, presumed: 0, unknown: 0, wrongRecorded: 0, wrongPresumed: 0 };
+  const basesOfBound = new Set<string | undefined>();
   for (let task = 0; task < tasks.count; task++) {
     if (tasks.kind[task] !== taskCode['async function']) continue;
     // Top-level code has the first id.
     const [expected, owner] = [truth[tasks.id[task] - 2], ownerOf(trace, task)];
+    if (strings[tasks.name[task]] === 'bound') basesOfBound.add(owner?.basis);
     if (owner === null) counts.unknown += Number(expected !== 0);
     else if (Number(strings[spans.traceId[owner.span]]) === expected) counts[owner.basis]++;
     else counts[owner.basis === 'recorded' ? 'wrongRecorded' : 'wrongPresumed']++;
   }
-  return counts;
+  return { counts, basesOfBound };
 }
 
 it.for(
@@ -71,9 +73,11 @@ it.for(
     .flatMap((node) => (['full', 'watch'] as const).map((level) => ({ ...node, level })))
     .filter(({ version, level }) => byEffort(version === '24' || (version === '22.18' && level === 'watch'), true)),
 )('no recorded link is wrong on Node.js $version at level $level', async ({ path, version, level }) => {
-  const counts = await countLinks(path!, level);
+  const { counts, basesOfBound } = await countLinks(path, level);
   if (isThorough) console.log(version, level, JSON.stringify(counts));
   expect(counts.wrongRecorded).toBe(0);
   // Without an async context, only the calls that start with the request, and theirs, are known.
-  expect(counts.recorded).toBeGreaterThan(counts.presumed + counts.unknown);
+  const followsContext = level === 'full' || version !== '22.18';
+  expect(counts.recorded).toBeGreaterThan((counts.presumed + counts.unknown) / (followsContext ? 1 : 2));
+  if (followsContext) expect(basesOfBound).toContain('recorded');
 });

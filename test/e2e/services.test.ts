@@ -96,7 +96,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
   });
 
   it.each(['full', 'watch'] as const)('gives each command to the wait that its answer ends, at level %s', async (level) => {
-    const cases = ['awaitedLater', 'sleepsFirst', 'besideUnawaited', 'failsLate', 'sleepsInAtomics', 'byAnotherName'];
+    const cases = ['awaitedLater', 'sleepsFirst', 'besideUnawaited', 'failsLate', 'sleepsInAtomics', 'byAnotherName', 'besideCallback'];
     const { trace } = await recordCases('waits', cases, { ...options, level, thresholds: { stallNs: neverNs, lookNs: 1 } });
     const { waits, sources, spans } = trace;
     const lines = readFileSync(join(serviceFolder, 'waits.mjs'), 'utf8').split('\n');
@@ -107,7 +107,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
       [false, false, true, false].map((isFailed) => ['recorded', isFailed]),
     );
     expect(linksAt('await handler()').map((link) => link?.command)).toEqual([linksAt('byAnotherName waits')[0]?.command]);
-    for (const text of ['await sleep(', 'setTimeout(resolve, 1)'])
+    for (const text of ['await sleep(', 'setTimeout(resolve, 1)', 'pool.connect()'])
       expect(new Set(waitsAt(text).map((wait) => serviceWaitOf(trace, wait))), text).toEqual(new Set([null]));
     const [queued] = waitsAt('sleepsFirst waits');
     expect(serviceWaitOf(trace, queued)?.queuedNs ?? 0).toBeLessThan(waits.endNs.at(queued) - waits.startNs.at(queued));

@@ -1,5 +1,6 @@
 // Decides which call of the user has caused each command. Async context can't tell: pools and queues send in that of another call.
 
+import { functionCodes, outcomeCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
@@ -95,11 +96,14 @@ export function commandOfWait(trace: Trace, wait: WaitIndex): CommandLink | null
   const { waits, tasks } = trace;
   const last = answerThatEnded(trace, wait);
   if (last !== undefined) return { command: last, basis: last.answered?.basis ?? 'recorded', hasEndedWait: true };
+  let basis: Basis | undefined;
   for (let inner = wait, depth = 0; inner >= 0 && depth < maxCallees; depth++) {
     const command = byWait.get(inner)?.at(-1);
     if (command !== undefined)
-      return inner === wait || command.settle < 0 ? { command, basis: byCommand.get(command)!.basis, hasEndedWait: false } : null;
-    const callee = trace.attribution?.endedCalls.get(inner) ?? waits.awaited[inner];
+      return inner === wait || command.settle < 0 ? { command, basis: basis ?? byCommand.get(command)!.basis, hasEndedWait: false } : null;
+    const ended = trace.attribution?.endedCalls.get(inner);
+    const callee = ended ?? waits.awaited[inner];
+    if (ended !== undefined) basis = 'presumed';
     inner = callee >= 0 && !Number.isNaN(waits.endNs.at(inner)) ? tasks.lastWait[callee] : -1;
   }
   return null;
@@ -172,5 +176,9 @@ function isLineOfCaller(trace: Trace, { task }: UserCall, command: Command): boo
     const wait = own[countBefore(own.length, (each) => waits.startNs.at(own[each]) <= atNs) - 1];
     return wait !== undefined && endOfWait(trace, wait) > atNs && isThere(waits.source[wait]);
   };
-  return findAncestor(trace, tasks.parent[task], waitsThere) >= 0;
+  // No caller waits for a function that has ended, such as the previous round of a poller.
+  const hasEnded = (at: TaskIndex): boolean =>
+    functionCodes.has(tasks.kind[at]) && tasks.outcome[at] !== outcomeCode.finished && tasks.settledNs.at(at) < atNs;
+  const caller = source === 0 ? -1 : findAncestor(trace, tasks.parent[task], (at) => waitsThere(at) || hasEnded(at));
+  return caller >= 0 && waitsThere(caller);
 }

@@ -1,21 +1,25 @@
 // Finds the code that has led to the end of a request or test, or to one of its calls, where level `watch` records no callbacks.
 
-import { presumedWithinNs } from '../../model/trace/attribution.ts';
-import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { type Basis, presumedWithinNs } from '../../model/trace/attribution.ts';
+import type { SpanIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { lastSliceBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Point, pointOfTask, pointOfThread } from '../blocks/blocks.ts';
 import { detailOf } from '../coverage.ts';
-import { ownerOf, tasksOfActivity } from './owners.ts';
+import { hasRecordedOwner, ownerOf, tasksOfActivity } from './owners.ts';
 
 /** A framework needs some time between two calls, and for sending the response. After more than this part, something else has come between. */
 const maxUnseenShare = 1 / 10;
 
-/** Null if code without records has ended the activity. The last code of the thread then belongs to another one. */
+/** That of its own calls, or else of a call without a known owner that ran right before. Null if code without records has ended it. */
 export function lastPointOfActivity(trace: Trace, span: SpanIndex, endNs: Nanoseconds): Point | null {
   const thread = trace.spans.thread[span];
-  return detailOf(trace, thread, endNs) === 'full' ? pointOfThread(trace, thread, endNs) : lastOwnPoint(trace, span, endNs, -1);
+  const last = pointOfThread(trace, thread, endNs);
+  if (last === null || detailOf(trace, thread, endNs) === 'full') return last;
+  const task = trace.slices.task[last.block];
+  const mayBeOwn = trace.tasks.createdNs.at(task) >= trace.spans.startNs.at(span) && !hasRecordedOwner(trace, task);
+  return lastOwnPoint(trace, span, endNs, -1) ?? (mayBeOwn && endNs - last.atNs <= presumedWithinNs ? last : null);
 }
 
 /** For a call that code without records has made, such as the handler after a hook: where the previous call of its activity has stopped. */
@@ -36,4 +40,10 @@ function lastOwnPoint(trace: Trace, span: SpanIndex, atNs: Nanoseconds, except: 
   }
   const maxUnseenNs = Math.max(presumedWithinNs, (atNs - spans.startNs.at(span)) * maxUnseenShare);
   return last.task >= 0 && atNs - last.endNs <= maxUnseenNs ? pointOfTask(trace, last.task, last.endNs) : null;
+}
+
+/** Whether records show that a chain of waits, from the innermost on, is that of an activity. A wait may only have ended together with a call. */
+export function basisOfWaits(trace: Trace, span: SpanIndex, [inner, ...outer]: readonly WaitIndex[]): Basis {
+  const owner = ownerOf(trace, trace.waits.task[inner]);
+  return owner?.span === span && !outer.some((wait) => trace.attribution?.endedCalls.has(wait)) ? owner.basis : 'presumed';
 }

@@ -46,6 +46,11 @@ export function testOfCode(trace: Trace, task: TaskIndex, atNs: Nanoseconds): Sp
   return trace.spans.kind[owner.span] === spanCode.test ? owner.span : (loneTestAt(trace, task, atNs)?.span ?? -1);
 }
 
+/** Whether records show for which request or test a task works, even if that one has no span. */
+export function hasRecordedOwner(trace: Trace, task: TaskIndex): boolean {
+  return tableOf(trace).isClaimed(task);
+}
+
 /** The tasks of an activity that have a source, in the order of their rows. A caller precedes its calls. */
 export function tasksOfActivity(trace: Trace, span: SpanIndex): Uint32Array {
   return tasksBySpan(trace)(span);
@@ -89,11 +94,17 @@ class OwnerTable {
     return decode(this.#linkAt(task, atNs, false));
   }
 
+  isClaimed(task: TaskIndex): boolean {
+    return this.#claims.get(task)?.[0].span === -1 || this.of(task)?.basis === 'recorded';
+  }
+
   #linkOf(task: TaskIndex): number {
     const { tasks } = this.#trace;
-    const [createdNs, parent, claim] = [tasks.createdNs.at(task), tasks.parent[task], this.#claims.get(task)?.[0]];
+    const [createdNs, parent] = [tasks.createdNs.at(task), tasks.parent[task]];
+    const claim = this.#claims.get(task)?.find(({ kind }) => kind !== 'start');
     if (claim?.span === -1) return 0;
-    if (claim !== undefined && claim.kind !== 'start' && this.#isOpen(claim.span, createdNs)) {
+    if (claim !== undefined && this.#isOpen(claim.span, createdNs)) {
+      if (claim.kind === 'shared context') return -1 - claim.span;
       this.#withRecordedCall.add(claim.span);
       if (claim.kind === 'context') this.#withContext.add(claim.span);
       return claim.span + 1;
@@ -141,7 +152,8 @@ function decode(link: number): Owner | null {
 /** A socket, a port or a server has many callbacks, and each may be for somebody else. */
 function isSharedHandle(trace: Trace, task: TaskIndex): boolean {
   const { kind, createEvent } = trace.tasks;
-  return kind[task] === taskCode.io && (createEvent[task] < 0 || resourceOf(trace, task) === 'server');
+  const resource = resourceOf(trace, task);
+  return kind[task] === taskCode.io && resource !== 'scope' && (createEvent[task] < 0 || resource === 'server');
 }
 
 const returnsByThread = oncePerTrace((trace) => byThread(trace, observationsOf(trace, 'testReturned')));

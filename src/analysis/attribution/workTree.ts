@@ -8,6 +8,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spansByThread } from '../spansByThread.ts';
 import { callsOf } from './commandCalls.ts';
+import { commandsOf } from './commandFacts.ts';
 import { ownerAt, ownerOf, tasksOfActivity } from './owners.ts';
 
 export interface Work {
@@ -54,13 +55,22 @@ function childrenByCall(trace: Trace, activity: SpanIndex): ReadonlyMap<TaskInde
     calls.set(index, index);
   }
   const addSpan = (index: SpanIndex, task: TaskIndex, basis: Basis): void => {
-    const startNs = spans.startNs.at(index);
-    const owner = functionCodes.has(tasks.kind[task]) ? ownerOf(trace, task) : ownerAt(trace, task, startNs);
-    if (owner?.span === activity) add(task, { item: { kind: 'span', index }, basis: basis === 'recorded' ? owner.basis : basis, startNs });
+    const owner = functionCodes.has(tasks.kind[task]) ? ownerOf(trace, task) : ownerAt(trace, task, spans.startNs.at(index));
+    if (owner?.span === activity) add(task, spanItem(trace, index, basis === 'recorded' ? owner.basis : basis));
   };
-  for (const [{ span }, { task, basis }] of callsOf(trace).byCommand) addSpan(span, task, basis);
+  for (const command of commandsOf(trace)) {
+    const call = callsOf(trace).byCommand.get(command);
+    // An answer also resumes a call that has only waited for the connection. So the code that wrote the command must agree.
+    const isWrittenForIt = command.writtenFor === activity || ownerOf(trace, command.writer?.task ?? -1)?.span === activity;
+    if (call !== undefined) addSpan(command.span, call.task, isWrittenForIt ? call.basis : 'presumed');
+    else if (isWrittenForIt) add(command.writer?.task ?? -1, spanItem(trace, command.span, 'presumed'));
+  }
   for (const span of outgoingOf(trace)[spans.thread[activity]]) addSpan(span, spans.task[span], 'recorded');
   return children;
+}
+
+function spanItem({ spans }: Trace, index: SpanIndex, basis: Basis): Child {
+  return { item: { kind: 'span', index }, basis, startNs: spans.startNs.at(index) };
 }
 
 export function hasOwnWork({ spans }: Trace, span: SpanIndex): boolean {

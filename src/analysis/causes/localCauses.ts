@@ -9,7 +9,7 @@ import { type Point, threadOfSlice } from '../blocks/blocks.ts';
 import { decidingHop } from './hops.ts';
 
 /** These only continue the work on a stream. */
-const continuations: readonly ResourceKind[] = ['end of stream', 'zlib', 'other'];
+const continuations: readonly ResourceKind[] = ['end of stream', 'zlib', 'other', 'scope'];
 
 /** The block of `start`, and then those that led to it. Ends at the first callback of I/O. O(maxBlocks × log slices). */
 export function* localCauses(trace: Trace, start: Point | null, maxBlocks: number): Generator<SliceIndex, void> {

@@ -2,6 +2,7 @@
 // The position of a row is its code in files. Appending a row or a field is no change of the layout: see fields.ts.
 
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
+import { claimKinds } from '../kinds/claimKinds.ts';
 import { exitKinds } from '../kinds/exitKinds.ts';
 import { cutStreams, handleKinds } from '../kinds/handleKinds.ts';
 import { linkKinds, linkRoles } from '../kinds/linkKinds.ts';
@@ -126,7 +127,7 @@ const rows = {
   /**
    * A command of a service: see `Command`, into which replay turns it. Each record is complete, because an earlier one may be missing.
    * `peer`, `name` and `ahead` are ids of strings. `ageNs`: since its write. `answers`: how many the same read has, and `position` among them.
-   * `polledNs`: only for a slow command.
+   * `polledNs`: only for a slow command. `activity`: at level `watch`, the id of the request or test in whose context it was written.
    */
   command: {
     step: commandSteps as typeof commandSteps,
@@ -145,6 +146,7 @@ const rows = {
     behindNs: 'number',
     error: 'text',
     polledNs: 'time',
+    activity: 'number',
   },
   /** A connection to a service was closed during a transaction, or else its decoding has ended. */
   serviceEnded: { connection: 'number', isClosed: 'flag' },
@@ -198,7 +200,7 @@ const rows = {
   /** In a thread with tests: the next unhandled rejection gets this `id`, or the promise of that rejection has now got a handler. */
   rejection: { id: 'number', isHandled: 'flag' },
   /** The running task works for the activity with this id, which may have no records yet. Replay turns it into a `Claim`. */
-  claim: { activity: 'number', isFromContext: 'flag' },
+  claim: { activity: 'number', claim: claimKinds as typeof claimKinds },
   /** At level `watch`: the callback that has read the last answer of a service is over. Replay gives that answer to its wait. */
   answerHandled: {},
 } as const;

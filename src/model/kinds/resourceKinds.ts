@@ -22,6 +22,7 @@ export const resourceKinds = [
   'port',
   'signal',
   'terminal',
+  'scope', // an `AsyncResource` of a library, which passes a context on
 ] as const;
 
 export type ResourceKind = (typeof resourceKinds)[number];

@@ -1,5 +1,6 @@
 // The records that connect calls to requests and tests. Read them through `analysis/attribution/`, which adds what follows from them.
 
+import type { ClaimKind } from '../kinds/claimKinds.ts';
 import type { Nanoseconds } from '../units.ts';
 import type { SpanIndex, TaskIndex, WaitIndex } from './indexes.ts';
 
@@ -12,13 +13,6 @@ export type Basis = 'recorded' | 'presumed';
  */
 export const presumedWithinNs: Nanoseconds = 5e6;
 
-/**
- * - `start`: at level `full`, the task was running when the activity started. What it creates from then on belongs to the activity.
- * - `callback`: at level `watch`, the task is a call in the callback in which the request arrived.
- * - `context`: at level `watch`, the task is a call in the async context of the activity.
- */
-export type ClaimKind = 'start' | 'callback' | 'context';
-
 /** A record that connects a task to a request or a test. */
 export interface Claim {
   readonly kind: ClaimKind;
@@ -30,6 +24,9 @@ export interface Claim {
 export interface Attribution {
   /** Those of one thread are in order of time. */
   readonly claims: readonly Claim[];
-  /** By wait without a waker: the call that its task made right before it, and that has ended in the same turn of the event loop. */
+  /**
+   * By wait without a waker: the call that its task made right before it, and that has ended in the same turn of the event loop.
+   * That the wait was for it is presumed.
+   */
   readonly endedCalls: ReadonlyMap<WaitIndex, TaskIndex>;
 }

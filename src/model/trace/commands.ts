@@ -44,6 +44,8 @@ export interface Command {
   readonly answered: (UserCall & { readonly basis: Basis }) | null;
   /** The call during which it was written. A library with a queue also writes the commands of other calls. */
   readonly writer: UserCall | null;
+  /** At level `watch`, which records no writer: the request or test in whose context it was written; −1 if unknown. */
+  readonly writtenFor: SpanIndex;
   /** The user's line that was on the stack during the write; 0 if unknown, as for most commands. */
   readonly source: SourceIndex;
 }

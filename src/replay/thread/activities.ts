@@ -84,6 +84,11 @@ export class Activities {
     this.#gapEndNs = toNs;
   }
 
+  /** To be called after the spans have their indexes. O(activities). */
+  spansById(): ReadonlyMap<number, number> {
+    return new Map(this.list.map(({ id, row }) => [id, row.index!]));
+  }
+
   /** Unfinished activities last as long as their thread. `threadEndNs`: NaN while it runs. */
   spansUntil(threadEndNs: number): readonly ReplayedSpan[] {
     return this.list.map((span) => (Number.isNaN(span.endNs) ? { ...span, endNs: Math.max(span.startNs, threadEndNs) } : span));

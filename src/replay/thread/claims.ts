@@ -1,6 +1,7 @@
 // Replays which tasks of one thread work for which request or test.
 
-import type { Claim, ClaimKind } from '../../model/trace/attribution.ts';
+import type { ClaimKind } from '../../model/kinds/claimKinds.ts';
+import type { Claim } from '../../model/trace/attribution.ts';
 import type { Activities } from './activities.ts';
 
 export class Claims {
@@ -21,9 +22,9 @@ export class Claims {
   }
 
   /** To be called after the spans have their indexes. O(activities + claims). */
-  assemble({ list }: Activities): readonly Claim[] {
+  assemble(activities: Activities): readonly Claim[] {
     if (this.size === 0) return [];
-    const spans = new Map(list.map(({ id, row }) => [id, row.index!]));
+    const spans = activities.spansById();
     return this.#ids.flatMap((id, at) => {
       const claim = { kind: this.#kinds[at], task: this.#tasks[at], span: spans.get(id) ?? -1 };
       return claim.span < 0 && claim.kind === 'start' ? [] : [claim];

@@ -14,8 +14,13 @@ interface Call extends UserCall {
   wait: number;
 }
 
-type Fields = { -readonly [Key in Exclude<keyof Command, 'span' | 'writer'>]: Command[Key] };
-type ReplayedCommand = Fields & { readonly row: ReplayedSpan['row']; readonly writer: Call | null };
+type Fields = { -readonly [Key in Exclude<keyof Command, 'span' | 'writer' | 'writtenFor'>]: Command[Key] };
+type ReplayedCommand = Fields & {
+  readonly row: ReplayedSpan['row'];
+  readonly writer: Call | null;
+  readonly activity: number;
+  readonly sentNs: number;
+};
 
 const outcomes = {
   succeeded: activityCode.succeeded,
@@ -49,7 +54,12 @@ export class Commands {
   assemble(): readonly Command[] {
     if (this.#delivery !== undefined) pairAnswers(this.#delivery);
     for (const { writer } of this.#open.values()) if (writer?.wait === -1) this.#findWait(writer);
-    return this.#list.map(({ row, ...command }) => ({ ...command, span: row.index! }));
+    const spans = this.#list.some(({ activity }) => activity > 0) ? this.#activities.spansById() : undefined;
+    return this.#list.map(({ row, activity, sentNs: _, ...command }) => ({
+      ...command,
+      span: row.index!,
+      writtenFor: spans?.get(activity) ?? -1,
+    }));
   }
 
   /** `recorded`: the string with an id. */
@@ -82,7 +92,20 @@ export class Commands {
     const writer = step === 'sent' && ageNs === 0 ? this.#callOf(this.#thread.stack.task, timeNs) : null;
     const [peer, ahead] = [textOf(record.peer), textOf(record.ahead)];
     const answer = { isAnswered: false, isInTransaction: false, rows: 0, behindNs: 0, polledNs: 0, settle: -1, answered: null };
-    const command = { row, service, peer, connection, role, ahead, source, writer, isFollowed: true, ...answer };
+    const command = {
+      row,
+      service,
+      peer,
+      connection,
+      role,
+      ahead,
+      source,
+      writer,
+      activity: record.activity,
+      sentNs: timeNs - ageNs,
+      isFollowed: true,
+      ...answer,
+    };
     this.#list.push(command);
     this.#open.set(id, command);
     return command;
@@ -105,11 +128,12 @@ export class Commands {
   onSettle(promise: number): void {
     const delivery = this.#delivery;
     if (delivery === undefined || delivery.settled.length > maxSettledPerAnswer * delivery.commands.size + 2 * delivery.answers) return;
-    const { promises } = this.#thread;
+    const { promises, tasks } = this.#thread;
     if (!promises.has(promise) || promises.owner[promise] >= 0 || promises.createdNs[promise] >= delivery.timeNs || !this.#isIn(delivery))
       return;
     const createdNs = promises.createdNs[promise];
-    delivery.settled.push({ event: promises.settleEvent[promise], createdNs, call: this.#callOf(promises.creator[promise], createdNs) });
+    const call = this.#callOf(promises.creator[promise], createdNs);
+    delivery.settled.push({ event: promises.settleEvent[promise], createdNs, call, calledNs: tasks.createdNs[call?.task ?? -1] ?? 0 });
   }
 
   /** To be called when a function has resumed, if the thread has been at level `watch`. */
@@ -118,7 +142,8 @@ export class Commands {
     if (!delivery?.resumed || delivery.isOver || delivery.resumed.length > delivery.answers) return;
     const { tasks, waits, nowNs } = this.#thread;
     const wait = tasks.lastWait[task];
-    if (waits.startNs[wait] <= delivery.timeNs && !this.#callers.has(task)) delivery.resumed.push({ task, wait, atNs: nowNs });
+    if (waits.startNs[wait] <= delivery.timeNs && !this.#callers.has(task))
+      delivery.resumed.push({ task, wait, atNs: nowNs, calledNs: tasks.createdNs[task] });
     for (let at = tasks.parent[task], step = 0; at >= 0 && step < maxAncestors && !this.#callers.has(at); at = tasks.parent[at], step++)
       this.#callers.add(at);
   }

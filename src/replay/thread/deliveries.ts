@@ -7,6 +7,8 @@ interface Settled {
   readonly event: number;
   readonly createdNs: number;
   readonly call: UserCall | null;
+  /** When the task of that call was created. One that is younger than a command has only waited for its connection. */
+  readonly calledNs: number;
 }
 
 /** A read with answers. While the library handles it, it settles the promises of their calls, in their order. */
@@ -16,10 +18,10 @@ export interface Delivery {
   readonly timeNs: number;
   readonly answers: number;
   /** By position; only those with records. */
-  readonly commands: Map<number, { -readonly [Key in 'settle' | 'answered']: Command[Key] }>;
+  readonly commands: Map<number, { -readonly [Key in 'settle' | 'answered']: Command[Key] } & { readonly sentNs: number }>;
   readonly settled: Settled[];
   /** If a command was sent at level `watch`, its promise has no records. The functions that resume after the read then take its place. */
-  resumed: (UserCall & { readonly atNs: number })[] | null;
+  resumed: (UserCall & Pick<Settled, 'calledNs'> & { readonly atNs: number })[] | null;
   /** Whether the records show which of these have resumed in the callback of the read. */
   knowsEnd: boolean;
   isOver: boolean;
@@ -47,8 +49,8 @@ function pairWithPromises({ answers: all, commands, settled, isLastPartial }: De
   const basis: Basis = calls.length === answers ? 'recorded' : 'presumed';
   for (const [position, command] of commands) {
     const own = only ?? (calls.length === answers ? calls[position] : undefined);
-    if (own === undefined || position >= answers || (command.settle >= 0 && command.settle !== own.event && command.answered !== null))
-      continue;
+    if (own === undefined || position >= answers || own.calledNs > command.sentNs) continue;
+    if (command.settle >= 0 && command.settle !== own.event && command.answered !== null) continue;
     command.settle = own.event;
     command.answered = own.call && { ...own.call, basis };
   }
@@ -62,6 +64,6 @@ function pairWithWaits({ timeNs, answers, commands, knowsEnd }: Delivery, resume
     const own = calls.length === 1 ? calls[0] : calls.length >= answers ? calls[position] : undefined;
     // The start of an error has already ended the wait.
     const isTaken = command.answered !== null && command.answered.wait !== own?.wait;
-    if (own !== undefined && !isTaken) command.answered = { task: own.task, wait: own.wait, basis };
+    if (own !== undefined && own.calledNs <= command.sentNs && !isTaken) command.answered = { task: own.task, wait: own.wait, basis };
   }
 }

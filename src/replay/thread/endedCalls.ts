@@ -9,9 +9,15 @@ export class EndedCalls {
   readonly #thread: ThreadTasks;
   /** By caller: its last call that has ended in this turn of the event loop, and when the caller made it. */
   readonly #byCaller = new Map<number, { readonly call: number; readonly calledNs: number }>();
+  /** By call that has returned a promise: its outermost caller that has done the same. A loop by recursion makes such chains endless. */
+  readonly #outermost = new Map<number, number>();
 
   constructor(thread: ThreadTasks) {
     this.#thread = thread;
+  }
+
+  get size(): number {
+    return this.byWait.size + this.#outermost.size;
   }
 
   /** To be called when a function has ended that was not called by the running task. */
@@ -20,7 +26,9 @@ export class EndedCalls {
     const { parent, createdNs } = thread.tasks;
     let child = call;
     // A function that returns the promise of a call has ended before it, as in `async function handler() { return load(); }`.
-    while (parent[child] >= 0 && thread.hasFlag(parent[child], taskFlags.followsUnknown)) child = parent[child];
+    while (parent[child] >= 0 && thread.hasFlag(parent[child], taskFlags.followsUnknown))
+      child = this.#outermost.get(parent[child]) ?? parent[child];
+    if (child !== call) this.#outermost.set(call, child).set(parent[call], child);
     if (parent[child] >= 0) this.#byCaller.set(parent[child], { call, calledNs: createdNs[child] });
   }
 

@@ -92,7 +92,7 @@ function ioType(type: string): ResourceType {
   return {
     kind: 'io',
     name,
-    resource: resource ?? (otherCrypto.test(type) ? 'crypto request' : 'other'),
+    resource: resource ?? (otherCrypto.test(type) ? 'crypto request' : isNodes ? 'other' : 'scope'),
     life: isOperation ? 'operation' : 'handle',
     nests: !isNodes || nesting.has(type),
   };

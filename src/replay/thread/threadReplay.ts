@@ -3,7 +3,7 @@
 import { eventCode, markCode, outcomeCode, spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import { interruptedExitCode, type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
-import { type Observation, type ObservationKind, observationTypes, obstacleKinds } from '../../model/facts/observations.ts';
+import { type ObservationKind, observationTypes, obstacleKinds } from '../../model/facts/observations.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import type { SamplerDescription } from '../../model/stored/machine.ts';
 import { counterScale } from '../../model/trace/counters.ts';
@@ -213,7 +213,7 @@ export class ThreadReplay implements Records {
     const definitions = texts.sites.length + texts.fileCount + this.messages.endpointCount + this.counters.series.length;
     // An activity also becomes a span.
     const spans = this.spans.length + 2 * this.activities.list.length;
-    const attributed = this.claims.size + this.endedCalls.byWait.size;
+    const attributed = this.claims.size + this.endedCalls.size;
     return costOfRows({
       events: events.length,
       slices: slices.added,
@@ -686,16 +686,12 @@ export class ThreadReplay implements Records {
     if (observation === null || this.node.take(observation) || this.#observations === undefined) return;
     if (observation.kind === 'command') return this.commands.take(observation, (id) => this.#ids.recorded(id));
     if (observation.kind === 'answerHandled') return this.commands.onHandled();
-    if (observation.kind === 'claim') return this.#claim(observation);
+    if (observation.kind === 'claim') return this.claims.add(observation.claim, this.state.stack.task, observation.activity);
     this.#observations.push(observation);
     if (analyzedKinds.has(observation.kind)) this.#analyzed++;
     if (observation.kind !== 'ignoredPromise') return;
     const { source, task: caller, newer, alternatives } = observation;
     this.ignoredCalls.push({ source, caller, returnedNs: time, promise: this.state.promises.length - 1 - newer, alternatives });
-  }
-
-  #claim({ activity, isFromContext }: Observation<'claim'>): void {
-    this.claims.add(!this.levels.isWatching ? 'start' : isFromContext ? 'context' : 'callback', this.state.stack.task, activity);
   }
 
   pauseStart(time: number): void {

@@ -34,6 +34,8 @@ export interface SentCommand {
   error: string | null;
   rows: number;
   isInTransaction: boolean;
+  /** At level `watch`: the request or test in whose context it was written; 0 or less if unknown. */
+  readonly activity: number;
 }
 
 export interface Address {
@@ -140,6 +142,7 @@ export class CommandRecorder {
       firstNs === Number.POSITIVE_INFINITY ? 0 : round(firstNs - sentNs),
       error,
       command.polledNs,
+      max(0, command.activity),
     ];
     let count = values.length;
     while (!values[count - 1]) count--;

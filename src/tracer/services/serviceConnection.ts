@@ -58,8 +58,6 @@ export class ServiceConnection implements Conversation {
   read(bytes: Buffer, length: number): void {
     let isUnderstood = true;
     this.#parts.recorder.now();
-    // The socket has the context of the request that opened it, but a pool uses it for all of them.
-    this.#parts.recorder.journal?.activity.leave();
     try {
       this.#decoder?.read(bytes, length);
     } catch {
@@ -84,6 +82,7 @@ export class ServiceConnection implements Conversation {
       error: '',
       rows: 0,
       isInTransaction: false,
+      activity: recorder.journal?.activity.contextId ?? 0,
     };
     this.#pending.add(command);
     commands.sent(this.#address, command);

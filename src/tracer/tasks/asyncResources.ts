@@ -267,6 +267,12 @@ export function createContext(): Context | undefined {
   return { enter: enterWith.bind(storage), read: getStore.bind(storage) };
 }
 
+/** Whether the running callback was scheduled for one caller: it is that of a timer, an immediate, a promise or an `AsyncResource`. */
+export function isInOwnContext(): boolean {
+  const resource = executionAsyncResource();
+  return resource instanceof AsyncResource || types.isPromise(resource) || '_idleNext' in resource;
+}
+
 /** The current store of an `AsyncLocalStorage`; null for any other value. */
 export function storeOf(storage: unknown): unknown {
   const isPlain = typeof storage === 'object' && storage !== null && !types.isProxy(storage);

@@ -23,7 +23,7 @@ export function installTests(
   recordsMessages: boolean,
 ): void {
   const { triggers } = loading;
-  const tests = new TestRecorder(recorder, loading.placeOf, expected, recordsMessages);
+  const tests = new TestRecorder(recorder, resources, loading.placeOf, expected, recordsMessages);
   triggers.add(inPackages(runnerNamed('vitest').evaluators.slice(0, 1)), () =>
     triggers.onUserCode((globals) => watchVitest(globals, tests)),
   );

@@ -22,6 +22,7 @@ interface NodeTest {
   /** This and the next are set for hooks. */
   readonly hookType?: string;
   readonly parentTest?: NodeTest;
+  asyncId(): number;
 }
 
 export function watchNodeTest(resources: AsyncResources, tests: TestRecorder, registerPatch: RegisterPatch): void {
@@ -33,7 +34,7 @@ export function watchNodeTest(resources: AsyncResources, tests: TestRecorder, re
     // Unlike `run` and `postRun`, these methods are never on the stack of user code.
     observeMethod(prototype, 'computeInheritedHooks', registerPatch, (test: NodeTest) => {
       // Suites, hooks and whole files are instances of subclasses.
-      if (Object.getPrototypeOf(test) === prototype && !test.skipped) tests.start(test, titlesOf(test));
+      if (Object.getPrototypeOf(test) === prototype && !test.skipped) tests.start(test, titlesOf(test), test.asyncId());
     });
     observeMethod(prototype, 'getReportDetails', registerPatch, (test: NodeTest) =>
       tests.end(test, outcomeOf(test), test.error?.cause ?? test.error),

@@ -37,7 +37,7 @@ const failedWith = new WeakMap<object, TapTest>();
 export function watchTap(resources: AsyncResources, tests: TestRecorder, registerPatch: RegisterPatch): void {
   const thrown = new WeakMap<TapTest, readonly unknown[]>();
   let isPatched = false;
-  resources.onInit(['tap.TAP', 'tap.Test'], (_asyncId, _type, resource) =>
+  resources.onInit(['tap.TAP', 'tap.Test'], (asyncId, _type, resource) =>
     whenConstructed(resource, (test) => {
       if (!isPatched)
         observeMethod(baseOf(test), 'threw', registerPatch, (self: TapTest, error) =>
@@ -46,7 +46,7 @@ export function watchTap(resources: AsyncResources, tests: TestRecorder, registe
       isPatched = true;
       observeProperty(test, 'start', () => {
         const { skip, todo, silent } = test.options;
-        if (test.parent && !skip && !todo && !silent) tests.start(test, titlesOf(test));
+        if (test.parent && !skip && !todo && !silent) tests.start(test, titlesOf(test), asyncId);
       });
       observeProperty(test, 'results', () => end(test, thrown.get(test) ?? [], tests));
     }),

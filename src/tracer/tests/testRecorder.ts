@@ -10,6 +10,7 @@ import type { Loading } from '../loading/installLoading.ts';
 import { ErrorSites } from '../marks/failureMarks.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import type { ExpectedErrors } from './expectedErrors.ts';
 import { type Compared, failureText } from './failureText.ts';
 
@@ -26,27 +27,43 @@ type Definition = ErrorPlace | Error | undefined;
 /** Tests are identified by the runner's own objects. Records are flushed at once, because runners kill their workers. */
 export class TestRecorder {
   readonly #recorder: Recorder;
+  readonly #resources: AsyncResources;
   readonly #placeOf: Loading['placeOf'];
   readonly #expected: ExpectedErrors;
   readonly #recordsMessages: boolean;
   readonly #sites: ErrorSites;
   readonly #running = new WeakMap<object, Activity>();
 
-  constructor(recorder: Recorder, placeOf: Loading['placeOf'], expected: ExpectedErrors, recordsMessages: boolean) {
+  constructor(
+    recorder: Recorder,
+    resources: AsyncResources,
+    placeOf: Loading['placeOf'],
+    expected: ExpectedErrors,
+    recordsMessages: boolean,
+  ) {
     this.#expected = expected;
     this.#recorder = recorder;
+    this.#resources = resources;
     this.#placeOf = placeOf;
     this.#recordsMessages = recordsMessages;
     this.#sites = new ErrorSites(recorder);
   }
 
-  /** `titles`: of the enclosing suites and of the test. Does nothing if the test is running. */
-  start(test: object, titles: readonly string[]): void {
+  /**
+   * `titles`: of the enclosing suites and of the test. Does nothing if the test is running.
+   * `scope`: the async id of the resource in which the runner will call the function of the test, if it has one.
+   */
+  start(test: object, titles: readonly string[], scope?: number): void {
     if (this.#running.has(test)) return;
     this.#expected.beforeTest();
     const activity = this.#recorder.startActivity('test', nameOf(titles));
     this.#running.set(test, activity);
     this.#recorder.claim(activity.id, true);
+    if (scope !== undefined)
+      this.#resources.watch(scope, () => {
+        this.#resources.unwatch(scope);
+        this.#recorder.observe('claim', 0, { activity: activity.id, claim: 'scope' });
+      });
     this.#recorder.flush();
   }
 

@@ -68,9 +68,14 @@ export class EntryWriter {
     this.#returnFrom(task);
   }
 
-  /** The call that has just started works for this request or test. */
+  /** The call that has just started works for this request or test: see `CurrentActivity.idOfCall`. */
   claim(activity: number): void {
-    this.#recorder.observe('claim', 0, { activity, isFromContext: this.#followsContext }, true);
+    this.#recorder.observe(
+      'claim',
+      0,
+      activity < 0 ? { activity: -activity, claim: 'shared context' } : { activity, claim: this.#followsContext ? 'context' : 'callback' },
+      true,
+    );
   }
 
   /** The ids up to `task` that have no `enter` record belong to dropped calls. */

@@ -73,7 +73,7 @@ export class Journal {
   /** A call starts. @returns its task id */
   enter(site: number): number {
     this.add(entryKinds.enter | (site << siteShift), this.#recorder.lastTask + 1);
-    this.#entries.setActivity(this.activity.id);
+    this.#entries.setActivity(this.activity.idOfCall());
     return ++this.#recorder.lastTask;
   }
 

@@ -1,6 +1,7 @@
 // A server that knows for which request each of its calls works. At its end, it prints that for each call of an async function, in their order.
 // The number in the trace id of a request also chooses what it does.
 
+import { AsyncResource } from 'node:async_hooks';
 import { createServer } from 'node:http';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -55,6 +56,18 @@ function ping(callback) {
   socket.write('*1\r\n$4\r\nPING\r\n');
 }
 
+/** The same with a port, as for a worker. */
+let channel;
+const echoes = [];
+function echo(callback) {
+  if (channel === undefined) {
+    channel = new MessageChannel();
+    channel.port2.on('message', () => process.nextTick(echoes.shift()));
+  }
+  echoes.push(callback);
+  channel.port1.postMessage(0);
+}
+
 /** The second request starts these, and they outlive it. */
 let interval;
 let isStopped = false;
@@ -64,6 +77,11 @@ async function flushAlways() {
     await sleep(20);
     await load(0);
   }
+}
+
+async function bound(id) {
+  truth.push(id);
+  await load(id);
 }
 
 const handlers = [
@@ -80,6 +98,9 @@ const handlers = [
   (id) => new Promise((resolve) => setTimeout(() => resolve(retry(id)), 1)),
   (id) => new Promise((resolve) => ping(() => resolve(load(id)))),
   (id, request) => new Promise((resolve) => request.resume().on('end', () => resolve(retry(id)))),
+  (id) => new Promise((resolve) => echo(() => resolve(retry(id)))),
+  // As the body parsers of Express and Fastify do.
+  (id, request) => new Promise((resolve) => request.resume().on('end', AsyncResource.bind(() => resolve(bound(id))))),
 ];
 
 let first;
@@ -87,6 +108,7 @@ const server = createServer((request, response) => {
   const id = Number(request.headers.traceparent.slice(3, 35));
   if (id === 1) {
     first = response;
+    echo(() => {});
     return ping(() => response.flushHeaders());
   }
   if (id === 2) {
@@ -98,6 +120,7 @@ const server = createServer((request, response) => {
   isStopped = true;
   clearInterval(interval);
   for (const each of [first, response, socket]) each.end();
+  channel.port1.close();
   server.close();
 });
 server.listen(0, '127.0.0.1', () => console.log(server.address().port));

@@ -6,6 +6,7 @@ import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts'
 import { activityFacts } from '../../../src/layout/activityRows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { observationKinds } from '../../../src/model/facts/observations.ts';
+import { claimKinds } from '../../../src/model/kinds/claimKinds.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { type ActivityOutcome, activityOutcomes, codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
@@ -22,12 +23,17 @@ import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
 const ms = 1e6;
 const request = codeOf(spanKinds, 'request');
-const [callOfF, awaitInF, callOfG] = [1, 2, 3];
+const [callOfF, awaitInF, callOfG, awaitInG] = [1, 2, 3, 4];
 
 /** The trace is saved at 5 s, while the server runs. */
 function traceOf(write: (records: RecordWriter) => void): Trace {
   const segment = segmentOf({}, (records) => {
-    records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2), site('async function', 'g', 3)]);
+    records.sourceFile('/app/app.ts', [
+      site('async function', 'f', 1),
+      site('await', 'f', 2),
+      site('async function', 'g', 3),
+      site('await', 'g', 4),
+    ]);
     records.watchStart(0);
     records.throttleStart(1000);
     records.turnEnd(1000);
@@ -42,7 +48,7 @@ function traceOf(write: (records: RecordWriter) => void): Trace {
 function startCall(records: RecordWriter, atMs: number, claim?: number, callSite = callOfF): number {
   records.promise(0);
   records.enter(atMs * ms, callSite);
-  if (claim !== undefined) records.observation(atMs * ms, codeOf(observationKinds, 'claim'), 0, [claim, 1]);
+  if (claim !== undefined) records.observation(atMs * ms, codeOf(observationKinds, 'claim'), 0, [claim, claimKinds.indexOf('context') + 1]);
   records.suspend(atMs * ms, records.tasks, awaitInF, unknownAwaited);
   records.turnEnd(atMs * ms);
   return records.tasks;
@@ -79,7 +85,14 @@ describe('a throttled server', () => {
       undefined,
       ['GET / took 200 ms, probably because f waited 199 ms at app.ts:2.'],
     ],
-    ['without a record of its request that began later', 15, 199.8, undefined, []],
+    [
+      'without a record of its request that ended with it',
+      15,
+      199.8,
+      undefined,
+      ['GET / took 200 ms, probably because f waited 185 ms at app.ts:2.'],
+    ],
+    ['without a record of its request that began later and ended earlier', 15, 190, undefined, []],
   ])('with a call %s has these findings', (_what, fromMs, toMs, claim, messages) => {
     expect(messagesOf(slowRequest(fromMs, toMs, claim))).toEqual(messages);
   });
@@ -97,6 +110,23 @@ describe('a throttled server', () => {
       'GET /1 took 200 ms, of which f waited 198 ms at app.ts:2.',
       'GET /2 took 200 ms, of which g waited 198 ms at app.ts:2.',
     ]);
+  });
+
+  it('only presumes that a wait was for a call that has ended in the same turn', () => {
+    const trace = traceOf((records) => {
+      records.activityStart(1000 * ms, 1, request, 'GET /');
+      const calls = [callOfF, callOfG].map((callSite) => {
+        records.promise(0);
+        records.enter(1001 * ms, callSite);
+        records.observation(1001 * ms, codeOf(observationKinds, 'claim'), 0, [1, claimKinds.indexOf('context') + 1]);
+        return records.tasks;
+      });
+      for (const task of calls.toReversed()) records.suspend(1001 * ms, task, task === calls[0] ? awaitInF : awaitInG, unknownAwaited);
+      records.turnEnd(1001 * ms);
+      for (const [at, task] of calls.toReversed().entries()) endCall(records, task, 1198 + at);
+      endRequest(records, 1, 1200);
+    });
+    expect(messagesOf(trace)).toEqual(['GET / took 200 ms, probably because g waited 197 ms at app.ts:4.']);
   });
 
   it('does not presume that a call of a request without records belongs to the one that arrived before', () => {

@@ -5,6 +5,6 @@ import { duration, type Thresholds } from '../../findings/threshold.ts';
 export const thresholds: Thresholds<'lastCollectionsNs'> = {
   lastCollectionsNs: duration(
     10e9,
-    'The last garbage collections can take this long, and no buffer grows meanwhile. One that stopped growing this much earlier can still be the cause.',
+    'A buffer is named as the cause if it still grew in the second half of the run, or up to this time before that half. The last garbage collections can take so long, and nothing grows meanwhile.',
   ),
 };

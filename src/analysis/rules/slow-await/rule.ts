@@ -8,13 +8,14 @@ import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocati
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
 import { hasTests } from '../../activities/tests.ts';
-import { ownerOf } from '../../attribution/owners.ts';
+import { basisOfWaits } from '../../attribution/lastCode.ts';
 import { hasOwnWork } from '../../attribution/workTree.ts';
 import { reasonOfBackOff } from '../../calls/retries.ts';
 import { isWatched, runHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { criticalPath } from '../../path/criticalPath.ts';
+import type { WaitChain } from '../../path/pathSteps.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
 import { adviceFor, describeServiceWait, serviceWaitOf } from '../../services/serviceWaits.ts';
 import { findLockQueues } from './lockQueues.ts';
@@ -28,7 +29,7 @@ export const slowAwait: Rule = {
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
-The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, and a sleep directly in a test or at top level. At level \`watch\`, it checks requests and tests, if one of their own async functions ran right before their end. The finding says "probably" where the [link to the request or to the command](../attribution.md) is presumed.
+The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, and a sleep directly in a test or at top level. At level \`watch\`, it checks requests and tests, if an async function that may be theirs ran right before their end. The finding says "probably" where the [link to the request or to the command](../attribution.md) is presumed.
 
 A busy thread can make any wait long. So at level \`full\`, the rule ignores a wait if the thread was busy for most of it. At level \`watch\`, it does so only if stalls fill most of it. At both levels, it still reports a wait for a [database or broker](../services.md) if the thread polled its sockets and found no answer for most of that time. If that server runs on the same thread, as a mock does, the rule ignores the wait at both levels if the thread was busy for most of it.`,
   severity: 'information',
@@ -87,10 +88,9 @@ function findInActivity(trace: Trace, span: SpanIndex): Found | null {
   const line = slowestLine(trace, path, Math.max(ns / 2, isTest ? thresholds.minTestNs.value : thresholds.minRequestNs.value));
   if (line === null || (isTest && isPlainSleep(trace, line))) return null;
   const subject = isTest ? translatableText('The test "{0}"', strings[spans.name[span]]) : strings[spans.name[span]];
-  // Level `full` records what led to the end. At level `watch`, that depends on the owner of the call.
-  const owner = ownerOf(trace, trace.waits.task[line.chain.wait]);
-  const isRecorded = !isWatched(trace, span) || (owner?.span === span && owner.basis === 'recorded');
-  return findingOf(trace, line, subject, ns, isRecorded ? 'recorded' : 'presumed');
+  const waits: WaitIndex[] = [];
+  for (let at: WaitChain | null = line.chain; at !== null; at = at.outer) waits.push(at.wait);
+  return findingOf(trace, line, subject, ns, isWatched(trace, span) ? basisOfWaits(trace, span, waits) : 'recorded');
 }
 
 function withService(trace: Trace, found: Found): Found {

@@ -13,6 +13,6 @@ export const thresholds: Thresholds<
     "The longest wait at the line must be this part of the line's time. Otherwise the line is frequent, not slow.",
   ),
   minQueuedNs: duration(500e6, 'A call must have waited this long for a mutex. Shorter queues are what a mutex is for.'),
-  minHeldWaitNs: duration(50e6, 'A wait of a holder counts from this length on.'),
+  minHeldWaitNs: duration(50e6, 'A wait of a holder counts from this length on. Shorter ones are the ordinary work under a lock.'),
   minHolds: count(3, 'So many holders must have waited at the line. A single slow one is often an initialization that the others need.'),
 };

@@ -45,6 +45,19 @@ async function byAnotherName(pool) {
   await handler();
 }
 
+/** The answer only frees the connection. */
+async function besideCallback(pool) {
+  await new Promise((resolve) => {
+    pool.query(slow, () => {});
+    setTimeout(() => resolve(takeConnection(pool)), 50);
+  });
+}
+
+async function takeConnection(pool) {
+  const client = await pool.connect();
+  client.release();
+}
+
 async function inRequest(handle) {
   const pool = await pgPool({ max: 1 });
   await pool.query('SELECT 1');
@@ -56,5 +69,5 @@ async function inRequest(handle) {
   await pool.end();
 }
 
-const handlers = [awaitedLater, sleepsFirst, besideUnawaited, failsLate, sleepsInAtomics, byAnotherName];
+const handlers = [awaitedLater, sleepsFirst, besideUnawaited, failsLate, sleepsInAtomics, byAnotherName, besideCallback];
 await runCases(Object.fromEntries(handlers.map((handle) => [handle.name, () => inRequest(handle)])));
