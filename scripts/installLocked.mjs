@@ -24,16 +24,21 @@ function installWithAddresses(folder, args, options) {
   const lock = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8'));
   writeFileSync(copyIn(folder), JSON.stringify(withAddresses(lock, registry)));
   runNpm(['ci', ...args], quiet);
-  rmSync(copyIn(folder));
 }
 
 /** `args`: further arguments of `npm ci`. `options`: those of its process. */
 export function installLocked(folder, args = [], options = {}) {
+  // Ctrl+C ends npm. This process has to outlive it, because a copy that stayed would hide later changes of the lock file.
+  const ignore = () => {};
+  process.on('SIGINT', ignore);
   try {
-    installWithAddresses(folder, args, options);
-  } catch {
-    // npm does not print a registry whose address has a secret, and a scope can have a registry of its own.
+    return installWithAddresses(folder, args, options);
+  } catch (error) {
+    if (error.signal) throw error;
+  } finally {
     rmSync(copyIn(folder), { force: true });
-    runNpm(['ci', ...args], { ...options, cwd: folder });
+    process.off('SIGINT', ignore);
   }
+  // npm does not print a registry whose address has a secret, and a scope can have a registry of its own.
+  runNpm(['ci', ...args], { ...options, cwd: folder });
 }
