@@ -108,6 +108,12 @@ describe('a program under register', () => {
     expect(await request(server, '/')).toMatchObject({ status: 200 });
   });
 
+  it('saves a trace for the stall of an idle program at level watch without the addon', async () => {
+    const cwd = makeFolder({ ...files, 'stalling.cjs': "console.log('starting', 1); setImmediate(require('./server.cjs').block);" });
+    startRegistered(cwd, '--level watch --write-mode buffered --save-on stall=300ms', ['stalling.cjs']);
+    expect((await savedOn(cwd, 'stall')).header.trigger).toMatchObject({ kind: 'stall' });
+  });
+
   it.each<readonly [string, string, number]>([...onlyThorough(['a stall', '/block', 4]), ['an endless loop', '/spin', 11]])(
     'saves a trace with the line of %s after the start of the run has expired',
     async (_, path, line) => {

@@ -92,7 +92,8 @@ export class LevelSwitch {
   }
 
   #continueWatch(): void {
-    const { recorder, journal } = this.#parts;
+    const { recorder, journal, turns } = this.#parts;
+    turns.endIdleTurn();
     const time = recorder.now();
     // Without callbacks in the records, nothing else applies the limits of the run.
     recorder.startTurn(time);

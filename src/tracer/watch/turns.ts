@@ -59,6 +59,11 @@ export class Turns {
     if (blockedNs > this.#stalls.stallNs) this.#stalls.record(time, time - blockedNs, blockedNs);
   }
 
+  /** To be called between callbacks. Without the addon, only the next callback would end a turn, and an idle program may have none. */
+  endIdleTurn(): void {
+    if (!this.isExact) this.#stalls.endTurn();
+  }
+
   /** Ends the last turn, at any level. */
   end(): void {
     if (this.#isOn && this.isExact) this.#endLongTurn();
