@@ -66,11 +66,16 @@ describe('runs and traces', () => {
     // The timeline takes the focus when it has loaded, which would close the input box.
     const timeline = await workbench.timeline('.view:not([aria-busy]) .run-title:has-text("report.ts")');
     await waitFor(() => timeline.evaluate(() => document.hasFocus()), 'the focus in the timeline');
-    await workbench.page.locator('.sidebar .monaco-list').press('F2');
-    await box.fill('no/such');
-    await workbench.page.locator('.quick-input-message', { hasText: 'not a valid file name' }).waitFor();
-    await box.fill('the good one');
-    await workbench.page.keyboard.press('Enter');
+    // VS Code learns with a delay that the focus has left a webview. Until then, the key is not bound in the list, or the box closes.
+    await waitFor(async () => {
+      const soon = { timeout: 5000 };
+      if (await box.isHidden()) await workbench.page.locator('.sidebar .monaco-list').press('F2', soon);
+      await box.fill('no/such', soon);
+      await workbench.page.locator('.quick-input-message', { hasText: 'not a valid file name' }).waitFor(soon);
+      await box.fill('the good one', soon);
+      await box.press('Enter', soon);
+      return true;
+    }, 'the box for the name');
     await waitFor(() => tracesIn(workspace).includes('the good one.ctrace'), 'the file of that name');
     await (await workbench.runs()).filter({ hasText: 'the good one' }).waitFor();
     await workbench.takeScreenshot('renamed');
