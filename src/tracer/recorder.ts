@@ -54,13 +54,14 @@ export class Recorder extends TaskRecorder {
   lookCloser: (reason: LookReason) => void = () => {};
   /** Whether a test has started in this thread. */
   runsTests = false;
+  /** A request takes its id when it arrives, although it may get its records later, or never. */
+  lastActivity = 0;
   copy: LaunchContract['copy'];
   readonly triggers: Triggers;
 
   readonly #segments: SegmentWriter;
   readonly #strings = new Map<string, number>();
   #sites = 0;
-  #activities = 0;
   #flushedAt: number;
   #hasEnded = false;
 
@@ -198,19 +199,8 @@ export class Recorder extends TaskRecorder {
     this.begin(short.length).span(this.clock.read(), kind, startedAgoNs, durationNs, short);
   }
 
-  /** For an activity that may get its records later, or never. */
-  reserveActivityId(): number {
-    return ++this.#activities;
-  }
-
-  /** What the running code starts from now on is work for this request or test. At level `full`, the record of its start says that. */
-  claim(id: number, hasStartRecord: boolean): void {
-    if (this.journal !== undefined) this.journal.activity.enter(id);
-    else if (!hasStartRecord) this.observe('claim', 0, { activity: id, claim: 'start' });
-  }
-
   /** Starts a named interval, such as a test. `startNs`: if it has started earlier. */
-  startActivity(kind: SpanKind, name: string, startNs?: number, id: number = this.reserveActivityId()): Activity {
+  startActivity(kind: SpanKind, name: string, startNs?: number, id: number = ++this.lastActivity): Activity {
     this.runsTests ||= kind === 'test';
     const code = codeOf(spanKinds, kind);
     const short = truncate(name);

@@ -110,7 +110,7 @@ describe('a program under register', () => {
 
   it('saves a trace for the stall of an idle program at level watch without the addon', async () => {
     const cwd = makeFolder({ ...files, 'stalling.cjs': "console.log('starting', 1); setImmediate(require('./server.cjs').block);" });
-    startRegistered(cwd, '--level watch --write-mode buffered --save-on stall=300ms', ['stalling.cjs']);
+    await startRegistered(cwd, '--level watch --write-mode buffered --save-on stall=300ms', ['stalling.cjs']).output('port');
     expect((await savedOn(cwd, 'stall')).header.trigger).toMatchObject({ kind: 'stall' });
   });
 
@@ -150,10 +150,7 @@ describe('a program under register', () => {
       const trace = await savedOn(cwd, 'slow-request');
       expect(trace.header.trigger).toMatchObject({ detail: 'GET /hang', isOpen: true });
       const findings = collectFindings(trace).filter(({ rule }) => rule === 'never-settled');
-      const place = { location: { line: 10 } };
-      expect(findings).toMatchObject([
-        { id: 'openRequest GET /hang', ...(level === 'full' ? place : { location: null, related: [place] }) },
-      ]);
+      expect(findings).toMatchObject([{ id: 'openRequest GET /hang', location: { line: 10 } }]);
     },
   );
 
@@ -166,7 +163,7 @@ describe('a program under register', () => {
       await runCli(cwd, 'save', String(server.child.pid));
       const findings = collectFindings(await savedOn(cwd, 'command')).filter(({ rule }) => rule === 'never-settled');
       expect(findings).toMatchObject([
-        { id: 'openRequest GET /delegated', name: level === 'full' ? 'upload' : '' },
+        { id: 'openRequest GET /delegated', name: 'upload' },
         { id: 'openRequest POST /upload' },
         { id: 'openRequest GET /poll', location: null },
       ]);

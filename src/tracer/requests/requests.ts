@@ -2,6 +2,7 @@
 
 import { statusOf } from '../../model/wire/responses.ts';
 import type { Activity, ActivityResult } from '../activity.ts';
+import { claim } from '../claim.ts';
 import { subscribe } from '../messages/httpNames.ts';
 import { ownerOf } from '../messages/socketIdentity.ts';
 import { dataProperty } from '../messages/transferList.ts';
@@ -132,8 +133,8 @@ export class Requests {
     const startNs = recorder.now();
     this.#onStart(handle, request);
     const activity = this.#budget.take(startNs, recorder.journal?.isThrottled) ? this.#startNow(request) : undefined;
-    const id = activity?.id ?? recorder.reserveActivityId();
-    recorder.claim(id, activity !== undefined);
+    const id = activity?.id ?? ++recorder.lastActivity;
+    claim(recorder, id, activity !== undefined);
     Connection.append(handle, { id, exchange, url: request.url!, startNs, activity, isExplained: false, next: undefined });
   }
 

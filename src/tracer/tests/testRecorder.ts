@@ -5,6 +5,7 @@ import { maskUrls } from '../../model/texts/secrets.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
 import type { Activity } from '../activity.ts';
+import { claim } from '../claim.ts';
 import type { ErrorPlace } from '../loading/errorPlaces.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import { ErrorSites } from '../marks/failureMarks.ts';
@@ -58,7 +59,7 @@ export class TestRecorder {
     this.#expected.beforeTest();
     const activity = this.#recorder.startActivity('test', nameOf(titles));
     this.#running.set(test, activity);
-    this.#recorder.claim(activity.id, true);
+    claim(this.#recorder, activity.id, true);
     if (scope !== undefined)
       this.#resources.watch(scope, () => {
         this.#resources.unwatch(scope);
