@@ -34,7 +34,8 @@ export function installLocked(folder, args = [], options = {}) {
   try {
     return installWithAddresses(folder, args, options);
   } catch (error) {
-    if (error.signal) throw error;
+    // npm handles the signal itself, names it, and exits with 1.
+    if (error.signal || /\bsignal SIG/.test(error.stderr)) throw error;
   } finally {
     rmSync(copyIn(folder), { force: true });
     process.off('SIGINT', ignore);
