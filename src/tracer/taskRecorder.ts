@@ -16,7 +16,7 @@ type PendingKind = (typeof pendingKinds)[keyof typeof pendingKinds];
 /** The parts of watch/journal.ts that other probes use. */
 interface JournalOfRecorder {
   readonly isThrottled: boolean;
-  readonly activity: { enter(id: number): void; readonly contextId: number };
+  readonly activity: { enter(id: number): void; markShared(): void; readonly contextId: number };
   write(): void;
 }
 

@@ -96,16 +96,30 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
   });
 
   it.each(['full', 'watch'] as const)('gives each command to the wait that its answer ends, at level %s', async (level) => {
-    const cases = ['awaitedLater', 'sleepsFirst', 'besideUnawaited', 'failsLate', 'sleepsInAtomics', 'byAnotherName', 'besideCallback'];
+    const cases = [
+      'awaitedLater',
+      'sleepsFirst',
+      'besideUnawaited',
+      'failsLate',
+      'sleepsInAtomics',
+      'byAnotherName',
+      'besideCallback',
+      'inWrapper',
+    ];
     const { trace } = await recordCases('waits', cases, { ...options, level, thresholds: { stallNs: neverNs, lookNs: 1 } });
     const { waits, sources, spans } = trace;
     const lines = readFileSync(join(serviceFolder, 'waits.mjs'), 'utf8').split('\n');
     const lineOf = (wait: number) => lines[sources.line[waits.source[wait]] - 1]?.trim() ?? '';
     const waitsAt = (text: string) => Array.from({ length: waits.count }, (_, wait) => wait).filter((wait) => lineOf(wait).includes(text));
     const linksAt = (text: string) => waitsAt(text).map((wait) => commandOfWait(trace, wait));
-    expect(linksAt(' waits').map((link) => [link?.basis, link && hasFailed(trace, link.command)])).toEqual(
-      [false, false, true, false].map((isFailed) => ['recorded', isFailed]),
-    );
+    expect(linksAt(' waits').map((link) => `${link?.basis} ${link && hasFailed(trace, link.command)}`)).toEqual([
+      'recorded false',
+      // The pool has written it in the callback of the query before it.
+      'presumed false',
+      'recorded true',
+      'recorded false',
+      'recorded false',
+    ]);
     expect(linksAt('await handler()').map((link) => link?.command)).toEqual([linksAt('byAnotherName waits')[0]?.command]);
     for (const text of ['await sleep(', 'setTimeout(resolve, 1)', 'pool.connect()'])
       expect(new Set(waitsAt(text).map((wait) => serviceWaitOf(trace, wait))), text).toEqual(new Set([null]));

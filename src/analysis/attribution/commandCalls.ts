@@ -15,15 +15,18 @@ import { noteCutSearch } from '../cutSearches.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { commandsOf, endedAt, nameOf, sentAt, threadOf } from './commandFacts.ts';
 import { endingTimer, endOfWait, isForCalls, isLibraryWait, isSleep, longLibraryWaits } from './libraryWaits.ts';
+import { ownerOf } from './owners.ts';
+
+type Call = UserCall & { readonly basis: Basis };
 
 interface Calls {
   /** Its wait is −1 unless the task has waited for the command. */
-  readonly byCommand: Map<Command, UserCall & { readonly basis: Basis }>;
+  readonly byCommand: Map<Command, Call>;
   /** In the order in which they were sent. */
   readonly byWait: Map<WaitIndex, Command[]>;
 }
 
-type Add = (command: Command, call: NonNullable<Command['answered']>) => void;
+type Add = (command: Command, call: Call) => void;
 
 /** Of commands and waits that are compared by their times. */
 const maxComparisons = 2e6;
@@ -38,7 +41,7 @@ export const callsOf: (trace: Trace) => Calls = oncePerTrace((trace) => {
   const forService = new Map<WaitIndex, boolean>();
   const unanswered: Command[] = [];
   for (const command of commandsOf(trace)) {
-    const { answered } = command;
+    const answered = command.answered && withBasis(trace, command, command.answered);
     if (answered === null) {
       if (command.isFollowed && !command.isAnswered) unanswered.push(command);
       continue;
@@ -53,6 +56,15 @@ export const callsOf: (trace: Trace) => Calls = oncePerTrace((trace) => {
   for (const own of calls.byWait.values()) own.sort((a, b) => sentAt(trace, a) - sentAt(trace, b));
   return calls;
 });
+
+/**
+ * An answer also resumes a call that has sent nothing, and has only waited for the connection. So the link is recorded only if the command
+ * was written by that call or, at level `watch`, for its request. A pool writes a queued command in the context of another call.
+ */
+function withBasis(trace: Trace, { writer, writtenFor }: Command, call: Call): Call {
+  const isWriter = writer?.task === call.task || writtenFor === ownerOf(trace, call.task)?.span;
+  return isWriter ? call : { ...call, basis: 'presumed' };
+}
 
 /** A function can also send a command without waiting for it, and then wait for something else. */
 function isForService(trace: Trace, wait: WaitIndex, hasPromise: boolean): boolean {
@@ -95,7 +107,7 @@ export function commandOfWait(trace: Trace, wait: WaitIndex): CommandLink | null
   const { byWait, byCommand } = callsOf(trace);
   const { waits, tasks } = trace;
   const last = answerThatEnded(trace, wait);
-  if (last !== undefined) return { command: last, basis: last.answered?.basis ?? 'recorded', hasEndedWait: true };
+  if (last !== undefined) return { command: last, basis: byCommand.get(last)?.basis ?? 'presumed', hasEndedWait: true };
   let basis: Basis | undefined;
   for (let inner = wait, depth = 0; inner >= 0 && depth < maxCallees; depth++) {
     const command = byWait.get(inner)?.at(-1);

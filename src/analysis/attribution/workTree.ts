@@ -60,10 +60,10 @@ function childrenByCall(trace: Trace, activity: SpanIndex): ReadonlyMap<TaskInde
   };
   for (const command of commandsOf(trace)) {
     const call = callsOf(trace).byCommand.get(command);
-    // An answer also resumes a call that has only waited for the connection. So the code that wrote the command must agree.
-    const isWrittenForIt = command.writtenFor === activity || ownerOf(trace, command.writer?.task ?? -1)?.span === activity;
-    if (call !== undefined) addSpan(command.span, call.task, isWrittenForIt ? call.basis : 'presumed');
-    else if (isWrittenForIt) add(command.writer?.task ?? -1, spanItem(trace, command.span, 'presumed'));
+    const writer = command.writer?.task ?? -1;
+    if (call !== undefined) addSpan(command.span, call.task, call.basis);
+    else if (command.writtenFor === activity || ownerOf(trace, writer)?.span === activity)
+      add(writer, spanItem(trace, command.span, 'presumed'));
   }
   for (const span of outgoingOf(trace)[spans.thread[activity]]) addSpan(span, spans.task[span], 'recorded');
   return children;

@@ -1,6 +1,6 @@
 // Replays the commands that one thread sends to services, and finds the user's call that each answer was for.
 
-import { activityCode, spanCode, taskCode } from '../../model/codes.ts';
+import { activityCode, functionCodes, spanCode, taskCode } from '../../model/codes.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import type { Command, UserCall } from '../../model/trace/commands.ts';
 import type { Activities } from './activities.ts';
@@ -141,9 +141,10 @@ export class Commands {
     const delivery = this.#delivery;
     if (!delivery?.resumed || delivery.isOver || delivery.resumed.length > delivery.answers) return;
     const { tasks, waits, nowNs } = this.#thread;
-    const wait = tasks.lastWait[task];
-    if (waits.startNs[wait] <= delivery.timeNs && !this.#callers.has(task))
-      delivery.resumed.push({ task, wait, atNs: nowNs, calledNs: tasks.createdNs[task] });
+    const [wait, caller] = [tasks.lastWait[task], tasks.parent[task]];
+    // In `await withTimeout(query())`, the function that resumes starts after the write.
+    const calledNs = tasks.createdNs[functionCodes.has(tasks.kind[caller]) ? caller : task];
+    if (waits.startNs[wait] <= delivery.timeNs && !this.#callers.has(task)) delivery.resumed.push({ task, wait, atNs: nowNs, calledNs });
     for (let at = tasks.parent[task], step = 0; at >= 0 && step < maxAncestors && !this.#callers.has(at); at = tasks.parent[at], step++)
       this.#callers.add(at);
   }

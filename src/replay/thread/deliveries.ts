@@ -7,7 +7,7 @@ interface Settled {
   readonly event: number;
   readonly createdNs: number;
   readonly call: UserCall | null;
-  /** When the task of that call was created. One that is younger than a command has only waited for its connection. */
+  /** When that call began, at level `watch` its caller. If that is after the write of a command, the answer has only freed a connection. */
   readonly calledNs: number;
 }
 

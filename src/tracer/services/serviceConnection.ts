@@ -58,6 +58,7 @@ export class ServiceConnection implements Conversation {
   read(bytes: Buffer, length: number): void {
     let isUnderstood = true;
     this.#parts.recorder.now();
+    this.#parts.recorder.journal?.activity.markShared();
     try {
       this.#decoder?.read(bytes, length);
     } catch {

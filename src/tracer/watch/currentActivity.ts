@@ -42,7 +42,13 @@ export class CurrentActivity {
       this.#ownCallback = callback;
       return id;
     }
-    this.#context?.enter(-id);
+    this.markShared();
     return -id;
+  }
+
+  /** The running callback may serve other requests too. Without this, a timer or promise that it starts would look like the opener's own. */
+  markShared(): void {
+    const id = this.contextId;
+    if (id > 0) this.#context?.enter(-id);
   }
 }

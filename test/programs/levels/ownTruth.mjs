@@ -96,7 +96,7 @@ const handlers = [
   },
   (id) => load(id).then(() => withPermit(id, load)),
   (id) => new Promise((resolve) => setTimeout(() => resolve(retry(id)), 1)),
-  (id) => new Promise((resolve) => ping(() => resolve(load(id)))),
+  (id) => new Promise((resolve) => ping(() => (id % 3 === 0 ? resolve(load(id)) : setImmediate(() => resolve(load(id)))))),
   (id, request) => new Promise((resolve) => request.resume().on('end', () => resolve(retry(id)))),
   (id) => new Promise((resolve) => echo(() => resolve(retry(id)))),
   // As the body parsers of Express and Fastify do.

@@ -58,6 +58,15 @@ async function takeConnection(pool) {
   client.release();
 }
 
+const connectTo = (pool) => pool.connect();
+
+async function inWrapper(pool) {
+  const client = await connectTo(pool);
+  const settle = async (promise) => await promise; // inWrapper waits
+  await settle(client.query(slow));
+  client.release();
+}
+
 async function inRequest(handle) {
   const pool = await pgPool({ max: 1 });
   await pool.query('SELECT 1');
@@ -69,5 +78,5 @@ async function inRequest(handle) {
   await pool.end();
 }
 
-const handlers = [awaitedLater, sleepsFirst, besideUnawaited, failsLate, sleepsInAtomics, byAnotherName, besideCallback];
+const handlers = [awaitedLater, sleepsFirst, besideUnawaited, failsLate, sleepsInAtomics, byAnotherName, besideCallback, inWrapper];
 await runCases(Object.fromEntries(handlers.map((handle) => [handle.name, () => inRequest(handle)])));
