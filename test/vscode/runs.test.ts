@@ -63,20 +63,18 @@ describe('runs and traces', () => {
     const runs = await workbench.runs();
     await runs.filter({ hasText: 'report.ts' }).click();
     const box = workbench.page.locator('.quick-input-widget input[type="text"]');
-    // The timeline takes the focus when it has loaded, which would close the input box.
-    const timeline = await workbench.timeline('.view:not([aria-busy]) .run-title:has-text("report.ts")');
-    await waitFor(() => timeline.evaluate(() => document.hasFocus()), 'the focus in the timeline');
-    // VS Code learns with a delay that the focus has left a webview. Until then, the key is not bound in the list, or the box closes.
+    await workbench.timeline('.view:not([aria-busy]) .run-title:has-text("report.ts")');
+    // The timeline takes the focus when it has loaded, and the list takes it back if it is refreshed. Each of these moves closes the box.
     await waitFor(async () => {
       const soon = { timeout: 5000 };
+      if (tracesIn(workspace).includes('the good one.ctrace')) return true;
       if (await box.isHidden()) await workbench.page.locator('.sidebar .monaco-list').press('F2', soon);
       await box.fill('no/such', soon);
       await workbench.page.locator('.quick-input-message', { hasText: 'not a valid file name' }).waitFor(soon);
       await box.fill('the good one', soon);
       await box.press('Enter', soon);
-      return true;
-    }, 'the box for the name');
-    await waitFor(() => tracesIn(workspace).includes('the good one.ctrace'), 'the file of that name');
+      return waitFor(() => tracesIn(workspace).includes('the good one.ctrace'), 'the file of that name', 20_000);
+    }, 'the run to be renamed');
     await (await workbench.runs()).filter({ hasText: 'the good one' }).waitFor();
     await workbench.takeScreenshot('renamed');
   });
