@@ -6,7 +6,7 @@ import type { Recorder } from '../recorder.ts';
 const { nextTick } = process;
 const enqueue = queueMicrotask;
 
-/** How often a library may go back and forth between ticks and microtasks before it resumes its caller. Those in the soak need up to 3. */
+/** How often a library may go back and forth between ticks and microtasks before it resumes its caller. After more, the wait gets no command. */
 const rounds = 8;
 
 /**
