@@ -27,6 +27,7 @@ interface Retries {
 /** Streams and clients pass a response through many ticks and reactions. */
 const maxBlocks = 200;
 const maxSearches = 5000;
+/** A call that a timer aborts fails within a few turns of the event loop. An abort after a longer time has another cause. */
 const maxClosingNs = 50e6;
 
 /** O(observations + searches × {@link maxBlocks} × log slices), once per trace. */

@@ -1,4 +1,10 @@
 // Vector clocks: the partial order of events across processes and threads.
+//
+//     thread 0     a (1,0)    send (2,0)          d (3,0)
+//     thread 1     b (0,1)          ↘ receive (2,2)    c (2,3)
+//
+// a precedes c, because (1,0) ≤ (2,3) in each entry. d and c are concurrent. The entries of other threads change only where a message
+// arrives, so only the clock of `receive` is stored: c takes it, and puts in its own position.
 
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';

@@ -1,4 +1,11 @@
 // Searches a critical path backwards: from each block to its latest dependency.
+//
+//     main     [a1: calls b and c, awaits both]                          [a2]
+//     b            [b1]···· timer ····[b2]                                ↑ needs b2 and c2; c2 is later
+//     c                [c1]·············· socket ··············[c2] ──────┘
+//
+// From a2, the search goes to c2, over the wait for the socket to c1, and into a1. The timer of b is not on the path, so shortening it gains
+// nothing. Each step covers the time from its dependency to the start of the step after it, so the steps add up to the whole.
 
 import { functionCodes } from '../../model/codes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';

@@ -1,4 +1,9 @@
 // Predicts how much earlier a run would end if some of its waits were half as long, by simulating its graph of waits.
+//
+// Halving a wait of the critical path need not save that half, because another branch can become the longest:
+//
+//     recorded     a ···· 800 ms ····┐            a halved     a ·· 400 ms ··  ┐
+//                  b ··· 700 ms ···  ├─ end                    b ··· 700 ms ···├─ end, 100 ms earlier
 
 import type { SliceIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { runOf, runsOf } from '../../model/trace/runs.ts';

@@ -9,6 +9,7 @@ import { spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { createFrameFinder, packageOfStall } from './stallFrames.ts';
 
+/** The stall and the time range must be nearly the same, or the function would be named for other work too. */
 const minShare = 0.8;
 const frameFinderOf = oncePerTrace(createFrameFinder);
 

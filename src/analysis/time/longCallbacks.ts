@@ -8,6 +8,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { spansByThread } from '../spansByThread.ts';
 
 const callbacksOf = spansByThread('callback');
+/** A callback gives its name to a time range only if it has taken most of it. */
 const minShare = 0.5;
 
 export interface LongCallback {

@@ -56,7 +56,13 @@ function addPromises({ pendingPromises }: Trace, graph: WaitGraph): void {
   });
 }
 
-/** Graph reduction (Holt 1972): assumes that everything outside of the graph happens, and frees each node whose needs are then met. */
+/**
+ * Graph reduction (Holt 1972): assumes that everything outside of the graph happens, and frees each node whose needs are then met.
+ *
+ *     a needs b     b needs nothing in the graph, such as a timer     b is freed, and then a
+ *     c needs d     d needs c                                         neither is ever freed
+ *     e needs all of a and c                                          stuck behind that cycle; with `any`, a would have freed it
+ */
 function findStuck({ size, needs, needsAny, neededBy }: WaitGraph): ReadonlySet<WaitNode> {
   const missing = new Int32Array(size);
   const freed = new Int32Array(size);
