@@ -154,6 +154,12 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     expect(blockedLines(trace)).toEqual([expect.any(Number)]);
   });
 
+  it('names the command of a pipeline that has held up a later one, not the first', async () => {
+    const { trace } = await recordCases('busy', ['pipelined'], options);
+    const get = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis GET')!;
+    expect(trace.strings[get.ahead]).toBe('Redis BLPOP');
+  });
+
   it('names a member of Promise.all only if it has settled last', async () => {
     const { trace } = await recordCases('busy', ['besideChild'], options);
     const pop = commandsOf(trace).find((command) => nameOf(trace, command) === 'Redis BLPOP')!;

@@ -34,7 +34,7 @@ export interface Command {
   readonly rows: number;
   /** For how long earlier commands on its connection were unanswered. Infinite if they still are. */
   readonly behindNs: Nanoseconds;
-  /** The name of the oldest of them. */
+  /** The name of the one of them that took longest. While they are unanswered, and in earlier traces, that of the oldest. */
   readonly ahead: StringIndex;
   /** Until then, its answer had certainly not arrived. Later, it may have waited for the thread. 0 if unknown, as for fast commands. */
   readonly polledNs: Nanoseconds;

@@ -71,6 +71,7 @@ export class Commands {
     this.#activities.start(Math.max(0, timeNs - ageNs), id, spanCode.command, name);
     const command = this.#open.get(id) ?? this.#add(id, record, textOf);
     command.behindNs = ahead !== 0 && record.behindNs === 0 ? Number.POSITIVE_INFINITY : record.behindNs;
+    command.ahead = textOf(ahead);
     command.polledNs = record.polledNs;
     if (record.answers > 0) this.#deliver(command, record);
     if (step === 'sent' || step === 'failing') return;

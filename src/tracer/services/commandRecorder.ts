@@ -20,8 +20,8 @@ const { code } = observationTypes.command;
 export interface SentCommand {
   readonly statement: Statement | null;
   readonly sentNs: number;
-  /** The command that was the oldest of its connection when this one was sent; undefined if there was none. */
-  readonly ahead: Statement | undefined;
+  /** Of the commands before it on its connection: the oldest, and once they are answered, the one that took longest. Undefined without any. */
+  ahead: Statement | undefined;
   /** 0 until it has a record. */
   id: number;
   /** When the commands before it were answered; infinite until then. */

@@ -109,6 +109,8 @@ export class ServiceConnection implements Conversation {
     const next = this.#pending.first;
     if (next === undefined) return command;
     next.firstNs = this.#parts.recorder.clock.time;
+    const hasTakenLongest = next.firstNs - command.firstNs >= command.firstNs - next.sentNs;
+    next.ahead = hasTakenLongest ? (command.statement ?? unnamed) : command.ahead;
     next.checkpoints = outdated;
     this.#parts.recorder.requestFlush();
     return command;

@@ -191,6 +191,12 @@ await runCases({
     await Promise.all([consume(), read()]);
     client.disconnect();
   },
+  async pipelined() {
+    const client = await ioredis();
+    await client.ping();
+    await client.pipeline().set(unique('price'), 1).blpop(jobs, 0.5).get(unique('price')).exec();
+    client.disconnect();
+  },
   async besideChild() {
     const client = await ioredis();
     await client.ping();
