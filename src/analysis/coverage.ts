@@ -1,11 +1,12 @@
 // How complete a trace is for a thread and a time. The only place that reads levels, gaps and losses to decide what can be concluded.
 
 import { countBefore } from '../model/columns/binarySearch.ts';
-import { throttledName } from '../model/contract/levels.ts';
+import { sampledName, throttledName } from '../model/contract/levels.ts';
 import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { partOfRun, runOf } from '../model/trace/runs.ts';
 import type { ThreadGap, Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
+import { observationsOf } from './observations.ts';
 import { spansByThread } from './spansByThread.ts';
 
 /**
@@ -46,8 +47,8 @@ export function traceHas({ header, threads }: Pick<Trace, 'header' | 'threads'>,
   return (coverage === 'no gaps' || header.level === 'full') && (coverage === 'level full' || hasNoGaps);
 }
 
-/** A throttled thread is at level `watch`, and omits most short calls. */
-export type Detail = 'full' | 'watch' | 'throttled';
+/** Level `watch` is `sampled`. The last two are its forms in older traces. */
+export type Detail = 'full' | 'sampled' | 'watch' | 'throttled';
 
 const watchSpansOf = spansByThread('watch');
 
@@ -61,7 +62,8 @@ export function detailOf(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds,
 
 /** `level`: a span of the kind `watch`. */
 export function detailOfLevel({ spans, strings }: Trace, level: SpanIndex): Detail {
-  return strings[spans.name[level]] === throttledName ? 'throttled' : 'watch';
+  const name = strings[spans.name[level]];
+  return name === sampledName || name === throttledName ? name : 'watch';
 }
 
 /** Whether any part of a span lacks full detail. */
@@ -70,6 +72,8 @@ export function isWatched(trace: Trace, span: SpanIndex): boolean {
   return detailOf(trace, thread[span], startNs.at(span), endNs.at(span)) !== 'full';
 }
 
-export function wasAnyThreadThrottled(trace: Trace): boolean {
+/** Whether most of the work of a server is missing, because of its load. */
+export function hasOnlySamples(trace: Trace): boolean {
+  if (!traceHas(trace, 'level full') && observationsOf(trace, 'omittedRequests').length > 0) return true;
   return watchSpansOf(trace).some((own) => own.some((span) => detailOfLevel(trace, span) === 'throttled'));
 }

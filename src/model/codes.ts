@@ -22,3 +22,6 @@ export const siteCode: Codes<SiteKind> = codes(siteKinds);
 export const functionCodes: ReadonlySet<number> = names.taskCodesOf('function');
 export const callbackCodes: ReadonlySet<number> = names.taskCodesOf('callback');
 export const timerCodes: ReadonlySet<number> = new Set([taskCode.timer, taskCode.interval]);
+
+/** The kinds of spans for which tasks work. */
+export const ownerCodes: ReadonlySet<number> = new Set([spanCode.request, spanCode.test]);

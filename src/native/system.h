@@ -28,8 +28,11 @@ bool bind_system(void);
  */
 int move_up(uv_file file);
 
-/** Starts a thread that nobody waits for, and that gets none of the program's signals. */
-void start_thread(void (*run)(void));
+/** Starts a thread that gets none of the program's signals. Returns false if that fails. */
+bool start_thread(uv_thread_t *thread, uv_thread_cb run, void *data);
+
+/** Names the calling thread, where the launcher can read such names. */
+void name_thread(const char *name);
 
 bool is_absolute_path(const char *path);
 

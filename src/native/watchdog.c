@@ -120,7 +120,9 @@ static void request_sample(bool is_main_script) {
 }
 
 /** The event loop is blocked if it has neither waited nor started an iteration since the last tick. */
-static void watch(void) {
+static void watch(void *data) {
+  (void)data;
+  name_thread("trace watchdog");
   uint64_t iterations = 0, idle_ns = 0;
   for (;;) {
     uv_sleep(TICK_NS / 1000000);
@@ -170,7 +172,8 @@ napi_value start_watchdog(napi_env env, napi_callback_info info) {
     state.env = env;
     state.isolate = bind_v8() ? v8.current_isolate() : NULL;
     note_progress();
-    if (state.isolate != NULL) start_thread(watch);
+    uv_thread_t thread;
+    if (state.isolate != NULL) start_thread(&thread, watch, NULL);
   }
   use_slashes(state.tracer_folder);
   uv_mutex_unlock(&lock);

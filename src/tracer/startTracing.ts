@@ -85,7 +85,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const obstacles = new Obstacles(recorder);
   const timeout = startFlushTimer(recorder, {
     afterActivity: (hasTurned) => {
-      const awaitsTurn = recorder.journal === undefined && stallDetector.endIdleTurn();
+      const awaitsTurn = recorder.hasFullDetail && stallDetector.endIdleTurn();
       stacks?.handles.recordChanges();
       obstacles.recordChanges();
       guarded(() => checkCalls?.());
@@ -120,6 +120,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
           stallDetector,
           addon,
           hasProgramHooks,
+          afterUpdate: () => guarded(() => stacks?.updateWrappers()),
         });
 
   loading = attempt('functions', () => load(recorder, levels, contract, scope));
@@ -214,7 +215,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     guarded(() => checkCalls?.());
     guarded(() => recordIdentity?.());
     // At level `watch`, only this sample shows the work of the last callbacks. Outside of Linux, nothing else shows their CPU time.
-    if (recorder.journal !== undefined || process.platform !== 'linux') guarded(() => counters?.sample());
+    if (!recorder.hasFullDetail || process.platform !== 'linux') guarded(() => counters?.sample());
   };
   syncBuiltinESMExports();
   // Flushed immediately, so that the trace contains the thread even if it is killed soon.

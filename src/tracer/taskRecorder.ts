@@ -13,9 +13,8 @@ import { PromiseStamp } from './tasks/promiseStamp.ts';
 const pendingKinds = { nothing: 0, reaction: 1, promise: 2, resume: 3, exit: 4, resumeExit: 5 } as const;
 type PendingKind = (typeof pendingKinds)[keyof typeof pendingKinds];
 
-/** The parts of watch/journal.ts that other probes use. */
-interface JournalOfRecorder {
-  readonly isThrottled: boolean;
+/** The parts of watch/sampler.ts that other probes use. */
+interface SamplerOfRecorder {
   readonly activity: { enter(id: number): void; markShared(): void; readonly contextId: number };
   write(): void;
 }
@@ -32,8 +31,8 @@ export abstract class TaskRecorder {
   openReaction = 0;
   /** The id of the coroutine that was entered last. The top-level code has the first. */
   lastTask = 1;
-  /** Set at level `watch`: has the events of coroutines, which precede the next record. */
-  journal: JournalOfRecorder | undefined;
+  /** Set at level `watch`: has the steps of the calls in progress, which precede the next record. */
+  sampler: SamplerOfRecorder | undefined;
   #pending: PendingKind = pendingKinds.nothing;
   #pendingTask = 0;
   /** -0 makes V8 store the field as a double from the start. */
@@ -44,6 +43,11 @@ export abstract class TaskRecorder {
     this.writer = writer;
   }
 
+  /** At level `full`, or in a closer look. */
+  get hasFullDetail(): boolean {
+    return this.sampler === undefined;
+  }
+
   protected abstract makeRoom(textBytes: number): void;
 
   /** Writes a gap of this many records. */
@@ -51,7 +55,7 @@ export abstract class TaskRecorder {
 
   /** The writer, with room for one record whose texts have `textUnits` UTF-16 units. */
   begin(textUnits = 0): RecordWriter {
-    this.journal?.write();
+    this.sampler?.write();
     this.#ensureRoom(textUnits * 3);
     return this.#writerAfterPending();
   }

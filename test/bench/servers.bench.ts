@@ -47,9 +47,9 @@ interface Server extends Client {
 
 const servers: Readonly<Record<string, Server>> = {
   http: { file: 'http.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.05, 'closer look': 1.15, full: 1.35 } },
-  fastify: { file: 'fastify.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.07, 'closer look': 1.15 } },
-  express: { file: 'express.mjs', warmUpRequests: 40_000, connections: 16, targets: {} },
-  // The three above are throttled at level `watch`. This one gets 500 requests per second, and V8 still compiles.
+  fastify: { file: 'fastify.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.05, 'closer look': 1.15 } },
+  express: { file: 'express.mjs', warmUpRequests: 40_000, connections: 16, targets: { watch: 1.05 } },
+  // The three above run at their limit. This one gets 500 requests per second, and V8 still compiles.
   moderate: { file: 'express.mjs', warmUpRequests: 3000, connections: 16, pauseMs: 30, targets: {} },
   work: { file: 'work.mjs', warmUpRequests: 500, connections: 1, targets: { watch: 1.15 } },
 };

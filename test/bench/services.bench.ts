@@ -14,9 +14,11 @@ import { rounds, selected } from './pairs.ts';
 import { referenceBuild, referenceName, root } from './reference.ts';
 import { startServer, type WarmServer } from './warmServer.ts';
 
-const warmUpRequests = 10_000;
+/** V8 compiles for about this many requests. */
+const warmUpRequests = 30_000;
 const measuredMs = 4000;
-const targets = { full: 1.1, watch: 1.03 };
+/** Of `full` relative to the reference, and of `watch` relative to the server alone. */
+const targets = { full: 1.02, watch: 1.1 };
 type Level = keyof typeof targets;
 
 function start(build: string | undefined, level: Level, folder: string, environment: NodeJS.ProcessEnv): Promise<WarmServer> {
@@ -56,7 +58,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
         const ratios: number[] = [];
         for (let round = 0; round < rounds; round++) ratios.push(await measureRatio(base, level, folder, environment));
         const name = `services: CPU with ${level} ÷ ${base === undefined ? 'alone' : referenceName}`;
-        results.push(createResult(name, '×', ratios, base === undefined ? {} : { target: targets[level] }));
+        results.push(createResult(name, '×', ratios, (base === undefined) === (level === 'watch') ? { target: targets[level] } : {}));
       }
   } finally {
     await postgres.stop();

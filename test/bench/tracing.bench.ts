@@ -38,7 +38,7 @@ async function measureWorkload(name: string, folder: string, reference: string):
   return [
     control(name, seconds),
     ...compareBuilds(`${name}: full`, [seconds.alone, seconds.full, seconds.oldFull], targets[name]),
-    ...compareBuilds(`${name}: watch`, [seconds.alone, seconds.watch, seconds.oldWatch]),
+    ...compareBuilds(`${name}: watch`, [seconds.alone, seconds.watch, seconds.oldWatch], name === 'await' ? 1.5 : undefined),
     createResult(`${name}: --cpu-prof ÷ alone`, '×', ratios(seconds.profiler, seconds.alone)),
     createResult(`${name}: empty hooks ÷ alone`, '×', ratios(seconds.hooks, seconds.alone)),
     createResult(`${name}: bytes per record`, 'B', [statSync(trace).size / countRecords(readRecordedRun(trace))], { target: 6 }),

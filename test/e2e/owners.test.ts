@@ -14,8 +14,9 @@ import { byEffort, isThorough } from '../support/thorough.ts';
 import { startDirectly } from './support/directRun.ts';
 import { programs } from './support/runs.ts';
 
-/** About five calls each. */
-const requests = byEffort(300, 4000);
+/** About five calls each. Level `watch` records a burst of 1,000 requests, so more links take more runs. */
+const requests = byEffort(300, 900);
+const runs = byEffort(1, 6);
 const clients = 12;
 
 async function startRedis(): Promise<number> {
@@ -45,7 +46,9 @@ async function sendRequests(port: number): Promise<void> {
   agent.destroy();
 }
 
-async function countLinks(node: string, level: 'full' | 'watch') {
+type Counts = Record<'recorded' | 'presumed' | 'unknown' | 'wrongRecorded' | 'wrongPresumed', number>;
+
+async function countLinks(node: string, level: 'full' | 'watch', counts: Counts, basesOfBound: Set<string | undefined>) {
   vi.stubEnv('REDIS_PORT', String(await startRedis()));
   onTestFinished(() => void vi.unstubAllEnvs());
   const run = startDirectly(node, join(programs, 'levels/ownTruth.mjs'), { level, thresholds: { ...noStalls, lookNs: 1 } });
@@ -54,8 +57,6 @@ async function countLinks(node: string, level: 'full' | 'watch') {
   const truth: number[] = JSON.parse((await lines.next()).value!);
   const trace = await run.trace;
   const { tasks, spans, strings } = trace;
-  const counts = { recorded: 0, presumed: 0, unknown: 0, wrongRecorded: 0, wrongPresumed: 0 };
-  const basesOfBound = new Set<string | undefined>();
   for (let task = 0; task < tasks.count; task++) {
     if (tasks.kind[task] !== taskCode['async function']) continue;
     // Top-level code has the first id.
@@ -65,7 +66,6 @@ async function countLinks(node: string, level: 'full' | 'watch') {
     else if (Number(strings[spans.traceId[owner.span]]) === expected) counts[owner.basis]++;
     else counts[owner.basis === 'recorded' ? 'wrongRecorded' : 'wrongPresumed']++;
   }
-  return { counts, basesOfBound };
 }
 
 it.for(
@@ -73,7 +73,9 @@ it.for(
     .flatMap((node) => (['full', 'watch'] as const).map((level) => ({ ...node, level })))
     .filter(({ version, level }) => byEffort(version === '24' || (version === '22.18' && level === 'watch'), true)),
 )('no recorded link is wrong on Node.js $version at level $level', async ({ path, version, level }) => {
-  const { counts, basesOfBound } = await countLinks(path, level);
+  const counts = { recorded: 0, presumed: 0, unknown: 0, wrongRecorded: 0, wrongPresumed: 0 };
+  const basesOfBound = new Set<string | undefined>();
+  for (let run = 0; run < runs; run++) await countLinks(path, level, counts, basesOfBound);
   if (isThorough) console.log(version, level, JSON.stringify(counts));
   expect(counts.wrongRecorded).toBe(0);
   // Without an async context, only the calls that start with the request, and theirs, are known.

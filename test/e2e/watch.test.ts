@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { findOverfills } from '../../src/analysis/failures/overfilledBuffers.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { countActivities, countRequests } from '../../src/report/activityCounts.ts';
 import { noStalls } from '../support/anySpeed.ts';
@@ -62,22 +63,50 @@ function longWaits(lines: readonly Line[]): readonly string[] {
   return texts.filter((text, at) => !text.includes('for await') || texts.indexOf(text) === at).sort();
 }
 
-it('a throttled thread omits short calls, says so, and records each long wait of the full level', async () => {
-  const full = exportLines((await record(['--level', 'full', waitsFile, '15'], { node: process.execPath })).trace);
-  const traced = await record([...watch, join(programs, 'levels/throttled.mjs'), '15'], { node: process.execPath });
+it('a thread under load omits short calls, says so, and records each long wait of the full level', async () => {
+  const full = exportLines((await record(['--level', 'full', waitsFile], { node: process.execPath })).trace);
+  const traced = await record([...watch, join(programs, 'levels/loaded.mjs')], { node: process.execPath });
   const { trace } = loadTrace(traced.trace);
   expect(checkTrace(trace)).toEqual([]);
-  expect(trace.header.gaps.join()).toContain('level watch has omitted most calls that took less than 10 ms');
 
   const lines = exportLinesOf(traced.trace, 'task', 'wait', 'event', 'span');
   const measuredNs = Number(lines.find(({ name }) => name === 'measured')!.timeNs);
-  const throttled = lines.find(({ kind, name }) => kind === 'watch' && name === 'throttled')!;
-  expect(throttled.startNs).toBeLessThan(measuredNs);
+  expect(lines.find(({ kind }) => kind === 'watch')).toMatchObject({ name: 'sampled' });
   const isShortCall = ({ type, name, createdNs, endNs }: Line): boolean =>
     type === 'task' && name === 'short' && Number(createdNs) > measuredNs && Number(endNs) - Number(createdNs) < 5e6;
   expect(lines.filter(isShortCall).length).toBeLessThan(Number(traced.stdout) / 2);
   expect(longWaits(lines)).toEqual(longWaits(full));
 });
+
+it('records the line that fills a stream, although the load before has taken the wrappers off', async () => {
+  const file = join(programs, 'levels/floodAfterLoad.mjs');
+  const traced = await record([...watch, file], { node: process.execPath, thresholds: noStalls });
+  expect(traced.stdout).toBe('true\ntrue\ntrue\n');
+  const { trace } = loadTrace(traced.trace);
+  const lines = findOverfills(trace).map(({ source }) => readFileSync(file, 'utf8').split('\n')[trace.sources.line[source] - 1]);
+  expect(lines).toEqual([expect.stringContaining('// fills')]);
+});
+
+it.each(['mapped', 'buffered'] as const)(
+  'the time in which a call computes after many others is not part of its wait, in %s mode',
+  async (writeMode) => {
+    const file = join(makeFolder(), 'computes.mjs');
+    writeFileSync(
+      file,
+      `async function quick() {}
+async function computes() {
+  for (let count = 0; count < 100; count++) quick();
+  for (const start = Date.now(); Date.now() - start < 300; );
+  await new Promise((resolve) => setTimeout(resolve, 30));
+}
+computes();`,
+    );
+    const { tasks, slices, strings } = await startDirectly(process.execPath, file, { level: 'watch', writeMode, thresholds: noStalls })
+      .trace;
+    const first = [...slices.task].findIndex((task) => strings[tasks.name[task]] === 'computes');
+    expect(slices.endNs.at(first) - slices.startNs.at(first)).toBeGreaterThan(290e6);
+  },
+);
 
 describe.each(nodes)('at level watch under Node $version', ({ path }) => {
   it.each(realPrograms)(

@@ -77,6 +77,7 @@ function writeOne(records: RecordWriter, { kind, a, b }: RandomRecord, time: num
     () => records.notify(time, b, 1, a, 1),
     () => records.waitAsync(time, promise, 1, a, b % 2 === 0 ? -1 : b),
     () => records.aggregate(a % 4, promise, b),
+    () => records.samplingStart(time),
     () => records.watchStart(time),
     () => records.throttleStart(time),
     () => records.lookStart(time, b),

@@ -6,7 +6,7 @@ import { hasImported, runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, spanKinds, transports } from '../../model/vocabulary.ts';
 import { hasTests } from '../activities/tests.ts';
-import { wasAnyThreadThrottled } from '../coverage.ts';
+import { hasOnlySamples } from '../coverage.ts';
 import { hasListeningThread } from '../handles/openHandles.ts';
 import { threadOfLastRun } from './criticalPath.ts';
 
@@ -22,7 +22,7 @@ export function endsArbitrarily(trace: Trace): boolean {
   if ((trigger !== undefined && ended === null) || hasImported(trace)) return true;
   const hasRequests = (): boolean => [...spans.kind].includes(codeOf(spanKinds, 'request'));
   if (trigger !== undefined || excerpt !== null) return hasRequests();
-  if (wasAnyThreadThrottled(trace) && hasRequests()) return true;
+  if (hasOnlySamples(trace) && hasRequests()) return true;
   if (header.isRunning && hasListeningThread(trace)) return !hasTests(trace, thread);
   const isCutShort = ended !== null && ended.code !== 0;
   if (!isCutShort || hasTests(trace, thread)) return false;

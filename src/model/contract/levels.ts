@@ -13,9 +13,11 @@ export function isLevelOption(value: unknown): value is LevelOption {
 /** The detail of a trace. `mixed`: some threads or times are at `full`, others at `watch`. */
 export type TraceLevel = Exclude<LevelOption, 'auto'> | 'mixed';
 
-/** A thread at `watch` that makes too many calls is throttled: it omits most of those that are shorter than this. */
-export const throttledCallNs = 10e6;
-/** The name of a span of level `watch` in which the thread is throttled. */
+/** At level `watch`, a call is recorded if it outlives this time, and the times of calls can be this much too early. */
+export const tickNs = 10e6;
+/** The name of a span of level `watch`. In formats up to 3, it has none, or the next one. */
+export const sampledName = 'sampled';
+/** Under heavy load, such a thread has also omitted most calls that were shorter than a tick. Its times are exact. */
 export const throttledName = 'throttled';
 
 /** Why a thread takes a closer look. The position is the code in files, so only append. */

@@ -71,6 +71,7 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   pauseEnd: { opcode: 95, fields: ['time'] },
   watchStart: { opcode: 96, fields: ['time'] },
   throttleStart: { opcode: 103, fields: ['time'] },
+  samplingStart: { opcode: 105, fields: ['time'] },
   lookStart: { opcode: 97, fields: ['time', 'byte'] },
 };
 

@@ -216,9 +216,11 @@ export interface Records {
   /** A debugger has stopped the thread. Records before {@link pauseEnd} come from code that it evaluates. */
   pauseStart(time: Nanoseconds): void;
   pauseEnd(time: Nanoseconds): void;
-  /** The thread records at level `watch` from now on. Repeated after each checkpoint. */
+  /** The thread records at level `watch` from now on: see `tickNs`. Repeated after each checkpoint. */
+  samplingStart(time: Nanoseconds): void;
+  /** In formats up to 3: as {@link samplingStart}, with exact times, and with every call that outlasts a turn of the event loop. */
   watchStart(time: Nanoseconds): void;
-  /** As {@link watchStart}, but the thread omits most calls that are shorter than `throttledCallNs`. */
+  /** In formats up to 3: as {@link samplingStart}, with exact times. */
   throttleStart(time: Nanoseconds): void;
   /** The thread takes a closer look, until it returns to `watch`. `reason`: code in `lookReasons`. Repeated after each checkpoint. */
   lookStart(time: Nanoseconds, reason: number): void;

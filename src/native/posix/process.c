@@ -30,21 +30,21 @@ int move_up(uv_file file) {
   return moved < 0 ? UV_EMFILE : moved;
 }
 
-static void *run_thread(void *run) {
-#ifdef __linux__
-  prctl(PR_SET_NAME, "trace watchdog");
-#endif
-  ((void (*)(void))run)();
-  return NULL;
-}
-
-void start_thread(void (*run)(void)) {
+bool start_thread(uv_thread_t *thread, uv_thread_cb run, void *data) {
   sigset_t all, before;
-  pthread_t thread;
   sigfillset(&all);
   pthread_sigmask(SIG_SETMASK, &all, &before);
-  if (pthread_create(&thread, NULL, run_thread, (void *)run) == 0) pthread_detach(thread);
+  int error = uv_thread_create(thread, run, data);
   pthread_sigmask(SIG_SETMASK, &before, NULL);
+  return error == 0;
+}
+
+void name_thread(const char *name) {
+#ifdef __linux__
+  prctl(PR_SET_NAME, name);
+#else
+  (void)name;
+#endif
 }
 
 bool is_absolute_path(const char *path) {

@@ -17,7 +17,7 @@
   X(uv_fs_close) X(uv_fs_fstat) X(uv_fs_open) X(uv_fs_rename) X(uv_fs_req_cleanup) X(uv_fs_unlink) X(uv_fs_write) X(uv_get_osfhandle) \
   X(uv_hrtime) X(uv_metrics_idle_time) X(uv_metrics_info) X(uv_mutex_init) X(uv_mutex_lock) X(uv_mutex_unlock) X(uv_open_osfhandle) \
   X(uv_prepare_init) X(uv_prepare_start) X(uv_sleep) X(uv_strerror_r) X(uv_timer_init) X(uv_timer_start) X(uv_translate_sys_error) \
-  X(uv_unref)
+  X(uv_cond_destroy) X(uv_cond_timedwait) X(uv_mutex_destroy) X(uv_thread_create) X(uv_thread_join) X(uv_unref)
 
 #define DEFINE_POINTER(name) void *__imp_##name;
 NODE_FUNCTIONS(DEFINE_POINTER)

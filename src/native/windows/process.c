@@ -33,14 +33,12 @@ int move_up(uv_file file) {
   return taken[last];
 }
 
-static DWORD WINAPI run_thread(void *run) {
-  ((void (*)(void))run)();
-  return 0;
+bool start_thread(uv_thread_t *thread, uv_thread_cb run, void *data) {
+  return uv_thread_create(thread, run, data) == 0;
 }
 
-void start_thread(void (*run)(void)) {
-  HANDLE thread = CreateThread(NULL, 0, run_thread, (void *)run, 0, NULL);
-  if (thread != NULL) CloseHandle(thread);
+void name_thread(const char *name) {
+  (void)name;
 }
 
 bool is_absolute_path(const char *path) {

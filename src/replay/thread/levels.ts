@@ -1,7 +1,7 @@
 // Replays the changes of a thread's recording level as spans: `watch` where it has less detail, and `look` for each closer look.
 
 import { spanCode } from '../../model/codes.ts';
-import { type LevelOption, lookReasons, type TraceLevel, throttledCallNs, throttledName } from '../../model/contract/levels.ts';
+import { type LevelOption, lookReasons, type TraceLevel, tickNs } from '../../model/contract/levels.ts';
 import { TraceFormatError } from '../../model/errors.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
 import { createSpan, type ReplayedSpan } from './replayedSpan.ts';
@@ -10,7 +10,7 @@ import { createSpan, type ReplayedSpan } from './replayedSpan.ts';
 const minRecordsPerChange = 3;
 const freeChanges = 100;
 
-export const throttledNote: string = `Under heavy load, level watch has omitted most calls that took less than ${throttledCallNs / 1e6} ms.`;
+export const throttledNote: string = `Under heavy load, level watch has omitted most calls that took less than ${tickNs / 1e6} ms.`;
 
 export class Levels {
   readonly #texts: TraceTexts;
@@ -42,8 +42,8 @@ export class Levels {
   }
 
   /** `records`: how many the thread has so far. @throws TraceFormatError if there are implausibly many changes */
-  startWatch(timeNs: number, isThrottled: boolean, records: number): void {
-    this.#start(spanCode.watch, timeNs, isThrottled ? this.#texts.intern(throttledName) : 0, records);
+  startWatch(timeNs: number, name: string, records: number): void {
+    this.#start(spanCode.watch, timeNs, this.#texts.intern(name), records);
   }
 
   startLook(timeNs: number, reason: number, records: number): void {

@@ -1,7 +1,8 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
-import { eventCode, markCode, outcomeCode, spanCode, taskCode, transportCode } from '../../model/codes.ts';
+import { eventCode, markCode, outcomeCode, ownerCodes, spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import { interruptedExitCode, type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
+import { sampledName, throttledName } from '../../model/contract/levels.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
 import { type ObservationKind, observationTypes, obstacleKinds } from '../../model/facts/observations.ts';
 import type { Site } from '../../model/facts/sites.ts';
@@ -640,8 +641,8 @@ export class ThreadReplay implements Records {
   activityStart(time: number, id: number, kind: number, name: string): void {
     this.state.nowNs = time;
     this.activities.start(time, id, kind, this.state.texts.intern(name), kind === spanCode.outgoing ? this.state.stack.task : -1);
-    const canOwnCalls = kind === spanCode.request || kind === spanCode.test;
-    if (canOwnCalls && !this.levels.isWatching && this.#observations !== undefined) this.claims.add('start', this.state.stack.task, id);
+    if (ownerCodes.has(kind) && !this.levels.isWatching && this.#observations !== undefined)
+      this.claims.add('start', this.state.stack.task, id);
   }
 
   lateActivityStart(time: number, id: number, kind: number, name: string, startedAgo: number): void {
@@ -702,20 +703,24 @@ export class ThreadReplay implements Records {
     this.pauses.end(time);
   }
 
+  samplingStart(time: number): void {
+    this.#startWatch(time, sampledName);
+  }
+
   watchStart(time: number): void {
-    this.#startWatch(time, false);
+    this.#startWatch(time, '');
   }
 
   throttleStart(time: number): void {
-    this.#startWatch(time, true);
+    this.#startWatch(time, throttledName);
     this.notes.add(throttledNote);
   }
 
-  #startWatch(time: number, isThrottled: boolean): void {
+  #startWatch(time: number, name: string): void {
     const { isWatching } = this.levels;
     if (!isWatching) this.state.suspendIterations();
     this.state.nowNs = time;
-    this.levels.startWatch(time, isThrottled, this.records);
+    this.levels.startWatch(time, name, this.records);
     this.utilization.wasWatching = true;
     if (isWatching) return;
     this.#coroutines.startWatch();

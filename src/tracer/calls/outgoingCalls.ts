@@ -48,11 +48,11 @@ export class OutgoingCalls {
   /** `length`: of its body, if known. Returns the time of its start; 0 if it has no record. */
   start(request: object, { method, host, path }: Destination, length: unknown): number {
     const recorder = this.#recorder;
-    const isRecorded = this.#budget.take(recorder.now(), recorder.journal?.isThrottled);
+    const isRecorded = this.#budget.take(recorder.now(), !recorder.hasFullDetail);
     const activity = isRecorded ? recorder.startActivity('outgoing', this.#nameOf({ method, host, path })) : undefined;
     const startNs = recorder.clock.time;
     // Only level `full` has the causes that show whether a call is a retry.
-    const key = isRecorded && recorder.journal === undefined && `${method} ${host} ${path} ${typeof length === 'number' ? length : ''}`;
+    const key = isRecorded && recorder.hasFullDetail && `${method} ${host} ${path} ${typeof length === 'number' ? length : ''}`;
     this.#calls.set(request, {
       method,
       host,

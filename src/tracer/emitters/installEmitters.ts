@@ -6,9 +6,11 @@ import type { Obstacles } from '../obstacles/obstacles.ts';
 import { guarded, patchMethod } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { UserStacks } from '../stacks/userStacks.ts';
+import { FullStreams } from './fullStreams.ts';
 import { GrowingBuffers } from './growingBuffers.ts';
 import { MissedEvents } from './missedEvents.ts';
-import { createPatcher, type EmitterTools, ownerOf } from './tools.ts';
+import { familyOf } from './streamStates.ts';
+import { createPatcher, type EmitterTools, ownerOf, RemovablePatches } from './tools.ts';
 import { WatchedStreams } from './watchedStreams.ts';
 import { watchWebStreams } from './webStreams.ts';
 
@@ -20,22 +22,35 @@ const { apply, getPrototypeOf } = Reflect;
 const { get, set } = WeakMap.prototype;
 const workerClasses = new WeakMap<object, true>();
 
-export function installEmitters(contract: LaunchContract, recorder: Recorder, stacks: UserStacks, all: Obstacles, loading: Loading): void {
+/** @returns what to call between the program's callbacks, and when the level has changed: it removes or restores the frequent wrappers */
+export function installEmitters(
+  contract: LaunchContract,
+  recorder: Recorder,
+  stacks: UserStacks,
+  all: Obstacles,
+  loading: Loading,
+): () => void {
   const EventEmitter = process.getBuiltinModule('node:events');
   const patch = createPatcher(loading.registerPatch);
   const tools: EmitterTools = { recorder, stacks, patch, obstacles: all.createGroup(maxHeldStreams) };
   const buffers = new GrowingBuffers(recorder, stacks);
-  const streams = new WatchedStreams(tools, buffers);
+  const [ofWrites, ofEvents] = [new RemovablePatches(patch), new RemovablePatches(patch)];
+  const streams = new WatchedStreams(tools, buffers, ofWrites.patch);
+  const full = contract.level === 'full' || contract.isDebugged ? undefined : new FullStreams(recorder);
   // Under a debugger, a step into `emit` must lead to the listener.
   const events = contract.level === 'watch' || contract.isDebugged ? undefined : new MissedEvents(tools, contract.recordsNames === true);
-  events?.install(EventEmitter.prototype);
+  events?.install(EventEmitter.prototype, ofEvents.patch);
   const byClass = new WeakMap<object, OnInstance>();
   const addClass = (prototype: object): OnInstance => {
     watchWorkerHeaps(prototype, recorder, loading);
     const onStream = streams.addClass(prototype);
     const onEmitter = events?.addClass();
+    const family = familyOf(prototype);
+    const addStream = family && full?.addClass(family);
     const onInstance: OnInstance = (emitter) => {
-      if (recorder.journal !== undefined || recorder.isSuppressed) return;
+      if (recorder.isSuppressed) return;
+      addStream?.(emitter);
+      if (!recorder.hasFullDetail) return;
       onEmitter?.(emitter);
       onStream?.(emitter);
     };
@@ -43,17 +58,23 @@ export function installEmitters(contract: LaunchContract, recorder: Recorder, st
     return onInstance;
   };
   patch(EventEmitter, 'init', (init) => ({
-    method(this: object, ...args) {
+    method(this: object) {
       try {
         const prototype = getPrototypeOf(this)!;
         (apply(get, byClass, [prototype]) ?? addClass(prototype))(this);
       } catch {
         // Node.js reports a receiver that is no object.
       }
-      return apply(init, this, args);
+      // biome-ignore lint/complexity/noArguments: a rest parameter would be allocated for each call
+      return apply(init, this, arguments);
     },
   }));
   guarded(() => watchWebStreams(tools, buffers, loading));
+  return () => {
+    const hasFullStream = full?.look() === true;
+    ofEvents.setInPlace(recorder.hasFullDetail);
+    ofWrites.setInPlace(recorder.hasFullDetail || hasFullStream || !streams.hasOnlyHarmlessWrites);
+  };
 }
 
 /** The error that Node.js emits for this may be handled, and then leaves no other record. */

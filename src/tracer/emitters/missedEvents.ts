@@ -8,7 +8,7 @@ import { lowerLimit, raiseLimit } from '../patching/stackTraceLimit.ts';
 import type { CaptureStack } from '../stacks/userStacks.ts';
 import { onlyForwards } from './forwarders.ts';
 import { stateOfAwaitedEnd } from './streamStates.ts';
-import { createBudget, type EmitterTools } from './tools.ts';
+import { createBudget, type EmitterTools, type Patch } from './tools.ts';
 
 interface Unheard {
   count: number;
@@ -52,9 +52,9 @@ export class MissedEvents {
     this.#recordsNames = recordsNames;
   }
 
-  install(prototype: object): void {
+  install(prototype: object, patch: Patch): void {
     const events = this;
-    this.#tools.patch(prototype, 'emit', (emit) => ({
+    patch(prototype, 'emit', (emit) => ({
       method(this: object, event) {
         const limit = raiseLimit();
         let wasHeard: unknown;
@@ -73,7 +73,7 @@ export class MissedEvents {
       },
     }));
     for (const name of ['on', 'addListener', 'prependListener'])
-      this.#tools.patch(prototype, name, (add) => ({
+      patch(prototype, name, (add) => ({
         method(this: object, event) {
           try {
             events.#listening(this, event);
@@ -111,7 +111,7 @@ export class MissedEvents {
   #listening(emitter: object, event: unknown): void {
     const watched: Watched | undefined = apply(get, this.#watched, [emitter]);
     const { recorder, stacks } = this.#tools;
-    if (watched === undefined || typeof event !== 'string' || recorder.journal !== undefined) return;
+    if (watched === undefined || typeof event !== 'string' || !recorder.hasFullDetail) return;
     const unheard = watched.events[event];
     if (unheard) watched.events[event] = null;
     const isFinal = hasPassed(emitter, event);

@@ -54,7 +54,7 @@ export class Listeners {
   extendProbe(other: LockProbe): LockProbe {
     return (site, kind, operands) => {
       if (factProbes[kind] !== 'listenerPassed') return other(site, kind, operands);
-      if (this.#recorder.journal === undefined) guarded(() => this.#stamp(operands[0], site));
+      if (this.#recorder.hasFullDetail) guarded(() => this.#stamp(operands[0], site));
       return operands;
     };
   }
@@ -87,7 +87,7 @@ export class Listeners {
   }
 
   get #isActive(): boolean {
-    return this.#hasSites && this.#recorder.journal === undefined;
+    return this.#hasSites && this.#recorder.hasFullDetail;
   }
 
   #listenerOfPort(port: object): unknown {

@@ -16,7 +16,6 @@ export interface MessageRecorder {
   /** `time`: its last reading. */
   readonly clock: { readonly time: number };
   /** Set at level `watch`. */
-  readonly journal: { readonly isThrottled: boolean } | undefined;
   /** Reads the clock. */
   now(): number;
   /** Returns the writer with space reserved for one record. `textUnits`: the length of its texts in UTF-16 units. */

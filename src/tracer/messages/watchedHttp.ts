@@ -55,7 +55,7 @@ export class WatchedHttp {
   }
 
   onRequest(handle: object): void {
-    if (!this.isRecording) return;
+    if (!this.isRecording) return this.#budget.skip();
     // Also for Unix sockets, which can't be adopted: their requests end when they are closed.
     this.#parts.patch(handle);
     this.#receive(handle);
@@ -68,7 +68,7 @@ export class WatchedHttp {
     if (stream === undefined) return undefined;
     this.#nextMessage.set(stream, { offset: stream.handle.bytesRead, period: this.#period });
     const nowNs = this.#parts.recorder.now();
-    if (this.#budget.take(nowNs, this.#parts.recorder.journal?.isThrottled)) return stream;
+    if (this.#budget.take(nowNs, true)) return stream;
     this.#pausedUntilNs = nowNs + pauseNs;
     this.#pauses++;
     return undefined;

@@ -16,7 +16,7 @@ export function withObstacles(probeLock: LockProbe, obstacles: Obstacles, record
     try {
       if (kind !== 'unansweredRequest' && kind !== 'responseKept') obstacles.duties?.probe(site, kind, operands as unknown[]);
       // The rules for obstacles need full detail.
-      else if (recorder.journal === undefined) watchResponse(obstacles, kind === 'responseKept' ? 0 : site, valueAt(operands[1] as Path));
+      else if (recorder.hasFullDetail) watchResponse(obstacles, kind === 'responseKept' ? 0 : site, valueAt(operands[1] as Path));
     } catch {
       // The subject only resembles an object of Node.js.
     }

@@ -18,7 +18,7 @@ const maxMeasuredPerSecond = 1000;
 export function createCallbackProbes(recorder: Recorder): CallbackProbes {
   const budgets = new SiteBudgets(recorder.clock, maxMeasuredPerSecond);
   return {
-    M: (site) => (recorder.journal === undefined && budgets.take(site) ? recorder.now() : 0),
+    M: (site) => (recorder.hasFullDetail && budgets.take(site) ? recorder.now() : 0),
     O(site, startNs, name) {
       try {
         if (recorder.now() - startNs < minCallNs || recorder.hasEnded) return;

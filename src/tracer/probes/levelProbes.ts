@@ -23,7 +23,7 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
     <Value>(atFull: (value: Value) => void, atWatch: (value: Value) => void) =>
     <T extends Value>(value: T): T => {
       try {
-        if (recorder.journal === undefined) atFull(value);
+        if (recorder.hasFullDetail) atFull(value);
         else atWatch(value);
       } catch {
         failedCalls.count++;
@@ -34,7 +34,7 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
     (atFull: Binary, atWatch: Binary) =>
     <T>(id: number, value: T): T => {
       try {
-        if (recorder.journal === undefined) atFull(id, value);
+        if (recorder.hasFullDetail) atFull(id, value);
         else atWatch(id, value);
       } catch {
         failedCalls.count++;
@@ -45,7 +45,7 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
     (atFull: Ternary, atWatch: Ternary) =>
     <T>(id: number, site: number, value: T): T => {
       try {
-        if (recorder.journal === undefined) atFull(id, site, value);
+        if (recorder.hasFullDetail) atFull(id, site, value);
         else atWatch(id, site, value);
       } catch {
         failedCalls.count++;
@@ -54,8 +54,8 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
     };
   return {
     ...full,
-    e: (site) => (recorder.journal === undefined ? full.e(site) : watch.e(site)),
-    b: (site) => (recorder.journal === undefined ? full.b(site) : watch.b(site)),
+    e: (site) => (recorder.hasFullDetail ? full.e(site) : watch.e(site)),
+    b: (site) => (recorder.hasFullDetail ? full.b(site) : watch.b(site)),
     x: unary(full.x, watch.x),
     c: unary(full.c, watch.c),
     s: ternary(full.s, watch.s),

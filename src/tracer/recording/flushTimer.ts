@@ -69,12 +69,12 @@ export function startFlushTimer(recorder: Recorder, parts: FlushDependencies): N
     lastRunNs = recorder.clock.time;
   };
   const flushDelayMs = (): number => {
-    const canWait = recorder.journal !== undefined && recorder.bufferBytes === 0 && recorder.clock.time - lastRunNs < maxPauseNs;
+    const canWait = !recorder.hasFullDetail && recorder.bufferBytes === 0 && recorder.clock.time - lastRunNs < maxPauseNs;
     return canWait && cell !== undefined && !parts.hasProgramHooks() ? watchDelayMs : delayMs;
   };
   const waitForPoll = (): void => {
     // At level `full`, each callback starts the timer.
-    const allowedMs = recorder.journal === undefined ? undefined : parts.pollDelayMs();
+    const allowedMs = recorder.hasFullDetail ? undefined : parts.pollDelayMs();
     if (allowedMs === undefined) return;
     // Only by doubling, so that the durations stay rare.
     let waitMs = watchDelayMs;

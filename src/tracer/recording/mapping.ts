@@ -22,7 +22,7 @@ export interface Watchdog {
   takeSamples(): string;
 }
 
-/** See `src/native/turns.c`. */
+/** See `src/native/turns.c` and `ticks.c`. */
 export interface TurnCounter {
   /**
    * Increments the 32-bit integer in `count` at the end of each turn of the event loop, until the thread ends.
@@ -30,6 +30,11 @@ export interface TurnCounter {
    * @returns a function that gives this time for the current turn; undefined if the turns can't be counted
    */
   countTurns(count: ArrayBuffer, longNs: number, onLongTurn: () => void): (() => number) | undefined;
+  /**
+   * Starts a thread that increments the 32-bit integer in `count` at most `tickNs` after each call of the result. Without calls, it sleeps.
+   * @returns undefined if there can be no further thread
+   */
+  startTicks(count: ArrayBuffer, tickNs: number): (() => void) | undefined;
 }
 
 export type Addon = Mapping & Watchdog & TurnCounter;

@@ -55,8 +55,8 @@ export class ResumableWriter extends RecordWriter {
   #shared = 0;
   readonly #series: SeriesDefinition[] = [];
   #known: KnownDefinitions = noDefinitions;
-  /** The code of the look's reason, `watch` or `throttled`; undefined if the thread has never changed its level. */
-  #level: number | 'watch' | 'throttled' | undefined;
+  /** The code of the look's reason, or `watch`; undefined if the thread has never changed its level. */
+  #level: number | 'watch' | undefined;
   /** Open endpoints by id. */
   readonly #openEndpoints = new Map<number, OpenEndpoint>();
   readonly #openActivities = new Map<number, OpenActivity>();
@@ -106,8 +106,7 @@ export class ResumableWriter extends RecordWriter {
     });
     this.#repeatActivities(time, makeRoom);
     makeRoom(0);
-    if (this.#level === 'watch') super.watchStart(time);
-    else if (this.#level === 'throttled') super.throttleStart(time);
+    if (this.#level === 'watch') super.samplingStart(time);
     else if (this.#level !== undefined) super.lookStart(time, this.#level);
   }
 
@@ -152,14 +151,9 @@ export class ResumableWriter extends RecordWriter {
     super.activityEnd(time, id, kind, name, site, outcome, detail, status);
   }
 
-  override watchStart(time: number): void {
-    super.watchStart(time);
+  override samplingStart(time: number): void {
+    super.samplingStart(time);
     this.#level = 'watch';
-  }
-
-  override throttleStart(time: number): void {
-    super.throttleStart(time);
-    this.#level = 'throttled';
   }
 
   override lookStart(time: number, reason: number): void {

@@ -11,6 +11,7 @@ const functions: readonly (keyof Addon)[] = [
   'map',
   'unmap',
   'countTurns',
+  'startTicks',
   'startWatchdog',
   'wakeWatchdog',
   'takeSamples',

@@ -5,8 +5,13 @@ import type { Recorder } from '../recorder.ts';
 
 /** What was not used is saved, for up to `burst` requests. */
 const defaultRate = { perSecond: 100, burst: 10_000 };
-/** 10 per second while the thread is throttled. */
-const throttledIntervalNs = 100e6;
+/** At level `watch`, a recorded request costs about 0.1 ms. So once this many have had no record, only 10 a second get one. */
+const heavyLoad = 10;
+const sparingIntervalNs = 100e6;
+/** For the same reason, a burst is only 1,000 requests there. */
+const sparingSavedNs = 9.99e9;
+/** The load is remembered for a second. */
+const maxRefused = 10 * heavyLoad;
 /** The note is repeated, because a flight recorder keeps only the last seconds. */
 const noteIntervalNs = 5e9;
 
@@ -16,6 +21,8 @@ export class RequestBudget {
   readonly #intervalNs: number;
   readonly #maxSavedNs: number;
   #nextNs = Number.NEGATIVE_INFINITY;
+  /** The recent requests without a record. Each record makes up for {@link heavyLoad} of them. */
+  #refused = 0;
   #nextNoteNs = Number.NEGATIVE_INFINITY;
 
   /** @param note - says in the trace that requests are missing */
@@ -25,12 +32,21 @@ export class RequestBudget {
     this.#maxSavedNs = (burst - 1) * this.#intervalNs;
   }
 
-  /** Whether to record a request. */
-  take(nowNs: Nanoseconds, isThrottled = false): boolean {
+  /** Counts a request that was not asked about. */
+  skip(): void {
+    if (this.#refused < maxRefused) this.#refused++;
+  }
+
+  /** Whether to record a request. `isSparing`: at level `watch`. */
+  take(nowNs: Nanoseconds, isSparing = false): boolean {
     if (nowNs >= this.#nextNs) {
-      this.#nextNs = Math.max(this.#nextNs, nowNs - this.#maxSavedNs) + (isThrottled ? throttledIntervalNs : this.#intervalNs);
+      const savedNs = isSparing ? sparingSavedNs : this.#maxSavedNs;
+      this.#nextNs =
+        Math.max(this.#nextNs, nowNs - savedNs) + (isSparing && this.#refused >= heavyLoad ? sparingIntervalNs : this.#intervalNs);
+      this.#refused = this.#refused > heavyLoad ? this.#refused - heavyLoad : 0;
       return true;
     }
+    this.skip();
     if (nowNs >= this.#nextNoteNs) {
       this.#nextNoteNs = nowNs + noteIntervalNs;
       this.#note();

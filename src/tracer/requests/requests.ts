@@ -132,7 +132,7 @@ export class Requests {
     const recorder = this.#recorder;
     const startNs = recorder.now();
     this.#onStart(handle, request);
-    const activity = this.#budget.take(startNs, recorder.journal?.isThrottled) ? this.#startNow(request) : undefined;
+    const activity = this.#budget.take(startNs, !recorder.hasFullDetail) ? this.#startNow(request) : undefined;
     const id = activity?.id ?? ++recorder.lastActivity;
     claim(recorder, id, activity !== undefined);
     Connection.append(handle, { id, exchange, url: request.url!, startNs, activity, isExplained: false, next: undefined });

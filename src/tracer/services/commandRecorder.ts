@@ -72,7 +72,7 @@ export class CommandRecorder {
   /** To be called during the write, after a reading of the clock. */
   sent(address: Address, command: SentCommand): void {
     const { statement } = command;
-    if (this.#recorder.journal !== undefined || statement === null) return;
+    if (!this.#recorder.hasFullDetail || statement === null) return;
     const needsLine = statement.role === 'begin' || statement.role === 'blocking';
     if (!needsLine && !this.#budget.take(command.sentNs)) return;
     this.#write(address, command, 'sent', needsLine ? this.#currentSite(statement.role) : 0);
@@ -85,12 +85,12 @@ export class CommandRecorder {
    */
   ended(address: Address, command: SentCommand, step: CommandStep, position: number, answers: number, changesState: boolean): void {
     if (command.statement === null) return;
-    const { journal, clock } = this.#recorder;
+    const { hasFullDetail, clock } = this.#recorder;
     const isNotable = step === 'failed' || step === 'lost' || clock.time - command.sentNs > slowNs;
-    const isRecorded = command.id !== 0 || (changesState && journal === undefined) || (isNotable && this.#lateBudget.take(clock.time));
+    const isRecorded = command.id !== 0 || (changesState && hasFullDetail) || (isNotable && this.#lateBudget.take(clock.time));
     if (!isRecorded) return;
     this.#write(address, command, step, 0, position, answers);
-    if (journal !== undefined && answers > 0) this.#answerEnd.expect();
+    if (!hasFullDetail && answers > 0) this.#answerEnd.expect();
   }
 
   /** Records a slow command, because it may never be answered. Repeats that after a gap. @returns false if it has to wait for the budget */

@@ -58,7 +58,7 @@ export class ServiceConnection implements Conversation {
   read(bytes: Buffer, length: number): void {
     let isUnderstood = true;
     this.#parts.recorder.now();
-    this.#parts.recorder.journal?.activity.markShared();
+    this.#parts.recorder.sampler?.activity.markShared();
     try {
       this.#decoder?.read(bytes, length);
     } catch {
@@ -83,7 +83,7 @@ export class ServiceConnection implements Conversation {
       error: '',
       rows: 0,
       isInTransaction: false,
-      activity: recorder.journal?.activity.contextId ?? 0,
+      activity: recorder.sampler?.activity.contextId ?? 0,
     };
     this.#pending.add(command);
     commands.sent(this.#address, command);

@@ -35,6 +35,8 @@ interface StackDependencies {
 export interface StackRecords extends WatchedAnswers {
   readonly handles: OpenHandles;
   readonly onConnectionEnd: OnConnectionEnd;
+  /** See `installEmitters`. */
+  updateWrappers(): void;
   /** The line of the user's code that is running, or that is `depth` calls further out; 0 if it is unknown, or if too many were requested with this key. */
   currentSite(key: string, depth: number): number;
 }
@@ -60,10 +62,16 @@ export function installStacks(dependencies: StackDependencies): StackRecords | u
   });
   watchResponses(obstacles, stacks);
   obstacles.duties = new Duties(recorder, stacks);
-  installEmitters(contract, recorder, stacks, obstacles, loading);
+  const updateWrappers = installEmitters(contract, recorder, stacks, obstacles, loading);
   const answers = watchAnswers(recorder, stacks, loading.registerPatch);
   stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
-  return { handles, ...answers, currentSite: followCallers(stacks), onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };
+  return {
+    handles,
+    ...answers,
+    updateWrappers,
+    currentSite: followCallers(stacks),
+    onConnectionEnd: recordConnectionEnds(recorder, stacks, origins),
+  };
 }
 
 /** Further keys share one budget. */

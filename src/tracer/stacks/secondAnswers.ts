@@ -26,7 +26,7 @@ export function watchAnswers(recorder: Recorder, stacks: UserStacks, registerPat
   const toggle = (): void => {
     removers.forEach((remove) => void remove());
     removers = [];
-    if (recorder.journal !== undefined) return;
+    if (!recorder.hasFullDetail) return;
     const { OutgoingMessage, ServerResponse } = process.getBuiltinModule('node:http');
     removers = [
       patchAnswer(OutgoingMessage.prototype, 'end', answers, registerPatch),
@@ -36,7 +36,7 @@ export function watchAnswers(recorder: Recorder, stacks: UserStacks, registerPat
     ];
   };
   return {
-    onRequest: () => void ((recorder.journal === undefined) !== removers.length > 0 && toggle()),
+    onRequest: () => void (recorder.hasFullDetail !== removers.length > 0 && toggle()),
     siteOfWrite: (response) => answers.siteOfWrite(response),
   };
 }

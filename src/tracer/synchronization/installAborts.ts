@@ -20,7 +20,7 @@ export function installAborts(recorder: Recorder, resources: AsyncResources, reg
   const isAborted = getterOf<boolean>(AbortSignal.prototype, 'aborted');
   const begin = (controller: unknown): boolean => {
     // Not at level `watch`: reading the stack takes longer than a request, and each `pipeline` calls `abort`.
-    if (recorder.journal !== undefined) return false;
+    if (!recorder.hasFullDetail) return false;
     if (Reflect.apply(isAborted, Reflect.apply(signalOf, controller, []), []) || isNodeInternal()) return false;
     recorder.begin().abort(recorder.now());
     return true;

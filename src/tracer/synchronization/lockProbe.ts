@@ -22,7 +22,7 @@ export function createLockProbe(recorder: Recorder): LockProbe {
     const kind = lockProbes[code]!;
     const value = operands[0];
     if (kind === 'promiseKept') {
-      const promise = recorder.journal === undefined && keptBudgets.take(site) && isPromise(value) ? PromiseStamp.of(value) : 0;
+      const promise = recorder.hasFullDetail && keptBudgets.take(site) && isPromise(value) ? PromiseStamp.of(value) : 0;
       if (promise !== 0) recorder.observe(kind, site, { promise });
       return operands;
     }

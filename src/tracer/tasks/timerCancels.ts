@@ -19,8 +19,8 @@ const { apply } = Reflect;
 export function installTimerCancels(recorder: Recorder, timeout: object, registerPatch: RegisterPatch): void {
   const idKey = Object.getOwnPropertySymbols(timeout).find(({ description }) => description === 'asyncId')!;
   const record = (timer: unknown): void => {
-    // At level `watch`, timers have no records, and any record would write the journal.
-    if (recorder.journal !== undefined) return;
+    // At level `watch`, timers have no records, and any record would record the calls in progress.
+    if (!recorder.hasFullDetail) return;
     guarded(() => {
       const id = asyncIdOf(timer, idKey);
       if (id > 0) recorder.begin().asyncCancel(recorder.now(), id);

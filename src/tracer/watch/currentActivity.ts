@@ -32,11 +32,11 @@ export class CurrentActivity {
   /**
    * For a call that starts. A socket or port has the context of the request that opened it, and so do its ticks, but it may serve other
    * requests too. The id is negative in such a callback, and in all that follows from the call.
+   * @param callback - the current async id
    */
-  idOfCall(): number {
+  idOfCall(callback: number): number {
     const id = this.contextId;
     if (id <= 0) return id;
-    const callback = currentAsyncId();
     if (callback === 0 || callback === this.#ownCallback) return id;
     if (isInOwnContext()) {
       this.#ownCallback = callback;

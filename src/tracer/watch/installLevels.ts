@@ -12,11 +12,11 @@ import type { RecordedResources } from '../tasks/asyncResources.ts';
 import { installPromiseHooks } from '../tasks/promiseHooks.ts';
 import type { Promises } from '../tasks/promises.ts';
 import { AwaitedCalls } from './awaitedCalls.ts';
-import { siteShift } from './entries.ts';
-import { entryKinds } from './entryWriter.ts';
-import { Journal } from './journal.ts';
 import { LevelPolicy } from './levelPolicy.ts';
 import { LevelSwitch } from './levelSwitch.ts';
+import { Sampler } from './sampler.ts';
+import * as stepKinds from './stepKinds.ts';
+import { siteShift } from './stepLayout.ts';
 import { Turns } from './turns.ts';
 
 interface Dependencies {
@@ -29,6 +29,8 @@ interface Dependencies {
   readonly stallDetector: StallDetector;
   readonly addon: TurnCounter | undefined;
   hasProgramHooks(): boolean;
+  /** Called regularly while the program works, and after each change of the level. */
+  afterUpdate(): void;
 }
 
 export interface Levels extends Pick<LevelSwitch, 'update' | 'startRequest'> {
@@ -41,13 +43,13 @@ const { isPromise } = util.types;
 
 /** The first call of `update` enables the hooks, if the first level has any. */
 export function installLevels(dependencies: Dependencies): Levels {
-  const { option, folder, recorder, stallDetector, addon, hasProgramHooks } = dependencies;
+  const { option, folder, recorder, stallDetector, addon, hasProgramHooks, afterUpdate } = dependencies;
   const turns = new Turns(recorder, stallDetector, addon);
   const awaitedCalls = new AwaitedCalls();
-  const journal = new Journal(recorder, turns, awaitedCalls);
+  const sampler = new Sampler(recorder, turns, awaitedCalls);
   const policy = new LevelPolicy(option, recorder.clock.time, dependencies.lookNs);
   const setHooks = (isEnabled: boolean): void => (isEnabled ? enableHooks(dependencies) : disableHooks(dependencies));
-  const levels = new LevelSwitch({ recorder, policy, journal, turns, folder, setHooks, hasProgramHooks });
+  const levels = new LevelSwitch({ recorder, policy, sampler, turns, folder, setHooks, hasProgramHooks, afterUpdate });
   // The calls of `Atomics` are the only ones that have records at level `watch`.
   const atomicsSites = new Set<number>();
   recorder.endLastTurn = () => turns.end();
@@ -61,7 +63,7 @@ export function installLevels(dependencies: Dependencies): Levels {
         if (builtin === 'Atomics') atomicsSites.add(first + index);
       });
     },
-    createProbes: (topLevelSuspended) => createWatchProbes(recorder, journal, atomicsSites, topLevelSuspended),
+    createProbes: (topLevelSuspended) => createWatchProbes(recorder, sampler, atomicsSites, topLevelSuspended),
   };
 }
 
@@ -81,48 +83,41 @@ function disableHooks({ recorder, resources, promises, stallDetector, hasProgram
 }
 
 /**
- * The probes of level `watch`, which add to the journal. Task ids are the same at both levels, so a task can start at one and end at the
+ * The probes of level `watch`, which tell the sampler. Task ids are the same at both levels, so a task can start at one and end at the
  * other.
  */
 function createWatchProbes(
   recorder: Recorder,
-  journal: Journal,
+  sampler: Sampler,
   atomicsSites: ReadonlySet<number>,
   topLevelSuspended: (site: number) => void,
 ): WatchProbes {
   const suspend = (task: number, site: number): void => {
     if (task === rootTask) topLevelSuspended(site);
-    journal.add(entryKinds.suspend | (site << siteShift), task);
+    sampler.add(stepKinds.suspend | (site << siteShift), task);
   };
   return {
-    e: (site) => journal.enter(site),
-    b(site) {
-      const task = journal.enter(site);
-      journal.expectInstant();
-      return task;
-    },
-    x: (task) => journal.add(entryKinds.exit, task),
+    e: (site) => sampler.enter(site),
+    b: (site) => sampler.enter(site),
+    x: (task) => sampler.add(stepKinds.exit, task),
     s: suspend,
     f: suspend,
     w(task, site) {
       if (task === rootTask) topLevelSuspended(site);
-      journal.addInstant(entryKinds.suspendOnCall | (site << siteShift), task);
+      sampler.add(stepKinds.suspendOnCall | (site << siteShift), task);
     },
-    r: (task) => journal.add(entryKinds.resume, task),
-    q(task) {
-      journal.add(entryKinds.resume, task);
-      journal.expectInstant();
-    },
-    y: (task) => journal.add(entryKinds.resumeYield, task),
+    r: (task) => sampler.resume(task),
+    q: (task) => sampler.resume(task),
+    y: (task) => sampler.add(stepKinds.resumeYield, task),
     c(task) {
       // After a rejected `await`, this is the task's first probe.
-      journal.add(entryKinds.resume, task);
-      journal.addInstant(entryKinds.throwing, task);
+      sampler.resume(task);
+      sampler.add(stepKinds.throwing, task);
     },
     t(task, value) {
       // `isPromise` takes longer than a probe, and a task without records usually ends without any.
-      if (typeof value === 'object' && value !== null && (!journal.isRecorded(task) || isPromise(value)))
-        journal.addInstant(entryKinds.returnPromise, task);
+      if (typeof value === 'object' && value !== null && (!sampler.isRecorded(task) || isPromise(value)))
+        sampler.add(stepKinds.returnPromise, task);
     },
     k(site, value) {
       if (atomicsSites.size !== 0 && atomicsSites.has(site)) recorder.creationSite = site;

@@ -1,5 +1,6 @@
 // The turns of the event loop at level `watch`, and the stalls among them. The addon counts turns; without it, an async hook does.
 
+import { tickNs } from '../../model/contract/levels.ts';
 import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
@@ -9,12 +10,17 @@ import { createCallbackHook } from '../tasks/asyncResources.ts';
 export class Turns {
   /** Its only element changes whenever the event loop may have waited. */
   readonly count: Int32Array<ArrayBuffer> = new Int32Array(new ArrayBuffer(4));
+  /** Its only element changes a tick after {@link requestTick}, also within a turn. */
+  readonly tickCount: Int32Array<ArrayBuffer> = new Int32Array(new ArrayBuffer(4));
   readonly #recorder: Recorder;
   readonly #stalls: StallDetector;
   readonly #addon: TurnCounter | undefined;
   /** How long the thread has worked in this turn. Undefined without the addon. */
   #busyNs: (() => number) | undefined;
   #setHook: ReturnType<typeof createCallbackHook> | undefined;
+  /** Undefined until a tick is needed, and null if there are none. */
+  #requestTick: (() => void) | null | undefined;
+  #requestedAt = -1;
   #isOn = false;
   /** When the last callback started that the tracer noticed. -0 makes V8 store the field as a double from the start. */
   #callbackNs = -0;
@@ -37,6 +43,17 @@ export class Turns {
     if (this.isExact) return;
     this.#setHook ??= createCallbackHook(() => this.#startHookedTurn());
     this.#setHook(true, hasProgramHooks);
+  }
+
+  /** `ticks`: the value of {@link tickCount} before the last reading of the clock. @returns whether one of the counts will change in time */
+  requestTick(ticks: number): boolean {
+    if (ticks === this.#requestedAt) return true;
+    if (this.#requestTick === undefined)
+      this.#requestTick = (this.isExact && this.#addon!.startTicks(this.tickCount.buffer, tickNs)) || null;
+    if (this.#requestTick === null) return false;
+    this.#requestTick();
+    this.#requestedAt = ticks;
+    return true;
   }
 
   stop(): void {
@@ -77,7 +94,7 @@ export class Turns {
   }
 
   #startHookedTurn(): void {
-    this.count[0] = (this.count[0]! + 1) & 0x3fffffff;
+    this.count[0] = (this.count[0]! + 1) & 0x1fffffff;
     const time = this.#recorder.now();
     this.#stalls.startTurn(time, time);
     this.#recorder.resumeBuffering();

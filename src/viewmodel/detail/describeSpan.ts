@@ -1,6 +1,5 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
-import { hasOwnWork } from '../../analysis/attribution/workTree.ts';
 import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
 import { retriesOf } from '../../analysis/calls/retries.ts';
 import { detailOfLevel } from '../../analysis/coverage.ts';
@@ -9,7 +8,8 @@ import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { throttledCallNs } from '../../model/contract/levels.ts';
+import { ownerCodes } from '../../model/codes.ts';
+import { tickNs } from '../../model/contract/levels.ts';
 import { hasOutcome } from '../../model/trace/hasOutcome.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
@@ -47,7 +47,7 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
       { name: t('thread'), value: [threadPhrase(index.trace, thread)] },
       ...(task >= 0 ? [{ name: t('task'), value: [taskPhrase(index, task)] }] : []),
     ],
-    ...(hasOwnWork(index.trace, span) && { work: describeWork(index, span) }),
+    ...(ownerCodes.has(index.trace.spans.kind[span]) && { work: describeWork(index, span) }),
     history: task >= 0 ? historyOfTask(index, task) : noHistory,
     messages: [],
   };
@@ -89,11 +89,11 @@ function levelFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {
 
 function describeDetail({ trace }: TraceIndex, level: SpanIndex): string {
   if (spanKinds[trace.spans.kind[level]] === 'look') return t('all tasks and waits');
-  if (detailOfLevel(trace, level) === 'watch') return t('only requests, and waits that outlast a turn of the event loop');
-  return t(
-    'because of heavy load, only slow or failed requests, calls of over {0}, and samples of the rest',
-    formatDuration(throttledCallNs),
-  );
+  const detail = detailOfLevel(trace, level);
+  if (detail === 'sampled')
+    return t('requests, calls of over {0}, and samples of the rest; times of calls can be {0} too early', formatDuration(tickNs));
+  if (detail === 'watch') return t('only requests, and waits that outlast a turn of the event loop');
+  return t('because of heavy load, only slow or failed requests, calls of over {0}, and samples of the rest', formatDuration(tickNs));
 }
 
 function activityFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {

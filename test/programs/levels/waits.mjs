@@ -1,10 +1,10 @@
-// Waits of all kinds. Each line with the comment `long` waits for more than a millisecond, in the main thread and in a worker.
+// Waits of all kinds. Each line with the comment `long` waits for more than two ticks, in the main thread and in a worker.
 import { once } from 'node:events';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isMainThread, Worker } from 'node:worker_threads';
 
-const waitMs = Number(process.argv[2] ?? 4);
+const waitMs = 25;
 /** The timer starts when the caller has suspended, so that a busy machine can't shorten the wait. */
 const pause = () => Promise.resolve().then(() => sleep(waitMs));
 function spin(ms = waitMs) {
@@ -64,7 +64,7 @@ async function afterTightLoop() {
   await caller(); // long
 }
 async function main() {
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < 2; round++) {
     await Promise.all([iterates(), caller(), catches(), awaitsSomethingElse()]); // long
     await waitsWithinTurn(); // long
     await Promise.resolve(2).then(spin); // long

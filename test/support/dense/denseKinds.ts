@@ -2,6 +2,7 @@
 
 import type { ObservationKind } from '../../../src/model/facts/observations.ts';
 import { observationKinds } from '../../../src/model/facts/observations.ts';
+import { claimKinds } from '../../../src/model/kinds/claimKinds.ts';
 import { type AnnotationStep, annotationSteps } from '../../../src/model/trace/nodes.ts';
 import { codeOf, markKinds, type SpanKind, spanKinds, type Transport, transports } from '../../../src/model/vocabulary.ts';
 import type { RecordName } from '../../../src/model/wire/opcodes.ts';
@@ -192,6 +193,16 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
     'held locks': { repeat: (at) => [observe('lockRequested', site.lock, at), observe('lockGranted', site.lock, at)] },
     races: same(observe('secondAccess', site.access, 1, site.access, 1, site.access, 2)),
     'open handles': each((at) => observe('handlesOpen', site.call, at, 1)),
+    'calls of requests': {
+      start: () => [['samplingStart', 1]],
+      repeat: (at) => [
+        ...(at % 4 === 0 ? [['activityStart', 1, at + 1, span('request'), 'a'] satisfies RawRecord] : []),
+        enter,
+        observe('claim', 0, at - (at % 4) + 1, claimKinds.indexOf('context') + 1),
+        ['turnEnd', 1],
+      ],
+    },
+    'handled answers': same(observe('answerHandled', 0)),
     obstacles: each((at) => observe('unfinishedWrite', site.call, at)),
     'messages in one write': {
       threads: 2,
@@ -241,6 +252,7 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
   buffering: {},
   pauseStart: { 'pauses on a deep stack': after(deepStack, same(['abort', 1], ['pauseStart', 1], ['pauseEnd', 1])) },
   pauseEnd: { pauses: same(['pauseStart', 1], ['pauseEnd', 1]) },
+  samplingStart: { 'starts of sampling': same(['samplingStart', 1], ['lookStart', 1, 0]) },
   watchStart: { 'changes of the level': same(['watchStart', 1], ['lookStart', 1, 0]) },
   throttleStart: { 'changes of throttling': same(['watchStart', 1], ['throttleStart', 1]) },
   lookStart: { 'closer looks': each((at) => ['lookStart', 1, at % 2]) },

@@ -70,7 +70,7 @@ describe('encodeContainer and decodeContainer', () => {
   it('property: preserve all chunks', () => {
     fc.assert(
       fc.property(frames, (chunks) => {
-        expect(decode(encodeContainer([...chunks, end]))).toEqual({ version: 3, chunks: [...chunks, end], damage: null });
+        expect(decode(encodeContainer([...chunks, end]))).toEqual({ version: formatVersion, chunks: [...chunks, end], damage: null });
       }),
     );
   });
@@ -102,7 +102,8 @@ describe('encodeContainer and decodeContainer', () => {
     for (let bit = 0; bit < file.length * 8; bit++) {
       const damaged = file.slice();
       damaged[bit >> 3] ^= 1 << (bit & 7);
-      if (bit >> 3 === containerMagic.length && damaged[bit >> 3]! < formatVersion) {
+      const version = damaged[containerMagic.length]!;
+      if (version > 0 && version < formatVersion) {
         // An older version has the same container.
         expect(readablePayloads(decode(damaged))).toEqual(readablePayloads(decode(file)));
       } else if (bit >> 3 < containerHeaderBytes) {
@@ -116,12 +117,12 @@ describe('encodeContainer and decodeContainer', () => {
 
   it('report why a file cannot be read', () => {
     const newer = encodeContainer([end]);
-    newer[containerMagic.length] = 4;
+    newer[containerMagic.length] = formatVersion + 1;
     expect(codeOf(new Uint8Array())).toBe('TRACE_EMPTY');
     expect(codeOf(new TextEncoder().encode('CTRAC'))).toBe('TRACE_EMPTY');
     expect(codeOf(new TextEncoder().encode('{"traceEvents":[]}'))).toBe('TRACE_NOT_A_TRACE');
     expect(codeOf(newer)).toBe('TRACE_VERSION_NEWER');
-    expect(() => decode(newer)).toThrow('format 4; this build reads up to 3');
+    expect(() => decode(newer)).toThrow(`format ${formatVersion + 1}; this build reads up to ${formatVersion}`);
   });
 
   it('report extra bytes after the end chunk', () => {

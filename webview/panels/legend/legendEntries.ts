@@ -44,7 +44,7 @@ function threadEntries(): readonly LegendEntry[] {
     { meaning: t('Uncaught error or unhandled rejection.'), ...mark('uncaughtException') },
     { meaning: t('Gap: events were dropped or lost here.'), ...span('gap') },
     { meaning: t('Paused in the debugger: not counted in durations. If no thread ran on, the axis has a break.'), ...span('paused') },
-    { meaning: t('Level watch: only requests, and waits that outlast a turn of the event loop, were recorded.'), ...span('watch') },
+    { meaning: t('Level watch: requests and long calls were recorded, but only samples of the short ones.'), ...span('watch') },
     { meaning: t('Closer look: recorded in full detail, like the parts without dots.'), ...span('look') },
   ];
 }

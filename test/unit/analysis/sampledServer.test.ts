@@ -1,4 +1,4 @@
-// What readers conclude from the records of a throttled server, which are only samples.
+// What readers conclude from the records of a server at level `watch`, which are only samples.
 
 import { describe, expect, it } from 'vitest';
 import { endsArbitrarily } from '../../../src/analysis/path/endsArbitrarily.ts';
@@ -26,7 +26,7 @@ const request = codeOf(spanKinds, 'request');
 const [callOfF, awaitInF, callOfG, awaitInG] = [1, 2, 3, 4];
 
 /** The trace is saved at 5 s, while the server runs. */
-function traceOf(write: (records: RecordWriter) => void): Trace {
+function traceOf(write: (records: RecordWriter) => void, level: 'samplingStart' | 'throttleStart' = 'samplingStart'): Trace {
   const segment = segmentOf({}, (records) => {
     records.sourceFile('/app/app.ts', [
       site('async function', 'f', 1),
@@ -34,8 +34,7 @@ function traceOf(write: (records: RecordWriter) => void): Trace {
       site('async function', 'g', 3),
       site('await', 'g', 4),
     ]);
-    records.watchStart(0);
-    records.throttleStart(1000);
+    records[level](0);
     records.turnEnd(1000);
     write(records);
     records.turnEnd(5000 * ms);
@@ -74,7 +73,7 @@ function slowRequest(fromMs: number, toMs: number, claim?: number): Trace {
 
 const messagesOf = (trace: Trace) => collectFindings(trace).map(({ message }) => translateText(message));
 
-describe('a throttled server', () => {
+describe('a server under load', () => {
   it.each([
     ['of the request', 15, 199.8, 1, ['GET / took 200 ms, of which f waited 185 ms at app.ts:2.']],
     ['of the request that ended long before it', 1, 150, 1, []],
@@ -133,10 +132,18 @@ describe('a throttled server', () => {
     expect(messagesOf(slowRequest(1, 199.8, 7))).toEqual([]);
   });
 
-  it('has no critical path', () => {
-    const trace = slowRequest(1, 199.8);
+  it.each([
+    ['throttleStart', 0, true],
+    ['samplingStart', 98, true],
+    ['samplingStart', 0, false],
+  ] as const)('after %s, with %d omitted requests, lacks a critical path: %s', (level, omitted, expected) => {
+    const trace = traceOf((records) => {
+      records.activityStart(1 * ms, 1, request, 'GET /');
+      endRequest(records, 1, 2);
+      if (omitted > 0) records.observation(3 * ms, codeOf(observationKinds, 'omittedRequests'), 0, [omitted, 0]);
+    }, level);
     const { trigger: _trigger, ...header } = trace.header;
-    expect(endsArbitrarily({ ...trace, header })).toBe(true);
+    expect(endsArbitrarily({ ...trace, header: { ...header, isRunning: false } })).toBe(expected);
   });
 
   it.each([
@@ -170,12 +177,24 @@ describe('a throttled server', () => {
     expect(caveatOf(traceOf(() => undefined))).toBe(onLevel);
   });
 
-  it('has a span that a search for "throttled" finds, and whose details say what was recorded', () => {
-    const index = new TraceIndex(traceOf(() => undefined));
-    const found = findMatches(index, parseQuery('throttled') as Query).flatMap(({ items }) => [...items]);
-    const text = 'because of heavy load, only slow or failed requests, calls of over 10.0 ms, and samples of the rest';
+  it.each([
+    [
+      'samplingStart',
+      'sampled',
+      'level watch, sampled to 10.0 ms',
+      'requests, calls of over 10.0 ms, and samples of the rest; times of calls can be 10.0 ms too early',
+    ],
+    [
+      'throttleStart',
+      'throttled',
+      'level watch, throttled',
+      'because of heavy load, only slow or failed requests, calls of over 10.0 ms, and samples of the rest',
+    ],
+  ] as const)('has a span from %s that a search for "%s" finds, and whose details say what was recorded', (level, word, title, text) => {
+    const index = new TraceIndex(traceOf(() => undefined, level));
+    const found = findMatches(index, parseQuery(word) as Query).flatMap(({ items }) => [...items]);
     expect(found.map((span) => describeSpan(index, span))).toMatchObject([
-      { title: 'level watch, throttled', facts: expect.arrayContaining([{ name: 'recorded', value: [{ text }] }]) },
+      { title, facts: expect.arrayContaining([{ name: 'recorded', value: [{ text }] }]) },
     ]);
   });
 

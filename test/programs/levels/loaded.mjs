@@ -1,10 +1,10 @@
 // Makes 30,000 short calls per second, or as many as a busy machine allows. Runs waits.mjs under that load, and prints how many calls it has made.
-import { setImmediate as immediate, setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as immediate } from 'node:timers/promises';
 
 async function short() {
   await immediate();
 }
-/** Keeps the turns short on a machine that can't catch up. More calls would also be a tight loop, in which the tracer rarely reads the clock. */
+/** Keeps the turns short on a machine that can't catch up. */
 const maxCallsPerTurn = 100;
 const startMs = performance.now();
 let calls = 0;
@@ -17,8 +17,6 @@ let isLoaded = true;
   else setTimeout(load, 1);
 })();
 
-// In steps, because the tracer needs several turns of the event loop to notice the load, and a busy machine has few.
-for (let step = 0; step < 35; step++) await sleep(100);
 const callsBefore = calls;
 performance.mark('measured');
 await import('./waits.mjs');

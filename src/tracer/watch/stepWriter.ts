@@ -1,34 +1,24 @@
-// Writes the entries of the journal that are kept as records.
+// Writes the steps of the sampled calls as records.
 
 import { performance } from 'node:perf_hooks';
+import { codeIn } from '../../model/facts/fields.ts';
+import { observationTypes } from '../../model/facts/observations.ts';
+import { claimKinds } from '../../model/kinds/claimKinds.ts';
 import { unknownAwaited } from '../../model/wire/records.ts';
 import type { Recorder } from '../recorder.ts';
 import type { AwaitedCalls } from './awaitedCalls.ts';
-
-/** `suspendOnCall`: the task awaits the call that has just returned. `returnPromise`: its result may be a promise. */
-export const entryKinds = {
-  enter: 0,
-  resume: 1,
-  resumeYield: 2,
-  suspend: 3,
-  suspendOnCall: 4,
-  throwing: 5,
-  returnPromise: 6,
-  exit: 7,
-  turnEnd: 8,
-} as const;
+import * as stepKinds from './stepKinds.ts';
 
 const { nodeTiming } = performance;
+const sharedContext = codeIn(claimKinds, 'shared context');
 
-export class EntryWriter {
+export class StepWriter {
   /** Whether a reader takes some task as running, or may do so. */
   isTurnOpen = false;
-  /** How many calls have been recorded. */
-  recordedCalls = 0;
   #isMainScript = false;
   readonly #recorder: Recorder;
   readonly #awaitedCalls: AwaitedCalls;
-  readonly #followsContext: boolean;
+  readonly #ownClaim: number;
   /** The recorded calls that have not returned yet, the innermost last: for each its task, site and promise. */
   readonly #calls: number[] = [];
   #callsLength = 0;
@@ -39,7 +29,7 @@ export class EntryWriter {
   constructor(recorder: Recorder, awaitedCalls: AwaitedCalls, followsContext: boolean) {
     this.#recorder = recorder;
     this.#awaitedCalls = awaitedCalls;
-    this.#followsContext = followsContext;
+    this.#ownClaim = codeIn(claimKinds, followsContext ? 'context' : 'callback');
   }
 
   /** To be called at the start of level `watch`, when no async function is running. */
@@ -53,29 +43,28 @@ export class EntryWriter {
   write(kind: number, task: number, site: number, followsDropped: boolean): void {
     const returned = followsDropped ? 0 : this.#returnedPromise;
     this.#returnedPromise = 0;
-    if (kind === entryKinds.turnEnd) return this.#endTurn();
+    if (kind === stepKinds.turnEnd) return this.#endTurn();
     this.isTurnOpen = true;
-    if (kind === entryKinds.enter) return this.#writeEnter(task, site);
+    if (kind === stepKinds.enter) return this.#writeEnter(task, site);
     const { clock } = this.#recorder;
     const writer = this.#recorder.begin();
-    if (kind === entryKinds.resume) return writer.at(clock).resumeNow(task);
-    if (kind === entryKinds.throwing) return writer.throwing(task);
-    if (kind === entryKinds.returnPromise) return writer.returnPromise(task, 0);
-    if (kind === entryKinds.resumeYield) return writer.resumeYield(clock.time, task);
-    const isAwaited = returned !== 0 && (kind === entryKinds.suspendOnCall || this.#awaitedCalls.isCallOf(site, this.#returnedSite));
-    if (kind === entryKinds.exit) writer.at(clock).exitNow(task);
+    if (kind === stepKinds.resume) return writer.at(clock).resumeNow(task);
+    if (kind === stepKinds.throwing) return writer.throwing(task);
+    if (kind === stepKinds.returnPromise) return writer.returnPromise(task, 0);
+    if (kind === stepKinds.resumeYield) return writer.resumeYield(clock.time, task);
+    const isAwaited = returned !== 0 && (kind === stepKinds.suspendOnCall || this.#awaitedCalls.isCallOf(site, this.#returnedSite));
+    if (kind === stepKinds.exit) writer.at(clock).exitNow(task);
     else writer.at(clock).suspendNow(task, site, isAwaited ? returned : unknownAwaited);
     this.#returnFrom(task);
   }
 
   /** The call that has just started works for this request or test: see `CurrentActivity.idOfCall`. */
   claim(activity: number): void {
-    this.#recorder.observe(
-      'claim',
-      0,
-      activity < 0 ? { activity: -activity, claim: 'shared context' } : { activity, claim: this.#followsContext ? 'context' : 'callback' },
-      true,
-    );
+    const kind = activity < 0 ? sharedContext : this.#ownClaim;
+    // The fields of the observation, in their order. `Recorder.observe` would look up each of them by its name.
+    this.#recorder
+      .begin(6)
+      .observation(this.#recorder.clock.time, observationTypes.claim.code, 0, [activity < 0 ? -activity : activity, kind]);
   }
 
   /** The ids up to `task` that have no `enter` record belong to dropped calls. */
@@ -96,7 +85,6 @@ export class EntryWriter {
     this.skipTo(task - 1);
     const writer = this.#recorder.begin();
     writer.at(this.#recorder.clock).promiseEnterNow(site);
-    this.recordedCalls++;
     this.#calls[this.#callsLength++] = task;
     this.#calls[this.#callsLength++] = site;
     this.#calls[this.#callsLength++] = writer.promises;
