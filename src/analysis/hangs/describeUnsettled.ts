@@ -38,7 +38,8 @@ export function describeAwaited(trace: Trace, unsettled: Unsettled): Translatabl
   const { event, timer, waiting } = unsettled;
   if (event !== '') return translatableText('the event "{0}"', event);
   const service = serviceWaitOf(trace, waitGraphOf(trace).waitOf(waiting[0]));
-  if (service !== null) return describeServiceWait(trace, service);
+  if (service?.basis === 'recorded') return describeServiceWait(trace, service);
+  if (service !== null) return translatableText('a command, probably {0}', describeServiceWait(trace, service));
   if (timer >= 0)
     return trace.threads[waitGraphOf(trace).threadOf(waiting[0])].isFinished
       ? translatableText('an unreferenced timer')

@@ -12,7 +12,7 @@ import { translateText } from '../../text/translate.ts';
 export function detailOfStep(trace: Trace, step: PathStep): Partial<PathPart> {
   const { what, row, thread, startNs, endNs } = step;
   const command = commandOfStep(trace, step);
-  if (command !== undefined) return { detail: `for ${command}` };
+  if (command !== null) return { detail: `${command.basis === 'recorded' ? '' : 'probably '}for ${command.name}` };
   const backOff = what === 'waited' && row?.kind === 'wait' ? reasonOfBackOff(trace, trace.waits.task[row.index]!) : null;
   if (backOff !== null) return { detail: `in a back-off after ${translateText(backOff)}` };
   const blocker = what === 'ran' ? blockingFunction(trace, thread, startNs, endNs) : undefined;

@@ -26,6 +26,7 @@ export type ActionKind =
   | 'unknown'
   | 'child'
   | 'command'
+  | 'presumedCommand'
   | 'blocked'
   | 'ready'
   | 'exit'
@@ -75,6 +76,7 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     cost: translatable('waiting for child processes in {0}'),
   },
   command: { state: 'waiting', label: translatable('wait for {0}'), cost: translatable('waiting for {0}') },
+  presumedCommand: { state: 'waiting', label: translatable('wait, probably for {0}'), cost: translatable('waiting, probably for {0}') },
   blocked: {
     state: 'waiting',
     label: translatable('delay caused by {0}'),

@@ -26,6 +26,7 @@ const [maxBlocks, maxLiveBlocks] = [80_000, 10_000];
 const stepsBetweenPauses = 10_000;
 const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', interval: 'timer', io: 'io' };
 /** Callbacks without a name are named after the function that they were passed to. */
+const commandActions = { recorded: 'command', presumed: 'presumedCommand' } as const;
 const anonymous = /^(?:then|catch|finally|set(?:Timeout|Interval|Immediate)|top-level code|)$/;
 
 export function criticalSteps(trace: Trace): Pausable<ActionSteps> {
@@ -44,7 +45,7 @@ export function* stepsOfPath(trace: Trace, end: PathEnd, blocks: number): Pausab
     steps.push({
       fromNs: step.startNs,
       toNs: step.endNs,
-      action: command === undefined ? actionOfStep(trace, step, actionOf) : actionOf('command', command, step.location),
+      action: command === null ? actionOfStep(trace, step, actionOf) : actionOf(commandActions[command.basis], command.name, step.location),
       hue: hueOfThread(trace, step.thread),
       select: step.row ?? { kind: 'lane', index: trace.threads[step.thread].lane },
       waiter: waiterOf(trace, step),

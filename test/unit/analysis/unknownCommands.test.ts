@@ -1,13 +1,17 @@
-// What readers conclude from a command whose outcome is unknown.
+// What readers conclude from a command whose outcome is unknown, or whose call is only presumed.
 
 import { expect, it } from 'vitest';
 import { commandsOf } from '../../../src/analysis/attribution/commandFacts.ts';
+import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { serviceWaitOf, unansweredTime } from '../../../src/analysis/services/serviceWaits.ts';
+import { detailOfStep } from '../../../src/cli/check/detailOfStep.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
 import type { CommandStep } from '../../../src/model/kinds/serviceKinds.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { translateText } from '../../../src/text/translate.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
 const ms = 1e6;
@@ -41,4 +45,31 @@ it('a command whose answer was not followed explains no wait, unlike one that wa
 it('a command whose answer hides its outcome is answered, and explains its wait', () => {
   const trace = traceWith('unknown', 1);
   expect(serviceWaitOf(trace, waitOf(trace))).toMatchObject({ command: { isAnswered: true }, serverNs: 900 * ms });
+});
+
+it('a presumed command is worded as such in the critical path', () => {
+  const trace = traceWith('succeeded', 1);
+  const details = [...criticalPath(trace, { kind: 'task', index: trace.tasks.count - 1 })].flatMap(
+    (step) => detailOfStep(trace, step).detail ?? [],
+  );
+  expect(details).toEqual([expect.stringMatching(/^probably for /)]);
+});
+
+it('a presumed command is worded as such in the description of a hang', () => {
+  const { code, fields } = observationTypes.command;
+  const segment = segmentOf({}, (records) => {
+    records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2)]);
+    records.string('MySQL SELECT stock');
+    records.samplingStart(0);
+    records.promise(0);
+    records.enter(1 * ms, 1);
+    records.suspend(1 * ms, records.tasks, 2, unknownAwaited);
+    records.turnEnd(1 * ms);
+    const command = { command: 1, connection: 1, service: 'MySQL', role: 'read', name: 1, ageNs: 8999 * ms, polledNs: 9000 * ms } as const;
+    records.observation(9000 * ms, code, 0, fields.encode({ ...command, step: 'sent', answers: 0 }));
+  });
+  const trace = replay({ ...testManifest, level: 'watch', ended: { atNs: 9000 * ms, code: null, signal: 'SIGINT' } }, [segment]);
+  expect(collectFindings(trace).map(({ message }) => translateText(message))).toEqual([
+    expect.stringContaining('for a command, probably MySQL SELECT stock'),
+  ]);
 });
