@@ -1,5 +1,6 @@
 // Exports a trace as OpenTelemetry spans: threads, activities, calls of the user's async functions, and both ends of each message.
 
+import { findAncestor } from '../analysis/ancestors.ts';
 import { ownerOf } from '../analysis/attribution/owners.ts';
 import { threadName } from '../analysis/threadNames.ts';
 import { activityCode, outcomeCode, spanCode, taskCode } from '../model/codes.ts';
@@ -94,10 +95,9 @@ class Spans {
   /** The span of the task or of its nearest caller; else that of its request or test, if that is known; else that of the thread. */
   #around(thread: ThreadIndex, task: TaskIndex): Ids {
     const { tasks } = this.#trace;
-    for (let at = task; at >= 0; at = tasks.kind[at] === taskCode['async function'] ? tasks.parent[at] : -1) {
-      const own = this.#taskIds.get(at);
-      if (own !== undefined) return own;
-    }
+    const at = findAncestor(this.#trace, task, (each) => this.#taskIds.has(each) || tasks.kind[each] !== taskCode['async function']);
+    const own = this.#taskIds.get(at);
+    if (own !== undefined) return own;
     const owner = ownerOf(this.#trace, task);
     return owner === null ? this.#threadIds[thread] : this.#idsOfActivity(owner.span, this.#threadIds[thread]);
   }

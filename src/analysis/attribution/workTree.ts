@@ -1,6 +1,6 @@
 // Arranges the calls, commands and outgoing calls of one request or test as a tree.
 
-import { functionCodes, spanCode } from '../../model/codes.ts';
+import { functionCodes } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
@@ -71,8 +71,4 @@ function childrenByCall(trace: Trace, activity: SpanIndex): ReadonlyMap<TaskInde
 
 function spanItem({ spans }: Trace, index: SpanIndex, basis: Basis): Child {
   return { item: { kind: 'span', index }, basis, startNs: spans.startNs.at(index) };
-}
-
-export function hasOwnWork({ spans }: Trace, span: SpanIndex): boolean {
-  return spans.kind[span] === spanCode.request || spans.kind[span] === spanCode.test;
 }

@@ -1,7 +1,6 @@
 // Finds the moment that represents an item in questions about causes and order.
 
 import { lastPointOfActivity } from '../../analysis/attribution/lastCode.ts';
-import { hasOwnWork } from '../../analysis/attribution/workTree.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread } from '../../analysis/blocks/blocks.ts';
 import type { Code } from '../../analysis/causes/findEffects.ts';
 import { arrivalStep, type ChainStep, eventStep, momentOfPoint, resumeStep } from '../../analysis/causes/step.ts';
@@ -9,6 +8,7 @@ import { isUnanswered, lastPointOfRequest } from '../../analysis/hangs/unanswere
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
+import { ownerCodes } from '../../model/codes.ts';
 import type { EventIndex, SliceIndex, SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { firstSliceAfter, lastSliceBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -89,7 +89,9 @@ function lastPointOfSpan(index: TraceIndex, span: SpanIndex): Point | null {
   const { trace } = index;
   if (isUnanswered(trace, span)) return lastPointOfRequest(trace, span);
   const endNs = endOfSpan(index, span);
-  return hasOwnWork(trace, span) ? lastPointOfActivity(trace, span, endNs) : pointOfThread(trace, trace.spans.thread[span], endNs);
+  return ownerCodes.has(trace.spans.kind[span])
+    ? lastPointOfActivity(trace, span, endNs)
+    : pointOfThread(trace, trace.spans.thread[span], endNs);
 }
 
 function restOfBlock({ slices }: Trace, start: Point | null): Anchor['code'] {

@@ -1,5 +1,6 @@
 // The rule `slow-await`: one `await` that accounts for most of the time of a request, a test or the run.
 
+import { ownerCodes } from '../../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { Basis } from '../../../model/trace/attribution.ts';
 import type { SpanIndex, ThreadIndex, WaitIndex } from '../../../model/trace/indexes.ts';
@@ -9,7 +10,6 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
 import { hasTests } from '../../activities/tests.ts';
 import { basisOfWaits } from '../../attribution/lastCode.ts';
-import { hasOwnWork } from '../../attribution/workTree.ts';
 import { reasonOfBackOff } from '../../calls/retries.ts';
 import { isWatched, runHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
@@ -73,7 +73,7 @@ function slowActivities({ spans }: Trace): readonly SpanIndex[] {
   const slow: SpanIndex[] = [];
   for (let span = 0; span < spans.count; span++) if (hasCompleted(span) && lengthOf(span) >= thresholds.minRequestNs.value) slow.push(span);
   // A call to one's own server is a little longer than its request, and leads to the same line.
-  const isOwn = (span: SpanIndex): number => Number(['request', 'test'].includes(spanKinds[spans.kind[span]]));
+  const isOwn = (span: SpanIndex): number => Number(ownerCodes.has(spans.kind[span]));
   slow.sort((a, b) => isOwn(b) - isOwn(a) || lengthOf(b) - lengthOf(a));
   const byName = Map.groupBy(slow, (span) => spans.name[span]);
   return [...byName.values()].flatMap((own) => own.slice(0, maxActivitiesPerName)).slice(0, maxActivities);
@@ -82,7 +82,7 @@ function slowActivities({ spans }: Trace): readonly SpanIndex[] {
 function findInActivity(trace: Trace, span: SpanIndex): Found | null {
   const { spans, strings } = trace;
   const isTest = spanKinds[spans.kind[span]] === 'test';
-  if (isWatched(trace, span) && !hasOwnWork(trace, span)) return null;
+  if (isWatched(trace, span) && !ownerCodes.has(spans.kind[span])) return null;
   const ns = spans.endNs.at(span) - spans.startNs.at(span);
   const path = criticalPath(trace, { kind: 'span', index: span }, maxBlocks.activity);
   const line = slowestLine(trace, path, Math.max(ns / 2, isTest ? thresholds.minTestNs.value : thresholds.minRequestNs.value));
