@@ -120,7 +120,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
           stallDetector,
           addon,
           hasProgramHooks,
-          afterUpdate: () => guarded(() => stacks?.updateWrappers()),
+          setWrappers: (isInPlace) => guarded(() => stacks?.setWrappers(isInPlace)),
         });
 
   loading = attempt('functions', () => load(recorder, levels, contract, scope));

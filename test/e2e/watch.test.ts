@@ -78,13 +78,25 @@ it('a thread under load omits short calls, says so, and records each long wait o
   expect(longWaits(lines)).toEqual(longWaits(full));
 });
 
-it('records the line that fills a stream, although the load before has taken the wrappers off', async () => {
-  const file = join(programs, 'levels/floodAfterLoad.mjs');
-  const traced = await record([...watch, file], { node: process.execPath, thresholds: noStalls });
-  expect(traced.stdout).toBe('true\ntrue\ntrue\n');
-  const { trace } = loadTrace(traced.trace);
-  const lines = findOverfills(trace).map(({ source }) => readFileSync(file, 'utf8').split('\n')[trace.sources.line[source] - 1]);
-  expect(lines).toEqual([expect.stringContaining('// fills')]);
+it('records the line that fills a stream within one turn, after many harmless writes', async () => {
+  const file = join(makeFolder(), 'fills.cjs');
+  writeFileSync(
+    file,
+    `const { PassThrough, Writable } = require('node:stream');
+const [healthy, stuck] = [new PassThrough().resume(), new Writable({ objectMode: true, write() {} })];
+for (let count = 0; count < 20_000; count++) healthy.write('x');
+setTimeout(() => { for (let count = 0; count < 200_000; count++) stuck.write(count); }, 200);`,
+  );
+  const trace = await startDirectly(process.execPath, file, { level: 'watch', thresholds: noStalls }).trace;
+  expect(findOverfills(trace).map(({ source }) => trace.sources.line[source])).toEqual([4]);
+});
+
+it('records a long call that follows a stall in the same turn', async () => {
+  const file = join(makeFolder(), 'afterStall.cjs');
+  const spin = 'for (const start = Date.now(); Date.now() - start < 80; );';
+  writeFileSync(file, ['first', 'second', 'third'].map((name) => `setImmediate(async function ${name}() { ${spin} });`).join('\n'));
+  const { tasks, strings } = await startDirectly(process.execPath, file, { level: 'watch' }).trace;
+  expect([...tasks.name].map((name) => strings[name])).toEqual(expect.arrayContaining(['first', 'second', 'third']));
 });
 
 it.each(['mapped', 'buffered'] as const)(

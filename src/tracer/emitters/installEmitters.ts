@@ -6,10 +6,8 @@ import type { Obstacles } from '../obstacles/obstacles.ts';
 import { guarded, patchMethod } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { UserStacks } from '../stacks/userStacks.ts';
-import { FullStreams } from './fullStreams.ts';
 import { GrowingBuffers } from './growingBuffers.ts';
 import { MissedEvents } from './missedEvents.ts';
-import { familyOf } from './streamStates.ts';
 import { createPatcher, type EmitterTools, ownerOf, RemovablePatches } from './tools.ts';
 import { WatchedStreams } from './watchedStreams.ts';
 import { watchWebStreams } from './webStreams.ts';
@@ -22,21 +20,20 @@ const { apply, getPrototypeOf } = Reflect;
 const { get, set } = WeakMap.prototype;
 const workerClasses = new WeakMap<object, true>();
 
-/** @returns what to call between the program's callbacks, and when the level has changed: it removes or restores the frequent wrappers */
+/** @returns a function that removes or restores the wrappers of `emit` and `on` */
 export function installEmitters(
   contract: LaunchContract,
   recorder: Recorder,
   stacks: UserStacks,
   all: Obstacles,
   loading: Loading,
-): () => void {
+): (isInPlace: boolean) => void {
   const EventEmitter = process.getBuiltinModule('node:events');
   const patch = createPatcher(loading.registerPatch);
   const tools: EmitterTools = { recorder, stacks, patch, obstacles: all.createGroup(maxHeldStreams) };
   const buffers = new GrowingBuffers(recorder, stacks);
-  const [ofWrites, ofEvents] = [new RemovablePatches(patch), new RemovablePatches(patch)];
-  const streams = new WatchedStreams(tools, buffers, ofWrites.patch);
-  const full = contract.level === 'full' || contract.isDebugged ? undefined : new FullStreams(recorder);
+  const streams = new WatchedStreams(tools, buffers);
+  const ofEvents = new RemovablePatches(patch);
   // Under a debugger, a step into `emit` must lead to the listener.
   const events = contract.level === 'watch' || contract.isDebugged ? undefined : new MissedEvents(tools, contract.recordsNames === true);
   events?.install(EventEmitter.prototype, ofEvents.patch);
@@ -45,12 +42,8 @@ export function installEmitters(
     watchWorkerHeaps(prototype, recorder, loading);
     const onStream = streams.addClass(prototype);
     const onEmitter = events?.addClass();
-    const family = familyOf(prototype);
-    const addStream = family && full?.addClass(family);
     const onInstance: OnInstance = (emitter) => {
-      if (recorder.isSuppressed) return;
-      addStream?.(emitter);
-      if (!recorder.hasFullDetail) return;
+      if (!recorder.hasFullDetail || recorder.isSuppressed) return;
       onEmitter?.(emitter);
       onStream?.(emitter);
     };
@@ -70,11 +63,7 @@ export function installEmitters(
     },
   }));
   guarded(() => watchWebStreams(tools, buffers, loading));
-  return () => {
-    const hasFullStream = full?.look() === true;
-    ofEvents.setInPlace(recorder.hasFullDetail);
-    ofWrites.setInPlace(recorder.hasFullDetail || hasFullStream || !streams.hasOnlyHarmlessWrites);
-  };
+  return (isInPlace) => ofEvents.setInPlace(isInPlace);
 }
 
 /** The error that Node.js emits for this may be handled, and then leaves no other record. */

@@ -10,9 +10,8 @@ import { ownerOf } from './tools.ts';
 export type Side = '_readableState' | '_writableState';
 
 export interface Family {
-  /** Undefined unless the buffer is far above its mark. Also undefined for a side that it lacks. */
+  /** Undefined unless the buffer is far above its mark. Runs after each write that returns false. */
   excessOf(stream: object, side: Side): Fill | undefined;
-  isDestroyed(stream: object): boolean;
   /** What is waiting to be written. */
   backlogOf(stream: object): number;
   stateOf(stream: object): ObstacleState;
@@ -38,13 +37,10 @@ function hasListener(emitter: object, event: string): boolean {
 
 const node: Family = {
   excessOf(stream, side) {
-    const state = (stream as Sides<{ length: number; highWaterMark: number; objectMode: boolean } | undefined>)[side];
-    if (!state) return undefined;
-    const { length, highWaterMark, objectMode } = state;
+    const { length, highWaterMark, objectMode } = (stream as Sides<{ length: number; highWaterMark: number; objectMode: boolean }>)[side];
     if (!(length > minExcess * highWaterMark)) return undefined;
     return { size: length, mark: highWaterMark, isObjects: objectMode, isReadable: side === '_readableState' };
   },
-  isDestroyed: (stream) => (streamState(stream, '_readableState') ?? streamState(stream, '_writableState'))?.destroyed !== false,
   backlogOf: (stream) => streamState(stream, '_writableState')?.length ?? 0,
   stateOf(stream) {
     const state = streamState(stream, '_writableState');
@@ -76,14 +72,11 @@ interface StreamxState {
 const streamx: Family = {
   // It counts each object as 1024 bytes.
   excessOf(stream, side) {
-    const state = (stream as Sides<StreamxState | null>)[side];
-    if (!state) return undefined;
-    const { buffered, highWaterMark, queue } = state;
+    const { buffered, highWaterMark, queue } = (stream as Sides<StreamxState>)[side];
     if (!(buffered > minExcess * highWaterMark)) return undefined;
     const unit = buffered === queue.length * 1024 ? 1024 : 1;
     return { size: buffered / unit, mark: Math.ceil(highWaterMark / unit), isObjects: unit > 1, isReadable: side === '_readableState' };
   },
-  isDestroyed: (stream) => (stream as { destroyed: boolean }).destroyed,
   backlogOf: (stream) => (stream as Sides<StreamxState | null>)._writableState?.buffered ?? 0,
   stateOf(stream) {
     const transform = dataProperty(stream, '_transformState');
@@ -111,7 +104,6 @@ const minipass: Family = {
     // Filling one before it gets its reader is its normal use.
     return paused && bufferLength > minExcess ? { size: bufferLength, mark: 0, isObjects: objectMode, isReadable: false } : undefined;
   },
-  isDestroyed: (stream) => (stream as Minipass).destroyed,
   backlogOf: (stream) => (stream as Minipass).bufferLength,
   stateOf(stream) {
     const { bufferLength, flowing, paused, destroyed } = stream as Minipass;

@@ -18,7 +18,6 @@ export interface EmitterTools {
 }
 
 // Captured at startup, because the program may replace them.
-const Weak = WeakRef;
 const { apply, defineProperty, getOwnPropertyDescriptor, getPrototypeOf } = Reflect;
 const { get, set } = WeakMap.prototype;
 const { isProxy } = util.types;
@@ -41,13 +40,8 @@ export function createPatcher(registerPatch: RegisterPatch): Patch {
 
 /** Patches of methods that are called so often that level `watch` does without them. One that the program has replaced stays as it is. */
 export class RemovablePatches {
-  #isInPlace = true;
   readonly #patch: Patch;
-  /** Weak, because a test runner loads its libraries again for each file. */
-  readonly #places: { readonly owner: WeakRef<object>; readonly name: string }[] = [];
-  readonly #namesByOwner = new WeakMap<object, Record<string, true>>();
-  readonly #wrappers = new WeakMap<object, unknown>();
-  readonly #originals = new WeakMap<object, unknown>();
+  readonly #places: { readonly owner: object; readonly name: string; readonly original: unknown; readonly wrapper: unknown }[] = [];
 
   constructor(patch: Patch) {
     this.#patch = patch;
@@ -55,31 +49,18 @@ export class RemovablePatches {
 
   readonly patch: Patch = (owner, name, wrap) => {
     if (owner === undefined) return;
-    const names: Record<string, true> = apply(get, this.#namesByOwner, [owner]) ?? {};
-    if (names[name]) return;
-    apply(set, this.#namesByOwner, [owner, { ...names, [name]: true }]);
     const original: unknown = getOwnPropertyDescriptor(owner, name)?.value;
     this.#patch(owner, name, wrap);
-    const wrapper: unknown = getOwnPropertyDescriptor(owner, name)?.value;
-    if (wrapper !== original) {
-      apply(set, this.#wrappers, [original, wrapper]);
-      apply(set, this.#originals, [wrapper, original]);
-    }
-    this.#places[this.#places.length] = { owner: new Weak(owner), name };
-    this.#update(owner, name);
+    this.#places[this.#places.length] = { owner, name, original, wrapper: getOwnPropertyDescriptor(owner, name)?.value };
   };
 
   /** V8 compiles the callers of the methods again after each change. */
   setInPlace(isInPlace: boolean): void {
-    if (isInPlace === this.#isInPlace) return;
-    this.#isInPlace = isInPlace;
-    for (let at = 0; at < this.#places.length; at++) this.#update(this.#places[at]!.owner.deref(), this.#places[at]!.name);
-  }
-
-  #update(owner: object | undefined, name: string): void {
-    const current: unknown = owner && getOwnPropertyDescriptor(owner, name)?.value;
-    const value: unknown = apply(get, this.#isInPlace ? this.#wrappers : this.#originals, [current]);
-    if (value !== undefined) defineProperty(owner!, name, { value });
+    for (let at = 0; at < this.#places.length; at++) {
+      const { owner, name, original, wrapper } = this.#places[at]!;
+      if (getOwnPropertyDescriptor(owner, name)?.value === (isInPlace ? original : wrapper))
+        defineProperty(owner, name, { value: isInPlace ? wrapper : original });
+    }
   }
 }
 

@@ -5,43 +5,33 @@ import { lowerLimit, raiseLimit } from '../patching/stackTraceLimit.ts';
 import type { CaptureStack } from '../stacks/userStacks.ts';
 import type { GrowingBuffers } from './growingBuffers.ts';
 import { type Family, familyOf, type Side } from './streamStates.ts';
-import { type EmitterTools, ownerOf, type Patch } from './tools.ts';
+import { type EmitterTools, ownerOf } from './tools.ts';
 
 interface Origin {
   /** Where the stream was last piped into, or else created. */
   frame: Frame | undefined;
 }
 
-/** Until then, the wrappers have cost less than a millisecond. A script that fills a stream within one turn needs them from its start. */
-const frequentWrites = 10_000;
 // Captured at startup, because the program may replace them.
 const { apply, getPrototypeOf } = Reflect;
 const { get, set } = WeakMap.prototype;
 
 export class WatchedStreams {
-  /** The calls of `write` and `push` since one has left a buffer far above its mark. */
-  #harmlessWrites = 0;
   readonly #tools: EmitterTools;
-  readonly #patchWrites: Patch;
   readonly #buffers: GrowingBuffers;
   readonly #origins = new WeakMap<object, Origin>();
   /** The classes whose writes are done by JavaScript. */
   readonly #watchedClasses = new WeakMap<object, Family>();
   readonly #capture: CaptureStack;
 
-  constructor(tools: EmitterTools, buffers: GrowingBuffers, patchWrites: Patch) {
+  constructor(tools: EmitterTools, buffers: GrowingBuffers) {
     this.#tools = tools;
-    this.#patchWrites = patchWrites;
     this.#buffers = buffers;
     this.#capture = tools.stacks.createCapture();
     // Together, because `Duplex` has copies of the methods of `Writable`.
     const { Writable, Duplex } = process.getBuiltinModule('node:stream');
     this.addClass(Writable.prototype);
     this.addClass(Duplex.prototype);
-  }
-
-  get hasOnlyHarmlessWrites(): boolean {
-    return this.#harmlessWrites === frequentWrites;
   }
 
   /** @returns what to call with each new instance, before its constructor has ended */
@@ -76,14 +66,10 @@ export class WatchedStreams {
       // A writer that respects back-pressure writes again only after a drain.
       if (fill === undefined && side === '_writableState') this.#tools.obstacles.progress(stream);
       const buffer = (stream as Record<Side, object | undefined>)[side] ?? stream;
-      if (fill === undefined) return;
-      this.#harmlessWrites = 0;
-      this.#buffers.written(buffer, fill, apply(get, this.#origins, [stream])?.frame);
+      if (fill !== undefined) this.#buffers.written(buffer, fill, apply(get, this.#origins, [stream])?.frame);
     };
-    const streams = this;
-    this.#patchWrites(owner, name, (write) => ({
+    this.#tools.patch(owner, name, (write) => ({
       method(this: object, chunk) {
-        if (streams.#harmlessWrites < frequentWrites) streams.#harmlessWrites++;
         const limit = raiseLimit();
         let hasRoom: unknown;
         try {

@@ -15,7 +15,6 @@ export interface MessageRecorder {
   readonly isSuppressed: boolean;
   /** `time`: its last reading. */
   readonly clock: { readonly time: number };
-  /** Set at level `watch`. */
   /** Reads the clock. */
   now(): number;
   /** Returns the writer with space reserved for one record. `textUnits`: the length of its texts in UTF-16 units. */

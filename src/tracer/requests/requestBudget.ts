@@ -10,7 +10,7 @@ const heavyLoad = 10;
 const sparingIntervalNs = 100e6;
 /** For the same reason, a burst is only 1,000 requests there. */
 const sparingSavedNs = 9.99e9;
-/** The load is remembered for a second. */
+/** Bounds how long a load is remembered: one second if it stops, and ten if it stays just below the budget. */
 const maxRefused = 10 * heavyLoad;
 /** The note is repeated, because a flight recorder keeps only the last seconds. */
 const noteIntervalNs = 5e9;

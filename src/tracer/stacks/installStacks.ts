@@ -36,7 +36,7 @@ export interface StackRecords extends WatchedAnswers {
   readonly handles: OpenHandles;
   readonly onConnectionEnd: OnConnectionEnd;
   /** See `installEmitters`. */
-  updateWrappers(): void;
+  setWrappers(isInPlace: boolean): void;
   /** The line of the user's code that is running, or that is `depth` calls further out; 0 if it is unknown, or if too many were requested with this key. */
   currentSite(key: string, depth: number): number;
 }
@@ -62,13 +62,13 @@ export function installStacks(dependencies: StackDependencies): StackRecords | u
   });
   watchResponses(obstacles, stacks);
   obstacles.duties = new Duties(recorder, stacks);
-  const updateWrappers = installEmitters(contract, recorder, stacks, obstacles, loading);
+  const setWrappers = installEmitters(contract, recorder, stacks, obstacles, loading);
   const answers = watchAnswers(recorder, stacks, loading.registerPatch);
   stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
   return {
     handles,
     ...answers,
-    updateWrappers,
+    setWrappers,
     currentSite: followCallers(stacks),
     onConnectionEnd: recordConnectionEnds(recorder, stacks, origins),
   };

@@ -29,8 +29,8 @@ interface Dependencies {
   readonly stallDetector: StallDetector;
   readonly addon: TurnCounter | undefined;
   hasProgramHooks(): boolean;
-  /** Called regularly while the program works, and after each change of the level. */
-  afterUpdate(): void;
+  /** Removes or restores the wrappers that only full detail needs. */
+  setWrappers(isInPlace: boolean): void;
 }
 
 export interface Levels extends Pick<LevelSwitch, 'update' | 'startRequest'> {
@@ -43,13 +43,17 @@ const { isPromise } = util.types;
 
 /** The first call of `update` enables the hooks, if the first level has any. */
 export function installLevels(dependencies: Dependencies): Levels {
-  const { option, folder, recorder, stallDetector, addon, hasProgramHooks, afterUpdate } = dependencies;
+  const { option, folder, recorder, stallDetector, addon, hasProgramHooks } = dependencies;
   const turns = new Turns(recorder, stallDetector, addon);
   const awaitedCalls = new AwaitedCalls();
   const sampler = new Sampler(recorder, turns, awaitedCalls);
   const policy = new LevelPolicy(option, recorder.clock.time, dependencies.lookNs);
-  const setHooks = (isEnabled: boolean): void => (isEnabled ? enableHooks(dependencies) : disableHooks(dependencies));
-  const levels = new LevelSwitch({ recorder, policy, sampler, turns, folder, setHooks, hasProgramHooks, afterUpdate });
+  const setHooks = (isEnabled: boolean): void => {
+    dependencies.setWrappers(isEnabled);
+    if (isEnabled) enableHooks(dependencies);
+    else disableHooks(dependencies);
+  };
+  const levels = new LevelSwitch({ recorder, policy, sampler, turns, folder, setHooks, hasProgramHooks });
   // The calls of `Atomics` are the only ones that have records at level `watch`.
   const atomicsSites = new Set<number>();
   recorder.endLastTurn = () => turns.end();

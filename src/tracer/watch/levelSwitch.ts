@@ -23,10 +23,9 @@ interface Dependencies {
   readonly sampler: Sampler;
   readonly turns: Turns;
   readonly folder: string;
-  /** Enables or disables the hooks of level `full`. */
+  /** Enables or disables the hooks and frequent wrappers of level `full`. */
   setHooks(isEnabled: boolean): void;
   hasProgramHooks(): boolean;
-  afterUpdate(): void;
 }
 
 export class LevelSwitch {
@@ -65,7 +64,6 @@ export class LevelSwitch {
     const detail = recorder.clock.keepingReading(() => this.#detailNow());
     if (detail !== this.#detail) this.#change(detail);
     else if (detail === 'watch') this.#continueWatch();
-    this.#parts.afterUpdate();
   }
 
   #detailNow(): Detail {

@@ -33,6 +33,8 @@ export class RecentSteps {
   /** The positions of the steps that are kept, the last one first. */
   readonly #kept = new Int32Array(maxSteps + 2);
   #start = 0;
+  /** The position of the next step, if the last ones were dropped; otherwise −1. */
+  #afterDropped = -1;
   #isWriting = false;
   /** With `declare`, like the fields of `Sampler`. */
   declare private readonly clock: Clock;
@@ -101,7 +103,10 @@ export class RecentSteps {
       clock.time = time;
       this.firstTask = next < this.end ? steps[next + taskAt]! : lastTask + 1;
       this.#start = stop;
-      if (stop === this.end) this.#start = this.end = 0;
+      if (stop === this.end) {
+        this.#start = this.end = 0;
+        if (this.#afterDropped >= 0) this.#afterDropped = 0;
+      }
     }
   }
 
@@ -134,7 +139,8 @@ export class RecentSteps {
       else if (kind === stepKinds.enter) ended[slot] = 0;
     }
     let end = 0;
-    for (let expected = this.#start; count > 0; ) {
+    let expected = this.#start;
+    while (count > 0) {
       const at = kept[--count]!;
       const kind = steps[at]! & kindMask;
       const last = end - stride;
@@ -145,11 +151,12 @@ export class RecentSteps {
         end = last;
         continue;
       }
-      steps[end] = at === expected ? steps[at]! : steps[at]! | followsDropped;
+      steps[end] = at === expected && at !== this.#afterDropped ? steps[at]! : steps[at]! | followsDropped;
       for (let field = 1; field < stride; field++) steps[end + field] = steps[at + field]!;
       end += stride;
       expected = at + stride;
     }
+    this.#afterDropped = expected < this.end || this.#afterDropped === this.end ? end : -1;
     this.#start = 0;
     this.end = end;
   }

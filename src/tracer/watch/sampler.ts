@@ -70,7 +70,7 @@ export class Sampler {
     const callback = currentAsyncId();
     if (callback !== 0 && callback !== this.#asyncId) {
       this.#asyncId = callback;
-      this.#turns.startCallback();
+      this.#startCallback();
     }
     const recorder = this.recorder;
     const activity = this.activity.idOfCall(callback);
@@ -89,7 +89,13 @@ export class Sampler {
   #resumeEarlier(task: number): void {
     if (this.#resumedIn[task & (slots - 1)] === this.#turn) return;
     this.#resumedIn[task & (slots - 1)] = this.#turn;
+    this.#startCallback();
+  }
+
+  #startCallback(): void {
     this.#turns.startCallback();
+    // The record of a stall has written all steps, so the next one needs a due time.
+    if (this.#dueNs === Number.POSITIVE_INFINITY) this.#sample();
   }
 
   /** `code`: one of `stepKinds`, and the site from bit `siteShift` on. */

@@ -25,8 +25,8 @@ import { actionOfTopLevel } from './programSteps.ts';
 const [maxBlocks, maxLiveBlocks] = [80_000, 10_000];
 const stepsBetweenPauses = 10_000;
 const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', interval: 'timer', io: 'io' };
-/** Callbacks without a name are named after the function that they were passed to. */
 const commandActions = { recorded: 'command', presumed: 'presumedCommand' } as const;
+/** Callbacks without a name are named after the function that they were passed to. */
 const anonymous = /^(?:then|catch|finally|set(?:Timeout|Interval|Immediate)|top-level code|)$/;
 
 export function criticalSteps(trace: Trace): Pausable<ActionSteps> {

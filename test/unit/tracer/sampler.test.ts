@@ -7,6 +7,7 @@ import { expect, it } from 'vitest';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { noLimits } from '../../../src/model/contract/launch.ts';
 import { tickNs } from '../../../src/model/contract/levels.ts';
+import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import { Clock } from '../../../src/tracer/clock.ts';
 import { StallDetector } from '../../../src/tracer/eventLoop/stallDetector.ts';
 import { Recorder } from '../../../src/tracer/recorder.ts';
@@ -54,19 +55,22 @@ function startThread() {
     sampler.resume(task);
     sampler.add(stepKinds.exit, task);
   };
+  const lines = () => {
+    recorder.end(0);
+    return readLines(readFileSync(join(folder, '1-0-0.segment')));
+  };
   /** By task: its records, with their times. */
   const recorded = () => {
-    recorder.end(0);
     const tasks = new Map<number, [name: string, timeNs: number][]>();
     let last = 1;
-    for (const { name, timeNs, fields } of readLines(readFileSync(join(folder, '1-0-0.segment')))) {
+    for (const { name, timeNs, fields } of lines()) {
       if (name === 'skipTasks') last += Number(fields[0]);
       if (name === 'enter') tasks.set(++last, [[name, timeNs!]]);
       if (['suspend', 'resume', 'exit'].includes(name)) tasks.get(Number(fields[0]))!.push([name, timeNs!]);
     }
     return tasks;
   };
-  return { state, recorder, sampler, pass, turn: () => turns.count[0]++, call, finish, recorded };
+  return { state, recorder, sampler, pass, turn: () => turns.count[0]++, call, finish, lines, recorded };
 }
 
 it('records the one long call among a million short ones, and reads the clock for few of them', () => {
@@ -113,6 +117,16 @@ it('records each of 100,000 calls that wait at the same time', () => {
   tasks.forEach(finish);
   const all = [...recorded().values()];
   expect([all.length, new Set(all.map(String))]).toEqual([100_000, new Set(['enter,0,suspend,0,resume,1000000000,exit,1000000000'])]);
+});
+
+it('does not take a wait for a call that has just ended for one for the call before, wherever the steps are written', () => {
+  const { sampler, call, lines } = startThread();
+  const caller = sampler.enter(1);
+  call();
+  sampler.add(stepKinds.exit, sampler.enter(1));
+  sampler.write();
+  sampler.add(stepKinds.suspendOnCall, caller);
+  expect(lines().findLast(({ name }) => name === 'suspend')!.fields).toEqual([caller, 0, unknownAwaited]);
 });
 
 const action = fc.oneof(
