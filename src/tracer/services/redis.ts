@@ -62,7 +62,7 @@ export class RedisDecoder implements Decoder {
   readonly #in: RespReader = new RespReader({
     wants: (index) => (index < 0 ? this.#isError || this.#pending.first?.script !== undefined : this.#wantsReplyItem(index)),
     onItem: (index, text, length) => {
-      if (index < 0) this.#scalar = text;
+      if (index < 0 || this.#isFailedItem) this.#scalar ||= text;
       else this.#reply[index] = withLength(text, length);
     },
     onMessage: (offset) => this.#onReply(offset),
@@ -113,7 +113,12 @@ export class RedisDecoder implements Decoder {
   }
 
   get #isError(): boolean {
-    return this.#in.type === type.error || this.#in.type === type.bulkError;
+    return isErrorType(this.#in.type);
+  }
+
+  /** The answer to EXEC lists those of the queued commands. */
+  get #isFailedItem(): boolean {
+    return isErrorType(this.#in.valueType) && this.#pending.first?.statement.role === 'commit';
   }
 
   /** In RESP 2, a push is a list like any other, but a subscriber has few other answers. */
@@ -124,7 +129,7 @@ export class RedisDecoder implements Decoder {
   }
 
   #wantsReplyItem(index: number): boolean {
-    return this.#mayBePush ? index < 4 : this.#pending.first?.script !== undefined;
+    return this.#mayBePush ? index < 4 : this.#isFailedItem || this.#pending.first?.script !== undefined;
   }
 
   #onReply(offset: number): void {
@@ -139,10 +144,17 @@ export class RedisDecoder implements Decoder {
     const { statement, script } = pending;
     if (script !== undefined && !this.#isError) this.#jobs.onAnswer(script, scalar, items, offset);
     if (!this.#isError) this.#followMode(statement);
-    if (!this.#isError || statement.role !== 'begin') this.#isInTransaction = isInTransactionAfter(statement, this.#isInTransaction);
+    const wasInTransaction = this.#isInTransaction;
+    if (!this.#isError || statement.role !== 'begin') this.#isInTransaction = isInTransactionAfter(statement, wasInTransaction);
+    this.#conversation.answered(this.#errorOf(statement, scalar, wasInTransaction), this.#isInTransaction, 0);
+  }
+
+  /** Empty if the command has succeeded, and null if it was only queued. */
+  #errorOf({ role }: Statement, scalar: string, wasInTransaction: boolean): string | null {
+    if (this.#isError || (role === 'commit' && scalar !== '')) return redisError(scalar);
     // EXEC answers null, and runs nothing, if a watched key has changed.
-    const abortion = statement.role === 'commit' && this.#in.isNull ? 'WATCH' : '';
-    this.#conversation.answered(this.#isError ? redisError(scalar) : abortion, this.#isInTransaction, 0);
+    if (role === 'commit') return this.#in.isNull ? 'WATCH' : '';
+    return wasInTransaction && this.#isInTransaction ? null : '';
   }
 
   #followMode({ name }: Statement): void {
@@ -177,6 +189,10 @@ export class RedisDecoder implements Decoder {
     this.#pending.take();
     this.#conversation.answered('', false, 0);
   }
+}
+
+function isErrorType(first: number): boolean {
+  return first === type.error || first === type.bulkError;
 }
 
 /** For an item that was cut, and for a nested list or null, whose text is empty. */

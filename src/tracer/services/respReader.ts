@@ -26,7 +26,9 @@ export interface RespListener {
 export class RespReader {
   /** The first byte of the current message. */
   type = 0;
-  /** How many items of it have ended. */
+  /** The first byte of the current value, which may be an item. */
+  valueType = 0;
+  /** How many items of the message have ended. */
   items = 0;
   readonly #listener: RespListener;
   /** By open list: how many items it lacks. */
@@ -66,6 +68,7 @@ export class RespReader {
 
   #start(type: number): void {
     this.#shape = shapeOf[type]!;
+    this.valueType = type;
     // A push inside a list may or may not be one of its items.
     expect(this.#shape !== shapes.unknown && (this.#depth === 0 || type !== pushType));
     if (this.#depth === 0) {

@@ -150,6 +150,15 @@ describe('Redis', () => {
     check(turns(resp('MULTI'), '+OK\r\n', resp('EXEC'), `${answer}\r\n`), ['MULTI: succeeded', `EXEC: ${outcome}`]),
   );
 
+  it('knows no outcome of a queued command, and fails the transaction with its error', () =>
+    check(
+      turns(
+        resp('MULTI') + resp('INCR', 'n') + resp('LPUSH', 'n', 'a') + resp('EXEC'),
+        '+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n:1\r\n-WRONGTYPE no list\r\n',
+      ),
+      ['MULTI: succeeded', 'INCR: unknown', 'LPUSH: unknown', 'EXEC: failed (WRONGTYPE)'],
+    ));
+
   it('knows no outcome after a subscription in a transaction', () =>
     check(turns(resp('MULTI'), '+OK\r\n', resp('SUBSCRIBE', 'a', 'b') + resp('EXEC'), '+QUEUED\r\n'), [
       'MULTI: succeeded',
