@@ -22,7 +22,7 @@ interface Entry extends Moment {
   /** Connects a begin with its end, or the steps of a flow. */
   readonly key: string;
   readonly durationNs: number;
-  /** Its short arguments: `path: big.ts, lines: 17`. */
+  /** Its short arguments, one on each line: `path: big.ts`. */
   readonly detail: string;
 }
 
@@ -46,7 +46,7 @@ export function readChrome(text: string, runId: string): Imported {
     if (!Number.isFinite(us)) throw new ImportError(place(), 'microseconds in the field "ts"', quote(event.ts));
     if (Number.isNaN(originUs)) originUs = Math.floor(us);
     const [thread, timeNs, durationNs] = [draft.threadOf(pid, tid), Math.round((us - originUs) * 1000), Math.round(durationUs * 1000)];
-    const detail = role === 'slice' || role === 'begin' || role === 'end' ? shortArguments(event.args).join(', ') : '';
+    const detail = role === 'slice' || role === 'begin' || role === 'end' ? shortArguments(event.args).join('\n') : '';
     const entry = { thread, timeNs, durationNs, detail, role, name: textIn(event.name), key: keyOf(event, role) };
     checkCount(entries.push(entry), 2 * importLimits.events, 'entries');
     // The second form of flows is a field of a slice.
@@ -79,8 +79,8 @@ function shortArguments(args: unknown, isNested = false): readonly string[] {
 }
 
 function endOf(...entries: readonly Entry[]): SpanEnd {
-  const details = entries.map(({ detail }) => detail).filter(Boolean);
-  return { outcome: activityCode.unknown, detail: details.join(', '), traceId: '' };
+  const details = entries.flatMap(({ detail }) => detail.split('\n')).filter(Boolean);
+  return { outcome: activityCode.unknown, detail: details, traceId: '' };
 }
 
 function keyOf({ ph, pid, tid, cat, name, id, id2, scope }: JsonObject, role: Role): string {

@@ -23,7 +23,8 @@ export interface Imported {
 export interface SpanEnd {
   /** Code in activityOutcomes. */
   readonly outcome: number;
-  readonly detail: string;
+  /** The parts of a list are masked one by one, because a mask can reach to the end of its text. */
+  readonly detail: string | readonly string[];
   readonly traceId: string;
 }
 
@@ -36,6 +37,10 @@ const maxNames = 500;
 const mayHaveSecret = /:\/\/|pass|pwd|token|secret|key|auth|cookie|credential|bearer/i;
 const endpoint = 1;
 const none: readonly number[] = [];
+
+function storedDetail(detail: SpanEnd['detail']): string {
+  return typeof detail === 'string' ? storedText(detail) : detail.map(storedText).join(', ').slice(0, importLimits.textLength);
+}
 
 function storedText(text: string): string {
   const short = text.length > importLimits.textLength ? `${text.slice(0, importLimits.textLength - 1)}…` : text;
@@ -82,7 +87,7 @@ export class ThreadWriter {
 
   endSpan(timeNs: number, id: number, name: string, { outcome, detail, traceId }: SpanEnd): void {
     if (traceId !== '') this.#withRoom().traceId(id, traceId);
-    this.#withRoom().activityEnd(timeNs, id, spanCode.imported, storedText(name), 0, outcome, storedText(detail), 0);
+    this.#withRoom().activityEnd(timeNs, id, spanCode.imported, storedText(name), 0, outcome, storedDetail(detail), 0);
   }
 
   finish(endNs: number): RecordedThread {

@@ -11,7 +11,7 @@ import type { LaneIndex } from '../../../src/model/trace/indexes.ts';
 import { describeLane } from '../../../src/viewmodel/detail/describeLane.ts';
 import { imported } from './otherTools.ts';
 
-const args = { file: 'a.ts', source: 'x'.repeat(500), list: [1], data: { isCached: false, jwt: 'x' } };
+const args = { token: 'x', file: 'a.ts', source: 'x'.repeat(500), list: [1], data: { isCached: false, jwt: 'x' } };
 const trace = imported(
   JSON.stringify([
     { ph: 'X', pid: 1, ts: 0, dur: 90, name: 'compile' },
@@ -26,7 +26,7 @@ describe('imported slices', () => {
   it('have their short arguments in their rows, and no outcome and no share of busy time', () => {
     const { rows } = layoutRows(index, defaultRowOptions);
     expect(rows.filter(({ facts }) => facts && facts !== 'top level').map(({ label, facts }) => `${label} ${facts}`)).toEqual([
-      'scan file: a.ts, isCached: false, jwt: ***',
+      'scan token: ***, file: a.ts, isCached: false, jwt: ***',
       'emit to: a.js, bytes: 17',
     ]);
   });
