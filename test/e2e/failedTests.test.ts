@@ -1,6 +1,7 @@
 // What is reported about a test run: failed tests and hooks come first, and the errors that passing tests provoke are information.
 
 import { expect, it } from 'vitest';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { checkJudgement, errorsOf, judgedRunners, recordProject } from '../support/runners/checkJudgement.ts';
 import { ensureRunners } from '../support/runners/packages.ts';
 import { onlyThorough } from '../support/thorough.ts';
@@ -9,9 +10,25 @@ import { root } from './support/runs.ts';
 const errorsOfProgram = async (lines: readonly string[], files = {}): Promise<readonly string[]> =>
   errorsOf(await recordProject(['app.mjs'], root, { 'app.mjs': lines.join('\n'), ...files }));
 
-it.each(['node:test', 'Mocha', 'AVA', 'tap'] as const)('%s: a failed hook and test come before what a passing test provokes', (name) =>
+it.each(['node:test', 'Mocha', 'AVA', 'tap'] as const)('%s: a failed test and hook come before what a passing test provokes', (name) =>
   checkJudgement(judgedRunners[name], name === 'node:test' ? root : ensureRunners('current')),
 );
+
+it.each([
+  ['node:test', "import { test } from 'node:test';", 'code === 13', 'information'],
+  ['an unknown runner', 'const test = (_name, body) => body();', 'code === 13', 'information'],
+  ['a failing test', "import { test } from 'node:test';", 'code === 0', 'error'],
+])('%s: a child that hangs is judged by the test that starts it', async (_runner, header, condition, severity) => {
+  const lines = [
+    `${header} import assert from 'node:assert'; import { execFile } from 'node:child_process';`,
+    "await test('starts', async () => {",
+    "  const { code } = await new Promise((resolve) => execFile(process.execPath, ['hangs.mjs'], resolve));",
+    `  assert(${condition});`,
+    '});',
+  ];
+  const trace = await recordProject(['app.mjs'], root, { 'app.mjs': lines.join('\n'), 'hangs.mjs': 'await new Promise(() => {});' });
+  expect(collectFindings(trace).find(({ rule }) => rule === 'exited-early')?.severity).toBe(severity);
+});
 
 it('Mocha: a failure in CommonJS has its line, although the runner shortens the paths of its stack', async () => {
   const files = { 'a.cjs': "it('adds', () => {\n  throw new Error('wrong');\n});" };
@@ -84,7 +101,7 @@ it.each([
       "describe('shop', () => { before((_done) => {}); it('loads', () => {}); });",
       "describe('cart', () => { beforeEach((_done) => {}); it('adds', () => {}); });",
     ],
-    [/^error a.cjs:1 Hook "shop › before all" failed/, /^error a.cjs:2 Test "cart › adds" failed/],
+    [/^error a.cjs:2 Test "cart › adds" failed/, /^error a.cjs:1 Hook "shop › before all" failed/],
   ],
   [
     'AVA',
@@ -150,7 +167,7 @@ it('Playwright Test: an assertion near the start of a compiled file has its line
   expect(errorsOf(trace)).toEqual([expect.stringMatching(/^error a.spec.js:2 Test "adds" failed: .*42.*17/)]);
 });
 
-it('Vitest 3: a failed hook and test come first, and no file is listed as not instrumented', () =>
+it('Vitest 3: a failed test and hook come first, and no file is listed as not instrumented', () =>
   checkJudgement(judgedRunners.Vitest, ensureRunners('oldest')));
 
 it("Vitest: a failed beforeAll is an error, and so is a passing test's rejection that reaches the runner", async () => {

@@ -1,4 +1,4 @@
-// Decides whether a test expected an uncaught error or an unhandled rejection, also under a runner whose tests are not recorded.
+// Decides whether a test expected an error or the failure of a thread, also under a runner whose tests are not recorded.
 
 import type { Observation } from '../../model/facts/observations.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -6,7 +6,7 @@ import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { hasOwnTests } from '../activities/runningTests.ts';
 import { hasFailedTests, hasTests } from '../activities/tests.ts';
-import { hasSucceeded, isProvokedByHook, isProvokedByTest } from '../findings/provoked.ts';
+import { hasSucceeded, isProvokedByHook, isProvokedByTest, isStartedByPassingTest } from '../findings/provoked.ts';
 import { isListening } from '../handles/openHandles.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -36,6 +36,15 @@ export function isExpectedError(trace: Trace, thread: ThreadIndex, event: EventI
   const mayHaveFailedRun = !isRunFine && !isPrepared && hasOwnTests(trace, thread);
   const timeNs = trace.events.timeNs.at(event);
   return !mayHaveFailedRun && (isProvokedByTest(trace, thread, timeNs) || (isTolerated && isProvokedByHook(trace, thread, timeNs)));
+}
+
+/** Whether a child process or worker has ended as a test expected, whatever went wrong in it. */
+export function hasEndedAsExpected(trace: Trace, thread: ThreadIndex): boolean {
+  const { creator, endNs } = trace.threads[thread];
+  if (creator < 0) return false;
+  if (!hasTests(trace, thread)) return hasSucceeded(trace, thread) && isToleratedChild(trace, thread);
+  if (isStartedByPassingTest(trace, thread)) return !hasOwnTests(trace, thread) && isProvokedByTest(trace, thread, endNs);
+  return isToleratedChild(trace, thread) && isProvokedByHook(trace, thread, endNs);
 }
 
 /** A child process that failed, after which its parent went on. A server is not meant to fail, even if it is restarted. */

@@ -5,6 +5,7 @@ import { createIgnoreCheck } from '../../model/source/ignoreComments.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
+import { hasEndedAsExpected } from '../failures/expectedErrors.ts';
 import { EvidenceMap } from '../findings/evidenceMap.ts';
 import { threadOfEvidence } from '../findings/evidenceTime.ts';
 import type { Evidence, Finding, Severity } from '../findings/finding.ts';
@@ -32,9 +33,12 @@ export function* applyRules(trace: Trace): Pausable<readonly Finding[]> {
   const found: Finding[] = [];
   for (const rule of rules) {
     for (const each of findInCoveredThreads(trace, rule)) {
-      // A problem that a rule has reduced to information needs no action.
-      const isReduced = each.severity === 'information' && rule.severity !== 'information';
-      found.push({ suggestion: isReduced ? null : rule.suggestion, ...atUserLine(trace, each), rule: rule.name });
+      const threads = new Set(each.evidence.map((row) => threadOfEvidence(trace, row)));
+      const isExpected = threads.size > 0 && [...threads].every((thread) => hasEndedAsExpected(trace, thread));
+      const severity = isExpected ? 'information' : each.severity;
+      // A problem that is reduced to information needs no action.
+      const isReduced = severity === 'information' && rule.severity !== 'information';
+      found.push({ suggestion: isReduced ? null : rule.suggestion, ...atUserLine(trace, each), severity, rule: rule.name });
     }
     yield;
   }

@@ -60,7 +60,7 @@ export async function checkJudgement({ args, header, hook }: JudgedRunner, packa
     'crash.cjs': "throw new Error('on purpose');",
   });
   assert.deepEqual(outcomesOf(trace), ['counts: failed', 'expects a crash: succeeded']);
-  const [ofHook, ofTest, ...others] = errorsOf(trace);
+  const [ofTest, ofHook, ...others] = errorsOf(trace);
   assert.equal(ofHook, `error ${file}:16 ${hook} failed: the database is gone`);
   assert.match(ofTest, /^error judged.test.mjs:13 Test "counts" failed: (?=.*\b17\b)(?=.*\b42\b)/);
   assert.deepEqual(others, ['information crash.cjs:1 Uncaught error: Error: on purpose']);

@@ -143,7 +143,7 @@ describe('a server under load', () => {
       if (omitted > 0) records.observation(3 * ms, codeOf(observationKinds, 'omittedRequests'), 0, [omitted, 0]);
     }, level);
     const { trigger: _trigger, ...header } = trace.header;
-    expect(endsArbitrarily({ ...trace, header: { ...header, isRunning: false } })).toBe(expected);
+    expect(endsArbitrarily({ ...trace, header })).toBe(expected);
   });
 
   it.each([

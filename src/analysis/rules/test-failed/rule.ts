@@ -45,7 +45,7 @@ export const testFailed: Rule = {
     });
     const isProvoked = ({ evidence }: Found): boolean =>
       evidence.every((row) => isStartedByPassingTest(trace, threadOfEvidence(trace, row)));
-    const judged = [...suites, ...ofTests].map((each): Found => (isProvoked(each) ? { ...each, severity: 'information' } : each));
+    const judged = [...ofTests, ...suites].map((each): Found => (isProvoked(each) ? { ...each, severity: 'information' } : each));
     const causes = [...suites, ...found].filter((each) => !isProvoked(each));
     return [...judged, ...findFailedRunners(trace, causes)];
   },
