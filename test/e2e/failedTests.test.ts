@@ -15,18 +15,18 @@ it.each(['node:test', 'Mocha', 'AVA', 'tap'] as const)('%s: a failed test and ho
 );
 
 it.each([
-  ['node:test', "import { test } from 'node:test';", 'code === 13', 'information'],
-  ['an unknown runner', 'const test = (_name, body) => body();', 'code === 13', 'information'],
-  ['a failing test', "import { test } from 'node:test';", 'code === 0', 'error'],
-])('%s: a child that hangs is judged by the test that starts it', async (_runner, header, condition, severity) => {
+  ['passes', "test('a', async () => assert.equal((await start()).code, 13));", 'information'],
+  ['fails', "test('a', async () => assert.equal((await start()).code, 0));", 'error'],
+  ['does not wait for it', "let ended; test('a', () => void (ended = start())); test('b', () => ended);", 'error'],
+  ['is no test', 'await start();', 'error'],
+])('the hang of a child is judged by the test that starts it, which %s', async (_what, tests, severity) => {
   const lines = [
-    `${header} import assert from 'node:assert'; import { execFile } from 'node:child_process';`,
-    "await test('starts', async () => {",
-    "  const { code } = await new Promise((resolve) => execFile(process.execPath, ['hangs.mjs'], resolve));",
-    `  assert(${condition});`,
-    '});',
+    "import { test } from 'node:test'; import assert from 'node:assert'; import { execFile } from 'node:child_process';",
+    "const start = () => new Promise((resolve) => execFile(process.execPath, ['hangs.mjs'], resolve));",
+    tests,
   ];
-  const trace = await recordProject(['app.mjs'], root, { 'app.mjs': lines.join('\n'), 'hangs.mjs': 'await new Promise(() => {});' });
+  const hangs = 'await new Promise((resolve) => setTimeout(resolve, 300));\nawait new Promise(() => {});';
+  const trace = await recordProject(['app.mjs'], root, { 'app.mjs': lines.join('\n'), 'hangs.mjs': hangs });
   expect(collectFindings(trace).find(({ rule }) => rule === 'exited-early')?.severity).toBe(severity);
 });
 

@@ -1,4 +1,4 @@
-// Decides whether a test expected an error or the failure of a thread, also under a runner whose tests are not recorded.
+// Decides whether a test expected an error or the failure of a child, also under a runner whose tests are not recorded.
 
 import type { Observation } from '../../model/facts/observations.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -38,13 +38,10 @@ export function isExpectedError(trace: Trace, thread: ThreadIndex, event: EventI
   return !mayHaveFailedRun && (isProvokedByTest(trace, thread, timeNs) || (isTolerated && isProvokedByHook(trace, thread, timeNs)));
 }
 
-/** Whether a child process or worker has ended as a test expected, whatever went wrong in it. */
-export function hasEndedAsExpected(trace: Trace, thread: ThreadIndex): boolean {
-  const { creator, endNs } = trace.threads[thread];
-  if (creator < 0) return false;
-  if (!hasTests(trace, thread)) return hasSucceeded(trace, thread) && isToleratedChild(trace, thread);
-  if (isStartedByPassingTest(trace, thread)) return !hasOwnTests(trace, thread) && isProvokedByTest(trace, thread, endNs);
-  return isToleratedChild(trace, thread) && isProvokedByHook(trace, thread, endNs);
+/** Whether a child process or worker has failed by itself while its test could see that, and the test has passed. A server is not meant to. */
+export function hasFailedAsExpected(trace: Trace, thread: ThreadIndex): boolean {
+  const { isFinished, exitCode, endNs } = trace.threads[thread];
+  return isFinished && Boolean(exitCode) && isStartedByPassingTest(trace, thread, endNs) && !isListening(trace, thread);
 }
 
 /** A child process that failed, after which its parent went on. A server is not meant to fail, even if it is restarted. */

@@ -43,11 +43,11 @@ export function isInFailedTest(trace: Trace, thread: ThreadIndex, timeNs: Nanose
   return !hasSucceeded(trace, thread) && ownTestsAt(trace, thread, timeNs).some((test) => !hasPassed(trace, test));
 }
 
-/** Whether a test that passed has started the thread, directly or not. */
-export function isStartedByPassingTest(trace: Trace, thread: ThreadIndex): boolean {
+/** Whether a test that passed has started the thread, directly or not. `runningAtNs`: the test must not have ended before. */
+export function isStartedByPassingTest(trace: Trace, thread: ThreadIndex, runningAtNs: Nanoseconds = 0): boolean {
   const spawn = spawnOf(trace, thread);
   const own = spawn === null ? [] : ownTestsAt(trace, spawn.thread, spawn.timeNs);
-  return own.length > 0 && own.every((test) => hasPassed(trace, test));
+  return own.length > 0 && own.every((test) => hasPassed(trace, test) && trace.spans.endNs.at(test) >= runningAtNs);
 }
 
 /**

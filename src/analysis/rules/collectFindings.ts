@@ -5,7 +5,7 @@ import { createIgnoreCheck } from '../../model/source/ignoreComments.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
-import { hasEndedAsExpected } from '../failures/expectedErrors.ts';
+import { hasFailedAsExpected } from '../failures/expectedErrors.ts';
 import { EvidenceMap } from '../findings/evidenceMap.ts';
 import { threadOfEvidence } from '../findings/evidenceTime.ts';
 import type { Evidence, Finding, Severity } from '../findings/finding.ts';
@@ -33,17 +33,21 @@ export function* applyRules(trace: Trace): Pausable<readonly Finding[]> {
   const found: Finding[] = [];
   for (const rule of rules) {
     for (const each of findInCoveredThreads(trace, rule)) {
-      const threads = new Set(each.evidence.map((row) => threadOfEvidence(trace, row)));
-      const isExpected = threads.size > 0 && [...threads].every((thread) => hasEndedAsExpected(trace, thread));
-      const severity = isExpected ? 'information' : each.severity;
-      // A problem that is reduced to information needs no action.
-      const isReduced = severity === 'information' && rule.severity !== 'information';
-      found.push({ suggestion: isReduced ? null : rule.suggestion, ...atUserLine(trace, each), severity, rule: rule.name });
+      // A problem that a rule has reduced to information needs no action.
+      const isReduced = each.severity === 'information' && rule.severity !== 'information';
+      const finding = { suggestion: isReduced ? null : rule.suggestion, ...atUserLine(trace, each), rule: rule.name };
+      found.push(isExpectedFailure(trace, each) ? { ...finding, severity: 'information', suggestion: null } : finding);
     }
     yield;
   }
   known.set(trace, withAdviceOfCause(trace, withoutIgnored(trace, foldSymptoms(trace, found.sort(compareRank)))));
   return known.get(trace)!;
+}
+
+/** An error says why its threads have failed. A warning, such as a race, is about their code, so no test expects it. */
+function isExpectedFailure(trace: Trace, { severity, evidence }: Found): boolean {
+  const threads = new Set(evidence.map((row) => threadOfEvidence(trace, row)));
+  return severity === 'error' && threads.size > 0 && [...threads].every((thread) => hasFailedAsExpected(trace, thread));
 }
 
 function findInCoveredThreads(trace: Trace, { needs, find }: Rule): readonly Found[] {
