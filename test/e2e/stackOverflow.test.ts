@@ -8,7 +8,7 @@ import { record } from './support/record.ts';
 import { exportLines } from './support/runs.ts';
 
 describe('after stack overflows that the program catches', () => {
-  it.each<readonly [string, string]>([['full', 'mapped'], ...onlyThorough(['watch', 'mapped'], ['full', 'buffered'])])(
+  it.each<readonly [string, string]>([['full', 'mapped'], ['watch', 'mapped'], ...onlyThorough(['full', 'buffered'])])(
     'the recording at level %s (%s) continues, and counts the lost records',
     async (level, writeMode) => {
       const args = ['--level', level, '--write-mode', writeMode, '--', process.execPath, '--stack-size=200', 'overflow.mjs'];

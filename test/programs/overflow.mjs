@@ -10,8 +10,9 @@ async function recurse(action) {
   action();
   await recurse(action);
 }
+/** Takes longer than a tick of level watch. */
 async function survivor() {
-  await sleep(2);
+  await sleep(15);
 }
 const actions = [
   ignore,
@@ -42,10 +43,10 @@ process.on('unhandledRejection', ignore);
 for (const action of [...actions, leaf]) {
   await recurse(action).catch((error) => console.log(error.name));
   await survivor();
-  await sleep(1);
+  await sleep(3);
   runAtLimit(action);
   await survivor();
-  await sleep(1);
+  await sleep(3);
 }
 port2.close();
 // Leaves the count of referenced timers too high, as an overflow in `setTimeout` can.

@@ -7,7 +7,7 @@
 //     write      a starts, b starts, b waits, a waits │                                         (d is too young, and stays)
 
 import type { Clock } from '../clock.ts';
-import { failedCalls } from '../patching/stackOverflow.ts';
+import { failedCalls, requireStack } from '../patching/stackOverflow.ts';
 import type { Recorder } from '../recorder.ts';
 import * as stepKinds from './stepKinds.ts';
 import { activityAt, followsDropped, kindMask, maxSteps, siteShift, stride, taskAt, timeAt } from './stepLayout.ts';
@@ -17,6 +17,8 @@ import type { StepWriter } from './stepWriter.ts';
 const minFreeSteps = 256;
 /** A shorter wait counts as running time, unless the event loop has turned or another call in progress has run. */
 const maxDroppedWaitNs = 400_000;
+/** A stack overflow while steps are written loses them. Older ones wait for enough stack; checking that for all would take too long. */
+const maxUncheckedNs = 400_000;
 
 export class RecentSteps {
   /** Tasks with a lower id have records, or have ended. */
@@ -89,6 +91,7 @@ export class RecentSteps {
     const steps = this.#steps;
     const { clock, lastTask } = this.#recorder;
     const { time } = clock;
+    if (time - this.oldestNs > maxUncheckedNs) this.#requireStack();
     let stop = 0;
     while (stop < this.end && steps[stop + timeAt]! <= untilNs) stop += stride;
     let next = stop;
@@ -110,12 +113,26 @@ export class RecentSteps {
     }
   }
 
+  /** Also writes the gap of an earlier overflow, which needs more stack than a step. */
+  #requireStack(): void {
+    requireStack();
+    const { time } = this.clock;
+    this.clock.time = this.oldestNs;
+    this.#isWriting = true;
+    try {
+      this.#recorder.begin();
+    } finally {
+      this.clock.time = time;
+      this.#isWriting = false;
+    }
+  }
+
   #writeStep(at: number): void {
     const steps = this.#steps;
     const code = steps[at]!;
     const kind = code & kindMask;
     // Set first, because a new file that starts here gets this time.
-    this.#recorder.clock.time = steps[at + timeAt]!;
+    this.clock.time = steps[at + timeAt]!;
     // A stack overflow may have lost the start of the task.
     if (kind !== stepKinds.turnEnd) this.#writer.skipTo(this.firstTask - 1);
     this.#writer.write(kind, steps[at + taskAt]!, code >> siteShift, (code & followsDropped) !== 0);
