@@ -129,7 +129,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     const index = [...spans.name].findIndex(
       (name, span) => spans.kind[span] === spanCode.request && trace.strings[name] === 'GET /byAnotherName',
     );
-    const path = Array.from(criticalPath(trace, { kind: 'span', index }), (step) => `${step.name} ${commandOfStep(trace, step)}`);
+    const path = Array.from(criticalPath(trace, { kind: 'span', index }), (step) => `${step.name} ${commandOfStep(trace, step)?.name}`);
     expect(path).toContain('load Postgres SELECT');
   });
 
