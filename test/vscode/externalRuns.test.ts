@@ -82,7 +82,9 @@ describe('external runs', () => {
     await timeline.locator('.labels .row', { hasText: 'step' }).waitFor();
     await timeline.getByRole('button', { name: /^Look closer/ }).click();
     await timeline.locator('.labels .row', { hasText: 'main thread' }).click();
-    await timeline.locator('.properties', { hasText: /level watch, starting at .*; closer look on demand, starting at/ }).waitFor();
+    await timeline
+      .locator('.properties', { hasText: /level watch, sampled to 10\.0 ms, starting at .*; closer look on demand, starting at/ })
+      .waitFor();
     await workbench.takeScreenshot('closer-look');
     writeFileSync(join(workspace, 'enough'), '');
     await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
