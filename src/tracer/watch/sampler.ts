@@ -115,8 +115,12 @@ export class Sampler {
     const ticks = this.tickCount[0]!;
     const time = this.recorder.clock.read();
     if (this.#endTurnIfOver()) this.#turns.startCallback();
-    // Also the steps that are nearly as old, so that this happens at most ten times in a tick.
-    if (time >= this.#dueNs) steps.write(time - 0.9 * tickNs);
+    try {
+      // Also the steps that are nearly as old, so that this happens at most ten times in a tick.
+      if (time >= this.#dueNs) steps.write(time - 0.9 * tickNs);
+    } catch {
+      // The stack is almost full, and a later probe tries again. An error here would reject a call that has enough stack itself.
+    }
     if (steps.end >= steps.limit) steps.makeRoom();
     if (this.#dueNs === Number.POSITIVE_INFINITY) this.recorder.requestFlush();
     this.#dueNs = (steps.isEmpty ? time : steps.oldestNs) + tickNs;

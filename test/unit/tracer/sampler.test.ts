@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { noLimits } from '../../../src/model/contract/launch.ts';
 import { tickNs } from '../../../src/model/contract/levels.ts';
@@ -127,6 +127,18 @@ it('does not take a wait for a call that has just ended for one for the call bef
   sampler.write();
   sampler.add(stepKinds.suspendOnCall, caller);
   expect(lines().findLast(({ name }) => name === 'suspend')!.fields).toEqual([caller, 0, unknownAwaited]);
+});
+
+it('lets a call start if the stack is too full to write the older steps, and writes them later', () => {
+  const { recorder, pass, turn, call, recorded } = startThread();
+  const old = call();
+  pass(2 * tickNs);
+  turn();
+  vi.spyOn(recorder, 'begin').mockImplementationOnce(() => {
+    throw new RangeError('full');
+  });
+  const young = call();
+  expect([...recorded().keys()]).toEqual([old, young]);
 });
 
 const action = fc.oneof(
