@@ -1,9 +1,10 @@
 // Creates a project from a template: without overwriting anything. After an error, it removes what it has created.
 
-import { closeSync, existsSync, openSync, readdirSync, rmdirSync, unlinkSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { describeSystemError, HostError } from '../host/errors.ts';
 import { createFolders } from '../host/files/createFolders.ts';
+import { claimUnused, removeOwnEmptyFolder, removeOwnFile } from '../ownFiles/ownFiles.ts';
 import type { Template } from './catalog.ts';
 
 /** Longest path that every Windows program can open. */
@@ -55,15 +56,16 @@ function listFolder(folder: string): readonly string[] {
 
 function createFolder(folder: string, undo: Undo): void {
   if (!existsSync(folder) && dirname(folder) !== folder) createFolder(dirname(folder), undo);
-  if (createFolders(folder)) undo.push(() => rmdirSync(folder));
+  if (!existsSync(folder) && claimUnused(folder) && createFolders(folder)) undo.push(() => removeOwnEmptyFolder(folder));
 }
 
 function writeFile(target: string, { path, content, binary }: Template['files'][number], name: string, undo: Undo): void {
   const file = join(target, path);
   if (relative(target, file).split(sep)[0] === '..') throw new HostError('OUTPUT_UNWRITABLE', `${path}: expected a path in the project`);
   createFolder(dirname(file), undo);
+  claimUnused(file);
   const descriptor = openSync(file, 'wx');
-  undo.push(() => unlinkSync(file));
+  undo.push(() => removeOwnFile(file));
   try {
     writeFileSync(descriptor, binary ? Buffer.from(content, 'base64') : rename(content, path, name));
   } finally {

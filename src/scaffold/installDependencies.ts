@@ -1,9 +1,9 @@
 // Installs the dependencies of a new project with npm.
 
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { HostError } from '../host/errors.ts';
 import { runNpm } from '../host/nodes/runNpm.ts';
+import { claimUnused, removeOwn } from '../ownFiles/ownFiles.ts';
 
 /**
  * Runs `npm install` in `folder`. If it fails or `signal` aborts, removes the partially installed packages; the project stays complete otherwise.
@@ -17,9 +17,11 @@ export async function installDependencies(
   onOutput: (line: string) => void,
   environment: NodeJS.ProcessEnv = process.env,
 ): Promise<boolean> {
+  const packages = join(folder, 'node_modules');
+  const isNew = claimUnused(packages);
   const failure = await runNpm(['install', '--no-audit', '--no-fund'], { cwd: folder, environment, signal, onOutput });
   if (failure === null && !signal.aborted) return true;
-  rmSync(join(folder, 'node_modules'), { recursive: true, force: true });
+  if (isNew) removeOwn(packages);
   if (signal.aborted) return false;
   throw new HostError('INSTALL_FAILED', `${folder}: the project was created, but its dependencies were not installed: ${failure}`);
 }

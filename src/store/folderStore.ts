@@ -1,8 +1,10 @@
 // A store in a folder, which several machines may share. Only the user who writes an object, and their group, can read it.
 
 import { randomUUID } from 'node:crypto';
-import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { removeTemporaryFile } from '../ownFiles/ownFiles.ts';
+import { temporaryPrefix } from '../ownFiles/ownNames.ts';
 import { checkSize, type ObjectStore } from './objectStore.ts';
 
 /** Nothing here is synchronous, because a network drive may hang. */
@@ -11,12 +13,12 @@ export function openFolderStore(root: string): ObjectStore {
     async put(key, bytes, signal) {
       const file = join(root, key);
       await makeFolders(dirname(file));
-      const temporary = join(dirname(file), `.${randomUUID()}`);
+      const temporary = join(dirname(file), `.${temporaryPrefix}${randomUUID()}`);
       try {
         await writeFile(temporary, bytes, { mode: 0o640, flag: 'wx', signal });
         await rename(temporary, file);
       } finally {
-        await rm(temporary, { force: true });
+        await removeTemporaryFile(temporary);
       }
     },
     async get(key, maxBytes, signal) {

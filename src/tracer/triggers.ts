@@ -1,13 +1,14 @@
 // Reports the events that make the launcher save a trace. The thread only creates a small file, so it never waits for the trace.
 
-import { closeSync, openSync, symlinkSync, unlinkSync, writeSync } from 'node:fs';
+import { closeSync, openSync, symlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { type RecordingLimits, textLimit } from '../model/contract/launch.ts';
 import { type Trigger, type TriggerKind, triggerFileName } from '../model/contract/triggers.ts';
 import type { Clock } from './clock.ts';
+import { removeUnobserved } from './patching/removeUnobserved.ts';
 
 // Captured at startup, because the program may replace them.
-const file = { open: openSync, write: writeSync, close: closeSync, symlink: symlinkSync, remove: unlinkSync };
+const file = { open: openSync, write: writeSync, close: closeSync, symlink: symlinkSync };
 const { stringify } = JSON;
 
 /** Minimum interval between two reports of one kind, which keeps them cheap if every request is slow. */
@@ -101,7 +102,7 @@ function writeReport(path: string, text: string): void {
     file.write(descriptor, text);
   } catch (error) {
     // An empty file says that the trigger has saved its trace.
-    file.remove(path);
+    removeUnobserved(path);
     throw error;
   } finally {
     file.close(descriptor);

@@ -77,8 +77,8 @@ describe('contents of the bundles', () => {
     return inputs.filter((path) => !allowed.test(path));
   }
 
-  it.each(['preload', 'tracer'])('the %s bundle contains only tracer, model and node:*', (bundle) => {
-    expect(findForbidden(inputsOf(bundle), /^(src\/tracer\/|src\/model\/|node:)/)).toEqual([]);
+  it.each(['preload', 'tracer'])('the %s bundle contains only tracer, ownFiles, model and node:*', (bundle) => {
+    expect(findForbidden(inputsOf(bundle), /^(src\/tracer\/|src\/ownFiles\/|src\/model\/|node:)/)).toEqual([]);
   });
 
   it('the scheduler bundle contains only scheduler, model, node:*, and how the tracer reads names and annotations', () => {

@@ -5,6 +5,7 @@ import { describeSystemError, HostError } from '../../host/errors.ts';
 import { findRunOfProcess } from '../../host/runFolder/findRun.ts';
 import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
 import { readManifest } from '../../host/traces/readRecordedRun.ts';
+import { completeRunPath } from '../../host/traces/traceOnDisk.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { TraceFormatError } from '../../model/errors.ts';
 import { UsageError } from './usageError.ts';
@@ -36,7 +37,7 @@ function folderAt(path: string): string {
       'INPUT_MISSING',
       `${path}: expected a run in progress, found one that has ended; its records are in ${unpacked.folder}`,
     );
-  return unpacked?.folder ?? path;
+  return unpacked?.folder ?? completeRunPath(path);
 }
 
 export function isProcessId(argument: string): boolean {

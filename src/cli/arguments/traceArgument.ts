@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
+import { completeRunPath } from '../../host/traces/traceOnDisk.ts';
 import { printNotice } from '../terminal/warnings.ts';
 import { UsageError } from './usageError.ts';
 
@@ -16,7 +17,7 @@ export function traceArgument(positionals: readonly string[]): string {
 /** Returns `path`, or the folder of the last run that was to write this file and has not. It then says so on stderr. */
 export function locateTrace(path: string): string {
   const run = findUnpackedRun(path);
-  if (run === null || (run.isRunning && existsSync(path))) return path;
+  if (run === null || (run.isRunning && existsSync(path))) return completeRunPath(path);
   printNotice(
     `${path}: its last run ${run.isRunning ? 'has not ended' : 'ended without writing it'}; reading the records in ${run.folder}`,
   );

@@ -1,12 +1,12 @@
 // Records the failing and the passing run of an exploration, with marks at the two events whose order decides.
 
-import { rmSync } from 'node:fs';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
 import { classifyRun, haveSameOutcome, type Run } from '../../explore/run.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { type DecidingEvent, type FoundFailure, orderMarks } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { orderElement } from '../../protocol/pageElements.ts';
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
@@ -53,6 +53,6 @@ async function recordIfSame(
     text: `${orderMarks[index]}${translateText(text)}`,
   }));
   if (haveSameOutcome(classifyRun(await command.replay(run.schedule, { trace, marks }), usualErrors), run)) return trace;
-  rmSync(trace, { force: true });
+  removeOwn(trace);
   return null;
 }

@@ -1,9 +1,10 @@
 // The command line of the extension as an archive in a project, which package managers install without a registry.
 
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runNpm } from '../../host/nodes/runNpm.ts';
+import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
 import { foldersAbove } from '../workspacePath.ts';
 
 const archiveFolder = 'vendor';
@@ -29,7 +30,7 @@ export function findPackageFolder(start: string, root: string): string {
 export async function packCommandLine(extension: string, project: string, signal: AbortSignal): Promise<string> {
   const manifest = JSON.parse(readFileSync(join(extension, 'package.json'), 'utf8')) as Readonly<Record<string, unknown>>;
   const { name, version, description, license, type, bin, exports } = manifest;
-  const draft = mkdtempSync(join(tmpdir(), 'trace-concurrency-'));
+  const draft = makeTemporaryFolder(tmpdir());
   try {
     cpSync(join(extension, 'dist'), join(draft, 'dist'), { recursive: true });
     writeFileSync(join(draft, 'package.json'), JSON.stringify({ name, version, description, license, type, bin, exports }, null, 2));
@@ -40,7 +41,7 @@ export async function packCommandLine(extension: string, project: string, signal
     if (!existsSync(join(project, 'package.json'))) writeFileSync(join(project, 'package.json'), '{\n  "private": true\n}\n');
     return `${archiveFolder}/${archive}`;
   } finally {
-    rmSync(draft, { recursive: true, force: true });
+    removeOwn(draft);
   }
 }
 

@@ -1,10 +1,11 @@
 // Replays the schedule of a cluster, as it is or with one more fault, and records its trace.
 
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import * as vscode from 'vscode';
 import { foreverMs } from '../../model/schedule/faults.ts';
 import type { ReplayReport } from '../../model/schedule/report.ts';
 import { parseDuration } from '../../model/texts/quantities.ts';
+import { claimUnused, removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { Variation } from '../../protocol/simulatedRuns.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import type { FailedExploration } from '../explore/exploration.ts';
@@ -29,6 +30,7 @@ export async function replaySchedule(
   const simulator = opened === null || ms === undefined ? null : await prepareSimulator(opened.program, context);
   if (opened === null || ms === undefined || simulator === null) return null;
   const { trace, schedule } = newPaths(simulator);
+  const made = [trace, schedule].filter(claimUnused);
   if (found.isCalm) writeFileSync(schedule, JSON.stringify({ ...opened.file, faults: [], failure: null, checksums: [] }), { mode: 0o600 });
   const added = variation === null ? [] : ['--with', JSON.stringify(faultOf(variation, ms))];
   const args = [found.isCalm ? schedule : found.path, ...added, '--out', schedule, '--trace', trace, ...opened.tail];
@@ -38,7 +40,7 @@ export async function replaySchedule(
       readReport<ReplayReport>(startSimulation(simulator, ['replay', ...args]), signal),
     );
   } finally {
-    if (report === null) for (const file of [trace, schedule]) rmSync(file, { force: true });
+    if (report === null) for (const file of made) removeOwn(file);
   }
   if (report === null) return null;
   const other = path.endsWith('.ctrace') && existsSync(path) ? path : null;

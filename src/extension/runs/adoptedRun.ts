@@ -1,7 +1,7 @@
 // A run that has started by itself, in a terminal or a debug session.
 
 import { spawn } from 'node:child_process';
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Announcement } from '../../host/auto/autoRecording.ts';
 import { writeAnnouncement } from '../../host/auto/inbox.ts';
@@ -11,6 +11,7 @@ import { identifyProcess } from '../../host/system/processes.ts';
 import { endAdoptedRun } from '../../host/system/runProcesses.ts';
 import { readManifest } from '../../host/traces/readRecordedRun.ts';
 import { pauseFileName } from '../../model/contract/launch.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { type Program, programOf } from '../programs/program.ts';
 import type { ActiveRun, RunEnd } from './activeRun.ts';
 import { readRunAt } from './readRun.ts';
@@ -52,7 +53,7 @@ export class AdoptedRun implements ActiveRun {
 
   async #awaitEnd(path: string, adopter: number): Promise<RunEnd> {
     while (isRunning(adopter)) await new Promise((resume) => setTimeout(resume, pollMs));
-    rmSync(path, { force: true });
+    removeOwn(path);
     const ended = readRunAt(this.file)?.manifest?.ended;
     return { trace: existsSync(this.file), code: ended?.code ?? null, signal: ended?.signal ?? null };
   }

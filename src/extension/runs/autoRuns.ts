@@ -1,6 +1,6 @@
 // Runs that start by themselves: provides the environment that makes programs record themselves, and adopts their runs.
 
-import { existsSync, type FSWatcher, realpathSync, rmSync, watch } from 'node:fs';
+import { existsSync, type FSWatcher, realpathSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { type AutoRecording, autoVariable } from '../../host/auto/autoRecording.ts';
@@ -9,6 +9,7 @@ import { describeSystemError } from '../../host/errors.ts';
 import { createFolders } from '../../host/files/createFolders.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { pathOf } from '../pathOf.ts';
 import { readSettings, tracesFolderOf } from '../settings.ts';
 import { AdoptedRun } from './adoptedRun.ts';
@@ -81,7 +82,7 @@ export class AutoRuns implements vscode.Disposable {
         if (!this.#adopted.has(path)) this.#adopt(path);
       } catch (error) {
         this.#dependencies.log().warn(`Could not adopt the run ${path}: ${describeSystemError(error)}`);
-        valueOrNull(() => rmSync(path));
+        valueOrNull(() => removeOwn(path));
       }
     }
   }
@@ -89,7 +90,7 @@ export class AutoRuns implements vscode.Disposable {
   #adopt(path: string): void {
     const announcement = readAnnouncement(path);
     // The run was packed while the window was closed.
-    if (!existsSync(announcement.folder)) return rmSync(path);
+    if (!existsSync(announcement.folder)) return removeOwn(path);
     const run = new AdoptedRun(path, announcement, this.#dist);
     this.#adopted.add(path);
     void run.ended.then(() => this.#adopted.delete(path));

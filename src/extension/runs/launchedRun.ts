@@ -1,6 +1,6 @@
 // A run in the integrated terminal: starts it, shows the terminal when there is a reason, pauses and resumes recording, and stops it.
 
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
@@ -11,6 +11,7 @@ import { replaceText } from '../../host/system/fileEntries.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
+import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
 import { keyOf } from '../findings/watchFindings.ts';
 import type { Program } from '../programs/program.ts';
 import type { RunReport, TerminalRun } from '../terminal/terminalRun.ts';
@@ -60,7 +61,7 @@ export class LaunchedRun implements ActiveRun {
     this.file = file;
     this.isPaused = options.recording.options.startPaused;
 
-    this.#report = join(mkdtempSync(join(tmpdir(), 'trace-concurrency-')), 'report.json');
+    this.#report = join(makeTemporaryFolder(tmpdir()), 'report.json');
     this.#terminal = vscode.window.createTerminal(terminalOptions(options, this.#report));
     this.#output = options.output;
     this.#output.watch(this.#terminal, () => this.#showOnce());
@@ -93,7 +94,7 @@ export class LaunchedRun implements ActiveRun {
     const report = this.#readReport();
     const file = findingsFileOf(this.#report);
     if (report === null || !isRunning(report.terminal)) {
-      rmSync(dirname(file), { recursive: true, force: true });
+      removeOwn(dirname(file));
       return;
     }
     replaceText(file, text);

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readManifest, readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
+import { runFolderOf, traceOfRunFolder } from '../../host/traces/traceOnDisk.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { manifestFileName, type RunManifest } from '../../model/contract/launch.ts';
 import { countRecords } from '../../model/stored/recordedRun.ts';
@@ -76,5 +76,5 @@ function readFolder(folder: string): ListedRun | null {
   const stat = statSync(join(folder, manifestFileName), { throwIfNoEntry: false });
   if (stat === undefined || !stat.isFile()) return null;
   const manifest = valueOrNull(() => readManifest(folder));
-  return { file: `${folder}.ctrace`, manifest, kind: 'unfinished', bytes: 0, records: 0, changedMs: stat.mtimeMs };
+  return { file: traceOfRunFolder(folder), manifest, kind: 'unfinished', bytes: 0, records: 0, changedMs: stat.mtimeMs };
 }

@@ -5,6 +5,7 @@ import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
+import { isOwn, removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { openTimeline } from '../editor/timelineEditor.ts';
 import { pathOf } from '../pathOf.ts';
@@ -165,11 +166,10 @@ async function deleteRun(run: ListedRun): Promise<void> {
   const message = vscode.l10n.t('Delete the trace of {0}?', nameOfRun(run));
   // The name comes from the trace, so the path is shown too.
   if ((await vscode.window.showWarningMessage(message, { modal: true, detail: path }, remove)) !== remove) return;
-  const uri = vscode.Uri.file(path);
   try {
-    await vscode.workspace.fs.delete(uri, { recursive: true, useTrash: true });
+    if (isOwn(path)) return await vscode.workspace.fs.delete(vscode.Uri.file(path), { recursive: true, useTrash: true });
   } catch {
     // There may be no trash, for example on a remote machine.
-    await vscode.workspace.fs.delete(uri, { recursive: true });
   }
+  removeOwn(path);
 }

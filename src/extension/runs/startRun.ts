@@ -1,13 +1,15 @@
 // Runs a program with tracing: starts it in a terminal, and shows its timeline and findings.
 
-import { accessSync, constants, existsSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { describeSystemError } from '../../host/errors.ts';
+import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { hasGeneratedName, makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import type { Problems } from '../findings/problems.ts';
 import { watchFindings } from '../findings/watchFindings.ts';
@@ -136,7 +138,7 @@ function newTracePath(folder: string, program: string, now: Date): string {
   const stem = traceNameOf(program, now);
   for (let attempt = 1; ; attempt++) {
     const path = join(folder, attempt === 1 ? stem : `${stem}-${attempt}`);
-    if (!existsSync(path) && !existsSync(`${path}.ctrace`)) return `${path}.ctrace`;
+    if (!existsSync(runFolderOf(`${path}.ctrace`)) && !existsSync(`${path}.ctrace`)) return `${path}.ctrace`;
   }
 }
 
@@ -146,5 +148,5 @@ function deleteOldTraces(folder: string, keep: number): void {
   const oldestFirst = readdirSync(folder)
     .filter((name) => hasGeneratedName(name) && statSync(join(folder, name)).isFile())
     .sort();
-  for (const name of oldestFirst.slice(0, Math.max(0, oldestFirst.length - keep))) rmSync(join(folder, name), { force: true });
+  for (const name of oldestFirst.slice(0, Math.max(0, oldestFirst.length - keep))) removeOwn(join(folder, name));
 }

@@ -1,14 +1,14 @@
 // The process in the integrated terminal: runs the command line, ends it with the terminal, and keeps the terminal open afterwards.
 
 import { spawn } from 'node:child_process';
-import { existsSync, fstatSync, futimesSync, readFileSync, rmSync, writeSync } from 'node:fs';
+import { existsSync, fstatSync, futimesSync, readFileSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { lifelineVariable } from '../../host/launch/lifeline.ts';
 import { isRunning } from '../../host/runFolder/writers.ts';
 import { replaceText } from '../../host/system/fileEntries.ts';
-
 import { valueOrNull } from '../../host/valueOrNull.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { RunReport, TerminalRun } from './terminalRun.ts';
 
 const resetColors = '\u001b[0m';
@@ -65,7 +65,7 @@ function endRun(): void {
 async function takeFindings(file: string): Promise<string> {
   while (!existsSync(file) && isRunning(run.parentPid)) await new Promise((resume) => setTimeout(resume, pollMs));
   const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
-  rmSync(dirname(file), { recursive: true, force: true });
+  removeOwn(dirname(file));
   return text;
 }
 

@@ -1,7 +1,8 @@
 // Writes the two files through which terminals are recorded: a copy of `enter.cjs`, and its settings.
 
-import { readFileSync, realpathSync, rmSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { writePrivateFile } from '../files/atomicFile.ts';
 import { createFolders } from '../files/createFolders.ts';
 import { type TerminalSettings, terminalSettingsName } from './autoRecording.ts';
@@ -21,5 +22,5 @@ export function enableTerminals(folder: string, dist: string, settings: Terminal
 
 /** Applies to the next program in every terminal, also in those that are open. */
 export function disableTerminals(folder: string): void {
-  rmSync(join(folder, terminalSettingsName), { force: true });
+  removeOwn(join(folder, terminalSettingsName));
 }

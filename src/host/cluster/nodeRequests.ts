@@ -1,8 +1,9 @@
 // Requests to kill or restart a command of a cluster. They are files in the folder of its run, so any window of the user can make them.
 
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type NodeAction, nodeActions } from '../../model/contract/cluster.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 const pathOf = (folder: string, action: NodeAction, start: number): string => join(folder, `${action}-${start}`);
@@ -20,6 +21,6 @@ export function requestNodeAction(folder: string, action: NodeAction, start: num
 /** Returns each request once. */
 export function takeNodeActions(folder: string, start: number): readonly NodeAction[] {
   return nodeActions.filter(
-    (action) => existsSync(pathOf(folder, action, start)) && valueOrNull(() => rmSync(pathOf(folder, action, start))) !== null,
+    (action) => existsSync(pathOf(folder, action, start)) && valueOrNull(() => removeOwn(pathOf(folder, action, start))) !== null,
   );
 }

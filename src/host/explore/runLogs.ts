@@ -1,6 +1,6 @@
 // The folder of a scheduled run: writes what the scheduler needs, and reads what it has logged.
 
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import {
   contractFileName,
@@ -12,12 +12,13 @@ import {
   unsupportedFileName,
 } from '../../model/schedule/contract.ts';
 import type { OperationSite, Step, ThreadSchedule } from '../../model/schedule/schedule.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { HostError } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
 
 /** Replaces the folder. `recorded`: the threads to replay. @throws the Node.js system error */
 export function prepareLogs(folder: string, contract: SchedulerContract, recorded: readonly ThreadSchedule[]): void {
-  rmSync(folder, { recursive: true, force: true });
+  removeOwn(folder);
   createFolders(folder);
   writeFileSync(join(folder, contractFileName), JSON.stringify(contract));
   for (const thread of recorded) writeFileSync(join(folder, replayFileName(thread.name)), JSON.stringify(thread));

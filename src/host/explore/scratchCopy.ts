@@ -1,19 +1,9 @@
 // A copy of the project for one run at a time, so that runs neither disturb each other nor change the user's files.
 
-import {
-  constants,
-  copyFileSync,
-  existsSync,
-  lstatSync,
-  readdirSync,
-  readlinkSync,
-  realpathSync,
-  rmSync,
-  type Stats,
-  utimesSync,
-} from 'node:fs';
+import { constants, copyFileSync, existsSync, lstatSync, readdirSync, readlinkSync, realpathSync, type Stats, utimesSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
 import { linkEntry } from '../system/fileEntries.ts';
@@ -63,7 +53,7 @@ export class ScratchCopy {
     try {
       if (realpathSync(dirname(this.root)) !== this.#parent) throw new Error('a run has replaced a folder above the copy by a link');
       makeFolder(this.temporary);
-      for (const name of readdirSync(this.temporary)) if (!caches.test(name)) remove(join(this.temporary, name));
+      for (const name of readdirSync(this.temporary)) if (!caches.test(name)) removeOwn(join(this.temporary, name));
       this.#total = { files: 0, bytes: 0 };
       this.#copyFolder(this.#source, this.root);
     } catch (error) {
@@ -80,7 +70,7 @@ export class ScratchCopy {
   #copyFolder(source: string, target: string, hasPackages = false): void {
     makeFolder(target);
     const names = new Set(readdirSync(source).filter((name) => !omitted.has(name)));
-    for (const name of readdirSync(target)) if (!names.has(name)) remove(join(target, name));
+    for (const name of readdirSync(target)) if (!names.has(name)) removeOwn(join(target, name));
     for (const name of names) {
       const [from, to] = [join(source, name), join(target, name)];
       const stats = lstatSync(from, { throwIfNoEntry: false });
@@ -118,7 +108,7 @@ export class ScratchCopy {
     this.#total.bytes += stats.size;
     if (++this.#total.files > limits.files || this.#total.bytes > limits.bytes) throw new Error('it has more than 20,000 files or 1 GB');
     if (this.#copied.get(to) === stateOf(to)) return;
-    remove(to);
+    removeOwn(to);
     if (stats.isFile()) {
       copyFileSync(from, to, constants.COPYFILE_FICLONE);
       utimesSync(to, stats.atime, stats.mtime);
@@ -134,13 +124,8 @@ function stateOf(path: string): string {
 
 /** Replaces a link, because the next step deletes what the folder contains. */
 function makeFolder(path: string): void {
-  if (lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === false) remove(path);
+  if (lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === false) removeOwn(path);
   createFolders(path);
-}
-
-/** Removes links, not their targets. */
-function remove(path: string): void {
-  rmSync(path, { recursive: true, force: true });
 }
 
 /** The outermost folder that belongs to the project. */

@@ -1,6 +1,5 @@
 // Provides the machines on which a cluster is simulated, several at once, each with a copy of the project's folder.
 
-import { rmSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { ChosenFields } from '../../model/contract/chosenFields.ts';
@@ -9,6 +8,7 @@ import type { LaunchContract } from '../../model/contract/launch.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { type Launch, type Life, type Machine, NotSimulatedError } from '../../model/schedule/machine.ts';
 import { subjectOf } from '../../model/texts/copyNames.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { nameCommands } from '../cluster/nameCommands.ts';
 import { createFolders } from '../files/createFolders.ts';
 import { programEnvironment } from '../launch/prepareRun.ts';
@@ -58,7 +58,7 @@ export class SimulatedCluster {
       const { trace: file, debugged, isExplained = false } = options;
       const request = this.#slots.requestIn(slot);
       const [folder, scratchFolder] = [slot.logs, join(slot.logs, 'trace')];
-      rmSync(folder, { recursive: true, force: true });
+      removeOwn(folder);
       createFolders(scratchFolder);
       const trace = file === undefined ? undefined : this.#prepareTrace(file, request);
       const contract = trace?.contract ?? (fields.stateFields && this.#scratchContract(scratchFolder, request));

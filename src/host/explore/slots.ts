@@ -1,8 +1,9 @@
 // The places in which the runs of an exploration take place, one at a time in each: a folder for logs, and a copy of the project.
 
-import { mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
+import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import type { RunRequest } from '../launch/runTraced.ts';
 import { withVariables } from '../system/environment.ts';
@@ -43,8 +44,7 @@ export class Slots {
     this.#request = request;
     try {
       this.cwd = realpathSync(request.cwd);
-      // A short name, because the paths of Unix sockets are limited.
-      this.folder = realpathSync(mkdtempSync(join(tmpdir(), 'tc-')));
+      this.folder = realpathSync(makeTemporaryFolder(tmpdir()));
     } catch (error) {
       throw new HostError('OUTPUT_UNWRITABLE', `a copy of ${request.cwd} can't be created in ${tmpdir()}: ${describeSystemError(error)}`);
     }
@@ -72,7 +72,7 @@ export class Slots {
   /** Deletes the copies when all runs have ended. */
   async dispose(): Promise<void> {
     await Promise.allSettled(this.#pending);
-    rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 });
+    removeOwn(this.folder);
   }
 
   async #runInSlot<Result>(run: (slot: Slot) => Promise<Result>): Promise<Result> {

@@ -1,7 +1,9 @@
 // Atomic file writes: the content goes to a temporary file in the same folder, which is then renamed.
 
-import { closeSync, openSync, readSync, statSync, unlinkSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readSync, statSync, writeSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import { temporaryPathOf } from '../../ownFiles/ownNames.ts';
 import { HostError } from '../errors.ts';
 import { replaceFile } from '../system/fileEntries.ts';
 
@@ -38,7 +40,7 @@ export function checkReplaceable(path: string, shown: string = path): void {
  */
 export function openAtomicFile(path: string, mode = 0o666): AtomicFile {
   refuseDevice(path);
-  const temporaryPath = join(dirname(path), `.${basename(path)}.${process.pid}.part`);
+  const temporaryPath = temporaryPathOf(join(dirname(path), `.${basename(path)}`));
   const descriptor = openSync(temporaryPath, 'wx+', mode);
   const append = createVerifiedWriter(descriptor);
   let state: 'open' | 'closed' | 'gone' = 'open';
@@ -56,7 +58,7 @@ export function openAtomicFile(path: string, mode = 0o666): AtomicFile {
     },
     discard() {
       close();
-      if (state === 'closed') unlinkSync(temporaryPath);
+      if (state === 'closed') removeOwn(temporaryPath);
       state = 'gone';
     },
   };

@@ -3,13 +3,14 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { isWritableOnlyBy } from '../../model/contract/fileModes.ts';
+import { cacheFolderName } from '../../ownFiles/ownNames.ts';
 import { platformCache } from '../system/paths.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { createFolders } from './createFolders.ts';
 
 /** The folder may not exist yet. */
 export function cacheFolder(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string {
-  return join(platformCache(environment, platform), 'trace-concurrency');
+  return join(platformCache(environment, platform), cacheFolderName);
 }
 
 /** Returns the cache folder like {@link openPrivateFolder}. Also null if the user has no home, as in some containers. */

@@ -1,7 +1,9 @@
 // The secret with which all runs of a user on this machine hash the keys of their messages, so that these runs can be merged.
 
-import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { linkSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import { temporaryPathOf } from '../../ownFiles/ownNames.ts';
 import { makeSecret } from '../system/secret.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
@@ -12,12 +14,12 @@ export function linkSecretIn(folder: string | null): string {
   const read = (): string | null => valueOrNull(() => readFileSync(file, 'latin1')) || null;
   const known = read();
   if (known !== null) return known;
-  const [secret, draft] = [makeSecret(), `${file}.${process.pid}`];
+  const [secret, draft] = [makeSecret(), temporaryPathOf(file)];
   // Of several runs that start at once, the first link wins, and no run reads half a secret.
   valueOrNull(() => {
     writeFileSync(draft, secret, { mode: 0o600 });
     linkSync(draft, file);
   });
-  valueOrNull(() => rmSync(draft));
+  valueOrNull(() => removeOwn(draft));
   return read() ?? secret;
 }

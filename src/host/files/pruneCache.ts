@@ -1,8 +1,9 @@
 // Limits the age and size of the user's cache of compiled code and instrumented source.
 
-import { lstatSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { valueOrNull } from '../valueOrNull.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import { isCacheEntryName, isTemporaryName } from '../../ownFiles/ownNames.ts';
 import { openPrivateFolder } from './cacheFolder.ts';
 
 const dayMs = 86_400_000;
@@ -10,8 +11,6 @@ const maxUnusedMs = 30 * dayMs;
 const maxBytes = 100e6;
 /** Its modification time is that of the last pruning. */
 const stampName = 'pruned';
-/** The entries of the tracer, and the temporary files of killed processes. */
-const entryName = /^[a-z\d]{23,}\.(?:code|json)(?:\.\d+-\d+)?$/;
 
 interface Entry {
   readonly path: string;
@@ -29,16 +28,15 @@ export function pruneCache(folder: string): void {
   let total = 0;
   for (const { path, bytes, usedMs } of listEntries(folder).sort((a, b) => b.usedMs - a.usedMs)) {
     total += bytes;
-    if (total > maxBytes || Date.now() - usedMs > maxUnusedMs) rmSync(path, { force: true });
+    if (total > maxBytes || Date.now() - usedMs > maxUnusedMs) removeOwn(path);
   }
 }
 
+/** The entries of the tracer, and the temporary files of killed processes. */
 function listEntries(folder: string): Entry[] {
-  // Earlier versions have cached the command line there.
-  const launcher = join(folder, 'launcher');
-  const ofTracer = readdirSync(folder).flatMap((name) => (entryName.test(name) ? join(folder, name) : []));
-  const ofLauncher = valueOrNull(() => readdirSync(launcher, { recursive: true, encoding: 'utf8' })) ?? [];
-  return [...ofTracer, ...ofLauncher.map((name) => join(launcher, name))].flatMap((path) => {
+  const names = readdirSync(folder).filter((name) => isCacheEntryName(name) || isTemporaryName(name));
+  return names.flatMap((name) => {
+    const path = join(folder, name);
     const status = lstatSync(path, { throwIfNoEntry: false });
     return status?.isFile() ? [{ path, bytes: status.size, usedMs: Math.max(status.atimeMs, status.mtimeMs) }] : [];
   });

@@ -9,6 +9,7 @@ import { writeManifest } from '../runFolder/runFolder.ts';
 import { isAlive } from '../runFolder/writers.ts';
 import { describeMachine } from '../system/machine.ts';
 import { readManifest } from '../traces/readRecordedRun.ts';
+import { traceOfRunFolder } from '../traces/traceOnDisk.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { Heartbeats, heartbeatMs, listAbandoned } from './heartbeat.ts';
 import { withOtlp } from './otlpUploads.ts';
@@ -35,7 +36,7 @@ async function adopt(run: string, program: ProcessIdentity): Promise<void> {
       onProgress: () => heartbeats.beatIfDue(),
       startUploads: withOtlp(otlp, __dirname, uploadsTo(store, __dirname)),
     };
-    const { failure } = await adoptRun({ folder: run, file: `${run}.ctrace` }, program, limits, options);
+    const { failure } = await adoptRun({ folder: run, file: traceOfRunFolder(run) }, program, limits, options);
     if (failure !== null) onFailure(failure);
   } catch (error) {
     onFailure(`${run}: ${describeSystemError(error)}`);

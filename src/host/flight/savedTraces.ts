@@ -1,10 +1,13 @@
 // The names of the traces that triggers save, and the limit on their number and size.
 
-import { lstatSync, readdirSync, rmSync } from 'node:fs';
+import { lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { RecordingLimits } from '../../model/contract/launch.ts';
 import { type TriggerKind, triggerKinds, triggerTraits } from '../../model/contract/triggers.ts';
-import { timePrefix, traceNameOf } from '../traces/tracesFolder.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import { isTemporaryName, timePrefix } from '../../ownFiles/ownNames.ts';
+import { stemOfRunFolder } from '../traces/traceOnDisk.ts';
+import { traceNameOf } from '../traces/tracesFolder.ts';
 
 const maxTraces = 20;
 /** The saved traces of a folder have at most this many times the size limit of the run. */
@@ -16,7 +19,7 @@ const savedName = new RegExp(`${timePrefix.source}.*\\.on-(${automaticKinds.join
 
 /** Next to the folder of the run: `2026-11-21T09-15-30-server.on-stall.ctrace`. */
 export function savedTracePath(runFolder: string, kind: TriggerKind, now: Date): string {
-  return join(dirname(runFolder), `${traceNameOf(basename(runFolder).replace(timePrefix, ''), now)}.on-${kind}.ctrace`);
+  return join(dirname(runFolder), `${traceNameOf(basename(stemOfRunFolder(runFolder)).replace(timePrefix, ''), now)}.on-${kind}.ctrace`);
 }
 
 /**
@@ -37,18 +40,18 @@ export function limitSavedTraces(newest: string, { bytes: runBytes }: RecordingL
     const mostFrequentFirst = [...byKind.values()].sort((a, b) => b.length - a.length).flat();
     const oldest = mostFrequentFirst.find(({ path }) => path !== newest);
     if (oldest === undefined) return;
-    rmSync(oldest.path, { force: true });
+    removeOwn(oldest.path);
     traces = traces.filter((trace) => trace !== oldest);
   }
 }
 
 const maxWritingMs = 600_000;
-const unfinishedName = /^\..*\.on-[a-z\d-]+\.ctrace\.\d+\.part$/;
+const unfinishedName = /^\..*\.on-[a-z\d-]+\.ctrace\./;
 
 /** Deletes the temporary files of processes that were killed while they saved a trace. @throws the Node.js system error */
 export function removeUnfinished(folder: string): void {
   for (const name of readdirSync(folder)) {
     const path = join(folder, name);
-    if (unfinishedName.test(name) && Date.now() - lstatSync(path).mtimeMs > maxWritingMs) rmSync(path);
+    if (unfinishedName.test(name) && isTemporaryName(name) && Date.now() - lstatSync(path).mtimeMs > maxWritingMs) removeOwn(path);
   }
 }

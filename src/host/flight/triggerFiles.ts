@@ -1,9 +1,10 @@
 // The files of a run's folder that report triggers. An empty one has saved its trace, and keeps threads from reporting its kind again.
 
-import { lstatSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Trigger, type TriggerKind, triggerFileName } from '../../model/contract/triggers.ts';
 import { parseTrigger } from '../../model/stored/manifest.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { replaceFile } from '../system/fileEntries.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
@@ -38,11 +39,11 @@ export function readTrigger(folder: string, kind: TriggerKind): Trigger | null {
 export function markAsSaved(folder: string, kind: TriggerKind): void {
   const path = join(folder, triggerFileName(kind));
   // Neither `wx` nor the rename follows a link.
-  rmSync(`${path}.part`, { force: true });
+  removeOwn(`${path}.part`);
   writeFileSync(`${path}.part`, '', { flag: 'wx', mode: 0o600 });
   replaceFile(`${path}.part`, path);
 }
 
 export function clearTrigger(folder: string, kind: TriggerKind): void {
-  rmSync(join(folder, triggerFileName(kind)), { force: true });
+  removeOwn(join(folder, triggerFileName(kind)));
 }

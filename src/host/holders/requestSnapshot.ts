@@ -1,8 +1,9 @@
 // Asks running processes of a run for a heap snapshot, which says who holds the promises that their calls wait for.
 
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { snapshotRequestName, snapshotSignal, takenSuffix } from '../../model/contract/holders.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { liveWriters } from '../runFolder/writers.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
@@ -27,5 +28,5 @@ async function request(file: string, pid: number): Promise<void> {
     while (isWaiting(file, maxStartMs) || (isWaiting(file + takenSuffix, maxMs) && valueOrNull(() => process.kill(pid, 0)) !== null))
       await new Promise((resume) => setTimeout(resume, pollMs));
   }
-  valueOrNull(() => rmSync(file, { force: true }));
+  valueOrNull(() => removeOwn(file));
 }

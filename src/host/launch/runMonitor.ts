@@ -1,11 +1,12 @@
 // Watches the folder and the processes of a run while it is recorded: applies the limits to threads that have ended, and finds untraced
 // processes.
 
-import { rmSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import type { ExpiredThreads, RecordingLimits, RunManifest, SegmentName } from '../../model/contract/launch.ts';
 import { samplerPid, segmentFileName } from '../../model/contract/launch.ts';
 import type { SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
 import { expiredFiles, lastFiles } from '../../model/stored/segmentLimits.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { listSegments, runTimeNs, writeManifest } from '../runFolder/runFolder.ts';
 import { readSegment, totalRecords } from '../runFolder/segmentFrames.ts';
 import { isRunning } from '../runFolder/writers.ts';
@@ -180,7 +181,7 @@ export function deleteExpired(
   for (const file of expiredFiles(files, limits, lastMs, hasEnded)) {
     const records = isLast(file) ? (valueOrNull(() => totalRecords(file)) ?? 0) : null;
     // The thread may have deleted the file itself. On Windows, a file that is in use stays until a later check.
-    if (valueOrNull(() => rmSync(file.path, { force: true })) === null) continue;
+    if (valueOrNull(() => removeOwn(file.path)) === null) continue;
     if (records !== null) {
       expired = {
         threads: (expired?.threads ?? 0) + 1,

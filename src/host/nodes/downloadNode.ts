@@ -1,8 +1,10 @@
 // Downloads a build of Node.js into the cache folder with the user's npm. The executable appears there complete and checked, or not at all.
 
 import { execFile } from 'node:child_process';
-import { linkSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { linkSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
+import { isTemporaryName } from '../../ownFiles/ownNames.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { cacheFolder, openCacheFolder, openPrivateFolder } from '../files/cacheFolder.ts';
 import { nodeFileName } from '../system/commands.ts';
@@ -16,7 +18,6 @@ export const noDownloadVariable = 'TRACE_CONCURRENCY_NO_DOWNLOAD';
 /** The subfolder of the cache folder. It has a folder for each build, and one for each download in progress. */
 export const downloadsName = 'node';
 
-const partialPrefix = '.partial-';
 /** An older partial download belongs to a process that was killed. */
 const maxPartialMs = 86_400_000;
 
@@ -49,18 +50,18 @@ export async function downloadNode(build: NodeBuild, request: NpmRequest): Promi
       cause: error,
     });
   } finally {
-    if (partial !== undefined) rmSync(partial, { recursive: true, force: true, maxRetries: 3 });
+    if (partial !== undefined) removeOwn(partial);
   }
 }
 
 function makePartialFolder(downloads: string, environment: NodeJS.ProcessEnv): string {
   if (openCacheFolder(environment) === null || openPrivateFolder(downloads) === null)
     throw new Error(`${downloads} can't be created, or other users can write to it`);
-  for (const name of readdirSync(downloads).filter((each) => each.startsWith(partialPrefix))) {
+  for (const name of readdirSync(downloads).filter(isTemporaryName)) {
     const folder = join(downloads, name);
-    valueOrNull(() => Date.now() - statSync(folder).mtimeMs > maxPartialMs && rmSync(folder, { recursive: true }));
+    valueOrNull(() => Date.now() - statSync(folder).mtimeMs > maxPartialMs && removeOwn(folder));
   }
-  return mkdtempSync(join(downloads, partialPrefix));
+  return makeTemporaryFolder(downloads);
 }
 
 /** `npm pack` installs nothing and runs no script of the package. */

@@ -1,8 +1,10 @@
 // Requests a closer look of a running recording: its threads check a file in the run's folder when they continue after an event.
 
-import { lutimesSync, rmSync, writeFileSync } from 'node:fs';
+import { lutimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lookFileName } from '../../model/contract/levels.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import { temporaryPathOf } from '../../ownFiles/ownNames.ts';
 import { replaceFile } from '../system/fileEntries.ts';
 
 /**
@@ -10,7 +12,7 @@ import { replaceFile } from '../system/fileEntries.ts';
  * @throws the Node.js system error if the folder is not writable
  */
 export function lookCloser(folder: string, durationNs: number): void {
-  const part = join(folder, `${lookFileName}.${process.pid}.part`);
+  const part = temporaryPathOf(join(folder, lookFileName));
   const until = new Date(Date.now() + durationNs / 1e6);
   // Neither `wx` nor the rename follows a link: the folder may have come from another machine.
   writeFileSync(part, '', { flag: 'wx' });
@@ -18,6 +20,6 @@ export function lookCloser(folder: string, durationNs: number): void {
     lutimesSync(part, until, until);
     replaceFile(part, join(folder, lookFileName));
   } finally {
-    rmSync(part, { force: true });
+    removeOwn(part);
   }
 }

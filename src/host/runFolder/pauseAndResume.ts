@@ -1,8 +1,9 @@
 // Pauses and resumes the recording of a running program: its threads check for a file in the run's folder whenever they record something.
 
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pauseFileName } from '../../model/contract/launch.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
 
 /** Takes effect within a tenth of a second. @throws the Node.js system error if the folder is not writable */
 export function pauseRecording(folder: string, fileName: string = pauseFileName): void {
@@ -16,5 +17,5 @@ export function pauseRecording(folder: string, fileName: string = pauseFileName)
 
 /** Has no effect unless recording is paused. @throws the Node.js system error if the folder is not writable */
 export function resumeRecording(folder: string, fileName: string = pauseFileName): void {
-  rmSync(join(folder, fileName), { force: true });
+  removeOwn(join(folder, fileName));
 }

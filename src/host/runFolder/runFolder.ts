@@ -1,18 +1,6 @@
 // The folder of a run: its path, its manifest, and the segments to which the threads of the program append.
 
-import {
-  constants,
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  renameSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-  unlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { constants, existsSync, lstatSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import {
   manifestFileName,
@@ -22,12 +10,14 @@ import {
   segmentFileName,
   tracesFolderName,
 } from '../../model/contract/launch.ts';
+import { isOwn, removeOwn } from '../../ownFiles/ownFiles.ts';
+import { runFolderExtension, temporaryPathOf } from '../../ownFiles/ownNames.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { checkReplaceable } from '../files/atomicFile.ts';
 import { createFolders } from '../files/createFolders.ts';
 import { withDescriptor } from '../files/fileBytes.ts';
 import { replaceFile } from '../system/fileEntries.ts';
-import { outFileName, runFolderOf } from '../traces/traceOnDisk.ts';
+import { outFileName, stemOfTrace, traceOfRunFolder } from '../traces/traceOnDisk.ts';
 import { makeTracesFolder, traceNameOf } from '../traces/tracesFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
@@ -39,7 +29,7 @@ export interface RunPaths {
 }
 
 /**
- * Creates the folder for a run: `.trace-concurrency/<time>-<program>/`, or a folder next to `out`.
+ * Creates the folder for a run: `.trace-concurrency/<time>-<program>.ctrace-run/`, or a folder next to `out`.
  * @throws HostError OUTPUT_UNWRITABLE if the folder can't be created or `out` is not a file
  */
 export function makeRunFolder(cwd: string, out: string | undefined, program: string, now: Date): RunPaths {
@@ -65,14 +55,14 @@ export function makeRunFolderIn(traces: string, program: string, now: Date): Run
 
 /** Appends a number if the name is taken: two runs may start in the same second, and a killed run leaves its folder behind. */
 function createUnusedFolder(wanted: string, fixedFile: boolean): RunPaths {
-  const stem = runFolderOf(wanted);
+  const stem = stemOfTrace(wanted);
   for (let attempt = 1; ; attempt++) {
-    const folder = attempt === 1 ? stem : `${stem}-${attempt}`;
-    const file = fixedFile ? wanted : `${folder}.ctrace`;
+    const folder = (attempt === 1 ? stem : `${stem}-${attempt}`) + runFolderExtension;
+    const file = fixedFile ? wanted : traceOfRunFolder(folder);
     if (!fixedFile && statSync(file, { throwIfNoEntry: false }) !== undefined) continue;
     try {
       mkdirSync(folder, { mode: 0o700 });
-      if (folder !== runFolderOf(file)) writeFileSync(join(folder, outFileName), basename(file), { flag: 'wx', mode: 0o600 });
+      if (file !== traceOfRunFolder(folder)) writeFileSync(join(folder, outFileName), basename(file), { flag: 'wx', mode: 0o600 });
       return { folder, file };
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
@@ -85,7 +75,7 @@ export function writeManifest(folder: string, manifest: RunManifest): void {
   const file = join(folder, manifestFileName);
   const text = `${JSON.stringify(manifest)}\n`;
   try {
-    rmSync(`${file}.part`, { force: true });
+    removeOwn(`${file}.part`);
     // `wx` does not follow a link.
     writeFileSync(`${file}.part`, text, { flag: 'wx', mode: 0o600 });
     replaceFile(`${file}.part`, file);
@@ -93,30 +83,12 @@ export function writeManifest(folder: string, manifest: RunManifest): void {
     // Another user could have put a hard link in place of the manifest.
     if (!existsSync(file) || belongsToOtherUser(folder)) throw error;
     withDescriptor(file, (descriptor) => writeFileSync(descriptor, text), constants.O_RDWR | constants.O_NOFOLLOW);
-    removeEntry(`${file}.part`);
+    valueOrNull(() => removeOwn(`${file}.part`));
   }
 }
 
 export function belongsToOtherUser(path: string): boolean {
   return process.geteuid !== undefined && lstatSync(path).uid !== process.geteuid();
-}
-
-/**
- * Deletes a file or an empty folder, and ignores errors. The folder of a run can belong to the user to which its program has changed,
- * who could replace a subfolder by a link while it is deleted recursively.
- */
-function removeEntry(path: string): void {
-  valueOrNull(() => unlinkSync(path));
-  valueOrNull(() => rmdirSync(path));
-}
-
-/** A user who can write to the parent could replace `folder` by a link meanwhile. On Linux, a path through its descriptor prevents that. */
-function removeFiles(folder: string): void {
-  const removeAll = (descriptor: number): void => {
-    const opened = existsSync(`/proc/self/fd/${descriptor}`) ? `/proc/self/fd/${descriptor}` : folder;
-    for (const name of readdirSync(opened)) removeEntry(join(opened, name));
-  };
-  withDescriptor(folder, removeAll, constants.O_RDONLY | constants.O_DIRECTORY | constants.O_NOFOLLOW);
 }
 
 /** The time since the start of a run on this machine. */
@@ -170,17 +142,8 @@ export function groupByThread(segments: readonly ListedSegment[]): readonly (rea
  * Ignores errors: the trace has been written.
  */
 export function removeRunFolder(folder: string): void {
-  const renamed = `${folder}.removed-${process.pid}`;
-  try {
-    const path = isRenamed(folder, renamed) ? renamed : folder;
-    if (belongsToOtherUser(path)) {
-      removeFiles(path);
-      removeEntry(path);
-    } else {
-      // Retries, because a process that opened the folder before the renaming may still create a file.
-      rmSync(path, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
-    }
-  } catch {}
+  const renamed = temporaryPathOf(folder);
+  valueOrNull(() => isOwn(folder) && removeOwn(isRenamed(folder, renamed) ? renamed : folder));
 }
 
 function isRenamed(from: string, to: string): boolean {

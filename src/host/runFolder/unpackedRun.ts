@@ -4,7 +4,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { openSource } from '../files/fileBytes.ts';
-import { outFileName, runFolderOf } from '../traces/traceOnDisk.ts';
+import { outFileName, stemOfRunFolder, stemOfTrace } from '../traces/traceOnDisk.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { liveWriters } from './writers.ts';
 
@@ -18,13 +18,13 @@ const maxNameBytes = 1024;
 
 /** Returns the last run that was to write `file`, unless the file is newer. Never throws. */
 export function findUnpackedRun(file: string): UnpackedRun | null {
-  const stem = runFolderOf(file);
+  const stem = stemOfTrace(file);
   const [parent, name] = [dirname(stem), basename(stem)];
   const modifiedMs = (path: string): number => valueOrNull(() => statSync(path).mtimeMs) ?? 0;
   const [last] = (valueOrNull(() => readdirSync(parent)) ?? [])
-    .filter((entry) => entry === name || entry.startsWith(`${name}-`))
+    .filter((entry) => stemOfRunFolder(entry) === name || entry.startsWith(`${name}-`))
     .map((entry) => join(parent, entry))
-    .filter((folder) => (readOut(folder) ?? (basename(folder) === name ? basename(file) : null)) === basename(file))
+    .filter((folder) => (readOut(folder) ?? (stemOfRunFolder(basename(folder)) === name ? basename(file) : null)) === basename(file))
     .map((folder) => ({ folder, atMs: modifiedMs(join(folder, manifestFileName)) }))
     .sort((a, b) => b.atMs - a.atMs);
   if (last === undefined || last.atMs <= modifiedMs(file)) return null;

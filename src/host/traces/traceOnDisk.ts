@@ -1,10 +1,40 @@
-// Paths of a trace on disk: the `.ctrace` file of a complete run, and the folder of the same name that a live run writes to.
+// Paths of a trace on disk: the `.ctrace` file of a complete run, and the `.ctrace-run` folder that a live run writes to.
+
+import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { manifestFileName } from '../../model/contract/launch.ts';
+import { runFolderExtension } from '../../ownFiles/ownNames.ts';
 
 const extension = '.ctrace';
 
+/** The path of the run's folder without its extension. Up to release 7, that is the whole path of the folder. */
+export function stemOfTrace(file: string): string {
+  return file.endsWith(extension) ? file.slice(0, -extension.length) : `${file}.segments`;
+}
+
+export function stemOfRunFolder(folder: string): string {
+  return folder.endsWith(runFolderExtension) ? folder.slice(0, -runFolderExtension.length) : folder;
+}
+
 /** The folder in which the run that will become `file` is recorded. If that name is taken, the folder has a number and {@link outFileName}. */
 export function runFolderOf(file: string): string {
-  return file.endsWith(extension) ? file.slice(0, -extension.length) : `${file}.segments`;
+  const stem = stemOfTrace(file);
+  return isRunFolder(stem) && !isRunFolder(stem + runFolderExtension) ? stem : stem + runFolderExtension;
+}
+
+/** A command takes the folder of a run also without its extension, as in `pause build`. Returns any other path as it is. */
+export function completeRunPath(path: string): string {
+  const folder = path.replace(/[/\\]$/, '') + runFolderExtension;
+  return isRunFolder(folder) && !isRunFolder(path) && statSync(path, { throwIfNoEntry: false })?.isFile() !== true ? folder : path;
+}
+
+function isRunFolder(path: string): boolean {
+  return existsSync(join(path, manifestFileName));
+}
+
+/** The file that a run becomes, unless its folder has {@link outFileName}. */
+export function traceOfRunFolder(folder: string): string {
+  return stemOfRunFolder(folder) + extension;
 }
 
 /** In a folder of a run whose name does not follow from its trace's: a file that contains the name of the trace. */

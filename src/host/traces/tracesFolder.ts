@@ -2,6 +2,7 @@
 
 import { statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
+import { timePrefix } from '../../ownFiles/ownNames.ts';
 import { HostError } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
 
@@ -39,9 +40,6 @@ function cleanFileName(text: string): string {
   const name = (/^[\w.-]*$/.test(text) ? text : text.replaceAll(new RegExp(notInNames, 'gu'), '-')).slice(0, 60);
   return name === '' || /^[.-]+$/.test(name) ? 'program' : name;
 }
-
-/** The start of the names from {@link traceNameOf}. */
-export const timePrefix: RegExp = /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-/;
 
 /** Whether a trace file still has a name from {@link traceNameOf}. Returns false if the user has renamed it. */
 export function hasGeneratedName(file: string): boolean {

@@ -2,8 +2,10 @@
 
 import type { Stats } from 'node:fs';
 import { isWritableOnlyBy } from '../../model/contract/fileModes.ts';
+import { removeOwnFile } from '../../ownFiles/ownFiles.ts';
+import { temporaryPathOf } from '../../ownFiles/ownNames.ts';
 import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
-import { closeSync, renameSync, unlinkSync } from '../patching/originalFs.ts';
+import { closeSync, renameSync } from '../patching/originalFs.ts';
 import { openUntrusted } from '../recording/openUntrusted.ts';
 
 /** @throws Error if the file belongs to another user or can be written by others; the Node.js system error if it can't be read */
@@ -27,13 +29,13 @@ export const newCacheFile = { flag: 'wx', mode: 0o600 } as const;
  */
 export function writeCacheFile(file: string, write: (temporary: string) => void): void {
   try {
-    const temporary = `${file}.${process.pid}-${process.hrtime.bigint()}`;
+    const temporary = temporaryPathOf(file);
     try {
       write(temporary);
       renameSync(temporary, file);
     } catch {
       // Otherwise each start would take the rest of an almost full disk.
-      unlinkSync(temporary);
+      removeOwnFile(temporary);
     }
   } catch {
     // Without the file, the next run does the work again.

@@ -3,7 +3,8 @@
 
 import { constants } from 'node:fs';
 import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
-import { closeSync, openSync, unlinkSync } from '../patching/originalFs.ts';
+import { closeSync, openSync } from '../patching/originalFs.ts';
+import { removeUnobserved } from '../patching/removeUnobserved.ts';
 
 const { O_CREAT, O_EXCL, O_NOFOLLOW, O_RDWR } = constants;
 const lastStandardDescriptor = 2;
@@ -22,7 +23,7 @@ export const nodeDescriptors: Descriptors = {
     if (descriptor > lastStandardDescriptor) return descriptor;
     try {
       // O_EXCL would refuse the file that was just created.
-      if ((flags & O_EXCL) !== 0) unlinkSync(path);
+      if ((flags & O_EXCL) !== 0) removeUnobserved(path);
       return nodeDescriptors.open(path, flags);
     } finally {
       closeSync(descriptor);
@@ -59,7 +60,7 @@ export function reopenSegment(path: string, created: FileIdentity, descriptors: 
 
 function remove(path: string): boolean {
   try {
-    unlinkSync(path);
+    removeUnobserved(path);
     return true;
   } catch {
     return false;

@@ -1,14 +1,15 @@
 // Decides when a thread drops records (recording paused, rate limit) and when it rotates its file, and deletes the oldest files of the run.
 
-import { readdirSync, statSync, unlinkSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSegmentFileName, pauseFileName, type RecordingLimits } from '../../model/contract/launch.ts';
 import { expiredFiles, fullFileBytes, maxFileBytes, type SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
 import type { GapReason } from '../../model/vocabulary.ts';
 import { preserveStatValues } from '../patching/fstatUnobserved.ts';
+import { removeUnobserved } from '../patching/removeUnobserved.ts';
 
 // Captured at startup, because the program may replace the functions of node:fs.
-const file = { list: readdirSync, stat: statSync, remove: unlinkSync };
+const file = { list: readdirSync, stat: statSync };
 
 /** Minimum interval between checks whether recording is paused. Only a thread that records something checks: idle programs are not woken. */
 const minCheckIntervalNs = 100e6;
@@ -64,7 +65,7 @@ export class RecordingPolicy {
     // Deletes files of all threads, because idle threads can't delete their own. The launcher deletes those of threads that have ended.
     this.#checkFolder(() => {
       expiredFiles(listFiles(this.#folder), this.#limits, Date.now(), () => false).forEach(({ path }) => {
-        file.remove(path);
+        removeUnobserved(path);
       });
     });
   }

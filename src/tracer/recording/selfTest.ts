@@ -1,7 +1,8 @@
 // Checks that the native addon does what recording relies on, before a record is entrusted to it.
 
 import { constants } from 'node:fs';
-import { readSync, unlinkSync } from '../patching/originalFs.ts';
+import { readSync } from '../patching/originalFs.ts';
+import { removeUnobserved } from '../patching/removeUnobserved.ts';
 import type { Addon } from './mapping.ts';
 
 const pageBytes = 65536;
@@ -61,7 +62,7 @@ function storesReachFile(addon: Addon, descriptor: number): boolean {
 
 function remove(path: string): void {
   try {
-    unlinkSync(path);
+    removeUnobserved(path);
   } catch {
     // The file is deleted with the folder of the run.
   }

@@ -14,8 +14,9 @@ import {
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import type { ErrorSites } from '../marks/failureMarks.ts';
-import { renameSync, unlinkSync, writeFileSync } from '../patching/originalFs.ts';
+import { renameSync, writeFileSync } from '../patching/originalFs.ts';
 import { guarded } from '../patching/patchMethod.ts';
+import { removeUnobserved } from '../patching/removeUnobserved.ts';
 import type { Recorder } from '../recorder.ts';
 import type { StopWatcher } from '../recording/mapping.ts';
 import { pipeSnapshot } from './pipeSnapshot.ts';
@@ -78,7 +79,7 @@ export class Holders {
     const file = join(contract.folder, pid + stoppingSuffix);
     guarded(() => writeFileSync(file, '', { flag: 'wx' }));
     this.#between(maxAutomaticHeapBytes);
-    unlinkSync(file);
+    removeUnobserved(file);
   }
 
   #onRequest(): void {
@@ -86,7 +87,7 @@ export class Holders {
     // Throws if something else has sent the signal.
     renameSync(file, file + takenSuffix);
     guarded(() => this.#between(maxHeapBytes));
-    unlinkSync(file + takenSuffix);
+    removeUnobserved(file + takenSuffix);
   }
 
   /** The time of the snapshot is no stall of the program. */

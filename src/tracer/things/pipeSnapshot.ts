@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { getHeapSnapshot } from 'node:v8';
 import { type HolderReport, reportSuffix } from '../../model/contract/holders.ts';
-import { readFileSync, statSync, unlinkSync } from '../patching/originalFs.ts';
+import { readFileSync, statSync } from '../patching/originalFs.ts';
+import { removeUnobserved } from '../patching/removeUnobserved.ts';
 
 interface Pipe {
   readonly _handle: { setBlocking(isBlocking: boolean): void };
@@ -43,7 +44,7 @@ export function pipeSnapshot(bundles: string, runFolder: string): HolderReport |
       wait(cell, 0, 0, pollMs);
     }
     const report = parse(readFileSync(file, 'utf8')) as HolderReport | null;
-    unlinkSync(file);
+    removeUnobserved(file);
     return report;
   } finally {
     input.destroy();

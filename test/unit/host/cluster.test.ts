@@ -12,7 +12,7 @@ import { foldersOfProgram } from '../../../src/host/traces/foldersOfProgram.ts';
 import { outlineCommand } from '../../../src/model/texts/commandOutline.ts';
 import { titleOfSeveral } from '../../../src/text/runTitle.ts';
 
-const makeFolder = (): string => mkdtempSync(join(tmpdir(), 'trace-concurrency-test-'));
+const makeFolder = (): string => mkdtempSync(join(tmpdir(), 'ctrace-tmp-'));
 
 it('the output of a command is named after its file, and after what tells it from its copies', () => {
   const lines = ['TOKEN=x ID=2 node src/a.js', 'ID=0 node src/a.js', 'npm run b', 'node -e "f()"', 'redis-server', 'redis-server'];

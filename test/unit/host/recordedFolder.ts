@@ -30,7 +30,7 @@ export interface SegmentToWrite {
 
 /** Creates a folder that is deleted after the test. */
 export function makeTemporaryFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-test-'));
+  const folder = mkdtempSync(join(tmpdir(), 'ctrace-tmp-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }

@@ -25,7 +25,7 @@ const flags = constants.O_RDWR | constants.O_CREAT;
 
 let folder = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'äddon '));
+  folder = mkdtempSync(join(tmpdir(), 'äddon .ctrace-tmp-'));
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 

@@ -80,7 +80,7 @@ function marksIn({ events }: Trace): number {
 
 /** Records on a disk with `size` free bytes, and reads the trace. After each phase, `freed` bytes are freed. */
 function record(size: number, phases: readonly { readonly marks: number; readonly freed: number }[], ends: boolean): [number, Trace] {
-  const folder = mkdtempSync(join(tmpdir(), 'full-disk-'));
+  const folder = mkdtempSync(join(tmpdir(), 'ctrace-tmp-'));
   try {
     writeManifest(folder, testManifest);
     disk.free = size;

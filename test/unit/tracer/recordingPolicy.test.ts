@@ -11,7 +11,7 @@ import { RecordingPolicy } from '../../../src/tracer/recording/recordingPolicy.t
 const second = 1e9;
 
 it('recording stays paused while the folder of the run can not be read', () => {
-  const parent = mkdtempSync(join(tmpdir(), 'recording-policy-'));
+  const parent = mkdtempSync(join(tmpdir(), 'ctrace-tmp-'));
   onTestFinished(() => rmSync(parent, { recursive: true }));
   const folder = join(parent, 'run');
   const moved = join(parent, 'moved');

@@ -19,7 +19,7 @@ import { checkTrace } from '../../support/traceInvariants.ts';
 
 let folder = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'segments-'));
+  folder = mkdtempSync(join(tmpdir(), 'ctrace-tmp-'));
   writeManifest(folder, testManifest);
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,6 +1,5 @@
 // Searches for faults that make a cluster fail, and saves the failure with its timelines.
 
-import { rmSync } from 'node:fs';
 import { formatAddress } from '../../../explore/cluster/addresses.ts';
 import { signatureOf } from '../../../explore/cluster/compareRuns.ts';
 import { doubtsOf, unreadFields } from '../../../explore/cluster/doubts.ts';
@@ -16,6 +15,7 @@ import type { RunRules } from '../../../model/schedule/faults.ts';
 import { NotSimulatedError } from '../../../model/schedule/machine.ts';
 import type { ExplorationOutcome, ExplorationReport, FoundFailure, TriedFaults } from '../../../model/schedule/report.ts';
 import { scheduleExtension } from '../../../model/schedule/scheduleFile.ts';
+import { removeOwn } from '../../../ownFiles/ownFiles.ts';
 import { translateText } from '../../../text/translate.ts';
 import type { Installation } from '../../installation.ts';
 import { standalonePage } from '../../output/htmlExport.ts';
@@ -106,7 +106,7 @@ async function keepFailure(
   const again = await unlessCanceled(session.run(failing.plan, rules, { trace, isExplained: true }), signal);
   const isSame = again !== null && signatureOf(again) === signatureOf(failing);
   // A trace with another outcome would show what did not happen.
-  if (!isSame && trace !== undefined) rmSync(trace, { force: true });
+  if (!isSame && trace !== undefined) removeOwn(trace);
   const run = isSame ? again : failing;
   const sentences = session.tell(run, isSame ? trace : undefined);
   session.save(path, run, rules, sentences);
@@ -118,7 +118,7 @@ async function keepFailure(
     const untilMs = run.failure!.kind === 'hang' ? rules.durationMs : run.endMs;
     const other =
       run.applied.length === 0 ? null : await unlessCanceled(session.run(calm, { ...rules, untilMs }, { trace: passing }), signal);
-    if (other?.failure) rmSync(passing, { force: true });
+    if (other?.failure) removeOwn(passing);
     timelines = { failing: trace, passing: other?.failure === null ? passing : null, html };
   }
   const output = [...run.outputs].map(([{ name }, text]) => text.replaceAll(/^(?=.)/gm, `${name} | `)).join('');
