@@ -116,7 +116,7 @@ describe('attach', () => {
     });
 
   it.each([
-    ['--inspect-port=192.0.2.1:0', 'would listen on 192.0.2.1'],
+    ['--inspect-port=127.0.0.2:0', 'would listen on 127.0.0.2'],
     ['--inspect-publish-uid=stderr', 'does not publish'],
     ['--disable-sigusr1', 'does not handle SIGUSR1'],
   ])('does not signal a process with %s', async (option, reason) => {

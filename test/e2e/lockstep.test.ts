@@ -4,11 +4,12 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { checksumsOf } from '../../src/explore/cluster/compareRuns.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
 import { lockstepPrograms, printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
 import { byEffort, isThorough } from '../support/thorough.ts';
+import { canRunWithoutNetwork, withoutNetwork } from '../support/withoutNetwork.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { commandLine, exportLinesOf, makeFolder, run } from './support/runs.ts';
 
@@ -73,9 +74,6 @@ async function exploreFiles(files: Readonly<Record<string, string>>, ...args: re
 }
 
 it.each([
-  ["require('node:net').connect(80, '192.0.2.1');", 'app connects to 192.0.2.1:80, which is not simulated'],
-  ["require('node:net').connect(80, 'db.invalid');", 'app looks up the host db.invalid (app.js:1), which is not simulated'],
-  ["require('node:dgram').createSocket('udp4').send('x', 9, '192.0.2.1');", 'app sends a datagram to 192.0.2.1:9'],
   ["require('node:child_process').exec('sleep 1');", 'a node starts sleep, but only Node.js is simulated'],
   ["require('node:child_process').execSync('sleep 1');", 'app waits synchronously for sleep (app.js:1)'],
   ["require('node:cluster').fork();", 'app uses node:cluster (app.js:1)'],
@@ -84,6 +82,30 @@ it.each([
 ])('%s is refused in one line', async (code, message) => {
   const { stdout, stderr, code: exitCode } = await exploreFiles({ 'app.js': code }, 'app.js');
   expect([exitCode, stdout, stderr.trim().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
+});
+
+describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () => {
+  const explore = [commandLine, 'explore', '--faults=all', '--jobs=1'];
+  function runConfined(code: string, args: readonly string[]) {
+    const cwd = makeFolder();
+    writeFileSync(join(cwd, 'app.js'), code);
+    return run(...withoutNetwork(process.execPath, ...args, 'app.js'), { cwd });
+  }
+
+  it.each([
+    ["require('node:net').connect(80, '192.0.2.1');", 'app connects to 192.0.2.1:80, which is not simulated'],
+    ["require('node:net').connect(80, 'db.invalid');", 'app looks up the host db.invalid (app.js:1), which is not simulated'],
+    ["require('node:dgram').createSocket('udp4').send('x', 9, '192.0.2.1');", 'app sends a datagram to 192.0.2.1:9'],
+  ])('%s is refused in one line', async (code, message) => {
+    const { stdout, stderr, code: exitCode } = await runConfined(code, explore);
+    expect([exitCode, stdout, stderr.trim().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
+  });
+
+  it('a server gets the real error for the address of another machine', async () => {
+    const code = "require('node:net').createServer().listen(0, '192.0.2.1');";
+    expect((await runConfined(code, [])).stderr).toContain('listen EADDRNOTAVAIL');
+    expect((await runConfined(code, [...explore, '--json'])).stdout).toContain('listen EADDRNOTAVAIL');
+  });
 });
 
 it('a search gives no all-clear for a node that never ran, or for a value that never occurs', async () => {

@@ -145,12 +145,11 @@ const cases = {
     process.nextTick(() => client.destroy());
     await closed;
   },
-  'an address that is taken or foreign': async (near) => {
+  'an address that is taken': async (near) => {
     const first = await listening(net.createServer());
     for (const where of [
       [first.address().port, host],
       [first.address().port, '0.0.0.0'],
-      [0, '192.0.2.1'],
     ])
       near.push(describe(await until(net.createServer().listen(...where), 'error')));
     first.close();
