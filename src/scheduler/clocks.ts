@@ -1,8 +1,12 @@
 // Replaces the program's clocks and `Math.random`, in the main context and in those of `node:vm`, where Jest runs tests.
 
+import os from 'node:os';
 import { performance } from 'node:perf_hooks';
+import { virtualUptimeKey } from '../model/schedule/lockstep.ts';
 import type { Random } from '../model/schedule/random.ts';
 import type { Internals } from './internals.ts';
+import { replaceCalendars } from './otherClocks/calendars.ts';
+import { replaceUserTiming } from './otherClocks/userTiming.ts';
 import { proxyMethod } from './proxyMethod.ts';
 import type { VirtualTime } from './virtualTime.ts';
 import type { WallClock } from './wallClock.ts';
@@ -37,6 +41,8 @@ export class Clocks {
   /** @param fixed - the uptime and the date at virtual time 0, if they must be the same in every run */
   start(time: VirtualTime, wallClock: WallClock, random: Random, fixed?: { readonly uptimeMs: number; readonly epochMs: number }): void {
     this.#started = { time, random, wallClock, uptimeMs: fixed?.uptimeMs ?? Math.ceil(this.#realUptimeMs()) };
+    const { uptimeMs } = this.#started;
+    Object.defineProperty(performance, virtualUptimeKey, { value: () => uptimeMs + time.nowMs });
     if (fixed === undefined) return;
     this.#originNs = BigInt(Math.round((fixedHrtimeMs - fixed.uptimeMs) * 1e6));
     Object.defineProperty(performance, 'timeOrigin', { configurable: true, value: fixed.epochMs - fixed.uptimeMs });
@@ -58,6 +64,7 @@ export class Clocks {
       apply: () => new RealDate(this.#now()).toString(),
     });
     RealDate.prototype.constructor = globals.Date;
+    replaceCalendars(globals, () => this.#now());
     proxyMethod(globals.Math, 'random', (random) => this.#started?.random() ?? random());
   }
 
@@ -65,6 +72,8 @@ export class Clocks {
     const nowNs = (): bigint => this.#originNs + BigInt(Math.round(this.#uptimeMs() * 1e6));
     proxyMethod(Object.getPrototypeOf(performance), 'now', () => this.#uptimeMs());
     proxyMethod(process, 'uptime', () => this.#uptimeMs() / 1000);
+    proxyMethod(os, 'uptime', (uptime) => (this.#started === undefined ? uptime() : Number(nowNs()) / 1e9));
+    replaceUserTiming(() => this.#uptimeMs());
     proxyMethod(process.hrtime, 'bigint', nowNs);
     proxyMethod(process, 'hrtime', (hrtime, _self, [since]) => {
       // For its errors.

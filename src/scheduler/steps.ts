@@ -66,7 +66,8 @@ export class Steps {
     if (this.#count > endless.steps && time.nowMs > endless.ms) this.#parts.onEndless();
     this.onStep?.(step, site);
     // In a scope of its own, or a timeline would attribute it to the previous callback.
-    if (marks.has(lineage)) new AsyncResource('scheduler').runInAsyncScope(() => performance.mark(marks.get(lineage)!));
+    // Without a time of its own, the mark would read the virtual clock, and so advance it.
+    if (marks.has(lineage)) new AsyncResource('scheduler').runInAsyncScope(() => performance.mark(marks.get(lineage)!, { startTime: 0 }));
   }
 
   /** A synchronous wait has returned. The running step continues. */

@@ -91,7 +91,7 @@ it('a chunk can arrive in two parts', async () => {
 
 it.each([
   ['crash', 'safe,old+new,new,new,missing', 'crashes and is down for 50.0 ms.'],
-  ['power', 'safe,old,old,old,missing', 'loses its power for 50.0 ms, before it has synced appended (node.cjs:35).'],
+  ['power', 'safe,old,old,,missing', 'loses its power for 50.0 ms, before it has synced appended (node.cjs:35).'],
 ] as const)('after a %s right behind a send, the files are %s', async (kind, files, told) => {
   const { lines, story } = await simulate(starts('node.cjs', 'store'), [{ kind, when: after('send confirm'), ms: 50 }]);
   expect([lines[1], story]).toEqual([files, [expect.stringMatching(/^node sends confirm \(node.cjs:\d+\), and node /)]]);

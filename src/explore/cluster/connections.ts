@@ -1,8 +1,9 @@
 // TCP connections, Unix sockets and pipes, as their kernel would handle them. A stream can be late or end, but it never has a hole.
 
-import type { Address, Input, Protocol, Questions, Sent } from '../../model/schedule/lockstep.ts';
+import type { Address, Input, KeepAliveTimes, Protocol, Questions, Sent } from '../../model/schedule/lockstep.ts';
 import { type Addresses, asSeenBy, targetOf } from './addresses.ts';
 import type { Item, Lane } from './agenda.ts';
+import { KeepAlive } from './keepAlive.ts';
 import type { Message, SimulatedNode, Stage } from './stage.ts';
 
 interface End {
@@ -19,6 +20,9 @@ interface End {
   hasSentEnd: boolean;
   /** Nothing that it sends arrives any more. */
   isBroken: boolean;
+  /** It was closed without a word to its peer, by a power cut or a timeout. */
+  isForgotten?: boolean;
+  keepAlive?: KeepAlive | undefined;
 }
 
 /** The id of the other end of a connection or a pipe. */
@@ -121,8 +125,26 @@ export class Connections {
     const hasUnread = end.node.inbox.some((input) => input.kind === 'data' && input.id === id);
     if ((isReset || hasUnread) && end.isNetwork) this.#abort(end);
     else this.shutDown(id);
-    end.isClosed = true;
-    this.#ends.delete(id);
+    this.#remove(end);
+  }
+
+  setKeepAlive(id: string, times: KeepAliveTimes | null): void {
+    const end = this.#ends.get(id);
+    if (end === undefined) return;
+    const { peer, lane } = end;
+    const probe = (): 'answer' | 'reset' | 'silence' => {
+      // The kernel sends no probe while it has data to retransmit.
+      if (end.isBroken || lane.items.length > 0) return 'answer';
+      if (lane.isBlocked!() || peer.lane.isBlocked!()) return 'silence';
+      return peer.isForgotten ? 'reset' : 'answer';
+    };
+    const fail = (kind: 'reset' | 'timedOut'): void => {
+      this.#stage.deliver(end.node, { kind, id });
+      end.isForgotten = true;
+      this.#remove(end);
+    };
+    end.keepAlive?.stop();
+    end.keepAlive = times === null ? undefined : new KeepAlive(this.#stage.agenda, times, { probe, fail });
   }
 
   /**
@@ -136,10 +158,17 @@ export class Connections {
         const { items, isBlocked } = end.lane;
         const lost = items.findIndex(({ dueMs }) => isBlocked!() || dueMs > this.#stage.nowMs + wireMs);
         if (lost >= 0) items.length = lost;
-        end.isClosed = true;
-        this.#ends.delete(end.id);
+        end.isForgotten = true;
+        this.#remove(end);
       } else this.close(end.id, false);
     }
+  }
+
+  #remove(end: End): void {
+    end.isClosed = true;
+    end.keepAlive?.stop();
+    end.keepAlive = undefined;
+    this.#ends.delete(end.id);
   }
 
   #pair(near: SimulatedNode, far: SimulatedNode, id: string, isNetwork: boolean): End {
@@ -192,7 +221,10 @@ export class Connections {
   }
 
   /** A socket that is closed answers data with a reset. */
-  #arrive({ peer }: End, input: Input, message?: Message): void {
+  #arrive({ peer, keepAlive }: End, input: Input, message?: Message): void {
+    // The sender hears the acknowledgment.
+    keepAlive?.restart();
+    peer.keepAlive?.restart();
     if (!peer.isClosed) this.#stage.deliver(peer.node, input, message);
     else if (input.kind === 'data') this.#abort(peer);
   }

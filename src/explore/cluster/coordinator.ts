@@ -34,8 +34,6 @@ export class Coordinator implements LifeListener {
   /** The end of what each node has printed. */
   readonly outputs: Map<SimulatedNode, string> = new Map();
   readonly timersMs: number[] = [];
-  /** The files outside of the project that were written. */
-  readonly sharedFiles: Set<string> = new Set();
   /** Set when the main program has ended, or else all commands. */
   ending: RealEnding | undefined;
   /** Set if a thread has not given its turn back. */
@@ -55,17 +53,22 @@ export class Coordinator implements LifeListener {
     this.judge = new Judge(this.stage, invariants, rules.failOn);
     this.stage.onOccurrence = (occurrence) => this.injector.onOccurrence(occurrence);
     for (const fault of plan.faults) this.injector.add(fault);
+    if (setup.isInteractive || plan.faults.some(({ kind }) => kind === 'power')) machine.disk.expectPowerCut();
+  }
+
+  /** The real files to which the nodes have written. */
+  get sharedFiles(): ReadonlySet<string> {
+    return new Set(this.stage.machine.readRealFiles());
   }
 
   startThread(node: SimulatedNode, line: ThreadLine, pipes: Pick<Start, 'descriptors' | 'channel'>): Promise<void> {
     const { nowMs, nextTraceMs: traceMs } = this.stage;
-    const { plan, isInteractive = false } = this.#setup;
+    const { plan } = this.#setup;
     const { id, lives, sentCount } = node;
     node.thread = { line, dueMs: Number.POSITIVE_INFINITY, nowMs };
     // What was posted to a worker before it started.
     if (node.launch === null) this.#posters.set(node, node.parent!);
-    const keepsContents = isInteractive || plan.faults.some(({ kind }) => kind === 'power');
-    const start = { nowMs, traceMs, node: id, seed: `${plan.seed} ${id} ${lives}`, sentCount, keepsContents, ...pipes };
+    const start = { nowMs, traceMs, node: id, seed: `${plan.seed} ${id} ${lives}`, sentCount, ...pipes };
     return this.#serve(node, { ...start, fatalNames: fatalNamesOf(plan.faults) } satisfies Start);
   }
 
@@ -114,6 +117,7 @@ export class Coordinator implements LifeListener {
         this.isStuck = true;
         return this.judge.fail('hang', 'blocked', node);
       }
+      stage.machine.disk.settle();
       const { effects, question } = report;
       stage.traceMs = Math.max(stage.traceMs, report.traceMs);
       for (const effect of effects) {
@@ -136,7 +140,6 @@ export class Coordinator implements LifeListener {
 
   #carryOut(node: SimulatedNode, effect: Effect): void {
     const { addresses, connections, stage } = this;
-    const { unsynced } = node.process;
     switch (effect.kind) {
       case 'listen':
         addresses.open(addresses.find(effect.id)!);
@@ -173,18 +176,10 @@ export class Coordinator implements LifeListener {
         return this.judge.fail('error', maskText(effect.error), node, { place: effect.place });
       case 'timer':
         return void this.timersMs.push(effect.ms);
-      case 'unsynced': {
-        const known = unsynced.get(effect.path);
-        if (known === undefined) unsynced.set(effect.path, effect);
-        // It has grown since its last sync, and is now overwritten.
-        else if (known.former !== null && 'size' in known.former && effect.former !== null && 'text' in effect.former)
-          known.former = { text: effect.former.text.slice(0, known.former.size) };
-        return;
-      }
       case 'synced':
-        return void unsynced.delete(effect.path);
-      case 'sharedFile':
-        return void this.sharedFiles.add(effect.path);
+        return stage.machine.disk.sync(effect.id);
+      case 'keepAlive':
+        return connections.setKeepAlive(effect.id, effect.times);
     }
   }
 
@@ -205,6 +200,9 @@ export class Coordinator implements LifeListener {
         return { isFound: this.lives.kill(question.pid, question.signal) };
       case 'portMessage':
         return { latencyMs: this.#sendOnPort(this.#posters.get(node) ?? node, node, question.name) };
+      case 'changeFile':
+        this.stage.machine.disk.beforeChange(question.change, { writer: node.process, place: question.place });
+        return {};
       case 'isAlive':
         return {};
       case 'unsupported':

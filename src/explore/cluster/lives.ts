@@ -150,8 +150,7 @@ export class Lives {
     this.#takeDown(node, isPowerCut ? 'power' : 'crash', null);
     if (!isPowerCut) return;
     node.hasPower = false;
-    for (const [path, { former }] of node.unsynced) this.#stage.machine.restoreFile(path, former);
-    node.unsynced.clear();
+    this.#stage.machine.disk.cutPower((writer) => node.powers(writer));
   }
 
   restart(node: SimulatedNode): void {
@@ -166,7 +165,7 @@ export class Lives {
   }
 
   #add(id: string, name: string, parent: SimulatedNode | null, launch: Launch | null): SimulatedNode {
-    const node = new SimulatedNode(id, name, parent, launch);
+    const node = new SimulatedNode(id, name, parent, launch, this.#stage.machine.disk);
     this.#stage.nodes.push(node);
     return node;
   }

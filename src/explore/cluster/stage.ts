@@ -1,7 +1,7 @@
 // The nodes of a simulated run, their threads and messages, and what the parts of the coordinator share.
 
-import type { FormerContent, Input, Noted, Notice, Place } from '../../model/schedule/lockstep.ts';
-import type { Launch, Machine, RealCommand, ThreadLine } from '../../model/schedule/machine.ts';
+import type { Input, Noted, Notice, Place } from '../../model/schedule/lockstep.ts';
+import type { Disk, Launch, Machine, RealCommand, ThreadLine, UnsyncedWrite, Writer } from '../../model/schedule/machine.ts';
 import { hashText } from '../../model/schedule/random.ts';
 import { Agenda, type Item, type Lane } from './agenda.ts';
 
@@ -35,10 +35,10 @@ export class SimulatedNode {
   thread: SimulatedThread | null = null;
   /** The inputs for its next turn. */
   inbox: Input[] = [];
-  /** By path. */
-  readonly unsynced: Map<string, { former: FormerContent; readonly place: Place }> = new Map();
+  readonly #disk: Disk;
 
-  constructor(id: string, name: string, parent: SimulatedNode | null, launch: Launch | null) {
+  constructor(id: string, name: string, parent: SimulatedNode | null, launch: Launch | null, disk: Disk) {
+    this.#disk = disk;
     this.id = id;
     this.givenName = name;
     this.parent = parent;
@@ -60,6 +60,17 @@ export class SimulatedNode {
   get printsToParent(): boolean {
     const stdio = this.launch?.kind === 'spawned' ? this.launch.command.stdio : [];
     return stdio[1]?.kind === 'pipe' || stdio[2]?.kind === 'pipe' || this.parent?.printsToParent === true;
+  }
+
+  /** The oldest write that a power cut of this process would undo, by the path of its file. It is empty if there is none. */
+  get unsynced(): ReadonlyMap<string, UnsyncedWrite> {
+    const write = this.#disk.findUnsynced((writer) => writer === this || (!writer.isAlive && this.powers(writer)));
+    return new Map(write && [[write.path, write]]);
+  }
+
+  /** Whether a process runs on the machine of this one. Each server has its own machine, and other children share their parent's. */
+  powers(writer: Writer | null): boolean {
+    return writer === this || (writer instanceof SimulatedNode && !writer.isServer && this.powers(writer.parent));
   }
 
   get isAlive(): boolean {

@@ -1,11 +1,11 @@
 // The real processes and files of one simulated run.
 
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, existsSync, openSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { basename, join } from 'node:path';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
-import { type FormerContent, type Membership, membershipVariable, type Refusal, type Stdio } from '../../model/schedule/lockstep.ts';
+import { type Membership, membershipVariable, type Refusal, type Stdio } from '../../model/schedule/lockstep.ts';
 import {
   type Launch,
   type Life,
@@ -21,13 +21,14 @@ import { descendantsOf, listProcesses } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { kindOfProgram } from './findProgram.ts';
 import { OutputFile } from './outputFile.ts';
+import { readLimits } from './seenLimits.ts';
 import { ThreadSocket, type Wait } from './threadSocket.ts';
 
-export interface MachineSetup extends Pick<Machine, 'names' | 'addresses' | 'bootsEarly' | 'notePresent'> {
+export interface MachineSetup extends Pick<Machine, 'names' | 'addresses' | 'bootsEarly' | 'notePresent' | 'disk'> {
   /** An empty folder with a short path. */
   readonly folder: string;
   readonly scheduler: string;
-  readonly membership: Pick<Membership, 'root' | 'folders' | 'ownFolders' | 'isExplained'>;
+  readonly membership: Pick<Membership, 'root' | 'folders' | 'isExplained'>;
   /** For the commands of `--start` and the main program. */
   commandLineOf(launch: Launch, life: Life): CommandLine;
   /** In real time, for each start and each turn; null for none. */
@@ -46,6 +47,7 @@ export class RealMachine implements Machine {
   readonly names: Machine['names'];
   readonly addresses: Machine['addresses'];
   readonly bootsEarly: boolean;
+  readonly disk: Machine['disk'];
   /** By the pid of each simulated command: when it was killed, in the time of the trace. */
   readonly endsMs: Map<number, number> = new Map();
   readonly #setup: MachineSetup;
@@ -59,7 +61,7 @@ export class RealMachine implements Machine {
 
   constructor(setup: MachineSetup) {
     this.#setup = setup;
-    ({ names: this.names, addresses: this.addresses, bootsEarly: this.bootsEarly } = setup);
+    ({ names: this.names, addresses: this.addresses, bootsEarly: this.bootsEarly, disk: this.disk } = setup);
     this.#server = createServer((socket) => this.#threads.push(new ThreadSocket(socket, this.#wait, (thread) => this.#greet(thread))));
     this.#server.on('error', (error) =>
       this.#giveUp(new NotSimulatedError(`${setup.folder}: no socket can be created: ${describeSystemError(error)}`)),
@@ -115,13 +117,8 @@ export class RealMachine implements Machine {
     this.#setup.notePresent(traceMs);
   }
 
-  restoreFile(path: string, former: FormerContent): void {
-    // The program may have removed the file or its folder.
-    valueOrNull(() => {
-      if (former === null) rmSync(path, { force: true });
-      else if ('size' in former) truncateSync(path, former.size);
-      else writeFileSync(path, former.text, 'latin1');
-    });
+  readRealFiles(): readonly string[] {
+    return readLimits(this.#setup.folder).flatMap(([kind, name]) => (kind === 'realFile' ? name : []));
   }
 
   /** What the commands have printed to the console while a turn goes on. */

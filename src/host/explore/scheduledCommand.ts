@@ -1,5 +1,6 @@
 // Runs one command under the scheduler as often as needed, several times at once, each time in a copy of its folder.
 
+import { tmpdir } from 'node:os';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { type Plan, type SchedulerContract, schedulerVariable } from '../../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
@@ -9,6 +10,7 @@ import { commandLine } from '../launch/startProgram.ts';
 import { readVariable, withVariables } from '../system/environment.ts';
 import { killLeftovers, runLimited } from './runLimited.ts';
 import { prepareLogs, readLogs } from './runLogs.ts';
+import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
 
 interface RunOptions extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps'>> {
@@ -25,12 +27,15 @@ const keptCharacters = 1 << 20;
 export class ScheduledCommand {
   /** For each run; null for no limit. */
   limitMs: number | null = null;
+  /** Of all runs that have ended. */
+  readonly limits: SeenLimits;
   readonly #request: CommandRequest;
   readonly #slots: Slots;
 
   /** @throws HostError */
-  constructor(request: CommandRequest) {
+  constructor(request: CommandRequest & LimitListener) {
     this.#request = request;
+    this.limits = new SeenLimits(request);
     this.#slots = new Slots(request);
   }
 
@@ -59,6 +64,9 @@ export class ScheduledCommand {
   async #runInSlot(slot: Slot, plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<ScheduledRun> {
     const { marks = [], debuggedThread = null, usesSourceMaps = true, trace } = options;
     const root = slot.copy?.root ?? this.#slots.cwd;
+    // With --in-place, the user has asked for writes to the project. A traced run only repeats one that was watched.
+    const scratch = slot.copy ? [this.#slots.folder] : [root, tmpdir()];
+    const watched = trace === undefined && { folders: { scratch, own: [slot.logs] } };
     let output = '';
     const onOutput = (text: string): void => {
       output = (output + text).slice(-keptCharacters);
@@ -67,7 +75,7 @@ export class ScheduledCommand {
     try {
       prepareLogs(
         slot.logs,
-        { root, plan: plan ?? { seed: 0, delays: {} }, usesSourceMaps, isPaced: trace !== undefined, debuggedThread, marks },
+        { root, plan: plan ?? { seed: 0, delays: {} }, usesSourceMaps, isPaced: trace !== undefined, debuggedThread, marks, ...watched },
         recorded,
       );
       const request = { ...this.#requestIn(slot, plan !== null), onOutput };
@@ -81,6 +89,7 @@ export class ScheduledCommand {
         schedule: { seed: plan?.seed ?? 0, threads },
       };
     } finally {
+      this.limits.add(readLimits(slot.logs));
       // A debugger has helper processes among them.
       if (debuggedThread === null) killLeftovers(`${schedulerVariable}=${slot.logs}`);
     }

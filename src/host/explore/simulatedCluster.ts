@@ -15,10 +15,12 @@ import { programEnvironment } from '../launch/prepareRun.ts';
 import { type CommandLine, clientOf, commandLine } from '../launch/startProgram.ts';
 import { hasProcessGroups } from '../system/processes.ts';
 import { RealMachine } from './realMachine.ts';
+import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
+import { SimulatedDisk } from './simulatedDisk.ts';
 import { type SimulatedEnd, SimulatedTrace } from './simulatedTrace.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
 
-export interface ClusterRequest extends CommandRequest {
+export interface ClusterRequest extends CommandRequest, LimitListener {
   /** With `stateFields`, every run needs the tracer. */
   readonly fields: ChosenFields;
   /** In real time, for each start and each turn; null for none. */
@@ -37,6 +39,8 @@ export interface MachineOptions {
 const debugPollMs = 100;
 
 export class SimulatedCluster {
+  /** Of all runs that have ended. */
+  readonly limits: SeenLimits;
   readonly #request: ClusterRequest;
   readonly #slots: Slots;
   readonly #addresses = findAddresses();
@@ -48,6 +52,7 @@ export class SimulatedCluster {
   constructor(request: ClusterRequest) {
     if (!hasProcessGroups) throw new NotSimulatedError('a cluster is not simulated on Windows. It is in WSL');
     this.#request = request;
+    this.limits = new SeenLimits(request);
     this.#slots = new Slots(request);
   }
 
@@ -62,7 +67,9 @@ export class SimulatedCluster {
       createFolders(scratchFolder);
       const trace = file === undefined ? undefined : this.#prepareTrace(file, request);
       const contract = trace?.contract ?? (fields.stateFields && this.#scratchContract(scratchFolder, request));
+      const disk = new SimulatedDisk(slot.copy ? [slot.copy.root, slot.copy.temporary] : []);
       const machine = new RealMachine({
+        disk,
         folder,
         scheduler,
         signal,
@@ -73,8 +80,10 @@ export class SimulatedCluster {
         notePresent: (traceMs) => trace?.notePresent(traceMs),
         membership: {
           root: request.cwd,
-          folders: [request.cwd, ...(slot.copy ? [slot.copy.temporary] : [])],
-          ownFolders: [folder, dirname(scheduler), ...(contract ? [contract.folder, contract.cache] : [])],
+          folders: {
+            scratch: slot.copy ? [this.#slots.folder] : [],
+            own: [folder, dirname(scheduler), ...(contract ? [contract.folder, contract.cache] : [])],
+          },
           isExplained,
         },
         commandLineOf: (launch, life) => commandLineOf(request, slot, contract, launch, life),
@@ -90,6 +99,8 @@ export class SimulatedCluster {
         trace?.pack(result, machine.endsMs);
         return result;
       } finally {
+        disk.dispose();
+        this.limits.add([...readLimits(folder), ...disk.limits]);
         trace?.remove();
       }
     });

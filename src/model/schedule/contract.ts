@@ -1,5 +1,6 @@
 // The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
 
+import type { WritableFolders } from './lockstep.ts';
 import type { Delays, OperationSite, Step } from './schedule.ts';
 
 /** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */
@@ -20,6 +21,8 @@ export interface Plan {
 export interface SchedulerContract {
   /** The folder of the project. Its files are user code, except for those in `node_modules`. */
   readonly root: string;
+  /** If it is set, the threads log their writes to real files. */
+  readonly folders?: WritableFolders;
   readonly plan: Plan;
   /** Whether the logs have the lines of the original sources, which slows down `await`. */
   readonly usesSourceMaps: boolean;

@@ -16,8 +16,16 @@ export const epochMs = 1.8e12;
 /** A stream sends so many bytes before its peer has read any. */
 export const windowBytes: number = 1 << 20;
 
+/** A file outside of these folders is real. */
+export interface WritableFolders {
+  /** The folders that are meant for the writes of the program. */
+  readonly scratch: readonly string[];
+  /** The folders with the logs and caches of the scheduler and the tracer. */
+  readonly own: readonly string[];
+}
+
 export interface Membership {
-  /** The path of the coordinator's socket. */
+  /** The path of the coordinator's socket, which is in the folder of the run's logs. */
   readonly socket: string;
   /** The path of the built scheduler. */
   readonly scheduler: string;
@@ -29,10 +37,7 @@ export interface Membership {
   readonly traceMs: number;
   /** The folder of the project. */
   readonly root: string;
-  /** A power cut can change only the files in these folders. */
-  readonly folders: readonly string[];
-  /** The folders in which the tracer writes. */
-  readonly ownFolders: readonly string[];
+  readonly folders: WritableFolders;
   /** Whether each message and state has the line of its original source, which is slower. */
   readonly isExplained: boolean;
   /** Whether it waits for a debugger before its first line. */
@@ -67,8 +72,6 @@ export interface Start {
   readonly sentCount: number;
   /** After a message with one of these names, the thread asks whether it still lives. Null for all messages. */
   readonly fatalNames: readonly string[] | null;
-  /** Whether a power cut may need the contents that a write replaces. */
-  readonly keepsContents: boolean;
   /** The ids of the streams behind its stdin and its further descriptors. */
   readonly descriptors: readonly (readonly [fd: number, id: string])[];
   /** The id of the stream behind its IPC channel. */
@@ -82,8 +85,28 @@ export interface Sent {
   readonly place: Place;
 }
 
-/** What a file contained before it was changed: nothing, its first bytes, or a text. */
-export type FormerContent = null | { readonly size: number } | { readonly text: string };
+/** What a call is about to do to a file. */
+export interface FileChange {
+  /**
+   * - `append`, `overwrite`: a write that is not synced. Only the second can change or remove bytes that the file has.
+   * - `syncedWrite`: a write with `O_SYNC` or `O_DSYNC`.
+   * - `touch`: the file is opened for writing or gets other attributes, and keeps its content.
+   * - `name`: an entry of a folder is created, replaced or removed.
+   * - `native`: native code opens the file, and will write it unobserved.
+   */
+  readonly action: 'append' | 'overwrite' | 'syncedWrite' | 'touch' | 'name' | 'native';
+  /** Absolute and without links. For a descriptor, it is the path by which the file was opened. */
+  readonly path: string;
+  /** The numbers of the device and the inode, as in `64:1234`. Null for a name, and for a file that the call creates. */
+  readonly id: string | null;
+}
+
+/** The first probe is sent after `idleMs`, and the connection ends after `count` probes without an answer. */
+export interface KeepAliveTimes {
+  readonly idleMs: number;
+  readonly intervalMs: number;
+  readonly count: number;
+}
 
 export type Stdio =
   | { readonly kind: 'ignore' }
@@ -127,8 +150,10 @@ export type Deed =
   | { readonly kind: 'state'; readonly node: string; readonly fields: NodeState | null; readonly place: Place }
   | { readonly kind: 'uncaught'; readonly error: string; readonly place: Place }
   | { readonly kind: 'timer'; readonly ms: number }
-  | { readonly kind: 'unsynced'; readonly path: string; readonly former: FormerContent; readonly place: Place }
-  | { readonly kind: 'synced' | 'sharedFile'; readonly path: string };
+  /** `id` is that of a file or a folder, as in a {@link FileChange}. */
+  | { readonly kind: 'synced'; readonly id: string }
+  /** Null turns it off. */
+  | { readonly kind: 'keepAlive'; readonly id: string; readonly times: KeepAliveTimes | null };
 
 /** The error is a code such as `EADDRINUSE`. */
 export type Refusal = { readonly error: string };
@@ -148,6 +173,7 @@ export interface Questions {
   readonly kill: readonly [{ readonly pid: number; readonly signal: string }, { readonly isFound: boolean }];
   /** A message has arrived on a port. */
   readonly portMessage: readonly [{ readonly name: string }, { readonly latencyMs: number }];
+  readonly changeFile: readonly [{ readonly change: FileChange; readonly place: Place }, object];
   readonly isAlive: readonly [object, object];
   /** It is never answered. `what` continues a sentence that starts with the name of the node. */
   readonly unsupported: readonly [{ readonly what: string; readonly place: Place }, object];
@@ -180,7 +206,7 @@ export type Input =
   | { readonly kind: 'accept'; readonly id: string; readonly accepted: string; readonly local: Address; readonly peer: Address }
   | { readonly kind: 'connected'; readonly id: string; readonly error: string }
   | { readonly kind: 'data'; readonly id: string; readonly text: string }
-  | { readonly kind: 'end' | 'reset' | 'unreachable'; readonly id: string }
+  | { readonly kind: 'end' | 'reset' | 'timedOut' | 'unreachable'; readonly id: string }
   | { readonly kind: 'room'; readonly id: string; readonly bytes: number }
   | { readonly kind: 'datagram'; readonly id: string; readonly text: string; readonly from: Address; readonly sentNs: number }
   | { readonly kind: 'exit'; readonly id: string; readonly code: number; readonly signal: string }
@@ -196,6 +222,9 @@ export interface Notice {
   readonly noted: Noted;
   readonly traceMs: number;
 }
+
+/** Under the scheduler, `performance` has a function with this key that returns the time of its marks, and lets no time pass. */
+export const virtualUptimeKey: symbol = Symbol.for('trace-concurrency.uptime');
 
 /** The name of the global through which the tracer passes a {@link TracerLink} to the scheduler while it loads that. */
 export const tracerLinkGlobal = '__tc$link';

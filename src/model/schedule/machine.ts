@@ -1,6 +1,6 @@
 // The real processes and files behind one simulated run. The launcher provides them, and the coordinator uses them.
 
-import type { FormerContent, Hello, Refusal, Report, Spawned } from './lockstep.ts';
+import type { FileChange, Hello, Place, Refusal, Report, Spawned } from './lockstep.ts';
 
 /** A program does something that can't be simulated. The message is one sentence. */
 export class NotSimulatedError extends Error {}
@@ -32,7 +32,36 @@ export interface Machine {
   launch(launch: Launch, life: Life): RealCommand | Refusal;
   /** Tells those who read the trace while it is recorded what time it is. */
   notePresent(traceMs: number): void;
-  restoreFile(path: string, former: FormerContent): void;
+  readonly disk: Disk;
+  /** The real files to which the nodes have written so far. */
+  readRealFiles(): readonly string[];
+}
+
+/** The process of a node, in all its lives. */
+export interface Writer {
+  readonly isAlive: boolean;
+}
+
+/** The first write to a file since its last sync. */
+export interface UnsyncedWrite {
+  readonly path: string;
+  readonly place: Place;
+  readonly writer: Writer;
+}
+
+/** The files of a run. Its methods are called only while no thread is changing a file. */
+export interface Disk {
+  /** To be called before the first node starts, if the run may have a power cut. */
+  expectPowerCut(): void;
+  beforeChange(change: FileChange, by: Omit<UnsyncedWrite, 'path'>): void;
+  /** Notes that the last change is complete, so that a later write of another program is not taken for a part of it. */
+  settle(): void;
+  /** `id` is that of a file or a folder. */
+  sync(id: string): void;
+  /** Returns the oldest unsynced write of these processes. */
+  findUnsynced(isChosen: (writer: Writer) => boolean): UnsyncedWrite | undefined;
+  /** Undoes the unsynced writes of these processes. It never changes a real file. */
+  cutPower(isOnMachine: (writer: Writer) => boolean): void;
 }
 
 export interface RealEnding {

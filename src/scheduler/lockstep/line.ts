@@ -31,6 +31,8 @@ export class Line {
   onNotice: (notice: Notice) => Place = () => null;
   /** Whether the thread has done something since its turn began that others may react to. */
   hasActed = false;
+  /** The number of lines that the coordinator has got. */
+  sentLines = 0;
   readonly #pipe: ControlPipe;
   readonly #files: NativeFiles;
   readonly #clock: TraceClock;
@@ -90,6 +92,7 @@ export class Line {
   }
 
   #write(message: object): void {
+    this.sentLines++;
     const bytes = toBytes(`${stringify(message)}\n`);
     for (let at = 0; at < bytes.length; ) {
       const context: { errno?: number } = {};

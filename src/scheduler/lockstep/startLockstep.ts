@@ -1,15 +1,21 @@
 // Takes over the event loop of a thread in a simulated cluster. It uses the scheduler's parts, with a clock that the coordinator owns.
 
 import { syncBuiltinESMExports } from 'node:module';
+import { dirname } from 'node:path';
 import { isMainThread, threadId } from 'node:worker_threads';
 import { epochMs, type Hello, membershipVariable, type Start, type TracerLink } from '../../model/schedule/lockstep.ts';
 import { createRandom } from '../../model/schedule/random.ts';
+import type { FileLookup } from '../files/fileLookup.ts';
 import { waitForDebugger } from '../inspect.ts';
+import { openLimitLog } from '../limitLog.ts';
 import { NativeLoop } from '../loop/nativeLoop.ts';
 import { type LoopParts, Phases } from '../loop/phases.ts';
 import { PoolWait } from '../loop/poolWait.ts';
 import { Timers } from '../loop/timers.ts';
 import { Operations } from '../operations.ts';
+import { watchRealClocks } from '../otherClocks/realClocks.ts';
+import { replaceRequestTimeouts } from '../otherClocks/requestTimeouts.ts';
+import { replaceSqliteDates } from '../otherClocks/sqliteDates.ts';
 import { Sites } from '../sites.ts';
 import { Callbacks } from '../sources/callbacks.ts';
 import { FileTimes } from '../sources/fileTimes.ts';
@@ -24,7 +30,7 @@ import { VirtualTime } from '../virtualTime.ts';
 import { WallClock } from '../wallClock.ts';
 import { simulateChildren } from './children.ts';
 import { simulateDatagrams } from './datagrams.ts';
-import { Disk } from './disk.ts';
+import { simulateDisk } from './disk.ts';
 import type { Member } from './enter.ts';
 import { LockstepLatencies } from './latencies.ts';
 import { Line } from './line.ts';
@@ -67,11 +73,15 @@ export function startLockstep({ internals, project, clocks, scripts }: LockstepT
   const sockets = new Sockets(internals, operations, resources);
   const ports = new Ports(operations, resources);
   const world = new World({ member, start, internals, parts, resources, sites, line, link }, `${membership.pid}-${threadId}`);
-  const disk = new Disk(world);
+  const logLimit = openLimitLog(internals, dirname(membership.socket));
+  const files = simulateDisk(world, logLimit);
+  replaceRequestTimeouts(internals, () => time.nowMs);
+  replaceSqliteDates(internals, () => wallClock.now());
+  watchRealClocks(internals, logLimit);
   new FileTimes(internals, () => wallClock.now());
   new ThreadPool(internals, parts, resources).install();
   const channel = adoptParent(internals, resources);
-  const workers = simulate(world, disk, channel);
+  const workers = simulate(world, files, channel);
   latencies.ofMessage = (operation, value) => workers.latencyOf(operation, value);
   reportTimers(world);
   const turns = new Turns(world, workers, notify);
@@ -103,14 +113,14 @@ function createParts(internals: Thread['internals'], sites: Sites, delays: Locks
 }
 
 /** `channel`: the handle of the IPC channel to the parent. */
-function simulate(world: World, disk: Disk, channel: object | undefined): Workers {
+function simulate(world: World, files: FileLookup, channel: object | undefined): Workers {
   const { start, line, link, parts } = world;
   const handles = new StreamHandles(world);
   if (channel !== undefined && start.channel !== null) handles.adopt(channel, 'channel', start.channel).reading = true;
   bridgeNativeReaders(world, handles);
   simulateDatagrams(world);
   simulateLookups(world);
-  simulateChildren(world, handles, (fd) => disk.pathOf(fd));
+  simulateChildren(world, handles, (fd) => files.writablePathOf(fd));
   const workers = new Workers(world);
   observeProgram(world);
   refuseOutsideWork(world, workers);

@@ -1,6 +1,6 @@
 // One end of a simulated TCP connection, Unix socket or pipe, or a server. Its native handle exists, but has no descriptor.
 
-import { type Address, type Input, windowBytes } from '../../model/schedule/lockstep.ts';
+import { type Address, type Input, type KeepAliveTimes, windowBytes } from '../../model/schedule/lockstep.ts';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Operation } from '../operations.ts';
 import { StreamNamer } from './messageNamer.ts';
@@ -11,6 +11,7 @@ export interface StreamHandle extends NativeHandle {
   onconnection(status: number, client: object): void;
 }
 
+type ConnectionError = 'ECONNRESET' | 'ETIMEDOUT';
 type Done = (status: number) => void;
 
 /** A write that waits for room, or the end of the stream behind such writes. */
@@ -32,6 +33,8 @@ export class Stream implements Endpoint {
   isClosed = false;
   local: Address | undefined;
   peer: Address | undefined;
+  /** They start as the defaults of Linux. */
+  keepAliveTimes: KeepAliveTimes = { idleMs: 7_200_000, intervalMs: 75_000, count: 9 };
   /** Set while it connects. */
   onConnect: Done | undefined;
   /** For a server: creates the stream of a connection. */
@@ -85,7 +88,8 @@ export class Stream implements Endpoint {
   receive(input: Input): void {
     if (input.kind === 'data') this.#receiveData(input.text);
     else if (input.kind === 'end') this.#holdEnd('EOF');
-    else if (input.kind === 'reset') this.#receiveReset();
+    else if (input.kind === 'reset') this.#receiveError('ECONNRESET');
+    else if (input.kind === 'timedOut') this.#receiveError('ETIMEDOUT');
     else if (input.kind === 'connected') this.#receiveConnected(input.error);
     else if (input.kind === 'accept') this.#receiveConnection(input);
     else if (input.kind === 'room') this.#continueWrites(input.bytes);
@@ -176,23 +180,23 @@ export class Stream implements Endpoint {
     });
   }
 
-  #holdEnd(code: 'EOF' | 'ECONNRESET'): void {
+  #holdEnd(code: 'EOF' | ConnectionError): void {
     const run = (): void => {
       this.#hasEnded = true;
-      // The kernel reports a reset once, to the first read or write.
-      const isReported = code === 'ECONNRESET' && this.#takeWriteError() !== this.#world.errorOf(code);
+      // The kernel reports an error once, to the first read or write.
+      const isReported = code !== 'EOF' && this.#takeWriteError() !== this.#world.errorOf(code);
       this.#deliver(this.#world.errorOf(isReported ? 'EOF' : code));
-      if (code === 'ECONNRESET') this.#failWrites();
+      if (code !== 'EOF') this.#failWrites();
     };
     this.#world.parts.operations.hold(this.#operation, { kind: 'data', latencyMs: 0, isEnd: true, run });
   }
 
-  #receiveReset(): void {
-    if (this.onConnect !== undefined && !this.#isOpen) return this.#receiveConnected('ECONNRESET');
+  #receiveError(code: ConnectionError): void {
+    if (this.onConnect !== undefined && !this.#isOpen) return this.#receiveConnected(code);
     if (this.#writeError !== 0) return;
     const hasEnd = this.#operation.hasEnded === true;
-    this.#writeError = this.#world.errorOf(hasEnd ? 'EPIPE' : 'ECONNRESET');
-    this.#holdEnd('ECONNRESET');
+    this.#writeError = this.#world.errorOf(hasEnd ? 'EPIPE' : code);
+    this.#holdEnd(code);
     if (hasEnd || !this.reading) this.#failWrites();
   }
 

@@ -1,7 +1,7 @@
 // Replaces the methods of TCP and pipe handles, so that each one which binds, connects or leads to another node is a simulated stream.
 
 import { resolve } from 'node:path';
-import type { Address, Protocol } from '../../model/schedule/lockstep.ts';
+import type { Address, KeepAliveTimes, Protocol } from '../../model/schedule/lockstep.ts';
 import type { Methods } from '../internals.ts';
 import type { Original } from '../proxyMethod.ts';
 import { Stream, type StreamHandle } from './stream.ts';
@@ -20,7 +20,7 @@ const encodings: Readonly<Record<string, BufferEncoding>> = {
   writeUcs2String: 'ucs2',
 };
 /** Without a descriptor, these would fail. */
-const options = ['setNoDelay', 'setKeepAlive', 'setTypeOfService', 'getTypeOfService', 'setBlocking', 'fchmod'];
+const options = ['setNoDelay', 'setTypeOfService', 'getTypeOfService', 'setBlocking', 'fchmod'];
 /** The flags of `bind`. */
 const [onlyV6, reusePort] = [1, 2];
 
@@ -98,6 +98,10 @@ export class StreamHandles {
     this.#replace(prototype, 'getsockname', ({ local }, [into]) => describe(local, into, 'EBADF'));
     this.#replace(prototype, 'getpeername', ({ peer, isConnected }, [into]) => describe(isConnected ? peer : undefined, into, 'ENOTCONN'));
     this.#replace(prototype, 'reset', (stream, args, reset) => this.#close(stream, args, reset, true));
+    this.#replace(prototype, 'setKeepAlive', (stream, [isOn, ...given]) => {
+      stream.keepAliveTimes = keepAliveTimesOf(given as readonly number[]) ?? stream.keepAliveTimes;
+      world.line.tell({ kind: 'keepAlive', id: stream.id, times: isOn ? stream.keepAliveTimes : null });
+    });
     for (const name of options) if (Object.hasOwn(prototype, name)) this.#replace(prototype, name, () => 0);
   }
 
@@ -151,6 +155,11 @@ export class StreamHandles {
 
 export function addressInfo({ host, port }: Address): { readonly address: string; readonly family: string; readonly port: number } {
   return { address: host, family: host.includes(':') ? 'IPv6' : 'IPv4', port };
+}
+
+/** The arguments are in seconds, and have the defaults of libuv. Without an idle time, the socket keeps the times that it has. */
+function keepAliveTimesOf([idle = 0, interval = 0, count = 0]: readonly number[]): KeepAliveTimes | undefined {
+  return idle > 0 ? { idleMs: idle * 1000, intervalMs: Math.max(1, interval) * 1000, count: count > 0 ? count : 10 } : undefined;
 }
 
 function toBytes(data: unknown, encoding: unknown): Buffer {

@@ -1,6 +1,7 @@
 // Records the program's calls of performance.mark and performance.measure as marks and spans.
 
 import { performance } from 'node:perf_hooks';
+import { virtualUptimeKey } from '../../model/schedule/lockstep.ts';
 import { maskName } from '../../model/texts/secrets.ts';
 import { codeOf, markKinds, spanKinds } from '../../model/vocabulary.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
@@ -33,7 +34,8 @@ export function installPerformanceMarks(
     const entry = proceed();
     guarded(() => {
       const { startTime, duration } = entry as Entry;
-      recorder.span(codeOf(spanKinds, 'performance.measure'), (elapsedMs() - startTime) * 1e6, duration * 1e6, describe(entry as Entry));
+      const nowMs = (performance as unknown as Record<symbol, typeof elapsedMs | undefined>)[virtualUptimeKey] ?? elapsedMs;
+      recorder.span(codeOf(spanKinds, 'performance.measure'), (nowMs() - startTime) * 1e6, duration * 1e6, describe(entry as Entry));
     });
     return entry;
   });

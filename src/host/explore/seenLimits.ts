@@ -1,0 +1,44 @@
+// Collects what the runs of a command have done beyond the reach of their copy or their simulation.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { entryOf } from '../../model/entryOf.ts';
+import { describeLimit, type Limit, type LimitKind, limitsFileName } from '../../model/schedule/limits.ts';
+import type { TranslatableText } from '../../model/texts/translatableText.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+
+export interface LimitListener {
+  /** Is called once, as soon as the first run that has written to a real file has ended. */
+  readonly onRealFiles?: ((warning: TranslatableText) => void) | undefined;
+}
+
+export class SeenLimits {
+  readonly #names = new Map<LimitKind, Set<string>>();
+  readonly #listener: LimitListener;
+
+  constructor(listener: LimitListener) {
+    this.#listener = listener;
+  }
+
+  /** Absolute paths without links, sorted. */
+  get realFiles(): readonly string[] {
+    return [...(this.#names.get('realFile') ?? [])].sort();
+  }
+
+  get doubts(): readonly TranslatableText[] {
+    return [...this.#names].map(([kind, names]) => describeLimit(kind, [...names].sort()));
+  }
+
+  add(limits: readonly Limit[]): void {
+    const hasWarned = this.#names.has('realFile');
+    for (const [kind, name] of limits) entryOf(this.#names, kind, () => new Set<string>()).add(name);
+    if (!hasWarned && this.#names.has('realFile')) this.#listener.onRealFiles?.(describeLimit('realFile', this.realFiles));
+  }
+}
+
+/** Returns what the threads of a run have logged in this folder so far. */
+export function readLimits(folder: string): readonly Limit[] {
+  const lines = valueOrNull(() => readFileSync(join(folder, limitsFileName), 'utf8').split('\n')) ?? [];
+  // A process can be killed in the middle of a line.
+  return lines.map((line) => valueOrNull(() => JSON.parse(line) as Limit)).filter((limit) => limit !== null);
+}

@@ -1,0 +1,171 @@
+// Knows what each file of a scratch copy contained when it was last synced, and brings that back at a power cut.
+//
+// As in a file system, content belongs to an inode and not to a name. Names are looked up only at the power cut, so renames and hard
+// links need no bookkeeping.
+
+import { type BigIntStats, closeSync, fstatSync, openSync } from 'node:fs';
+import { basename, dirname, relative, sep } from 'node:path';
+import type { Limit } from '../../model/schedule/limits.ts';
+import type { FileChange } from '../../model/schedule/lockstep.ts';
+import type { Disk, UnsyncedWrite, Writer } from '../../model/schedule/machine.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { idOf, isOnlyScratch, listFiles, readStart, restoreContent, type ScratchFile, statusOf, versionOf } from './scratchFiles.ts';
+
+interface UnsyncedFile extends UnsyncedWrite {
+  /** It stays open, so that the system can't give the number of the inode to another file. */
+  readonly descriptor: number;
+  /** The synced bytes, or only their number as long as they are still the start of the file. */
+  synced: Uint8Array | number;
+  /** The id of the folder in which the write has created the file, until that folder is synced. */
+  newIn: string | undefined;
+  /** The processes whose unsynced writes count as synced, because another process has written on top of them. */
+  readonly earlierWriters: ReadonlySet<Writer>;
+}
+
+export class SimulatedDisk implements Disk {
+  /** The files that a power cut has left alone. */
+  readonly limits: Limit[] = [];
+  readonly #folders: readonly string[];
+  /** The keys of these three are ids of files. */
+  readonly #unsynced = new Map<string, UnsyncedFile>();
+  /** The version of each file after its last observed change. A file with another version was written in some other way. */
+  readonly #versions = new Map<string, string>();
+  /** The path at which each file was last found. */
+  readonly #paths = new Map<string, string>();
+  /** The files whose unsynced writes could not be followed, by path. */
+  readonly #unfollowed = new Set<string>();
+  /** The change that was announced last. Its result is examined before anything else is done. */
+  #pending: { readonly path: string; readonly creation: UnsyncedWrite | undefined } | undefined;
+  #expectsPowerCut = false;
+
+  /** @param folders - the copy of the project, and then its temporary folder; none if the program runs in place */
+  constructor(folders: readonly string[]) {
+    this.#folders = folders;
+  }
+
+  expectPowerCut(): void {
+    this.#expectsPowerCut = true;
+    for (const [id, { stats }] of listFiles(this.#folders)) this.#versions.set(id, versionOf(stats));
+  }
+
+  beforeChange({ action, id, path: given }: FileChange, by: Omit<UnsyncedWrite, 'path'>): void {
+    this.settle();
+    if (action === 'name') return;
+    const isUnsynced = action === 'append' || action === 'overwrite';
+    if (!this.#folders.some((folder) => given.startsWith(folder + sep))) return void (isUnsynced && this.#unfollowed.add(given));
+    if (id !== null && !isUnsynced && action !== 'touch') this.#forget(id);
+    if (action === 'native') return void this.#unfollowed.add(given);
+    const path = id === null ? given : this.#find(id, given);
+    if (path === undefined) return;
+    this.#pending = { path, creation: id === null && isUnsynced ? { ...by, path } : undefined };
+    const stats = statusOf(path);
+    if (stats === undefined) return;
+    this.#checkVersion(path, stats);
+    const file = isUnsynced ? this.#follow(stats, { ...by, path }) : undefined;
+    if (action === 'overwrite' && this.#expectsPowerCut && typeof file?.synced === 'number')
+      file.synced = readStart(file.descriptor, file.synced);
+  }
+
+  sync(id: string): void {
+    this.settle();
+    this.#forget(id);
+    for (const file of this.#unsynced.values()) if (file.newIn === id) file.newIn = undefined;
+  }
+
+  settle(): void {
+    if (this.#pending === undefined) return;
+    const { path, creation } = this.#pending;
+    this.#pending = undefined;
+    const stats = statusOf(path);
+    if (stats?.isFile() !== true) return;
+    this.#versions.set(idOf(stats), versionOf(stats));
+    this.#paths.set(idOf(stats), path);
+    const file = creation && this.#follow(stats, creation);
+    if (file !== undefined) Object.assign(file, { synced: 0, newIn: folderIdOf(path) });
+  }
+
+  findUnsynced(isChosen: (writer: Writer) => boolean): UnsyncedWrite | undefined {
+    this.settle();
+    for (const [id, file] of this.#unsynced) {
+      if (!isChosen(file.writer)) continue;
+      if (fstatSync(file.descriptor).nlink > 0) return file;
+      this.#forget(id);
+    }
+    return undefined;
+  }
+
+  cutPower(isOnMachine: (writer: Writer) => boolean): void {
+    this.settle();
+    for (const [id, file] of listFiles(this.#folders)) {
+      this.#checkVersion(file.paths[0], file.stats);
+      const unsynced = this.#unsynced.get(id);
+      if (unsynced === undefined) continue;
+      if ([...unsynced.earlierWriters].some(isOnMachine)) this.#unfollowed.add(file.paths[0]);
+      if (!isOnMachine(unsynced.writer)) continue;
+      // A process that runs on never sees its own writes vanish.
+      if (unsynced.writer.isAlive || !isOnlyScratch(file)) this.#unfollowed.add(file.paths[0]);
+      else this.#undo(unsynced, file);
+    }
+    for (const [id, { writer }] of this.#unsynced) if (isOnMachine(writer)) this.#forget(id);
+    for (const path of this.#unfollowed) this.limits.push(['unsimulatedFile', relative(this.#folders[0]!, path)]);
+    this.#unfollowed.clear();
+  }
+
+  dispose(): void {
+    for (const id of this.#unsynced.keys()) this.#forget(id);
+  }
+
+  /** A new file is gone if it has only the name under which it was created. With any other name, it is left empty. */
+  #undo({ path: firstPath, newIn, synced, descriptor }: UnsyncedFile, file: ScratchFile): void {
+    const [path, ...links] = file.paths;
+    if (links.length === 0 && newIn === folderIdOf(path) && basename(path) === basename(firstPath)) return removeOwn(path);
+    restoreContent(file, synced);
+    this.#versions.set(idOf(file.stats), versionOf(fstatSync(descriptor, { bigint: true })));
+  }
+
+  /** Stops following a file that was written unobserved, because that writer may have synced it. */
+  #checkVersion(path: string, stats: BigIntStats): void {
+    const known = this.#versions.get(idOf(stats));
+    if (known === versionOf(stats)) return;
+    this.#forget(idOf(stats));
+    // Node.js and its loaders keep their caches in the temporary folder.
+    if (known !== undefined || path.startsWith(this.#folders[0] + sep)) this.#unfollowed.add(path);
+  }
+
+  #follow(stats: BigIntStats, write: UnsyncedWrite): UnsyncedFile | undefined {
+    const known = this.#unsynced.get(idOf(stats));
+    if (known?.writer === write.writer) return known;
+    const descriptor = known?.descriptor ?? valueOrNull(() => openSync(write.path, 'r'));
+    if (descriptor === null) return void this.#unfollowed.add(write.path);
+    const earlierWriters = new Set(known && [...known.earlierWriters, known.writer]);
+    const file = { ...write, descriptor, synced: Number(stats.size), newIn: undefined, earlierWriters };
+    this.#unsynced.set(idOf(stats), file);
+    return file;
+  }
+
+  #forget(id: string): void {
+    const file = this.#unsynced.get(id);
+    if (file !== undefined) closeSync(file.descriptor);
+    this.#unsynced.delete(id);
+  }
+
+  /** Returns a present name of a file, which may have been renamed or deleted since it was opened. */
+  #find(id: string, openedAs: string): string | undefined {
+    const lastPath = this.#paths.get(id);
+    const path = [openedAs, lastPath].find((each) => each && idAt(each) === id);
+    if (path !== undefined || lastPath === '') return path;
+    // An empty path notes that it has no name, so that its next write does not search again.
+    this.#paths.set(id, listFiles(this.#folders).get(id)?.paths[0] ?? '');
+    return this.#paths.get(id) || undefined;
+  }
+}
+
+function idAt(path: string): string | undefined {
+  const stats = statusOf(path);
+  return stats && idOf(stats);
+}
+
+function folderIdOf(path: string): string | undefined {
+  return idAt(dirname(path));
+}

@@ -1,0 +1,34 @@
+// What a run has done beyond the reach of its copy or its simulation, and the doubts that say so.
+
+import { type TranslatableText, translatableText } from '../texts/translatableText.ts';
+
+/**
+ * - `realFile`: the program has written to this absolute path, which is not in a scratch folder.
+ * - `unsimulatedFile`: a power cut has left this file alone, because it is not known what the file would have lost.
+ * - `realClock`: the program has used this API, which does not follow virtual time.
+ */
+export type LimitKind = 'realFile' | 'unsimulatedFile' | 'realClock';
+export type Limit = readonly [kind: LimitKind, name: string];
+
+/** All threads of a run append to this file in the folder of its logs. Each line is a {@link Limit} as JSON. */
+export const limitsFileName = 'limits.jsonl';
+
+const maxListed = 8;
+
+const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>> = {
+  realFile: (names) =>
+    translatableText(
+      'The program writes to files that are real and shared by all runs: {0}. Nothing undoes these changes, and no fault touches these files.',
+      names,
+    ),
+  unsimulatedFile: (names) =>
+    translatableText(
+      'Power cuts were not simulated for files that native code, such as node:sqlite, or another process writes: {0}. It is not known whether their data is synced.',
+      names,
+    ),
+  realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
+};
+
+export function describeLimit(kind: LimitKind, names: readonly string[]): TranslatableText {
+  return sentences[kind]([...names.slice(0, maxListed), ...(names.length > maxListed ? ['…'] : [])].join(', '));
+}

@@ -1,0 +1,42 @@
+// Notices the databases of `node:sqlite`, whose native code writes files and reads the clock by itself.
+
+import type { DatabaseSync } from 'node:sqlite';
+import { fileURLToPath } from 'node:url';
+import type { Internals, Methods } from '../internals.ts';
+import { proxyMethod } from '../proxyMethod.ts';
+
+interface DatabaseListener {
+  /** This listener is not called for the databases that it creates with `Database`. */
+  readonly onOpen?: (database: DatabaseSync, Database: typeof DatabaseSync) => void;
+  /** Gets each file that SQLite opens for writing. */
+  readonly onWritable?: (path: string) => void;
+}
+
+export function watchDatabases({ binding }: Internals, { onOpen, onWritable }: DatabaseListener): void {
+  if (process.versions.sqlite === undefined) return;
+  const sqlite = binding('sqlite');
+  const Database = sqlite.DatabaseSync as typeof DatabaseSync;
+  const readOnly = new WeakSet<object>();
+  const noteOpen = (database: DatabaseSync): void => {
+    const path = database.location();
+    if (path && !readOnly.has(database)) onWritable?.(path);
+    onOpen?.(database, Database);
+  };
+  sqlite.DatabaseSync = new Proxy(Database, {
+    construct(target, args, newTarget) {
+      const database = Reflect.construct(target, args, newTarget) as DatabaseSync;
+      if ((args[1] as Methods | undefined)?.readOnly === true) readOnly.add(database);
+      if (database.isOpen) noteOpen(database);
+      return database;
+    },
+  });
+  proxyMethod(Database.prototype, 'open', (open, database, args) => {
+    Reflect.apply(open, database, args);
+    noteOpen(database as DatabaseSync);
+  });
+  proxyMethod(sqlite, 'backup', (backup, self, args) => {
+    const result = Reflect.apply(backup, self, args);
+    onWritable?.(args[1] instanceof URL ? fileURLToPath(args[1]) : String(args[1]));
+    return result;
+  });
+}

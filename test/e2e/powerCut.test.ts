@@ -1,0 +1,55 @@
+// A simulated power cut keeps what was synced, loses the rest, and leaves alone what is real or was not observed.
+
+import { readFileSync, realpathSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { describeLimit } from '../../src/model/schedule/limits.ts';
+import { allNodes, nodes } from '../support/nodes.ts';
+import { lockstepPrograms, printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
+import { byEffort } from '../support/thorough.ts';
+import { makeFolder } from '../unit/cli/commandLine.ts';
+
+function cutPower(node: string, isInPlace: boolean) {
+  const volume = realpathSync(makeFolder({ log: 'precious' }));
+  const cwd = realpathSync(makeFolder({ 'stores.mjs': readFileSync(join(lockstepPrograms, 'stores.mjs')) }));
+  symlinkSync(volume, join(cwd, 'volume'));
+  return withSession(['--start', `echo started > ofShell; "${node}" --no-warnings stores.mjs`], { cwd, isInPlace }, async (session) => {
+    const run = await session.run({ seed: 0, faults: [{ kind: 'power', when: { event: 'send confirm', nth: 1 }, ms: 50 }] }, usualRules);
+    return { cwd, volume, stores: JSON.parse(printedBy(run)), limits: session.cluster.limits };
+  });
+}
+
+it.each(byEffort(nodes, allNodes))(
+  'after a power cut, each file has the content of its last sync, in Node.js $version',
+  async ({ path }) => {
+    const { volume, stores, limits } = await cutPower(path, false);
+    expect(stores).toEqual({
+      syncFlag: { a: 'safe' },
+      syncFlagInPool: { a: 'safe', b: 'safe' },
+      twoDescriptors: { a: 'safe!' },
+      otherThread: { a: 'safe' },
+      rotated: { b: 'safe' },
+      renamedWhileOpen: { b: 'safe' },
+      hardLink: { b: 'safe' },
+      symbolicLink: { a: 'safe', b: 'safe' },
+      renamedFolder: { 'done/a': 'safe' },
+      syncedFolder: { a: '' },
+      neverSynced: {},
+      movedOut: {},
+      realFiles: { a: 'precious rotated linked' },
+      sqlite: { db: 'SQLite format 3' },
+    });
+    const realFiles = ['log', 'log.1', 'moved'].map((name) => join(volume, name));
+    expect(realFiles.slice(1).map((file) => readFileSync(file, 'utf8'))).toEqual(['precious rotated linked', 'real']);
+    expect(limits.doubts).toEqual([
+      describeLimit('realFile', realFiles),
+      describeLimit('unsimulatedFile', ['ofShell', 'realFiles/a', 'sqlite/db']),
+    ]);
+  },
+);
+
+it('with --in-place, a power cut changes no file, and all are named as real', async () => {
+  const { cwd, stores, limits } = await cutPower(process.execPath, true);
+  expect(stores).toMatchObject({ rotated: { b: 'safe lost' }, hardLink: { b: 'lost' }, neverSynced: { a: 'lost' } });
+  expect(limits.realFiles).toContain(join(cwd, 'rotated/b'));
+});
