@@ -246,7 +246,8 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
       ? undefined
       : attempt(
           'holders',
-          () => new Holders({ contract, recorder, stallDetector, sites: stacks.sites, addon, hasAllPromises, recordStates }),
+          () =>
+            new Holders({ contract, recorder, stallDetector, sites: stacks.sites, addon, hasAllPromises, hasProgramHooks, recordStates }),
         );
   recorder.beforeEnd = () => {
     guarded(() => stacks?.things.recordChanges());

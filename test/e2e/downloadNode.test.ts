@@ -48,10 +48,10 @@ describe('downloadNode', () => {
     const { downloads, download, find } = prepare(copyArchive);
     const node = await download();
     writeFileSync(node.path, '');
-    for (const name of ['.partial-killed', '.partial-running']) mkdirSync(join(downloads, name));
-    utimesSync(join(downloads, '.partial-killed'), 0, 0);
+    for (const name of ['ctrace-tmp-killed', 'ctrace-tmp-running']) mkdirSync(join(downloads, name));
+    utimesSync(join(downloads, 'ctrace-tmp-killed'), 0, 0);
     expect(await find()).toBeNull();
     await download();
-    expect([await find(), readdirSync(downloads).sort()]).toEqual([node, ['.partial-running', '24.1.0-node-test']]);
+    expect([await find(), readdirSync(downloads).sort()]).toEqual([node, ['24.1.0-node-test', 'ctrace-tmp-running']]);
   });
 });

@@ -187,7 +187,7 @@ globalThis.retained = () => [jobs, byId];`;
 
 it.runIf(hasSignals)('a process does not wait for the holders when the run folder is gone', async () => {
   const source =
-    "require('fs').rmSync('run', { recursive: true });\nconsole.log(process.pid);\nvoid (async () => await new Promise(() => {}))();";
+    "require('fs').rmSync('run.ctrace-run', { recursive: true });\nconsole.log(process.pid);\nvoid (async () => await new Promise(() => {}))();";
   const { report } = await start(makeProject({ 'cleans.cjs': source }), 'cleans.cjs');
   const startMs = performance.now();
   expect(await report).toContain('was deleted while the program ran');

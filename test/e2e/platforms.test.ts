@@ -84,7 +84,7 @@ it('Stop Program ends a program and its child, and the trace says what they wait
   const loaded = loadTrace(trace).trace;
   expect(loaded.header.ended).toMatchObject({ code: null, signal: 'SIGTERM' });
   expect(collectFindings(loaded)).toContainEqual(expect.objectContaining({ rule: 'never-settled', name: 'waitForReply' }));
-  expect([isRunning(Number(readFileSync(ready, 'utf8'))), existsSync(join(cwd, 'run'))]).toEqual([false, false]);
+  expect([isRunning(Number(readFileSync(ready, 'utf8'))), existsSync(join(cwd, 'run.ctrace-run'))]).toEqual([false, false]);
 });
 
 it('where processes are not sampled, one that a shell has started is known to have waited until it was stopped', async () => {

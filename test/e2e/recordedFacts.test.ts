@@ -120,7 +120,7 @@ async function expectFacts(program: string, expected: readonly string[], options
     rmSync(cwd, { recursive: true, force: true });
   });
   const missing = () => {
-    const facts = valueOrNull(() => factsIn([join(cwd, 'run.ctrace'), join(cwd, 'run')].find(existsSync)));
+    const facts = valueOrNull(() => factsIn([join(cwd, 'run.ctrace'), join(cwd, 'run.ctrace-run')].find(existsSync)));
     return expected.filter((fact) => !facts?.has(fact));
   };
   await expect.poll(missing, { interval: 100 }).toEqual([]);

@@ -36,7 +36,7 @@ function start(program: string) {
     cut();
     await closed;
   });
-  const folder = join(cwd, 'run');
+  const folder = join(cwd, 'run.ctrace-run');
   const report = (): CheckReport => createCheckReport(replayRun(folder, readRunUntilNow(folder)), null);
   const stop = async (): Promise<OpenTrace> => {
     cut();

@@ -50,7 +50,7 @@ describe('live timeline', () => {
   afterAll(() => fixture.stop());
 
   it('shows the lanes of a running program, and later that it has ended, with its findings', async () => {
-    const folder = trace.slice(0, -'.ctrace'.length);
+    const folder = `${trace}-run`;
     const stopFile = join(fixture.folder, 'enough');
     await rm(stopFile, { force: true });
     // Buffered recording writes many frames, which the other tests deliver in parts.

@@ -101,6 +101,12 @@ export function describeMissingSnapshots(trace: Trace): readonly TranslatableTex
     // A process that was killed during its snapshot has no record of it.
     if (last.kind === 'stopSignalled' || last.outcome === 'failed')
       return [translatableText('The heap snapshot that shows who holds the waits has failed.')];
+    if (last.lackingBytes > 0)
+      return [
+        translatableText('Who holds the waits is unknown, because a heap snapshot needs {0} more memory than is free.', {
+          bytes: last.lackingBytes,
+        }),
+      ];
     return [
       translatableText('Who holds the waits is unknown, because a heap of {0} gets no snapshot unless you ask while the program runs.', {
         bytes: last.heapBytes,

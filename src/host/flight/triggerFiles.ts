@@ -4,7 +4,7 @@ import { lstatSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Trigger, type TriggerKind, triggerFileName } from '../../model/contract/triggers.ts';
 import { parseTrigger } from '../../model/stored/manifest.ts';
-import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import { removeOwn, removeOwnFile } from '../../ownFiles/ownFiles.ts';
 import { replaceFile } from '../system/fileEntries.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
@@ -39,7 +39,7 @@ export function readTrigger(folder: string, kind: TriggerKind): Trigger | null {
 export function markAsSaved(folder: string, kind: TriggerKind): void {
   const path = join(folder, triggerFileName(kind));
   // Neither `wx` nor the rename follows a link.
-  removeOwn(`${path}.part`);
+  valueOrNull(() => removeOwnFile(`${path}.part`));
   writeFileSync(`${path}.part`, '', { flag: 'wx', mode: 0o600 });
   replaceFile(`${path}.part`, path);
 }

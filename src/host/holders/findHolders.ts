@@ -6,9 +6,10 @@ import { runtimeGlobal } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { classOf, escapeName, type NamedClass } from './classOf.ts';
-import { findPaths, type HolderPath, isFromTimer, isPending } from './findPaths.ts';
+import { type HolderPath, PathFinder } from './findPaths.ts';
 import { HeapCode } from './heapCode.ts';
 import type { HeapGraph } from './heapGraph.ts';
+import { isFromTimer, isPending } from './holdingEdges.ts';
 
 /** The oldest ones. Each has a record. */
 const maxPromises = 2000;
@@ -20,12 +21,12 @@ const collections = /^(?:Array|Map|Set)$/;
 const nothing: Holder = { holder: 'nothing', variable: '', className: '', fields: '', event: '', packageName: '', declared: null };
 
 interface Names {
-  sourceOf(file: string): string;
   classOf(object: number): NamedClass;
+  declarationOf(variableEdge: number, variable: string): Holder['declared'];
 }
 
 /** The tracer keeps the id of a promise in a private field: see `PromiseStamp`. */
-export function findHolders(graph: HeapGraph, tracerFolder: string): HolderReport {
+export function findHolders(graph: HeapGraph, tracerFolder: string, onProgress?: () => void): HolderReport {
   const code = new HeapCode(graph, tracerFolder);
   const pending: { readonly id: number; readonly node: number }[] = [];
   for (let node = 0; node < graph.size; node++) {
@@ -36,15 +37,23 @@ export function findHolders(graph: HeapGraph, tracerFolder: string): HolderRepor
   const sourceOf = (file: string): string => entryOf(sources, file, () => valueOrNull(() => readFileSync(file, 'utf8')) ?? '');
   // Many promises wait in objects of one class, whose source may be large.
   const classes = new Map<number, NamedClass>();
+  const declarations = new Map<string, Holder['declared']>();
   const names: Names = {
-    sourceOf,
+    declarationOf(edge, variable) {
+      const file = code.fileOf(graph.sourceOf(edge));
+      const key = `${variable} ${file}`;
+      if (!declarations.has(key)) declarations.set(key, findDeclaration(file, sourceOf(file), variable));
+      return declarations.get(key) ?? null;
+    },
     classOf: (object) => entryOf(classes, graph.follow(object, '__proto__'), () => classOf(graph, code, object, sourceOf)),
   };
+  const finder = new PathFinder(graph, code);
   const promises = pending
     .sort((a, b) => a.id - b.id)
     .slice(0, maxPromises)
     .map(({ id, node }) => {
-      const paths = findPaths(graph, code, node);
+      onProgress?.();
+      const paths = finder.findPaths(node);
       if (paths === null || paths.length === 0)
         return { id, holders: [paths === null ? { ...nothing, holder: 'unknown' as const } : nothing] };
       const all = paths.map((path) => describePath(graph, code, path, names));
@@ -80,7 +89,7 @@ function describePath(graph: HeapGraph, code: HeapCode, { edges, variable }: Hol
     event: cut < 0 ? '' : event,
     packageName:
       edges.map((edge) => code.packageOf(graph.targetOf(edge))).find(Boolean) ?? (isNamed ? undefined : named?.packageName) ?? '',
-    declared: isNamed ? findDeclaration(code.fileOf(graph.sourceOf(edges[0]!)), variable, names) : null,
+    declared: isNamed ? names.declarationOf(edges[0]!, variable) : null,
   };
 }
 
@@ -108,8 +117,7 @@ function fieldOf(graph: HeapGraph, code: HeapCode, edge: number): string | undef
   return (type === 'property' || type === 'context') && name !== 'this' && code.isInCode(name) ? name : undefined;
 }
 
-function findDeclaration(file: string, variable: string, names: Names): Holder['declared'] {
-  const source = names.sourceOf(file);
+function findDeclaration(file: string, source: string, variable: string): Holder['declared'] {
   const [first, second] = source.matchAll(new RegExp(`\\b(?:const|let|var)\\s+${escapeName(variable)}(?![\\w$])`, 'g'));
   return first === undefined || second !== undefined ? null : { file, line: source.slice(0, first.index).split('\n').length };
 }

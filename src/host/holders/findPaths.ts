@@ -6,8 +6,10 @@
 //     feed ─_events→ · ─alert→ listener ─→ its scope ─→ resolve ─→ promise of once() ─→ call of a library ─→ awaited promise
 //     pending ─────────────────────────────────────────────────────────────────────────────────────────────╳
 
+import { entryOf } from '../../model/entryOf.ts';
 import type { HeapCode } from './heapCode.ts';
 import type { HeapGraph } from './heapGraph.ts';
+import { holdingEdges, isFailure, isFromTimer, isRoot, variableAt } from './holdingEdges.ts';
 
 export interface HolderPath {
   /** From the outside in. */
@@ -20,124 +22,107 @@ const maxVisited = 20_000;
 const maxPaths = 2;
 /** Every object is near some variable. One that is this much further away than the first holder is no holder of its own. */
 const maxDetour = 6;
-/** These lead back to all instances of a class, or to everything that a module contains. */
-const sharedEdges = /^(?:__proto__|constructor|prototype|map|global|native_context)$|part of key/;
+/** An object with so many holders is shared, as an emitter is by the calls that wait for it. The ways to it are searched only once. */
+const minSharedHolders = 64;
+/** All searches together follow this many references, and one more for each object of the heap. So their time is linear. */
+const baseSteps = 1_000_000;
 
-/** Empty if nothing can settle the promise; null if the search has ended at its limit. */
-export function findPaths(graph: HeapGraph, code: HeapCode, promise: number): readonly HolderPath[] | null {
-  /** By visited node: its edge towards the promise, and the number of edges. */
-  const toward = new Map<number, readonly [edge: number, depth: number]>([[promise, [-1, 0]]]);
-  const queue = [promise];
-  /** Followed only if nothing else is found: an error is rarely what a call waits for. */
-  const failures: number[] = [];
-  const found: HolderPath[] = [];
+/** A reference that holds an object. `start`: it is a variable, or comes from a root. */
+interface Hold {
+  readonly edge: number;
+  readonly kind: 'timer' | 'start' | 'inner';
+  readonly variable: string;
+  readonly isFailure: boolean;
+}
+
+interface Found {
+  readonly paths: HolderPath[];
   /** A timer is often only the timeout of a wait, so it does not end the search for what else can end that. */
-  const timers: HolderPath[] = [];
-  let maxDepth = Number.POSITIVE_INFINITY;
-  const visit = (edge: number): void => {
-    const [from, depth] = [graph.sourceOf(edge), toward.get(graph.targetOf(edge))![1] + 1];
-    if (depth > maxDepth) return;
-    const variable = variableAt(graph, code, edge);
-    if (isFromTimer(graph, edge)) timers.push({ edges: [edge], variable: '' });
-    else if (variable !== '' || isRoot(graph, code, from)) {
-      const edges = [edge];
-      while (graph.targetOf(edges.at(-1)!) !== promise) edges.push(toward.get(graph.targetOf(edges.at(-1)!))![0]);
-      found.push({ edges, variable });
-      maxDepth = Math.min(maxDepth, depth + maxDetour);
-    } else if (!toward.has(from)) {
-      toward.set(from, [edge, depth]);
-      queue.push(from);
-    }
-  };
-  for (let at = 0; at < queue.length && at < maxVisited; at++) {
-    for (const edge of holdingEdges(graph, code, queue[at]!))
-      if (isFailure(graph, edge)) failures.push(edge);
-      else visit(edge);
-    while (at + 1 === queue.length && found.length + timers.length === 0 && failures.length > 0) visit(failures.shift()!);
+  readonly timers: HolderPath[];
+}
+
+/** Searches for all promises of one snapshot, and keeps what these searches have in common. */
+export class PathFinder {
+  readonly #graph: HeapGraph;
+  readonly #code: HeapCode;
+  readonly #holds = new Map<number, readonly Hold[]>();
+  readonly #shared = new Map<number, Found>();
+  #stepsLeft: number;
+
+  constructor(graph: HeapGraph, code: HeapCode) {
+    this.#graph = graph;
+    this.#code = code;
+    this.#stepsLeft = baseSteps + graph.size;
   }
-  if (found.length + timers.length === 0 && queue.length > maxVisited) return null;
-  const named = found.filter(({ variable }) => variable !== '');
-  return [...(named.length > 0 ? named : found).slice(0, maxPaths), ...timers.slice(0, 1)];
+
+  /** Empty if nothing can settle the promise; null if the search has ended at its limit. */
+  findPaths(promise: number): readonly HolderPath[] | null {
+    const found = this.#search(promise, true);
+    return found === null ? null : [...found.paths, ...found.timers];
+  }
+
+  /** Searches breadth first, from a promise or a shared object. */
+  #search(target: number, isPromise: boolean): Found | null {
+    const graph = this.#graph;
+    /** By visited node: its edge towards the target, and the number of edges. */
+    const toward = new Map<number, readonly [edge: number, depth: number]>([[target, [-1, 0]]]);
+    const queue = [target];
+    /** Followed only if nothing else is found: an error is rarely what a call waits for. */
+    const failures: Hold[] = [];
+    const { paths, timers }: Found = { paths: [], timers: [] };
+    let maxDepth = Number.POSITIVE_INFINITY;
+    const complete = ({ edges: outer, variable }: HolderPath): void => {
+      const edges = [...outer];
+      while (graph.targetOf(edges.at(-1)!) !== target) edges.push(toward.get(graph.targetOf(edges.at(-1)!))![0]);
+      paths.push({ edges, variable });
+      this.#stepsLeft -= edges.length;
+      maxDepth = Math.min(maxDepth, edges.length + maxDetour);
+    };
+    const visit = ({ edge, kind, variable }: Hold): void => {
+      const from = graph.sourceOf(edge);
+      if (kind === 'timer') timers.push({ edges: [edge], variable: '' });
+      else if (kind === 'start') complete({ edges: [edge], variable });
+      else if (!toward.has(from)) {
+        toward.set(from, [edge, toward.get(graph.targetOf(edge))![1] + 1]);
+        queue.push(from);
+      }
+    };
+    for (let at = 0; at < queue.length && at < maxVisited && toward.get(queue[at]!)![1] < maxDepth; at++) {
+      if (this.#stepsLeft < 0) return null;
+      const holds = this.#holdsOf(queue[at]!);
+      const shared = isPromise && holds.length >= minSharedHolders ? this.#searchShared(queue[at]!) : undefined;
+      if (shared !== undefined && shared.paths.length + shared.timers.length > 0) {
+        shared.paths.forEach(complete);
+        timers.push(...shared.timers);
+        continue;
+      }
+      this.#stepsLeft -= holds.length;
+      for (const hold of holds)
+        if (!hold.isFailure) visit(hold);
+        else if (isPromise) failures.push(hold);
+      while (at + 1 === queue.length && paths.length + timers.length === 0 && failures.length > 0) visit(failures.shift()!);
+    }
+    if (paths.length + timers.length === 0 && queue.length > maxVisited) return null;
+    return { paths: chooseBest(paths.filter(({ edges }) => edges.length <= maxDepth)), timers: timers.slice(0, 1) };
+  }
+
+  #searchShared(node: number): Found {
+    return entryOf(this.#shared, node, () => this.#search(node, false) ?? { paths: [], timers: [] });
+  }
+
+  #holdsOf(node: number): readonly Hold[] {
+    const [graph, code] = [this.#graph, this.#code];
+    const describe = (edge: number): Hold => {
+      const variable = variableAt(graph, code, edge);
+      const isStart = variable !== '' || isRoot(graph, code, graph.sourceOf(edge));
+      return { edge, variable, kind: isFromTimer(graph, edge) ? 'timer' : isStart ? 'start' : 'inner', isFailure: isFailure(graph, edge) };
+    };
+    return entryOf(this.#holds, node, () => holdingEdges(graph, code, node).map(describe));
+  }
 }
 
-/** Whether an edge leads from a timer that has yet to fire to its callback, or to the arguments of that. */
-export function isFromTimer(graph: HeapGraph, edge: number): boolean {
-  return (
-    /^_(?:onTimeout|timerArgs)$/.test(graph.nameOfEdge(edge)) && graph.nameOf(graph.follow(graph.sourceOf(edge), '_destroyed')) !== 'true'
-  );
-}
-
-export function isPending(graph: HeapGraph, node: number): boolean {
-  return graph.typeOf(node) === 'object' && graph.nameOf(graph.follow(node, 'reactions_or_result')) === 'system / PromiseReaction';
-}
-
-function holdingEdges(graph: HeapGraph, code: HeapCode, node: number): readonly number[] {
-  const strong = Array.from(graph.retainersOf(node)).filter(
-    (edge) => graph.typeOfEdge(edge) !== 'weak' && (graph.typeOfEdge(edge) === 'context' || !sharedEdges.test(graph.nameOfEdge(edge))),
-  );
-  // Code can hold an object too, but only one that something else holds, or that the collector has kept by chance.
-  const edges = strong.filter((edge) => !/^(?:code|object shape)$/.test(graph.typeOf(graph.sourceOf(edge))));
-  // A call that is suspended at an `await` goes on only through that. To hold a generator helps only at a `yield`.
-  const awaits = edges.filter((edge) => graph.nameOfEdge(edge) === 'extension' && code.isScope(graph.sourceOf(edge)));
-  if (awaits.length > 0 && graph.follow(node, 'parameters_and_registers') >= 0) return awaits;
-  if (!isPending(graph, node)) return edges;
-  // A promise can also be only the object that keeps its own `resolve`, as in `promise.resolve = resolve`.
-  const settlers = edges.filter((edge) => canSettle(graph, code, edge));
-  return settlers.length > 0 && hasOwnFunctions(graph, node) ? edges : settlers;
-}
-
-function hasOwnFunctions(graph: HeapGraph, promise: number): boolean {
-  return graph.someEdge(
-    promise,
-    (edge) =>
-      graph.typeOfEdge(edge) === 'property' &&
-      /^(?:closure|object)$/.test(graph.typeOf(graph.targetOf(edge))) &&
-      graph.nameOfEdge(edge) !== '__proto__' &&
-      !graph.nameOfEdge(edge).startsWith('<symbol'),
-  );
-}
-
-/** V8's own structures have hidden references. Native code can settle any promise that it holds. */
-function canSettle(graph: HeapGraph, code: HeapCode, edge: number): boolean {
-  const [from, type] = [graph.sourceOf(edge), graph.typeOfEdge(edge)];
-  if (code.isScope(from)) return type !== 'context';
-  if (graph.typeOf(from) === 'synthetic' || graph.typeOf(from) === 'native') return graph.nameOf(from) !== '(Stack roots)';
-  if (type === 'hidden' && !/PropertyArray|Cell$|SourceTextModule/.test(graph.nameOf(from))) return true;
-  return graph
-    .retainersOf(from)
-    .some((outer) => /^(?:\((?:Global|Traced) handles\)|system \/ NativeContext|Node \/ )/.test(graph.nameOf(graph.sourceOf(outer))));
-}
-
-function isFailure(graph: HeapGraph, edge: number): boolean {
-  return graph.nameOfEdge(edge) === 'error' || graph.nameOf(graph.follow(graph.sourceOf(edge), 'code')).includes('DefaultReject');
-}
-
-function isRoot(graph: HeapGraph, code: HeapCode, node: number): boolean {
-  return (
-    graph.typeOf(node) === 'synthetic' ||
-    graph.typeOf(node) === 'native' ||
-    /^system \/ (?:NativeContext|SourceTextModule)/.test(graph.nameOf(node)) ||
-    code.isOutermostScope(node)
-  );
-}
-
-/** The variable of the user that an edge is. A local variable with `resolve` or a function of the user only leads to the real holder. */
-function variableAt(graph: HeapGraph, code: HeapCode, edge: number): string {
-  const [from, to, name] = [graph.sourceOf(edge), graph.targetOf(edge), graph.nameOfEdge(edge)];
-  if (graph.nameOf(to) === 'system / Cell') return exportedName(graph, edge);
-  if (/^(?:global|Object \[global\])\b/.test(graph.nameOf(from)) && graph.typeOfEdge(edge) === 'property')
-    return code.isInCode(name) ? name : '';
-  if (graph.typeOfEdge(edge) !== 'context' || name === 'this' || name.startsWith('.') || !code.isUsers(from)) return '';
-  const isOwnFunction = graph.typeOf(to) === 'closure' && (code.fileOf(to) === '' || code.isUsers(to));
-  return isOwnFunction && !code.isOutermostScope(from) ? '' : name;
-}
-
-/** An exported variable is a cell, which follows its name in the table of its module. */
-function exportedName(graph: HeapGraph, edge: number): string {
-  const key = graph.targetOf(edge - 1);
-  return graph.sourceOf(edge - 1) === graph.sourceOf(edge) &&
-    graph.typeOf(graph.sourceOf(edge)) === 'array' &&
-    graph.typeOf(key) === 'string'
-    ? graph.nameOf(key)
-    : '';
+/** Prefers the shortest ways that start at a variable. */
+function chooseBest(paths: readonly HolderPath[]): HolderPath[] {
+  const named = paths.filter(({ variable }) => variable !== '');
+  return (named.length > 0 ? named : paths).toSorted((a, b) => a.edges.length - b.edges.length).slice(0, maxPaths);
 }

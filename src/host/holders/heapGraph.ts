@@ -1,5 +1,7 @@
 // The objects of a V8 heap snapshot and their references, in both directions.
 
+import { entryOf } from '../../model/entryOf.ts';
+
 export interface HeapColumns {
   readonly nodeTypes: readonly string[];
   readonly edgeTypes: readonly string[];
@@ -14,6 +16,9 @@ export interface HeapColumns {
   readonly edgeTarget: Uint32Array;
 }
 
+/** A larger object is searched once for each name, because each member of a collection leads back to it. */
+const maxScannedEdges = 64;
+
 /** Needs 13 bytes for each object, and 17 for each reference. */
 export class HeapGraph {
   readonly size: number;
@@ -21,6 +26,7 @@ export class HeapGraph {
   readonly #edgeSource: Uint32Array;
   readonly #firstRetainer: Uint32Array;
   readonly #retainers: Uint32Array;
+  readonly #followed = new Map<string, number>();
 
   constructor(columns: HeapColumns) {
     const { firstEdge, edgeTarget } = columns;
@@ -81,6 +87,12 @@ export class HeapGraph {
 
   /** The target of the first reference with this name; −1 if there is none, or `node` is −1. */
   follow(node: number, name: string): number {
+    const { firstEdge } = this.#columns;
+    if (node < 0 || firstEdge[node + 1]! - firstEdge[node]! <= maxScannedEdges) return this.#scan(node, name);
+    return entryOf(this.#followed, `${node} ${name}`, () => this.#scan(node, name));
+  }
+
+  #scan(node: number, name: string): number {
     const { firstEdge } = this.#columns;
     for (let edge = firstEdge[node] ?? 0; node >= 0 && edge < firstEdge[node + 1]!; edge++)
       if (this.nameOfEdge(edge) === name) return this.targetOf(edge);

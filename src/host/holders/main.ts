@@ -8,6 +8,15 @@ import { HeapGraph } from './heapGraph.ts';
 import { readSnapshot } from './readSnapshot.ts';
 
 const [, bundle, file] = process.argv as [string, string, string];
-const report = valueOrNull(() => findHolders(new HeapGraph(readSnapshot((buffer) => readSync(0, buffer))), dirname(bundle)));
+const program = process.ppid;
+
+/** The work is synchronous, so it asks between its steps. While it reads, it sees the end of its input instead. */
+function exitIfOrphaned(): void {
+  if (process.ppid !== program) process.exit(1);
+}
+
+const report = valueOrNull(() =>
+  findHolders(new HeapGraph(readSnapshot((buffer) => readSync(0, buffer))), dirname(bundle), exitIfOrphaned),
+);
 writeFileSync(`${file}.part`, JSON.stringify(report), { flag: 'wx', mode: 0o600 });
 renameSync(`${file}.part`, file);

@@ -10,7 +10,7 @@ import {
   segmentFileName,
   tracesFolderName,
 } from '../../model/contract/launch.ts';
-import { isOwn, removeOwn } from '../../ownFiles/ownFiles.ts';
+import { isOwn, removeOwn, removeOwnEmptyFolder, removeOwnFile } from '../../ownFiles/ownFiles.ts';
 import { runFolderExtension, temporaryPathOf } from '../../ownFiles/ownNames.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { checkReplaceable } from '../files/atomicFile.ts';
@@ -74,16 +74,17 @@ function createUnusedFolder(wanted: string, fixedFile: boolean): RunPaths {
 export function writeManifest(folder: string, manifest: RunManifest): void {
   const file = join(folder, manifestFileName);
   const text = `${JSON.stringify(manifest)}\n`;
+  const part = `${file}.part`;
   try {
-    removeOwn(`${file}.part`);
+    valueOrNull(() => removeOwnFile(part));
     // `wx` does not follow a link.
-    writeFileSync(`${file}.part`, text, { flag: 'wx', mode: 0o600 });
-    replaceFile(`${file}.part`, file);
+    writeFileSync(part, text, { flag: 'wx', mode: 0o600 });
+    replaceFile(part, file);
   } catch (error) {
     // Another user could have put a hard link in place of the manifest.
     if (!existsSync(file) || belongsToOtherUser(folder)) throw error;
     withDescriptor(file, (descriptor) => writeFileSync(descriptor, text), constants.O_RDWR | constants.O_NOFOLLOW);
-    valueOrNull(() => removeOwn(`${file}.part`));
+    for (const remove of [removeOwnFile, removeOwnEmptyFolder]) valueOrNull(() => remove(part));
   }
 }
 

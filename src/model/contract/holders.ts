@@ -26,8 +26,9 @@ export interface HolderReport {
 
 /** A larger heap gets a snapshot only on request. One of this size takes up to two seconds. */
 export const maxAutomaticHeapBytes = 32e6;
-/** A snapshot needs about three times the size of the heap, in the program and again in its reader. */
 export const maxHeapBytes = 1e9;
+/** For a heap of small objects, a snapshot needs about ten times its size in the program, and four times in its reader. */
+export const snapshotMemoryRatio = 15;
 
 /** Node.js ignores it by default, so it harms no other process. */
 export const snapshotSignal = 'SIGURG';

@@ -231,6 +231,8 @@ const rows = {
     holders: 'number',
     heapBytes: 'number',
     ns: 'number',
+    /** How much more memory would have had to be free; 0 unless that is why the heap is too large. */
+    lackingBytes: 'number',
   },
   /** See `Holder`. The site declares the variable. A promise can have several. */
   holder: {

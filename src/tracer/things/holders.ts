@@ -3,10 +3,12 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
+import type { Worker } from 'node:worker_threads';
 import {
   type HolderReport,
   maxAutomaticHeapBytes,
   maxHeapBytes,
+  snapshotMemoryRatio,
   snapshotRequestName,
   stoppingSuffix,
   takenSuffix,
@@ -14,11 +16,13 @@ import {
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import type { ErrorSites } from '../marks/failureMarks.ts';
+import { subscribe } from '../messages/httpNames.ts';
 import { renameSync, writeFileSync } from '../patching/originalFs.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import { removeUnobserved } from '../patching/removeUnobserved.ts';
 import type { Recorder } from '../recorder.ts';
 import type { StopWatcher } from '../recording/mapping.ts';
+import { freeMemoryBytes } from './freeMemory.ts';
 import { pipeSnapshot } from './pipeSnapshot.ts';
 
 interface Dependencies {
@@ -29,6 +33,8 @@ interface Dependencies {
   readonly addon: StopWatcher | undefined;
   /** Whether every promise so far has its id. */
   hasAllPromises(): boolean;
+  /** Whether the program has async hooks, which a snapshot would call. */
+  hasProgramHooks(): boolean;
   /** Records the states that are otherwise read a little later. */
   recordStates(): void;
 }
@@ -45,13 +51,21 @@ export class Holders {
   readonly #parts: Dependencies;
   readonly #startNs = readNs();
   readonly #catchSignals: ReturnType<StopWatcher['watchStops']>;
-  #isCatching = false;
+  #catchesStops = false;
+  #catchesRequests = false;
+  /** A worker would run on during the snapshot of a stop, so there is none while one exists. The thread of module hooks is one too. */
+  #workers: Worker[] = [];
 
   constructor(parts: Dependencies) {
     this.#parts = parts;
     const onSignal = (isStop: boolean, sender: number): void => (isStop ? this.#onStop(sender) : this.#onRequest());
     const parent = parts.contract.takesHeapSnapshot === true && this.#isTraced(process.ppid) ? process.ppid : 0;
     this.#catchSignals = parts.addon?.watchStops(onSignal, parent);
+    if (parts.contract.takesHeapSnapshot !== true) return;
+    subscribe('worker_threads', (message) => {
+      this.#workers.push((message as { readonly worker: Worker }).worker);
+      this.update();
+    });
   }
 
   get #hasWaits(): boolean {
@@ -60,9 +74,12 @@ export class Holders {
 
   /** To be called shortly after the program has run. Signals are caught only while a call waits. */
   update(): void {
-    if (this.#isCatching === this.#hasWaits) return;
-    this.#isCatching = !this.#isCatching;
-    this.#catchSignals?.(this.#isCatching && this.#parts.contract.takesHeapSnapshot === true, this.#isCatching);
+    if (this.#workers.length > 0) this.#workers = this.#workers.filter(({ threadId }) => threadId !== -1);
+    const requests = this.#hasWaits;
+    const stops = requests && this.#parts.contract.takesHeapSnapshot === true && this.#workers.length === 0;
+    if (requests === this.#catchesRequests && stops === this.#catchesStops) return;
+    [this.#catchesStops, this.#catchesRequests] = [stops, requests];
+    this.#catchSignals?.(stops, requests);
   }
 
   /** To be called when the thread has run out of work, before its last record. */
@@ -72,7 +89,7 @@ export class Holders {
 
   /** A part of the program that ends this process must not have to wait for it. */
   #onStop(sender: number): void {
-    if (readNs() - this.#startNs < minAgeNs || this.#isTraced(sender)) return;
+    if (readNs() - this.#startNs < minAgeNs || this.#parts.hasProgramHooks() || this.#isTraced(sender)) return;
     const { recorder, contract } = this.#parts;
     recorder.clock.keepingReading(() => recorder.observe('stopSignalled', 0, {}));
     // The launcher holds back SIGKILL for as long as this file exists.
@@ -117,12 +134,20 @@ export class Holders {
     const take = (): void => {
       found.report = recorder.withoutRecording(() => pipeSnapshot(dirname(contract.preload), contract.folder));
     };
-    if (heapBytes <= maxBytes) recorder.clock.keepingReading(() => guarded(take));
+    const lackingBytes =
+      heapBytes > maxBytes ? 0 : Math.max(0, heapBytes * snapshotMemoryRatio - recorder.withoutRecording(freeMemoryBytes));
+    const fits = heapBytes <= maxBytes && lackingBytes === 0;
+    if (fits) recorder.clock.keepingReading(() => guarded(take));
     const { report } = found;
-    const outcome = report !== null ? 'taken' : heapBytes <= maxBytes ? 'failed' : 'too large';
+    const outcome = report !== null ? 'taken' : fits ? 'failed' : 'too large';
     const lastPromise = report?.isCut ? report.promises[report.promises.length - 1]!.id : recorder.promises;
     const count = report?.promises.reduce((sum, { holders }) => sum + holders.length, 0) ?? 0;
-    recorder.observe('heapSnapshot', 0, { outcome, lastPromise, holders: count, heapBytes, ns: Number(readNs() - startNs) }, true);
+    recorder.observe(
+      'heapSnapshot',
+      0,
+      { outcome, lastPromise, holders: count, heapBytes, ns: Number(readNs() - startNs), lackingBytes },
+      true,
+    );
     report?.promises.forEach(({ id, holders }) => {
       holders.forEach((holder) => {
         const site = holder.declared === null ? 0 : sites.siteOf({ ...holder.declared, column: 1, name: holder.variable });

@@ -48,10 +48,11 @@ export function pipeSnapshot(bundles: string, runFolder: string): HolderReport |
     return report;
   } finally {
     input.destroy();
+    reader.kill('SIGKILL');
   }
 }
 
-/** Not by `spawn`, which tests often replace. Detached, so that Ctrl+C does not reach it. It ends when its input does. */
+/** Not by `spawn`, which tests often replace. Detached, so that Ctrl+C does not reach it. It ends when this process does. */
 function startReader(bundle: string, file: string): ChildProcess {
   const reader = new (process.getBuiltinModule('node:child_process').ChildProcess)().on('error', ignore);
   const options = {

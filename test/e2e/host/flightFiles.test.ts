@@ -54,7 +54,7 @@ describe('while a trace is saved', () => {
 describe('save', () => {
   it('writes nothing into the folder of the run, and deletes what a killed save has left', async () => {
     const folder = writeTwoThreads();
-    const unfinished = join(dirname(folder), '.2026-11-21T09-15-30-run.on-command.ctrace.12.part');
+    const unfinished = join(dirname(folder), '.2026-11-21T09-15-30-run.on-command.ctrace.ctrace-tmp-12-abcd');
     writeFileSync(unfinished, '');
     for (const path of [folder, unfinished]) utimesSync(path, 0, 0);
     expect(await runCli(folder, 'save', folder)).toMatchObject({ code: 0 });
@@ -115,7 +115,8 @@ describe.runIf(process.getuid?.() === 0)('in the folder of a run that was given 
     const { folder } = giveAway();
     mkdirSync(join(folder, 'a/b'), { recursive: true });
     removeRunFolder(folder);
-    expect(readdirSync(`${folder}.removed-${process.pid}`, { recursive: true })).toEqual(['a', 'a/b']);
+    const renamed = readdirSync(dirname(folder)).find((name) => name !== 'victim');
+    expect(readdirSync(join(dirname(folder), renamed), { recursive: true })).toEqual(['a', 'a/b']);
   });
 
   it('finds an abandoned run', () => {

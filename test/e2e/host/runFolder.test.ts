@@ -45,8 +45,8 @@ describe('makeRunFolder', () => {
   it('names the folder after the local time and the program, in a folder that Git ignores', () => {
     const cwd = makeTemporaryFolder();
     const place = makeRunFolder(cwd, undefined, 'src/my server.ts', now);
-    expect(place.folder).toBe(join(cwd, '.trace-concurrency', '2026-11-21T09-15-30-my-server'));
-    expect(place.file).toBe(`${place.folder}.ctrace`);
+    expect(place.folder).toBe(join(cwd, '.trace-concurrency', '2026-11-21T09-15-30-my-server.ctrace-run'));
+    expect(`${place.file}-run`).toBe(place.folder);
     expect(readFileSync(join(cwd, '.trace-concurrency', '.gitignore'), 'utf8')).toBe('*\n');
   });
 
@@ -54,21 +54,22 @@ describe('makeRunFolder', () => {
     const cwd = makeTemporaryFolder();
     const first = makeRunFolder(cwd, undefined, 'a.ts', now);
     const second = makeRunFolder(cwd, undefined, 'a.ts', now);
-    writeFileSync(`${first.folder}-3.ctrace`, '');
+    const stem = first.file.replace(/\.ctrace$/, '');
+    writeFileSync(`${stem}-3.ctrace`, '');
     const fourth = makeRunFolder(cwd, undefined, 'a.ts', now);
-    expect([second.folder, fourth.folder]).toEqual([`${first.folder}-2`, `${first.folder}-4`]);
+    expect([second.folder, fourth.folder]).toEqual([`${stem}-2.ctrace-run`, `${stem}-4.ctrace-run`]);
   });
 
   it('creates the folder next to the requested trace file, with its parent folders', () => {
     const cwd = makeTemporaryFolder();
     const place = makeRunFolder(cwd, 'deep/er/x.ctrace', 'a.ts', now);
-    expect(place).toEqual({ folder: join(cwd, 'deep/er/x'), file: join(cwd, 'deep/er/x.ctrace') });
+    expect(place).toEqual({ folder: join(cwd, 'deep/er/x.ctrace-run'), file: join(cwd, 'deep/er/x.ctrace') });
   });
 
   it('does not reuse an existing folder', () => {
     const cwd = makeTemporaryFolder();
-    mkdirSync(join(cwd, 'x'));
-    expect(makeRunFolder(cwd, 'x.ctrace', 'a.ts', now)).toEqual({ folder: join(cwd, 'x-2'), file: join(cwd, 'x.ctrace') });
+    mkdirSync(join(cwd, 'x.ctrace-run'));
+    expect(makeRunFolder(cwd, 'x.ctrace', 'a.ts', now)).toEqual({ folder: join(cwd, 'x-2.ctrace-run'), file: join(cwd, 'x.ctrace') });
   });
 
   it('names the file or folder that is in the way', () => {

@@ -97,8 +97,8 @@ describe.runIf(process.platform !== 'win32')('run, with a lifeline', () => {
     const stranger = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { env: {}, stdio: 'ignore' });
     onTestFinished(() => void stranger.kill('SIGKILL'));
     const { folder, parentPid, launcher, pids } = await startProcesses({ LIFELINE: '1' });
-    const [segment] = readdirSync(join(folder, 'run')).filter((name) => name.startsWith(`${pids[0]}-`));
-    cpSync(join(folder, 'run', segment), join(folder, 'run', `${stranger.pid}-1000-0.segment`));
+    const [segment] = readdirSync(join(folder, 'run.ctrace-run')).filter((name) => name.startsWith(`${pids[0]}-`));
+    cpSync(join(folder, 'run.ctrace-run', segment), join(folder, 'run.ctrace-run', `${stranger.pid}-1000-0.segment`));
     process.kill(parentPid, 'SIGKILL');
     await waitFor(() => !isRunning(launcher), 'the command line to end');
     expect([pids.some(isRunning), stranger.exitCode, stranger.signalCode]).toEqual([false, null, null]);

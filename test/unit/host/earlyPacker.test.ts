@@ -39,7 +39,7 @@ function contentOf({ manifest, threads, damage }: RecordedRun): unknown {
   return [manifest, own, damage];
 }
 
-const partsIn = (folder: string): readonly string[] => readdirSync(folder).filter((name) => name.endsWith('.part'));
+const partsIn = (folder: string): readonly string[] => readdirSync(folder).filter((name) => name.includes('.ctrace-tmp-'));
 
 it('leaves only the open files to the end, and keeps the order of the threads and the last manifest', () => {
   const { folder, packer } = startRun();

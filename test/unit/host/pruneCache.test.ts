@@ -25,7 +25,7 @@ function prune(files: readonly CacheFile[], folder = makeTemporaryFolder()): rea
 }
 
 it('deletes the entries that were not used for 30 days, and no other files', () => {
-  const old = [`${a}.code`, `${a}.json`, `${a}.code.12-345`, 'launcher/v24/2f02d77e', 'history.ndjson'];
+  const old = [`${a}.code`, `${a}.json`, `${a}.code.12-345`, `${a}.code.ctrace-tmp-12-abcd`, 'history.ndjson'];
   expect(prune([...old.map((name) => [name, 31] as const), [`${b}.json`, 29]])).toEqual(['history.ndjson', `${b}.json`]);
 });
 
