@@ -44,7 +44,7 @@ export function familyKey(trace: ThreadTables, thread: ThreadIndex): string {
  * The program's process comes first. Threads often start in another order than the program has created and numbered them.
  * The copies of a file are in the order of their labels or else of their commands, and a restarted node follows its earlier thread.
  */
-export function inOrderOfCreation(trace: ThreadTables): readonly ThreadIndex[] {
+export function inOrderOfCreation(trace: ThreadTables, followsLabels: boolean = true): readonly ThreadIndex[] {
   const { threads } = trace;
   const lives = livesOf(trace);
   // Windows does not count its pids up.
@@ -62,7 +62,7 @@ export function inOrderOfCreation(trace: ThreadTables): readonly ThreadIndex[] {
   const started = [...threads.keys()].filter((thread) => startOf(thread) >= 0 && lives[thread].restarts === 0);
   for (const copies of Map.groupBy(started, (thread) => `${programThreadOf(trace, thread)} ${plainName(trace, thread)}`).values())
     arrange(copies.sort((a, b) => startOf(a) - startOf(b) || ranks[a] - ranks[b]));
-  for (const copies of copiesOf(trace).filter(hasSeveralLabels))
+  for (const copies of followsLabels ? copiesOf(trace).filter(hasSeveralLabels) : [])
     arrange([...copies].sort(([, a], [, b]) => compareLabels(a, b)).map(([thread]) => thread));
   for (const thread of threads.keys()) ranks[thread] = moved.get(processLaneOf(trace, thread)) ?? ranks[thread];
   const compare = (a: ThreadIndex, b: ThreadIndex): number =>
@@ -145,7 +145,7 @@ const namesOf = oncePerTrace((trace: ThreadTables): { names: readonly string[]; 
       else if (label !== '') positioned.set(thread, name);
     }
   }
-  numberCopies(trace, names, (thread, name) => positioned.has(thread) || positioned.set(thread, name));
+  numberCopies(trace, names, inOrderOfCreation(trace), (thread, name) => positioned.has(thread) || positioned.set(thread, name));
   return {
     positioned,
     names: livesOf(trace).map(({ first, restarts }) => (restarts === 0 ? names[first] : `${names[first]} (restart ${restarts})`)),
@@ -155,14 +155,20 @@ const namesOf = oncePerTrace((trace: ThreadTables): { names: readonly string[]; 
 /** By thread: `server 1`, `server 2` and so on, whatever tells the copies apart. Invariants can also use these names. */
 export const numberedNamesOf: (trace: ThreadTables) => readonly string[] = oncePerTrace((trace: ThreadTables) => {
   const names = trace.threads.map((_, thread) => plainName(trace, thread));
-  numberCopies(trace, names, () => undefined);
+  // The copies that a program starts are counted as it has created them, whatever their labels are.
+  numberCopies(trace, names, inOrderOfCreation(trace, clusterOf(trace.header.command) !== null), () => undefined);
   return names;
 });
 
 /** Appends a number to each name that several nodes have. `onPosition` gets the name with that number as an ordinal. */
-function numberCopies(trace: ThreadTables, names: string[], onPosition: (thread: ThreadIndex, name: string) => unknown): void {
+function numberCopies(
+  trace: ThreadTables,
+  names: string[],
+  order: readonly ThreadIndex[],
+  onPosition: (thread: ThreadIndex, name: string) => unknown,
+): void {
   const lives = livesOf(trace);
-  const firsts = inOrderOfCreation(trace).filter((thread) => lives[thread].restarts === 0);
+  const firsts = order.filter((thread) => lives[thread].restarts === 0);
   const taken = new Set(names);
   const lastOrdinals = new Map<string, number>();
   for (const [name, threads] of Map.groupBy(firsts, (thread) => names[thread])) {

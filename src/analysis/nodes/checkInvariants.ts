@@ -8,9 +8,8 @@ import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { partWithNodes } from '../runContacts.ts';
 import { verdictOf } from '../simulation.ts';
-import { nodeName, numberedNamesOf } from '../threadNames.ts';
 import { graphOf } from './graphOf.ts';
-import type { GraphNode } from './nodeGraph.ts';
+import { findNamesRead, findSharedNames, nameNodesFor } from './invariantNames.ts';
 import { type GlobalState, type Lattice, latticeOf, pointsOf, stateAt, visitCuts, visitRun } from './searchCuts.ts';
 import { pointsOfVerdict } from './verdictCut.ts';
 
@@ -38,17 +37,29 @@ export const checkInvariants: (trace: Trace) => readonly InvariantResult[] = onc
   const { header } = part;
   const hasGaps = !traceHas(part, 'no gaps') || runsOf(part).some((run) => run.header.excerpt !== null);
   const obstacle = findObstacle(trace);
-  const aliasOf = ({ name, threads: [first] }: GraphNode): string =>
-    first !== undefined && name === nodeName(trace, first) ? numberedNamesOf(trace)[first] : '';
-  const lattice = invariants.length > 0 && obstacle === null ? latticeOf(graphOf(trace), hasGaps, aliasOf) : null;
+  const lattice = invariants.length > 0 && obstacle === null ? latticeOf(graphOf(trace), hasGaps) : null;
   const why = obstacle ?? translatableText('there are too many nodes and states');
-  const unchecked = (name: string): InvariantResult =>
-    resultOf(name, 'unknown', 0, translatableText('{0} was not checked: {1}.', name, why));
   // Without all messages, a cut may only seem to be consistent.
   const hasAllEdges = traceHas(part, 'all records') && !hasGaps && !header.hasUnseenProcesses;
   const budget = hasAllEdges ? maxCuts[header.isRunning ? 'running' : 'ended'] : 0;
-  return [...verdicts, ...invariants.map((each) => (lattice === null ? unchecked(each.name) : checkInvariant(lattice, each, budget)))];
+  return [...verdicts, ...invariants.map((each) => (lattice === null ? unchecked(each, why) : checkByNames(trace, lattice, each, budget)))];
 });
+
+function unchecked({ name }: Invariant, why: TranslatableText): InvariantResult {
+  return resultOf(name, 'unknown', 0, translatableText('{0} was not checked: {1}.', name, why));
+}
+
+/** A shared name is an obstacle only if the graph has one node for its threads, or if the invariant asks for it. */
+function checkByNames(trace: Trace, unnamed: Lattice, invariant: Invariant, budget: number): InvariantResult {
+  const { lattice, renamed } = nameNodesFor(trace, unnamed, invariant);
+  const shared = findSharedNames(trace);
+  const used = new Set(shared.length === 0 ? [] : [...graphOf(trace).nodes.map(({ name }) => name), ...findNamesRead(lattice, invariant)]);
+  const unclear = shared.find((name) => used.has(name));
+  if (unclear !== undefined) return unchecked(invariant, translatableText('several threads have the name {0} at once', unclear));
+  const result = checkInvariant(lattice, invariant, budget);
+  if (renamed === undefined) return result;
+  return { ...result, message: translatableText('{0} Its "{1}" is the node that the diagram calls "{2}".', result.message, ...renamed) };
+}
 
 /** The simulation has checked its own invariants, and that the program finishes without an error. */
 function describeVerdict(trace: Trace): readonly InvariantResult[] {
@@ -65,9 +76,6 @@ export function hasStates({ threads }: Trace): boolean {
 
 function findObstacle(trace: Trace): TranslatableText | null {
   const { threads } = trace;
-  const names = threads.flatMap(({ node }) => (node?.name && node.predecessor < 0 ? node.name : []));
-  const shared = [...Map.groupBy(names, (name) => name).values()].find(({ length }) => length > 1);
-  if (shared !== undefined) return translatableText('several threads have the name {0} at once', shared[0]);
   if (threads.some(({ node }) => node?.hasMalformed)) return translatableText('some annotations are malformed');
   return hasStates(trace) ? null : translatableText('no node has published a state');
 }

@@ -3,6 +3,7 @@
 import { eventCode, markCode, transportCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
+import { ordinalOf } from '../../model/texts/copyNames.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { labelOfMessage } from '../../model/trace/messageLabels.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -56,8 +57,12 @@ function addThreads(trace: Trace, draft: GraphDraft, hasDeclared: boolean): Int3
   const byName = Map.groupBy(new Set(livesOf(trace).map(({ first }) => first)), givenName);
   for (const thread of inOrderOfCreation(trace)) {
     const { first, restarts } = livesOf(trace)[thread];
-    const isUsable = byName.get(givenName(first))!.length === 1 || (hasDeclared && trace.threads[first].node?.name);
-    const node = draft.nodeNamed((isUsable && givenName(first)) || nodeName(trace, first));
+    const goesByName = hasDeclared && Boolean(trace.threads[first].node?.name);
+    const name = ((goesByName || byName.get(givenName(first))!.length === 1) && givenName(first)) || nodeName(trace, first);
+    let node = restarts > 0 ? nodeOf[first] : draft.nodeNamed(name);
+    // The title of one thread can be the name that another one has from its file.
+    for (let position = 2; restarts === 0 && !goesByName && draft.nodes[node].threads.length > 0; position++)
+      node = draft.nodeNamed(`${name} ${ordinalOf(position)}`);
     draft.nodes[node].threads.push(thread);
     nodeOf[thread] = node;
     if (restarts > 0) draft.addPoint(node, pointCode.up, eventAt(trace.threads[thread], 1), trace.threads[thread].startNs);

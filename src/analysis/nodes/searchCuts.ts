@@ -2,7 +2,7 @@
 
 import type { NodeState } from '../../model/trace/nodes.ts';
 import { changesState, type Status, statusAfter } from './cuts.ts';
-import { type GraphNode, type NodeGraph, pointCode } from './nodeGraph.ts';
+import { type NodeGraph, pointCode } from './nodeGraph.ts';
 
 export type GlobalState = Readonly<Record<string, NodeState>>;
 
@@ -32,7 +32,7 @@ export interface Lattice {
 const maxEntries = 64e6;
 
 /** Null if it is too large. O(points × nodes with a state). */
-export function latticeOf(graph: NodeGraph, hasGaps = false, aliasOf: (node: GraphNode) => string = () => ''): Lattice | null {
+export function latticeOf(graph: NodeGraph, hasGaps = false): Lattice | null {
   const { count, node, kind, cause } = graph.points;
   const memberOf = new Int32Array(graph.nodes.length).fill(-1);
   const names: string[] = [];
@@ -61,15 +61,7 @@ export function latticeOf(graph: NodeGraph, hasGaps = false, aliasOf: (node: Gra
   const ends = changes.filter(({ point }) => kind[point] === pointCode.down || kind[point] === pointCode.end);
   for (const together of Map.groupBy(ends, ({ point }) => graph.points.event[point]).values())
     for (const change of together.slice(0, -1)) change.until = together.at(-1)!;
-  const aliases = names.map(() => '');
-  const taken = new Set(graph.nodes.map(({ name }) => name));
-  for (const [at, each] of graph.nodes.entries()) {
-    const alias = memberOf[at] < 0 ? '' : aliasOf(each);
-    if (alias === '' || taken.has(alias)) continue;
-    taken.add(alias);
-    aliases[memberOf[at]] = alias;
-  }
-  return { names, aliases, changes, byMember, hasGaps };
+  return { names, aliases: names.map(() => ''), changes, byMember, hasGaps };
 }
 
 /** A cut has the number of changes of each member. Returns false to end the search. The cut is reused. */
