@@ -22,20 +22,38 @@ export const expectationForms = [
 type Nodes = Readonly<Record<string, NodeState>>;
 
 const field = String.raw`([\p{L}_$][\p{L}\d_$]*(?:\.[\p{L}_$][\p{L}\d_$]*)?)`;
-const value = String.raw`${field} ?= ?(\S+)`;
+const quoted = String.raw`'[^'\\]*'|"[^"\\]*"|\x60[^\x60\\]*\x60|‘[^’]*’|“[^”]*”`;
+/** A word, a number or an address. Any other sign may be meant as an operator, as in `leader|candidate`. */
+const bare = String.raw`[\p{L}\p{M}\p{N}_$.:/@#+\-]*[\p{L}\p{M}\p{N}_$]`;
+const gap = '(?: ?, ?| )';
+const inTheEnd = `${gap}(?:in|at) the end`;
 
-/** Null if it has none of the {@link expectationForms}. */
+/** Reads what a user has typed. Returns null if it has none of the {@link expectationForms}, or if a value is unclear. */
+export function parseTypedExpectation(given: string): Expectation | null {
+  return parse(given, `${field} ?={1,3} ?(${quoted}|${bare})`);
+}
+
+/** Also reads the expectations in schedules of earlier releases, where a value is any text without a space. */
 export function parseExpectation(given: string): Expectation | null {
-  const name = given.trim().replaceAll(/\s+/g, ' ');
-  const match = (pattern: string): readonly string[] => new RegExp(`^${pattern}$`, 'u').exec(name)?.slice(1) ?? [];
+  return parseTypedExpectation(given) ?? parse(given, String.raw`${field} ?= ?(\S+)`);
+}
+
+/** `value`: the pattern of a comparison, with one group for the field and one for its value. */
+function parse(given: string, value: string): Expectation | null {
+  const name = given.trim().replaceAll(new RegExp(String.raw`(${quoted})|\s+`, 'gu'), (_, text?: string) => text ?? ' ');
+  const match = (pattern: string): readonly (string | undefined)[] =>
+    new RegExp(`^${pattern}[.,;]?$`, 'iu')
+      .exec(name)
+      ?.slice(1)
+      .map((text) => text && withoutQuotes(text)) ?? [];
   const create = (isFinal: boolean, fields: readonly (string | undefined)[], holds: Invariant['holds']): Expectation => ({
     name,
     isFinal,
-    values: Array.from(name.matchAll(new RegExp(value, 'gu')), ([, key, wanted]) => [keyOfField(key!), wanted!] as const),
+    values: Array.from(name.matchAll(new RegExp(value, 'gu')), ([, key, wanted]) => [keyOfField(key!), withoutQuotes(wanted!)] as const),
     fields: [...new Set(fields.filter((each) => each !== undefined))],
     holds,
   });
-  const [role, leader, term] = match(`at most one ${value}(?: per ${field})?`);
+  const [role, leader, term] = match(`at most (?:one|1) ${value}(?:${gap}per ${field})?`);
   if (role !== undefined)
     return create(false, [role, term], (nodes) => {
       // If no node has the field, it may be misspelled, which the report says instead.
@@ -43,14 +61,18 @@ export function parseExpectation(given: string): Expectation | null {
       const terms = having(nodes, role, leader!).map((state) => term && read(state, term));
       return new Set(terms).size === terms.length;
     });
-  const [finalRole, finalLeader] = match(`one ${value} in the end`);
+  const [finalRole, finalLeader] = match(`(?:exactly )?(?:one|1) ${value}${inTheEnd}`);
   if (finalRole !== undefined) return create(true, [finalRole], (nodes) => having(nodes, finalRole, finalLeader!).length === 1);
-  const [agreed] = match(`same ${field} in the end`);
+  const [agreed] = match(`same ${field}${inTheEnd}`);
   if (agreed !== undefined)
     return create(true, [agreed], (nodes) => new Set(Object.values(nodes).flatMap((state) => read(state, agreed) ?? [])).size < 2);
-  const [first, one, second, other] = match(`never ${value} and ${value}`);
+  const [first, one, second, other] = match(`never ${value}(?:${gap}and | ?&& ?)${value}`);
   if (first === undefined) return null;
   return create(false, [first, second], (nodes) => having(nodes, first, one!).length === 0 || having(nodes, second!, other!).length === 0);
+}
+
+function withoutQuotes(text: string): string {
+  return new RegExp(`^(?:${quoted})$`, 'u').test(text) ? text.slice(1, -1) : text;
 }
 
 /** Of `Node.role`, the state has `role`. */

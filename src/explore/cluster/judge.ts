@@ -44,7 +44,7 @@ export class Judge {
   readonly #stage: Stage;
   readonly #invariants: readonly CheckedInvariant[];
   readonly #failOn: readonly FailureKind[];
-  /** By the id of a node, or the name that an annotation gives. A node that has ended in order counts only in the end. */
+  /** By the id of a node, with the name that it acts for, if any. A node that has ended in order counts only in the end. */
   readonly #states = new Map<string, NamedState & { hasEnded?: true }>();
   #lastChange: Pick<ClusterFailure, 'node' | 'place'> | undefined;
 
@@ -59,7 +59,7 @@ export class Judge {
   }
 
   stateOf({ id, name }: SimulatedNode): NodeState | null {
-    return (this.#states.get(id) ?? this.#states.get(`name ${name}`))?.fields ?? null;
+    return (this.#states.get(id) ?? this.#states.get(`${id} ${name}`))?.fields ?? null;
   }
 
   fail(kind: FailureKind, detail: string, node: SimulatedNode | null, more: Partial<ClusterFailure> = {}): void {
@@ -68,8 +68,13 @@ export class Judge {
 
   setState(owner: SimulatedNode, { node, fields: changes, place }: Extract<Deed, { kind: 'state' }>): void {
     const name = node === owner.declaredName ? '' : node;
-    const key = name === '' ? owner.id : (this.#stage.nodes.find((each) => each.declaredName === name)?.id ?? `name ${name}`);
-    if (key === `name ${name}` && changes !== null) owner.actsFor.add(name);
+    const id = name === '' ? owner.id : this.#stage.nodes.find((each) => each.declaredName === name)?.id;
+    const key = id ?? `${owner.id} ${name}`;
+    if (id === undefined && changes !== null) owner.actsFor.add(name);
+    // Any thread can say that a node is down, or continue one whose thread has ended.
+    if (id === undefined && !this.#states.has(key))
+      for (const [other, state] of this.#states)
+        if (state.name === name && (changes === null || state.hasEnded)) this.#states.delete(other);
     const before = this.#states.get(key)?.fields;
     if (changes !== null && before !== undefined && Object.keys(changes).every((field) => changes[field] === before[field])) return;
     this.#lastChange = { node: owner, place };
@@ -79,7 +84,7 @@ export class Judge {
     for (const [field, value] of Object.entries(changes)) addValue(this.values, field, String(value));
     const [first, value] = Object.entries(fields)[0] ?? [];
     if (first === undefined || before?.[first] === value) return;
-    this.#stage.note(`${key} changes its ${first}`);
+    this.#stage.note(`${id ?? `name ${name}`} changes its ${first}`);
     const change = { text: `${first} = ${value}`, place };
     this.#stage.onOccurrence({ events: [`state ${first}=${value}`], sender: owner, receiver: owner, change });
   }
@@ -114,12 +119,27 @@ export class Judge {
   #findViolated(isEnd: boolean): { readonly name: string; readonly states: readonly NamedState[] } | undefined {
     if (this.#invariants.length === 0) return undefined;
     const states = [...this.#states.values()].filter(({ hasEnded }) => isEnd || !hasEnded);
-    const nodes = Object.freeze(
-      Object.fromEntries(states.map(({ owner, name, fields }) => [name || owner.declaredName || owner.givenName, fields])),
-    );
+    const nodes = statesByName(states);
     const violated = this.#invariants.find((invariant) => (invariant.isFinal ?? false) === isEnd && !holds(invariant, nodes));
     return violated && { name: violated.name, states };
   }
+}
+
+/** Nodes that share a name get their ids after it, as in `index (start0)`. Reading the shared name throws, because it means none of them. */
+function statesByName(states: readonly NamedState[]): Readonly<Record<string, NodeState>> {
+  const nodes = {};
+  for (const [shared, all] of Map.groupBy(states, ({ owner, name }) => name || owner.declaredName || owner.givenName)) {
+    for (const { owner, fields } of all) {
+      let key = shared;
+      while ((key === shared && all.length > 1) || Object.hasOwn(nodes, key)) key += ` (${owner.id})`;
+      Object.defineProperty(nodes, key, { value: fields, enumerable: true });
+    }
+    const refuse = (): never => {
+      throw new Error(`several nodes have the name ${shared}`);
+    };
+    if (!Object.hasOwn(nodes, shared)) Object.defineProperty(nodes, shared, { get: refuse });
+  }
+  return Object.freeze(nodes);
 }
 
 function holds({ name, holds: predicate }: Invariant, nodes: Readonly<Record<string, NodeState>>): boolean {

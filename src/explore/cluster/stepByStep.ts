@@ -5,6 +5,7 @@ import type { StepAction, StepState } from '../../model/schedule/steps.ts';
 import type { AppliedFault } from './injector.ts';
 import type { ClusterRun, Simulation } from './simulation.ts';
 import type { Copy, Message } from './stage.ts';
+import { distinctNames } from './tellFailure.ts';
 
 interface Held {
   readonly message: Message;
@@ -45,9 +46,10 @@ export class StepByStep {
       const { name, from, nth, transport } = message;
       return { id, name, from: from.id, to: copy.to.id, nth, isDatagram: transport === 'datagram' };
     });
+    const nameOf = distinctNames(stage.nodes);
     const nodes = stage.nodes.map((node) => ({
       id: node.id,
-      name: node.name,
+      name: nameOf(node),
       status: node.pauses > 0 ? ('paused' as const) : node.status,
       isCutOff: [...stage.cuts].some((cut) => cut.nodes.includes(node)),
       canBreak: node.isServer && node.launch?.kind !== 'main',
@@ -125,7 +127,8 @@ export class StepByStep {
 
   #actOnNode({ kind, node: name }: Extract<StepAction, { node: unknown }>): string | null {
     const { stage, injector } = this.#simulation.coordinator;
-    const node = stage.nodes.find((each) => each.id === name || each.name === name);
+    const nameOf = distinctNames(stage.nodes);
+    const node = stage.nodes.find(({ id }) => id === name) ?? stage.nodes.find((each) => nameOf(each) === name);
     if (node === undefined) return `there is no node ${name}`;
     if (kind === 'heal') {
       const open = injector.applied.filter(({ nodes, end }) => nodes.includes(node) && end?.dueMs === Number.POSITIVE_INFINITY);

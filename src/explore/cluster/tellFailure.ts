@@ -14,6 +14,12 @@ import type { Occurrence, SimulatedNode } from './stage.ts';
 
 export type NameOf = (node: SimulatedNode) => string;
 
+/** Adds the id to a name that several nodes have, as in `index (start0)`. */
+export function distinctNames(nodes: readonly SimulatedNode[], nameOf: NameOf = ({ name }) => name): NameOf {
+  const byName = Map.groupBy(nodes, nameOf);
+  return (node) => (byName.get(nameOf(node))!.length > 1 ? `${nameOf(node)} (${node.id})` : nameOf(node));
+}
+
 const maxStates = 7;
 const maxLineLength = 200;
 
@@ -43,7 +49,8 @@ export function tellFailure({ failure, outputs, applied }: ClusterRun, nameOf: N
   const name = node === null ? '' : nameOf(node);
   const sentence = (text: TranslatableText): StorySentence => ({ text, atMs, places: place === null ? [] : [place] });
   const time = duration(atMs);
-  if (kind === 'invariant') return sentence(describeViolation(failure!, applied.length > 0, nameOf));
+  const areFaultsOver = applied.length > 0 && applied.every((each) => each.atMs + each.fault.ms <= atMs);
+  if (kind === 'invariant') return sentence(describeViolation(failure!, areFaultsOver, nameOf));
   if (kind === 'error')
     return sentence(translatableText('At {0}, {1} ends with an uncaught error: {2}', time, at(name, place), clean(detail)));
   if (kind === 'exit') {
@@ -56,10 +63,10 @@ export function tellFailure({ failure, outputs, applied }: ClusterRun, nameOf: N
     );
     return sentence(line === '' ? ends : translatableText('{0} Its last output: {1}', ends, line));
   }
-  if (detail === 'blocked') return sentence(translatableText('At {0}, {1} computes or blocks without end.', time, name));
+  if (detail === 'blocked') return sentence(translatableText('At {0}, {1} computes or blocks for longer than the time limit.', time, name));
   const who = name === '' ? translatableText('the cluster') : name;
   return sentence(
-    applied.length === 0
+    !areFaultsOver
       ? translatableText('At {0}, {1} has not finished, although it does in other runs.', time, who)
       : translatableText('At {0}, the faults are over, but {1} does not finish.', time, who),
   );
@@ -74,15 +81,15 @@ export function headlineOf({ kind, detail }: ClusterFailure): string {
 
 function describeViolation(
   { atMs, detail, node, place, states = [], isFinal }: ClusterFailure,
-  hasFaults: boolean,
+  areFaultsOver: boolean,
   nameOf: NameOf,
 ): TranslatableText {
   const describe = ({ owner, name, fields }: NamedState): string =>
-    `${name || nameOf(owner)}: ${Object.entries(fields)
+    `${name === '' || name === owner.name ? nameOf(owner) : name}: ${Object.entries(fields)
       .map(([field, value]) => `${field} = ${value}`)
       .join(', ')}`;
   const listed = cleanText([...states.slice(0, maxStates).map(describe), ...(states.length > maxStates ? ['…'] : [])].join('; ')) || '–';
-  if (isFinal && !hasFaults) return translatableText('At {0}, "{1}" still does not hold ({2}).', duration(atMs), detail, listed);
+  if (isFinal && !areFaultsOver) return translatableText('At {0}, "{1}" still does not hold ({2}).', duration(atMs), detail, listed);
   if (isFinal) return translatableText('At {0}, the faults are over, but "{1}" does not hold ({2}).', duration(atMs), detail, listed);
   return translatableText('At {0}, a change at {1} violates "{2}" ({3}).', duration(atMs), at(nameOf(node!), place), detail, listed);
 }

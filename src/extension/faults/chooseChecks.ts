@@ -1,7 +1,7 @@
 // Lets the user choose the invariants of a cluster: the file beside its program, and ready-made ones with the names of its variables.
 
 import * as vscode from 'vscode';
-import { expectationForms, parseExpectation } from '../../explore/cluster/expectations.ts';
+import { expectationForms, parseTypedExpectation } from '../../explore/cluster/expectations.ts';
 import { invariantsFileOfProgram } from '../editor/invariantsFile.ts';
 import type { Program } from '../programs/program.ts';
 import { readSettings } from '../settings.ts';
@@ -46,7 +46,7 @@ export async function chooseChecks(program: Program, memory: vscode.Memento): Pr
 
 async function enterNames(form: string, { folder }: Program): Promise<string | undefined> {
   const { stateFields } = readSettings(folder?.uri).fields;
-  const [first] = parseExpectation(form)!.fields;
+  const [first] = parseTypedExpectation(form)!.fields;
   const start = form.indexOf(first!);
   const prompt = vscode.l10n.t('Replace the variables and values with those of your program.');
   const text = await vscode.window.showInputBox({
@@ -54,7 +54,7 @@ async function enterNames(form: string, { folder }: Program): Promise<string | u
     valueSelection: [start, start + first!.length],
     prompt: stateFields.length === 0 ? prompt : `${prompt} ${vscode.l10n.t('Its states: {0}.', stateFields.join(', '))}`,
     ignoreFocusOut: true,
-    validateInput: (value) => (parseExpectation(value) === null ? vscode.l10n.t('Keep the form "{0}".', form) : null),
+    validateInput: (value) => (parseTypedExpectation(value) === null ? vscode.l10n.t('Keep the form "{0}".', form) : null),
   });
-  return text === undefined ? undefined : parseExpectation(text)!.name;
+  return text === undefined ? undefined : parseTypedExpectation(text)!.name;
 }

@@ -1,9 +1,9 @@
 // Reads the options of `explore --faults` and `explore --step`.
 
-import { expectationForms, keyOfField, parseExpectation } from '../../../explore/cluster/expectations.ts';
+import { expectationForms, keyOfField, parseExpectation, parseTypedExpectation } from '../../../explore/cluster/expectations.ts';
 import type { CheckedInvariant } from '../../../explore/cluster/judge.ts';
 import { type ChosenFields, canChoose } from '../../../model/contract/chosenFields.ts';
-import { type FaultKind, failureKinds, faultKinds } from '../../../model/kinds/faultKinds.ts';
+import { type FailureKind, type FaultKind, failureKinds, faultKinds } from '../../../model/kinds/faultKinds.ts';
 import { defaultDurationMs, type RunRules } from '../../../model/schedule/faults.ts';
 import { suggest } from '../../../model/texts/suggest.ts';
 import { invariantsOption } from '../../arguments/invariantsOption.ts';
@@ -45,12 +45,18 @@ export function readKinds({ values }: ParsedOptions): readonly FaultKind[] {
 
 /** @throws UsageError */
 export function readRules(parsed: ParsedOptions): RunRules {
-  const failOn = parsed.values.get('fail-on');
-  if (failOn === 'invariant' && !parsed.values.has('invariants') && !parsed.lists?.has('expect'))
+  const failOn = readFailOn(parsed).filter((name) => name !== 'doubt');
+  if (String(failOn) === 'invariant' && !parsed.values.has('invariants') && !parsed.lists?.has('expect'))
     throw new UsageError('--fail-on invariant needs --expect or --invariants');
   const durationMs = readMs(parsed, 'duration') ?? defaultDurationMs;
   if (durationMs > maxDurationMs) throw new UsageError(`--duration: expected at most an hour, found ${parsed.values.get('duration')}`);
-  return { durationMs, isEnding: false, failOn: failOn === undefined ? failureKinds : readNames('fail-on', failOn, failureKinds) };
+  return { durationMs, isEnding: false, failOn: failOn.length === 0 ? failureKinds : failOn };
+}
+
+/** A doubt is no failure of a run: it only changes the exit code. @throws UsageError */
+export function readFailOn({ values }: ParsedOptions): readonly (FailureKind | 'doubt')[] {
+  const text = values.get('fail-on');
+  return text === undefined ? [] : readNames('fail-on', text, [...failureKinds, 'doubt']);
 }
 
 /** @throws UsageError */
@@ -60,6 +66,7 @@ export function readChecks(parsed: ParsedOptions): Checks {
     expectations: parsed.lists?.get('expect') ?? [],
     fields: readChosenFields(parsed),
   };
+  for (const text of checks.expectations) expectationOf(text, parseTypedExpectation);
   const { stateFields = [] } = followingExpected(checks, new Set()).fields;
   if (!canChoose('stateFields', stateFields)) throw new UsageError('--expect and --state name too many variables');
   return checks;
@@ -75,14 +82,14 @@ export function followingExpected(checks: Checks, published: ReadonlySet<string>
 
 /** Runs the user's file. @throws UsageError */
 export function loadChecks({ invariants, expectations }: Checks): readonly CheckedInvariant[] {
-  return [...invariantsOption(invariants ?? undefined), ...expectations.map(expectationOf)];
+  return [...invariantsOption(invariants ?? undefined), ...expectations.map((text) => expectationOf(text))];
 }
 
-function expectationOf(text: string): NonNullable<ReturnType<typeof parseExpectation>> {
-  const expectation = parseExpectation(text);
+function expectationOf(text: string, parse: typeof parseExpectation = parseExpectation): NonNullable<ReturnType<typeof parseExpectation>> {
+  const expectation = parse(text);
   if (expectation !== null) return expectation;
   throw new UsageError(
-    `--expect: expected a form such as ${expectationForms.map((form) => `"${form}"`).join(', ')}, found ${JSON.stringify(text)}`,
+    `--expect: expected a form such as ${expectationForms.map((form) => `"${form}"`).join(', ')}, found ${JSON.stringify(text)}. Put a value with spaces or other signs in quotes`,
   );
 }
 
