@@ -66,7 +66,12 @@ it('a cluster is taken step by step, runs again without a message, and is broken
 
   await closeEditors(workbench);
   await start('Break This Cluster…', false);
+  const input = workbench.page.locator('.quick-input-widget');
+  await input.getByText('pauses of nodes').click();
+  await workbench.takeScreenshot('faults-kinds');
+  await input.getByRole('button', { name: 'OK' }).click();
   const story = await workbench.timeline('text=Found a failure in');
+  expect(await story.locator('li').first().innerText()).toContain('pauses');
   const failing = await workbench.timeline('.faults');
   await workbench.takeScreenshot('faults-found');
   await story.locator('li:last-child a').first().click();

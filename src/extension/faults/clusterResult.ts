@@ -1,5 +1,6 @@
 // What the side bar shows about a simulated cluster: a run with its story, or a search that has found nothing.
 
+import type { FaultKind } from '../../model/kinds/faultKinds.ts';
 import type { ExplorationReport, StorySentence, TriedFaults } from '../../model/schedule/report.ts';
 import type { Program } from '../programs/program.ts';
 
@@ -12,6 +13,8 @@ export interface ClusterChecks {
 export interface Search {
   readonly program: Program;
   readonly checks: ClusterChecks;
+  /** Without any, the search tries those of `--faults all`. */
+  readonly kinds?: readonly FaultKind[];
   readonly seed: number;
   readonly runs: number;
 }

@@ -18,6 +18,7 @@ import { programOfFile } from '../programs/program.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { readSettings } from '../settings.ts';
 import { chooseChecks } from './chooseChecks.ts';
+import { chooseFaults } from './chooseFaults.ts';
 import type { ClusterResult, Search, ToldRun } from './clusterResult.ts';
 import { faultPage, faultPageCommands } from './faultPage.ts';
 import { asExploration, replaySchedule } from './replaySchedule.ts';
@@ -59,7 +60,11 @@ export function faultCommands(
       void (view.shown?.run && (await act(view.shown.run, ...args)));
   const stepped = new Map<string, SteppedRun>();
   return {
-    breakCluster: async () => search(await chooseSearch(context)),
+    async breakCluster() {
+      const chosen = await chooseSearch(context);
+      const kinds = chosen && (await chooseFaults(chosen.program, context.workspaceState));
+      await search(chosen && kinds && { ...chosen, kinds });
+    },
     breakClusterAgain: () => search(view.shown?.search),
     async breakClusterMore() {
       const last = view.shown?.search;

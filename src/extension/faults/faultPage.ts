@@ -20,7 +20,7 @@ export const faultPageCommands = [
 ] as const;
 
 const maxListed = 12;
-const faultNames: Readonly<Record<FaultKind, string>> = {
+export const faultNames: Readonly<Record<FaultKind, string>> = {
   delay: translatable('delays'),
   lose: translatable('lost datagrams'),
   repeat: translatable('repeated datagrams'),

@@ -10,10 +10,20 @@ import { exploredArguments, newPaths, plainText, prepareSimulator, readReport, s
 
 /** Resolves to null if nothing has run. Rejects if the command line reports an error. */
 export async function searchFaults(search: Search, context: vscode.ExtensionContext): Promise<ClusterResult | null> {
-  const { program, checks, seed, runs } = search;
+  const { program, checks, kinds = [], seed, runs } = search;
   const simulator = await prepareSimulator(program, context);
   if (simulator === null) return null;
-  const options = ['--faults', 'all', '--progress', '--runs', String(runs), '--seed', String(seed), '--out', newPaths(simulator).schedule];
+  const options = [
+    '--faults',
+    kinds.join() || 'all',
+    '--progress',
+    '--runs',
+    String(runs),
+    '--seed',
+    String(seed),
+    '--out',
+    newPaths(simulator).schedule,
+  ];
   const report = await withCancelableProgress(plainText(program.name), (signal, shown) => {
     let shownRuns = 0;
     const onProgress = (progress: ExplorationProgress): void => {
