@@ -42,7 +42,9 @@ export const unknownOrder: FailureExplanation = {
 };
 
 export const dependsOnRandom: FailureExplanation = {
-  sentence: translatableText('It fails without any delay, depending on the numbers that Math.random returns.'),
+  sentence: translatableText(
+    'Without any delay, it failed each time with one seed for the numbers that Math.random returns, and passed each time with another.',
+  ),
   order: null,
   delays: [],
 };

@@ -4,6 +4,7 @@ import type { Plan } from '../model/schedule/contract.ts';
 import { hashText } from '../model/schedule/random.ts';
 import type { ExplorationProgress, FailureExplanation } from '../model/schedule/report.ts';
 import { type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
+import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
 import { classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner } from './run.ts';
 import { delaysOf, planOf, Shrinker } from './shrink.ts';
@@ -34,6 +35,12 @@ const maxRunsWithoutPass = 24;
 const maxUnshrinkable = 3;
 /** How often the failing and the passing run are replayed before they are reported. Chance passes this test once in 64 times. */
 const verifications = 3;
+/** How often both runs are repeated from their plans before the report names the seed, or the delays. Chance passes once in 4ⁿ times. */
+const repeats = { ofSeed: 5, ofDelays: 2 };
+
+export const canceledAfterFailure: TranslatableText = translatableText(
+  'A run has failed, but the search was canceled before it could repeat that.',
+);
 
 /** Its results are valid at all times, also after the runner has rejected a call. */
 export class Exploration {
@@ -50,6 +57,7 @@ export class Exploration {
   readonly #orders = new Set<number>();
   #jobs: number;
   #unshrinkable = 0;
+  #hasFailed = false;
 
   constructor(runner: Runner, options: SearchOptions) {
     this.#runner = runner;
@@ -60,6 +68,18 @@ export class Exploration {
   /** The number of different orders among the runs. */
   get orders(): number {
     return this.#orders.size;
+  }
+
+  /** Why a search that reports no failure means less than it seems to. */
+  get doubts(): readonly TranslatableText[] {
+    if (!this.hasPassed || this.failure !== undefined || this.unconfirmed.length > 0) return [];
+    if (this.#hasFailed) return [canceledAfterFailure];
+    if (this.orders > 1) return [];
+    return [
+      this.runs === 1
+        ? translatableText('Only the run without delays was tried, so no other order was checked.')
+        : translatableText('The tried delays changed no order, so no other order was checked.'),
+    ];
   }
 
   async explore(): Promise<void> {
@@ -108,7 +128,9 @@ export class Exploration {
     const isRepeated = haveSameOutcome(again, found);
     if (isRepeated && !differInPassing(undelayed, baseline) && (await this.#shrink(seed, again, undelayed))) return true;
     const isBySeed = differInPassing(undelayed, baseline) && schedule.seed !== baseline.schedule.seed;
-    if (isBySeed && (await this.#keepIfRepeatable({ seed, ...byOutcome(undelayed, baseline), story: dependsOnRandom }))) return true;
+    const bySeed = { seed, ...byOutcome(undelayed, baseline), story: dependsOnRandom };
+    if (isBySeed && (await this.#doPlansDecide([undelayed, baseline], repeats.ofSeed)) && (await this.#keepIfRepeatable(bySeed)))
+      return true;
 
     this.#unshrinkable++;
     const runs = byOutcome(found, baseline);
@@ -132,9 +154,20 @@ export class Exploration {
     const shrinker = new Shrinker(changed, undelayed, run, this.#options.startShrinking());
     await shrinker.shrink();
     const { failing, passing } = byOutcome(shrinker.changed, shrinker.unchanged);
-    if (await this.#keepIfRepeatable({ seed, failing, passing, story: explainFailure(failing, passing, shrinker.samples) })) return true;
+    const story = explainFailure(failing, passing, shrinker.samples);
+    const areEnough = story.delays.length > 0 && (await this.#doPlansDecide([shrinker.changed, undelayed], repeats.ofDelays));
+    if (await this.#keepIfRepeatable({ seed, failing, passing, story: areEnough ? story : { ...story, delays: [] } })) return true;
     this.failure = earlier;
     return false;
+  }
+
+  /** Whether their seeds and delays alone repeat their outcomes. A replay can't show that, because it also forces the order of a database's answers. */
+  async #doPlansDecide(runs: readonly Run[], times: number): Promise<boolean> {
+    for (let count = 0; count < times; count++)
+      // The order changes, so that an outcome that merely alternates does not pass.
+      for (const run of count % 2 === 0 ? runs : runs.toReversed())
+        if (!haveSameOutcome(await this.#run(planOf(run.schedule.seed, delaysOf(run.schedule))), run)) return false;
+    return true;
   }
 
   /** Chance, for example from `node:crypto`, can make any delay look like the cause. */
@@ -160,6 +193,7 @@ export class Exploration {
 
   #count(run: Run): Run {
     this.hasPassed ||= run.failure === null;
+    this.#hasFailed ||= run.failure !== null;
     this.#orders.add(hashText(run.schedule.threads.flatMap((thread) => userSteps(thread).map(({ id }) => id)).join()));
     this.#options.onProgress({ phase: 'exploring', runs: ++this.runs, maxRuns: this.#options.maxRuns });
     return run;

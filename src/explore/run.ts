@@ -3,6 +3,7 @@
 import type { Plan } from '../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../model/schedule/schedule.ts';
 import { cleanText } from '../model/texts/cleanText.ts';
+import { checksumOf, noFailure, withoutMessage } from './savedErrors.ts';
 
 interface Failure {
   /** One line for the user. */
@@ -40,13 +41,22 @@ export function classifyRun(run: ScheduledRun, usualErrors: readonly string[]): 
   if (run.ended === 0) return { ...run, failure: null };
   const usual = new Set(usualErrors);
   const lines = linesOf(run.output);
-  const find = (pattern: RegExp): number => lines.findIndex((line) => pattern.test(line) && !usual.has(withoutDetails(line)));
+  // A schedule has their checksums.
+  const isUsual = (line: string): boolean => usual.has(line) || usual.has(checksumOf(line));
+  const find = (pattern: RegExp): number => lines.findIndex((line) => pattern.test(line) && !isUsual(withoutDetails(line)));
   const [errorAt, testAt] = [find(errorLine), find(failedTestLine)];
   const ending = describeEnd(run.ended);
   const error = errorAt < 0 ? undefined : joinMessage(lines.slice(errorAt, errorAt + 3));
   const text = run.ended === 'timeLimit' ? ending : (error ?? lines[testAt] ?? ending);
   const details = run.ended === 'timeLimit' ? [] : [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
   return { ...run, failure: { error: text.slice(0, maxErrorLength), signature: [ending, ...details].join('\n') } };
+}
+
+/** Its failure for a schedule, without any message that the program has printed. */
+export function failureToSave({ failure, ended }: Run): Failure {
+  return failure === null
+    ? noFailure
+    : { error: withoutMessage(failure.error) ?? describeEnd(ended), signature: checksumOf(failure.signature) };
 }
 
 export function haveSameOutcome(a: Pick<Run, 'failure'>, b: Pick<Run, 'failure'>): boolean {

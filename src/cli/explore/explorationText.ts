@@ -4,7 +4,7 @@ import type { DecidingEvent, ExplorationReport, FoundFailure } from '../../model
 import { formatCount, formatDuration, formatQuantity } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import type { TextStyle } from '../terminal/style.ts';
-import { searchParagraphs } from './faults/searchText.ts';
+import { doubtLines, searchParagraphs } from './faults/searchText.ts';
 import { type Line, linesAsMarkdown, linesAsText, nextSteps, type Paragraph } from './reportLines.ts';
 
 export function explorationText(report: ExplorationReport, style: TextStyle): string {
@@ -16,7 +16,14 @@ export function explorationMarkdown(report: ExplorationReport): string {
 }
 
 function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
-  if (report.tried !== undefined) return searchParagraphs(report, report.tried);
+  const { tried, kind, file } = report;
+  const verdict = tried === undefined ? verdictParagraphs(report) : searchParagraphs(report, tried);
+  if (kind === 'failure' || file === null) return verdict;
+  const text = `The run without ${tried === undefined ? 'delays' : 'faults'} was saved.`;
+  return [...verdict, [{ text }, ...nextSteps({ file, timelines: null })]];
+}
+
+function verdictParagraphs(report: ExplorationReport): readonly Paragraph[] {
   const schedules = formatQuantity(report.runs, 'schedule');
   const duration = formatDuration(report.durationMs * 1e6);
   switch (report.kind) {
@@ -36,21 +43,19 @@ function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
       if (report.runs === 0) return [[{ text: `Canceled during the first run (${duration}). If it hangs, set a --timeout.` }]];
       const result = report.unconfirmed === 0 ? 'No failure' : 'No repeatable failure';
       const text = `${report.isCanceled ? 'Canceled. ' : ''}${result} in ${schedules} (${formatQuantity(report.orders, 'different order')}, ${duration}).`;
-      const unconfirmed = `${formatCount(report.unconfirmed)} of them failed, but not again in the same order. Something else varies, such as a shared port, another process or node:crypto.`;
+      const unconfirmed = `${formatCount(report.unconfirmed)} of them failed, but replays of the same orders had other results. The reason is unknown. Look for a shared port, another process or node:crypto.`;
       return [
-        [{ text, emphasis: report.unconfirmed === 0 ? 'good' : 'heading' }],
+        [{ text, emphasis: report.unconfirmed + report.doubts.length === 0 ? 'good' : 'heading' }, ...doubtLines(report.doubts)],
         report.error === null ? [] : [{ text: unconfirmed }, { text: report.error, isItem: true }],
-        report.orders === 1 && report.runs > 2
-          ? [{ text: 'No timers or I/O overlap in this command, so there was no other order to try.' }]
-          : [],
       ];
     }
   }
 }
 
 const failsUnscheduled =
-  'It also fails without the scheduler, so the order is probably not the reason. If it needs Git or its own folder, use --in-place.';
-const passesUnscheduled = 'It passes without the scheduler. It may depend on real time, such as the duration of a computation.';
+  'It also fails without the scheduler. No run has passed, so it is unknown whether the order is the reason. If it needs Git or its own folder, use --in-place.';
+const passesUnscheduled =
+  'It passes without the scheduler, in one run. The reason is unknown. One difference is that computing takes no time under the scheduler.';
 
 function failureParagraphs(failure: FoundFailure, headline: string): readonly Paragraph[] {
   const { error, story } = failure;

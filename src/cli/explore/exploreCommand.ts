@@ -3,9 +3,10 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts';
-import type { Runner } from '../../explore/run.ts';
+import { failureToSave, type Run, type Runner } from '../../explore/run.ts';
+import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
-import { prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
+import { maySavePassingRun, prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
 import type {
@@ -51,12 +52,23 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
       startShrinking: () => startClock(Math.max(minShrinkingMs, 5 * command.limitMs!)),
     });
     await unlessCanceled(exploration.explore(), request.signal);
-    const { failure, runs, orders } = exploration;
+    const { failure, runs, orders, doubts } = exploration;
+    const session = { command, path, request, installation };
+    const file = failure !== undefined || keepBaseline(exploration, session) ? path : null;
     const outcome =
       failure === undefined
         ? await describeWithoutFailure(exploration, command, request.signal)
-        : await keepFailure(failure, exploration.usualErrors, { command, path, request, installation });
-    return { version: 1, ...outcome, runs, orders, durationMs: performance.now() - startMs, isCanceled: request.signal.aborted };
+        : await keepFailure(failure, exploration.usualErrors, session);
+    return {
+      version: 1,
+      ...outcome,
+      doubts,
+      file,
+      runs,
+      orders,
+      durationMs: performance.now() - startMs,
+      isCanceled: request.signal.aborted,
+    };
   } finally {
     await command.dispose();
   }
@@ -125,14 +137,37 @@ interface Session {
   readonly installation: Installation;
 }
 
+/** `thread`: the one that waits for a debugger. */
+function saveRun(run: Run, summary: string, usualErrors: readonly string[], { command, path, request }: Session, thread?: string): void {
+  const { threads } = run.schedule;
+  // A loader can have threads of its own.
+  const ofUser = threads.find(({ sites }) => Object.values(sites).some(({ userCode }) => userCode !== null)) ?? threads[0];
+  saveFailure(path, {
+    summary,
+    failure: failureToSave(run),
+    usualErrors: usualErrors.map(checksumOf),
+    thread: thread ?? ofUser?.name ?? '',
+    cwd: request.cwd,
+    command: request.command,
+    isProgram: request.kind === 'program',
+    limitMs: Math.ceil(command.limitMs!),
+    ...run.schedule,
+  });
+}
+
+/** Saves the run without delays if all runs have failed, or if `--out` asks for a schedule. Returns whether it has. */
+function keepBaseline({ baseline, hasPassed, usualErrors }: Exploration, session: Session): boolean {
+  if (baseline === undefined || (hasPassed && (session.request.out === undefined || !maySavePassingRun(session.path)))) return false;
+  saveRun(baseline, `The run without delays has ${baseline.failure === null ? 'passed' : 'failed'}.`, usualErrors, session);
+  return true;
+}
+
 async function keepFailure(found: ExplainedFailure, usualErrors: readonly string[], session: Session): Promise<ExplorationOutcome> {
   const { command, path, request, installation } = session;
   const { seed, story, failing } = found;
   const { cwd } = request;
   const failure = failing.failure!;
-  const thread = (story.order?.[0] ?? story.delays[0])?.thread ?? failing.schedule.threads[0]?.name ?? '';
-  const repeated = { cwd, command: request.command, isProgram: request.kind === 'program', limitMs: Math.ceil(command.limitMs!) };
-  saveFailure(path, { summary: translateText(story.sentence), failure, usualErrors, thread, ...repeated, ...failing.schedule });
+  saveRun(failing, translateText(story.sentence), usualErrors, session, (story.order?.[0] ?? story.delays[0])?.thread);
   if (request.recordsTimelines) request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
   const timelines = request.recordsTimelines
     ? await unlessCanceled(recordTimelines(command, found, usualErrors, path, installation), request.signal)

@@ -22,8 +22,11 @@ Options (must come before the program)
   --timeout 20s  A run that takes longer has failed. Default: ten times the
                  duration of the first run, and at least 10 s
   --in-place     Run in the current folder itself, one schedule at a time
-  --out FILE     Save the schedule in FILE. Default:
+  --out FILE     Save the schedule in FILE, also if all runs pass. Default:
                  .trace-concurrency/<time>-<program>.schedule.json
+  --fail-on doubt
+                 Also exit with code 1 if the search has a doubt, for example
+                 because all runs had the same order
   --no-timeline  Do not record the failing and the passing run
   --json         Print one JSON object
   --markdown     Print Markdown, for CI or a coding agent
@@ -47,7 +50,8 @@ and each run has other faults. The report has the faults that a failure needs.
   --invariants F   Check the functions that the file F exports
   --state NAMES    Follow these variables as the state of a node. --values and
                    --name-field are also as for "run"
-  --fail-on KINDS  Some of invariant, error, exit and hang. Default: all
+  --fail-on KINDS  Some of invariant, error, exit and hang. Default: all four.
+                   Add doubt to fail if something was not checked
   --duration 30s   Simulate a program that never ends for this time
   --timeout 60s    The real time that one start or one callback may take
   --step           Search nothing: deliver each message and break nodes

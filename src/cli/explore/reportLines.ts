@@ -41,7 +41,7 @@ export function linesAsMarkdown(paragraphs: readonly Paragraph[]): string {
   return joinBlocks(...paragraphs.map((lines) => lines.map(format).join('\n')));
 }
 
-export function nextSteps({ file, timelines }: FoundFailure): Paragraph {
+export function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>): Paragraph {
   const paths = [timelines?.passing, timelines?.failing].map((path) => path && quoteForShell(showPath(path)));
   return [
     { text: 'Replay it:', isItem: true, code: `trace-concurrency replay ${quoteForShell(showPath(file))}` },

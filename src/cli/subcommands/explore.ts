@@ -12,7 +12,7 @@ import { watchCancelation } from '../explore/cancelation.ts';
 import { explorationMarkdown, explorationText } from '../explore/explorationText.ts';
 import { type ExploreRequest, exploreCommand } from '../explore/exploreCommand.ts';
 import { type BreakRequest, breakCluster } from '../explore/faults/breakCluster.ts';
-import { clusterOptions, readChecks, readKinds, readRules } from '../explore/faults/options.ts';
+import { clusterOptions, readChecks, readFailOn, readKinds, readRules } from '../explore/faults/options.ts';
 import { stepCluster } from '../explore/faults/stepCluster.ts';
 import { exploreHelp } from '../explore/help.ts';
 import { readCount, readMs } from '../explore/optionValues.ts';
@@ -49,9 +49,11 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
   if (flags.has('json') && flags.has('markdown')) throw new UsageError('expected one format, found --json --markdown');
   const request = { ...readRequest(parsed), onProgress: (progress: ExplorationProgress) => printProgress(progress, flags) };
   const cluster = readCluster(parsed);
+  const failsOnDoubt = readFailOn(parsed).includes('doubt');
   const signal = await watchCancelation();
   if (cluster !== null && flags.has('step')) {
-    if (await stepCluster({ ...request, ...cluster, signal }, installation, flags.has('json'))) process.exitCode = exitCodes.commandFailed;
+    const { hasFailed, hasDoubt } = await stepCluster({ ...request, ...cluster, signal }, installation, flags.has('json'));
+    if (hasFailed || (failsOnDoubt && hasDoubt)) process.exitCode = exitCodes.commandFailed;
     return exitAfterOutput();
   }
   const search =
@@ -65,13 +67,15 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
   process.stdout.write(`${format(report, flags)}\n`);
   if (report.kind !== 'noFailure' || report.unconfirmed > 0) process.exitCode = exitCodes.commandFailed;
   else if (report.isCanceled) process.exitCode = exitCodes.canceled;
+  else if (failsOnDoubt && report.doubts.length > 0) process.exitCode = exitCodes.commandFailed;
 }
 
 /** Null if no cluster is simulated. */
 function readCluster(parsed: ParsedOptions): Pick<BreakRequest, 'kinds' | 'rules' | 'checks'> | null {
   const { values, flags, lists } = parsed;
   if (values.has('faults') || flags.has('step')) return { kinds: readKinds(parsed), rules: readRules(parsed), checks: readChecks(parsed) };
-  const stray = Object.keys(clusterOptions).find((name) => values.has(name) || lists?.has(name));
+  const ofCluster = Object.keys(clusterOptions).filter((name) => name !== 'fail-on' || !readFailOn(parsed).includes('doubt'));
+  const stray = ofCluster.find((name) => values.has(name) || lists?.has(name));
   if (stray !== undefined) throw new UsageError(`--${stray} needs --faults all, or --step`);
   return null;
 }

@@ -3,6 +3,7 @@
 import { resolve } from 'node:path';
 import { type Divergence, findDivergence } from '../../explore/divergence.ts';
 import { classifyRun, type Run } from '../../explore/run.ts';
+import { isSavedAs, noFailure } from '../../explore/savedErrors.ts';
 import { findExploredCommand, readSchedule } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
@@ -89,10 +90,12 @@ function chooseCommand(parsed: ParsedOptions, file: ScheduleFile | ClusterSchedu
 
 function describeResult(file: ScheduleFile, { failure, schedule }: Run): string {
   const divergence = findDivergence(file, schedule);
-  const isSame = failure?.signature === file.failure.signature;
+  const hadPassed = file.failure.signature === noFailure.signature;
+  if (hadPassed && failure === null && divergence === null) return 'The same run, in the same order. It passed.';
+  const isSame = failure !== null && isSavedAs(file.failure.signature, failure.signature);
   // A process that is ended by another one may get less far.
   if (isSame && !divergence?.found) return `The same failure, in the same order: ${printable(failure.error)}`;
-  const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same' : 'Another'} failure: ${failure.error}`;
+  const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same' : hadPassed ? 'A' : 'Another'} failure: ${failure.error}`;
   const lines = [outcome, ...(divergence === null ? ['All recorded steps ran in their order.'] : describeDivergence(divergence))];
   if (failure === null) lines.push('To check that no other order fails, run "trace-concurrency explore" again.');
   return lines.map(printable).join('\n');

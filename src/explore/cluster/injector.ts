@@ -12,6 +12,8 @@ import type { Copy, Message, Occurrence, SimulatedNode, Stage } from './stage.ts
 export interface AppliedFault {
   /** With the ids of its nodes in place of roles. */
   fault: Fault;
+  /** The object in the plan. */
+  readonly planned: Fault;
   readonly atMs: number;
   /** Null if it is tied to a time. */
   readonly occurrence: Occurrence | null;
@@ -31,6 +33,8 @@ export interface EventCount {
 export class Injector {
   readonly applied: AppliedFault[] = [];
   readonly events: Map<string, EventCount> = new Map();
+  /** By event, in their order. Only for the events to which a fault is tied. */
+  readonly occurrences: Map<string, Occurrence[]> = new Map();
   readonly #stage: Stage;
   readonly #lives: Lives;
   /** By event and count. */
@@ -56,12 +60,14 @@ export class Injector {
   add(fault: Fault): void {
     const { when } = fault;
     if ('atMs' in when) return void this.#stage.agenda.first(when.atMs, ++this.#added, () => void this.#due.push([fault, null]));
+    entryOf(this.occurrences, when.event, () => []);
     const key = `${when.event} ${when.nth}`;
     this.#waiting.set(key, [...(this.#waiting.get(key) ?? []), fault]);
   }
 
   onOccurrence(occurrence: Occurrence): void {
     for (const event of occurrence.events) {
+      this.occurrences.get(event)?.push(occurrence);
       // The event of a sender has its count already.
       const faults = this.#waiting.get(event.startsWith('from ') ? event : `${event} ${this.#count(event, occurrence)}`) ?? [];
       for (const fault of faults) {
@@ -81,7 +87,7 @@ export class Injector {
   noteDelay(message: Message, to: SimulatedNode, ms: number): void {
     const fault: Fault = { kind: 'delay', when: anchorOf(message), ms, who: [to.id] };
     const occurrence = { events: [], sender: message.from, receiver: to, message };
-    this.applied.push({ fault, atMs: message.atMs, occurrence, nodes: [to] });
+    this.applied.push({ fault, planned: fault, atMs: message.atMs, occurrence, nodes: [to] });
   }
 
   /** Applies a fault that the user has chosen for a message that is already on its way. */
@@ -119,7 +125,13 @@ export class Injector {
       .filter((copy) => (wanted?.includes(copy.to) ?? true) && this.#hitCopy(fault, message, copy))
       .map(({ to }) => to);
     if (nodes.length === 0) return;
-    this.applied.push({ fault: { ...fault, ...(wanted && { who: idsOf(nodes) }) }, atMs: this.#stage.nowMs, occurrence, nodes });
+    this.applied.push({
+      fault: { ...fault, ...(wanted && { who: idsOf(nodes) }) },
+      planned: given,
+      atMs: this.#stage.nowMs,
+      occurrence,
+      nodes,
+    });
     this.#notices.push([message.from, { ...fieldsOf(fault, nodes, []), nth: message.nth }]);
   }
 
@@ -130,7 +142,7 @@ export class Injector {
     for (const node of new Set(chosen.map((each) => (isFatal ? each.process : each)))) {
       const canEnd = fault.kind === 'kill' || node.isServer || chosen.some((each) => each.isServer && each.process === node);
       if (node.status !== 'up' || node.launch?.kind === 'main' || (isFatal && !canEnd)) continue;
-      const applied = this.#begin({ ...fault, who: [node.id] }, occurrence, [node]);
+      const applied = this.#begin(fault, { who: [node.id] }, occurrence, [node]);
       const fields = fieldsOf(fault, [node], []);
       const pendingWrite = await this.#stage.notify(node, ['fault', fields]);
       const [path, undone] = (fault.kind === 'power' && [...node.unsynced][0]) || [];
@@ -153,7 +165,7 @@ export class Injector {
     const others = (peers ?? this.#stage.nodes.filter(({ isServer }) => isServer)).filter((node) => !nodes.includes(node));
     if (nodes.length === 0 || others.length === 0) return;
     const cut = { nodes, peers, isOneWay: fault.isOneWay ?? false };
-    const applied = this.#begin({ ...fault, who: idsOf(nodes), ...(peers && { peers: idsOf(others) }) }, occurrence, nodes);
+    const applied = this.#begin(fault, { who: idsOf(nodes), ...(peers && { peers: idsOf(others) }) }, occurrence, nodes);
     const tell = (isEnd: boolean): void => {
       const witness = [...nodes, ...others].find(({ thread }) => thread !== null);
       if (witness !== undefined) this.#notices.push([witness, { ...fieldsOf(fault, nodes, others), isEnd }]);
@@ -166,8 +178,8 @@ export class Injector {
     });
   }
 
-  #begin(fault: Fault, occurrence: Occurrence | null, nodes: readonly SimulatedNode[]): AppliedFault {
-    const applied = { fault, atMs: this.#stage.nowMs, occurrence, nodes };
+  #begin(planned: Fault, ids: Pick<Fault, 'who' | 'peers'>, occurrence: Occurrence | null, nodes: readonly SimulatedNode[]): AppliedFault {
+    const applied = { fault: { ...planned, ...ids }, planned, atMs: this.#stage.nowMs, occurrence, nodes };
     this.applied.push(applied);
     return applied;
   }

@@ -33,6 +33,7 @@ export class FaultSearch {
   baseline: ClusterRun | undefined;
   failing: ClusterRun | undefined;
   isShrunk = false;
+  hasFailed = false;
   runs = 0;
   simulatedMs = 0;
   /** The kinds that this program can have. */
@@ -117,6 +118,7 @@ export class FaultSearch {
 
   #count(run: ClusterRun): void {
     this.runs++;
+    this.hasFailed ||= run.failure !== null;
     for (const [field, values] of run.values) for (const value of values) addValue(this.values, field, value);
     this.simulatedMs += run.endMs;
     this.orders.add(checksumsOf(run).reduce((sum, checksum) => sum ^ checksum, 0));

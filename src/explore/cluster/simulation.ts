@@ -1,10 +1,10 @@
 // One simulated run: advances its clock from event to event, and decides when it is over.
 
-import type { FaultPlan } from '../../model/schedule/faults.ts';
+import type { Fault, FaultPlan } from '../../model/schedule/faults.ts';
 import type { Address } from '../../model/schedule/lockstep.ts';
 import type { Machine, RealEnding } from '../../model/schedule/machine.ts';
 import { Coordinator, type RunSetup } from './coordinator.ts';
-import type { AppliedFault, EventCount } from './injector.ts';
+import type { AppliedFault, EventCount, Injector } from './injector.ts';
 import type { ClusterFailure, Judge } from './judge.ts';
 import type { SimulatedNode, Stage } from './stage.ts';
 
@@ -12,6 +12,8 @@ export interface ClusterRun {
   /** Only with the faults that have hit something. */
   readonly plan: FaultPlan;
   readonly applied: readonly AppliedFault[];
+  /** The faults that were planned, and have hit nothing. */
+  readonly missed: readonly Fault[];
   readonly failure: ClusterFailure | null;
   /** Undefined if the program was still running. */
   readonly ending: RealEnding | undefined;
@@ -21,6 +23,7 @@ export interface ClusterRun {
   readonly nodes: readonly SimulatedNode[];
   readonly outputs: ReadonlyMap<SimulatedNode, string>;
   readonly events: ReadonlyMap<string, EventCount>;
+  readonly occurrences: Injector['occurrences'];
   readonly timersMs: readonly number[];
   readonly values: Judge['values'];
   readonly isEndJudged: boolean;
@@ -123,9 +126,11 @@ export class Simulation {
   get result(): ClusterRun {
     const { stage, injector, judge, connections, addresses, ending, outputs, timersMs, sharedFiles } = this.coordinator;
     const { applied, events } = injector;
+    const happened = new Set(applied.map(({ planned }) => planned));
     return {
       plan: { seed: stage.seed, faults: applied.map(({ fault }) => fault) },
       applied,
+      missed: this.#setup.plan.faults.filter((fault) => !happened.has(fault)),
       failure: judge.failure,
       ending,
       endMs: stage.nowMs,
@@ -134,6 +139,7 @@ export class Simulation {
       nodes: stage.nodes,
       outputs,
       events,
+      occurrences: injector.occurrences,
       timersMs,
       values: judge.values,
       isEndJudged: judge.isEndJudged,

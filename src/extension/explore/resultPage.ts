@@ -39,8 +39,10 @@ function bodyOf(report: ExplorationReport): readonly string[] {
       return [text('p', t('Found a failure in {0} ({1}).', schedules, duration), 'bad'), ...failureParts(report.failure, again)];
     case 'alwaysFails': {
       const reason = report.passesUnscheduled
-        ? t('It passes without the scheduler. It may depend on real time, such as the duration of a computation.')
-        : t('It also fails without the scheduler, so the order is probably not the reason.');
+        ? t(
+            'It passes without the scheduler, in one run. The reason is unknown. One difference is that computing takes no time under the scheduler.',
+          )
+        : t('It also fails without the scheduler. No run has passed, so it is unknown whether the order is the reason.');
       const headline = text('p', t('It failed every time, in {0} ({1}).', schedules, duration), 'bad');
       return [headline, text('pre', report.error), ...(report.isCanceled ? [] : [text('p', reason)]), again, output(report.output)];
     }
@@ -54,11 +56,11 @@ function bodyOf(report: ExplorationReport): readonly string[] {
 }
 
 function noFailureParts(report: ExplorationReport & { kind: 'noFailure' }, schedules: string, duration: string): readonly string[] {
-  const { error, unconfirmed, orders, runs, isCanceled } = report;
+  const { error, unconfirmed, orders, doubts, isCanceled } = report;
   const canceled = isCanceled ? [text('p', t('The search was canceled.'))] : [];
   if (error !== null) {
     const advice = t(
-      '{0} of them failed, but not again in the same order. Something else varies, such as a shared port, another process or node:crypto.',
+      '{0} of them failed, but replays of the same orders had other results. The reason is unknown. Look for a shared port, another process or node:crypto.',
       formatCount(unconfirmed),
     );
     return [
@@ -69,10 +71,14 @@ function noFailureParts(report: ExplorationReport & { kind: 'noFailure' }, sched
     ];
   }
   const meaning =
-    orders === 1 && runs > 2
-      ? t('No timers or I/O overlap in it, so there was no other order to try.')
+    doubts.length > 0
+      ? doubts.map((doubt) => translateText(doubt)).join(' ')
       : t('Different orders among them: {0}. An order that was not tried can still fail.', formatCount(orders));
-  return [...canceled, text('p', t('No failure in {0} ({1}).', schedules, duration), isCanceled ? '' : 'good'), text('p', meaning)];
+  return [
+    ...canceled,
+    text('p', t('No failure in {0} ({1}).', schedules, duration), isCanceled || doubts.length > 0 ? '' : 'good'),
+    text('p', meaning),
+  ];
 }
 
 function failureParts({ error, story, timelines, output: printed }: FoundFailure, again: string): readonly string[] {

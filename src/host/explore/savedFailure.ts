@@ -21,6 +21,7 @@ import { createFolders } from '../files/createFolders.ts';
 import { makeRunId } from '../launch/prepareRun.ts';
 import { findRecordedCommand, rememberRun } from '../traces/runHistory.ts';
 import { makeTracesFolder, traceNameOf } from '../traces/tracesFolder.ts';
+import { valueOrNull } from '../valueOrNull.ts';
 
 type Unsaved<File> = Omit<File, 'version' | 'runId'>;
 
@@ -48,6 +49,11 @@ export function saveFailure(path: string, failure: Unsaved<ScheduleFile> | Unsav
   const history = openCacheFolder(process.env);
   // A masked command would not work.
   if (history !== null && String(masked) === String(failure.command)) rememberRun(history, { ...entryOf(file), command: masked });
+}
+
+/** A passing run replaces only another passing run, so that a search after a fix keeps the schedule of the failure. */
+export function maySavePassingRun(path: string): boolean {
+  return !existsSync(path) || valueOrNull(() => !readSchedule(path).failure?.signature) === true;
 }
 
 /** As {@link readSchedule}, for the steps of threads. */

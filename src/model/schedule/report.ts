@@ -67,6 +67,8 @@ export interface ReplayReport {
   readonly failureKind: FailureKind | null;
   readonly sentences: readonly StorySentence[];
   readonly doubts: TriedFaults['doubts'];
+  /** The faults of the plan that did not happen. `doubts` tells of them too. */
+  readonly missedFaults: readonly Fault[];
   /** Absolute paths of `--out` and `--trace`. */
   readonly file: string | null;
   readonly trace: string | null;
@@ -107,6 +109,10 @@ export type ExplorationReport = ExplorationOutcome & {
   readonly orders: number;
   readonly durationMs: number;
   readonly isCanceled: boolean;
+  /** Why the verdict means less than it seems to. */
+  readonly doubts: readonly TranslatableText[];
+  /** Absolute path of the saved schedule; null if there is none. If all runs have passed or all have failed, it is that of the first. */
+  readonly file: string | null;
   /** Only with `--faults`. */
   readonly tried?: TriedFaults;
 };

@@ -41,3 +41,21 @@ it('starts no further run after one could not be started', async () => {
   await new Promise(setImmediate);
   expect(exploration.runs).toBeLessThan(10);
 });
+
+it('does not blame Math.random for the order in which a database answers, which only a replay repeats', async () => {
+  let count = 0;
+  const runOf = (seed: number, ended: number): ScheduledRun => ({ ended, output: '', schedule: { seed, threads: [] } });
+  const never = (): boolean => false;
+  const exploration = new Exploration(
+    { run: async ({ seed }) => runOf(seed, Number(++count > 1 && count < 6)), replay: async ({ seed }) => runOf(seed, Number(seed > 0)) },
+    { seed: 0, maxRuns: 2, jobs: 1, isTimeUp: never, startShrinking: () => never, onProgress() {} },
+  );
+  await exploration.explore();
+  expect(exploration.failure?.story.sentence.english).toContain('Which two events decide is unknown');
+});
+
+it('has a doubt if it is canceled between a failure and its repetition', async () => {
+  const exploration = explorationOf((count) => (count === 2 ? expect.fail('canceled') : count));
+  await expect(exploration.explore()).rejects.toThrow('canceled');
+  expect(exploration.doubts).toMatchObject([{ english: expect.stringContaining('A run has failed') }]);
+});

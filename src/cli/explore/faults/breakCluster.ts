@@ -8,14 +8,16 @@ import { parseExpectation } from '../../../explore/cluster/expectations.ts';
 import { FaultSearch } from '../../../explore/cluster/search.ts';
 import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
+import { canceledAfterFailure } from '../../../explore/exploration.ts';
 import { isPortInUse } from '../../../host/explore/isPortInUse.ts';
-import { prepareSchedulePath } from '../../../host/explore/savedFailure.ts';
+import { maySavePassingRun, prepareSchedulePath } from '../../../host/explore/savedFailure.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
 import type { FaultKind } from '../../../model/kinds/faultKinds.ts';
 import type { RunRules } from '../../../model/schedule/faults.ts';
 import { NotSimulatedError } from '../../../model/schedule/machine.ts';
 import type { ExplorationOutcome, ExplorationReport, FoundFailure, TriedFaults } from '../../../model/schedule/report.ts';
 import { scheduleExtension } from '../../../model/schedule/scheduleFile.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
 import { translateText } from '../../../text/translate.ts';
 import type { Installation } from '../../installation.ts';
 import { standalonePage } from '../../output/htmlExport.ts';
@@ -47,7 +49,9 @@ export async function breakCluster(request: BreakRequest, installation: Installa
       checkBaseline: (baseline) => checkBaseline(baseline, session, request.rules),
     });
     await unlessCanceled(search.search(), request.signal);
-    const { failing, unconfirmed, runs, orders } = search;
+    const { baseline, failing, unconfirmed, runs, orders } = search;
+    const keepsBaseline = failing === undefined && baseline?.failure === null && request.out !== undefined && maySavePassingRun(path);
+    if (keepsBaseline) session.save(path, baseline, search.rules, []);
     const outcome: ExplorationOutcome =
       failing === undefined
         ? { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0] ? headlineOf(unconfirmed[0].failure!) : null }
@@ -57,6 +61,8 @@ export async function breakCluster(request: BreakRequest, installation: Installa
       version: 1,
       ...outcome,
       tried,
+      doubts: tried.doubts,
+      file: failing !== undefined || keepsBaseline ? path : null,
       runs,
       orders: orders.size,
       durationMs: performance.now() - startMs,
@@ -134,15 +140,20 @@ async function keepFailure(
 }
 
 function describeSearch(
-  { baseline, failing, hits, kinds, simulatedMs, rules, knowledge, values }: FaultSearch,
+  { baseline, failing, hits, kinds, simulatedMs, rules, knowledge, values, hasFailed, unconfirmed }: FaultSearch,
   { invariants, request }: Session,
 ): TriedFaults {
   const events = [...(knowledge?.events.keys() ?? [])];
   const messages = events.flatMap((event) => (event.startsWith('send ') ? [event.slice('send '.length)] : []));
   const allHits = [...hits.values()].reduce((sum, count) => sum + count, 0);
   const evidence = { failure: failing?.failure ?? null, values, isEndJudged: true, hits: allHits };
+  const skipsInvariants = failing === undefined && invariants.length > 0 && !rules.failOn.includes('invariant');
   return {
-    doubts: knowledge === undefined ? [] : doubtsOf(request.checks, { ...evidence, events: knowledge.events }),
+    doubts: [
+      ...(hasFailed && failing === undefined && unconfirmed.length === 0 ? [canceledAfterFailure] : []),
+      ...(skipsInvariants ? [translatableText('The invariants were not checked, because --fail-on leaves them out.')] : []),
+      ...(knowledge === undefined ? [] : doubtsOf(request.checks, { ...evidence, events: knowledge.events })),
+    ],
     nodes: baseline?.nodes.map(({ name }) => name) ?? [],
     faults: Object.fromEntries(kinds.map((kind) => [kind, hits.get(kind) ?? 0])),
     messages,

@@ -3,8 +3,10 @@
 import { resolve } from 'node:path';
 import { checksumsOf, describeEntry, findDifference, signatureOf } from '../../../explore/cluster/compareRuns.ts';
 import { doubtsOf } from '../../../explore/cluster/doubts.ts';
+import { addFaults, tellMissedFaults } from '../../../explore/cluster/keepFaults.ts';
 import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
+import { isSavedAs } from '../../../explore/savedErrors.ts';
 import { findExploredCommand, prepareSchedulePath } from '../../../host/explore/savedFailure.ts';
 import type { CommandRequest } from '../../../host/explore/slots.ts';
 import { attempt } from '../../../model/attempt.ts';
@@ -32,29 +34,36 @@ export async function replayCluster(parsed: ParsedOptions, file: ClusterSchedule
   const [trace, out] = [values.get('trace'), values.get('out')];
   const checks = { expectations: file.expectations, fields: file.fields, invariants: values.get('invariants') ?? trustedInvariants(file) };
   const session = new Session({ ...request, checks, limitMs: readMs(parsed, 'timeout') ?? (isDebugged ? null : defaultLimitMs) });
-  const plan = { seed: file.seed, faults: [...file.faults, ...added] };
   const path = out === undefined ? undefined : prepareSchedulePath(process.cwd(), out, 'cluster');
   const print = times === null && !isJson ? createPrinter() : undefined;
   const debugged = isDebugged ? { node: file.node, onOutput: (text: string) => void process.stderr.write(text) } : undefined;
   const options = { trace: trace && resolve(trace), isExplained: true, onOutput: print, debugged };
   const results = new Map<string, number>();
   try {
+    // In the folder itself, a trial run would change the files from which the replay starts.
+    const plan = request.isInPlace
+      ? { seed: file.seed, faults: [...file.faults, ...added] }
+      : await unlessCanceled(
+          addFaults(file, added, (trial) => session.run(trial, file.rules)),
+          request.signal,
+        );
     for (let count = 0; count < (times ?? 1); count++) {
-      const run = await unlessCanceled(session.run(plan, file.rules, options), request.signal);
+      const run = plan && (await unlessCanceled(session.run(plan, file.rules, options), request.signal));
       if (run === null) process.exitCode ??= exitCodes.canceled;
       if (run === null) break;
       const missed = added.find((fault) => !run.plan.faults.some(({ when }) => JSON.stringify(when) === JSON.stringify(fault.when)));
       if (missed !== undefined) throw new UsageError(describeMiss(missed, run));
       const sentences = session.tell(run, options.trace);
-      if (path !== undefined) session.save(path, run, file.rules, sentences);
+      if (path !== undefined) session.save(path, run, file.rules, sentences, run.missed);
       const result = describeResult(file, run, added.length > 0);
-      const doubts = doubtsOf(checks, run);
+      const doubts = [...tellMissedFaults(run), ...doubtsOf(checks, run)];
       const report: ReplayReport = {
         version: 1,
         result,
         failureKind: run.failure?.kind ?? null,
         sentences,
         doubts,
+        missedFaults: run.missed,
         file: path ?? null,
         trace: options.trace ?? null,
       };
@@ -114,7 +123,7 @@ function describeMiss({ kind, when }: Fault, { events, nodes }: ClusterRun): str
 function describeResult(file: ClusterScheduleFile, run: ClusterRun, isVaried: boolean): string {
   const checksums = checksumsOf(run);
   const at = findDifference(file.checksums, checksums);
-  const isSame = signatureOf(run) === (file.failure?.signature ?? '');
+  const isSame = isSavedAs(file.failure?.signature ?? '', signatureOf(run));
   const error = run.failure && headlineOf(run.failure);
   if (isSame && at < 0)
     return error === null ? 'The same run, in the same order. It passed.' : `The same failure, in the same order: ${error}`;

@@ -45,7 +45,7 @@ export function searchParagraphs(report: ExplorationReport, tried: TriedFaults):
         ? []
         : [
             {
-              text: `The program does not end by itself, so each run lasted at least ${formatDuration(tried.cutOffAfterMs * 1e6)} (--duration).`,
+              text: `Without faults, the program had not ended after ${formatDuration(tried.cutOffAfterMs * 1e6)} (--duration), so no run had to finish.`,
             },
           ]),
       ...notesOf(tried),

@@ -6,12 +6,13 @@ import { checksumsOf, signatureOf } from '../../../explore/cluster/compareRuns.t
 import type { RunSetup } from '../../../explore/cluster/coordinator.ts';
 import type { CheckedInvariant } from '../../../explore/cluster/judge.ts';
 import { type ClusterRun, Simulation } from '../../../explore/cluster/simulation.ts';
-import { headlineOf, type NameOf, tellFailure, tellFaults } from '../../../explore/cluster/tellFailure.ts';
+import { distinctNames, headlineOf, type NameOf, tellFailure, tellFaults } from '../../../explore/cluster/tellFailure.ts';
+import { checksumOf, withoutMessage } from '../../../explore/savedErrors.ts';
 import { saveFailure } from '../../../host/explore/savedFailure.ts';
 import { type ClusterRequest, type MachineOptions, SimulatedCluster } from '../../../host/explore/simulatedCluster.ts';
 import { loadTrace } from '../../../host/traces/loadTrace.ts';
 import { valueOrNull } from '../../../host/valueOrNull.ts';
-import type { FaultPlan, RunRules } from '../../../model/schedule/faults.ts';
+import type { Fault, FaultPlan, RunRules } from '../../../model/schedule/faults.ts';
 import type { StorySentence } from '../../../model/schedule/report.ts';
 import { translateText } from '../../../text/translate.ts';
 import { unlessCanceled } from '../exploreCommand.ts';
@@ -54,25 +55,29 @@ export class Session {
 
   /** With absolute paths, and with the names that the nodes have in the trace, if there is one. */
   tell(run: ClusterRun, trace?: string): readonly StorySentence[] {
-    const nameOf = namesIn(trace);
+    const nameOf = distinctNames(run.nodes, namesIn(trace));
     return [...tellFaults(run, nameOf), ...(run.failure === null ? [] : [tellFailure(run, nameOf)])].map((sentence) => ({
       ...sentence,
       places: sentence.places.map((place) => ({ ...place, file: resolve(this.request.cwd, place.file) })),
     }));
   }
 
-  /** @throws HostError OUTPUT_UNWRITABLE */
-  save(path: string, run: ClusterRun, rules: RunRules, story: readonly StorySentence[]): void {
+  /** `missed`: faults that stay in the plan although they did not happen, so that each replay says so. @throws HostError OUTPUT_UNWRITABLE */
+  save(path: string, run: ClusterRun, rules: RunRules, story: readonly StorySentence[], missed: readonly Fault[] = []): void {
     const { cwd, command, kind, checks } = this.request;
     const { failure, plan, applied, nodes } = run;
     const debugged = failure?.node ?? applied[0]?.nodes[0] ?? nodes[0]!;
+    const error = failure?.kind === 'error' ? `Uncaught ${withoutMessage(failure.detail) ?? 'error'}` : failure && headlineOf(failure);
+    const sentences = story.map(({ text }) => translateText(text));
+    const quotesProgram = failure?.kind === 'error' || failure?.kind === 'exit';
     saveFailure(path, {
-      summary: story.map(({ text }) => translateText(text)).join(' '),
+      summary: (quotesProgram ? [...sentences.slice(0, -1), error] : sentences).join(' '),
       cwd,
       command,
       isProgram: kind === 'program',
-      failure: failure && { error: headlineOf(failure), signature: signatureOf(run) },
-      ...plan,
+      failure: error === null ? null : { error, signature: checksumOf(signatureOf(run)) },
+      seed: plan.seed,
+      faults: [...plan.faults, ...missed],
       rules,
       ...checks,
       invariants: checks.invariants && relative(cwd, resolve(checks.invariants)),

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { doubtsOf } from '../../../explore/cluster/doubts.ts';
 import { type ClusterRun, Simulation } from '../../../explore/cluster/simulation.ts';
 import { StepByStep } from '../../../explore/cluster/stepByStep.ts';
-import { tellFailure } from '../../../explore/cluster/tellFailure.ts';
+import { distinctNames, tellFailure } from '../../../explore/cluster/tellFailure.ts';
 import { prepareSchedulePath } from '../../../host/explore/savedFailure.ts';
 import { quoteForShell } from '../../../host/system/quoteForShell.ts';
 import { scheduleExtension } from '../../../model/schedule/scheduleFile.ts';
@@ -23,8 +23,12 @@ import { defaultLimitMs, Session } from './session.ts';
 const usage = 'deliver N|all, lose N, repeat N, next, wait 100ms, crash|power|pause|partition|heal NODE, or quit';
 const maxWaitMs = 600_000;
 
-/** Resolves to whether the run has failed. @throws HostError, UsageError, NotSimulatedError */
-export async function stepCluster(request: BreakRequest, { preload, scheduler }: Installation, isJson: boolean): Promise<boolean> {
+/** @throws HostError, UsageError, NotSimulatedError */
+export async function stepCluster(
+  request: BreakRequest,
+  { preload, scheduler }: Installation,
+  isJson: boolean,
+): Promise<{ readonly hasFailed: boolean; readonly hasDoubt: boolean }> {
   const path = prepareSchedulePath(request.cwd, request.out, 'steps');
   const trace = `${path.endsWith(scheduleExtension) ? path.slice(0, -scheduleExtension.length) : path}.ctrace`;
   const session = await Session.following({ ...request, preload, scheduler, limitMs: request.limitMs ?? defaultLimitMs }, request.rules);
@@ -61,10 +65,10 @@ export async function stepCluster(request: BreakRequest, { preload, scheduler }:
     });
     // A failure can be the last thing that happened at its time.
     session.save(path, run, { ...request.rules, untilMs: run.endMs + (state!.isOver ? 1 : 0) }, session.tell(run, trace));
-    const failure = run.failure && translateText(tellFailure(run, ({ name }) => name).text);
+    const failure = run.failure && translateText(tellFailure(run, distinctNames(run.nodes)).text);
     const doubts = doubtsOf(request.checks, run);
     print({ ...state!, isOver: true, trace, file: path, doubts, ...(failure !== null && { failure }) });
-    return failure !== null;
+    return { hasFailed: failure !== null, hasDoubt: doubts.length > 0 };
   } finally {
     input.close();
     await session.cluster.dispose();
