@@ -61,7 +61,8 @@ it('a passing run is saved without the errors that it prints, and does not repla
   expect([(await explore(cwd, 'app.cjs', '0')).code, savedIn(cwd)]).toEqual([0, expect.not.stringContaining('swordfish')]);
   await explore(cwd, 'app.cjs', '1');
   const failing = savedIn(cwd);
-  expect([JSON.parse((await explore(cwd, '--json', 'app.cjs', '0')).stdout).file, savedIn(cwd)]).toEqual([null, failing]);
+  const { stdout, stderr } = await explore(cwd, '--json', 'app.cjs', '0');
+  expect([JSON.parse(stdout).file, savedIn(cwd), stderr]).toEqual([null, failing, expect.stringContaining('No schedule was saved')]);
 });
 
 it.each([
