@@ -10,6 +10,7 @@ import { Clocks } from './clocks.ts';
 import { type Internals, loadInternals } from './internals.ts';
 import { enter, findMembership } from './lockstep/enter.ts';
 import { startLockstep } from './lockstep/startLockstep.ts';
+import { showOriginalNames } from './originalNames.ts';
 import { isEntryToUserCode, Project } from './project.ts';
 import { Scripts } from './scripts.ts';
 import { takeParent } from './sources/otherThreads.ts';
@@ -28,7 +29,7 @@ function joinCluster(own: Membership): void {
   const member = enter(own, internals);
   const start = (link: TracerLink): void => {
     const project = new Project(own.root);
-    const scripts = new Scripts(project);
+    const scripts = new Scripts(project, showOriginalNames(internals, own.root, own.debuggedRoot));
     const thread = { internals, project, scripts, clocks: new Clocks(internals) };
     let isStarted = !isTool(project, true);
     if (isStarted && !own.isExplained) return startLockstep(thread, member, link);
@@ -64,7 +65,7 @@ function prepare(folder: string): void {
     start(path);
     if (!contract.usesSourceMaps) process.nextTick(() => scripts.stopWatching());
   };
-  const scripts = new Scripts(project);
+  const scripts = new Scripts(project, showOriginalNames(internals, contract.root, contract.debuggedRoot));
   const thread: Thread = { folder, contract, internals, project, parent, clocks: new Clocks(internals), scripts };
   if (isInTool || contract.usesSourceMaps) scripts.watch(onScript);
   if (!isInTool) start(parent === undefined ? process.argv.slice(1).join(' ') : '');

@@ -23,18 +23,23 @@ interface MappedScript {
 
 export class Scripts {
   readonly #project: Project;
+  readonly #realNames: ReadonlyMap<string, string>;
   readonly #mapped = new Map<string, MappedScript>();
   #session: Session | undefined;
   #newestContext: WeakRef<object> | undefined;
 
-  constructor(project: Project) {
+  /** @param realNames - of the scripts that a debugger sees under other names */
+  constructor(project: Project, realNames: ReadonlyMap<string, string>) {
+    this.#realNames = realNames;
     this.#project = project;
   }
 
   /** @param onScript - called with the project path of each script outside packages, before it runs */
   watch(onScript: (path: string) => void): void {
     this.#session = openSession();
-    this.#session.on('Debugger.scriptParsed', ({ params }) => this.#add(params, onScript));
+    this.#session.on('Debugger.scriptParsed', ({ params }) =>
+      this.#add({ ...params, url: this.#realNames.get(params.url) ?? params.url }, onScript),
+    );
     proxyMethod(process.getBuiltinModule('node:vm'), 'createContext', (createContext, self, args) => {
       this.#newestContext = new WeakRef(Reflect.apply(createContext, self, args) as object);
       return this.#newestContext.deref();

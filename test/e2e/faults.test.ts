@@ -109,7 +109,7 @@ it('a client that waits for a lost answer does not finish', async () => {
     ...usualRules,
     isEnding: true,
   });
-  expect([result.failure?.kind, story[1]]).toEqual(['hang', 'the faults are over, but node does not finish.']);
+  expect([result.failure?.kind, story[1]]).toEqual(['hang', 'the faults are over, but node (main) does not finish.']);
 });
 
 function project() {

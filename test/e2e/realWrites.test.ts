@@ -6,7 +6,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { ScheduledCommand } from '../../src/host/explore/scheduledCommand.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
 import { byEffort } from '../support/thorough.ts';
-import { makeFolder } from '../unit/cli/commandLine.ts';
+import { makeFolder, runCli } from '../unit/cli/commandLine.ts';
 
 const dist = join(import.meta.dirname, '../../dist');
 const program = `import fs from 'node:fs';
@@ -55,4 +55,22 @@ it.each(byEffort(nodes, allNodes))('the first run names the real files that it h
   const names = ['absolute', 'callback', 'changed', 'copied', 'dangling', 'db', 'deleted', 'new/folder', 'ofChild', 'promise', 'renamed'];
   expect(command.limits.realFiles).toEqual(names.map((name) => join(volume, name)));
   expect(onRealFiles.mock.calls).toEqual([command.limits.doubts]);
+});
+
+it.each([[[]], [['--faults=power']]])('explore %j warns of a real file before its second run, and reports it', async (options) => {
+  const file = join(realpathSync(makeFolder({ data: '' })), 'data');
+  const cwd = makeFolder({ 'app.js': `require('node:fs').rmSync(${JSON.stringify(file)}, { force: true }); process.exitCode = 1;` });
+  const { stdout, stderr } = await runCli(
+    cwd,
+    'explore',
+    ...options,
+    '--runs=2',
+    '--jobs=1',
+    '--no-timeline',
+    '--json',
+    '--progress',
+    'app.js',
+  );
+  expect(stderr.split('\n').find((line) => !line.includes('"runs":0'))).toContain(`real and shared by all runs: ${file}.`);
+  expect(JSON.parse(stdout)).toMatchObject({ realFiles: [file], doubts: [{ values: [file] }] });
 });

@@ -29,18 +29,21 @@ function verdictParagraphs(report: ExplorationReport): readonly Paragraph[] {
   switch (report.kind) {
     case 'failure': {
       const canceled = report.isCanceled && report.failure.story.order === null ? ' Canceled before its cause was found.' : '';
-      return failureParagraphs(report.failure, `Found a failure in ${schedules} (seed ${report.failure.seed}, ${duration}).${canceled}`);
+      const headline = `Found a failure in ${schedules} (seed ${report.failure.seed}, ${duration}).${canceled}`;
+      return [...failureParagraphs(report.failure, headline), doubtLines(report.doubts)];
     }
     case 'alwaysFails':
       return [
         [
           { text: `It failed every time, in ${schedules} (${duration}).`, emphasis: 'bad' },
           { text: report.error, isItem: true },
+          ...doubtLines(report.doubts),
         ],
         report.isCanceled ? [] : [{ text: report.passesUnscheduled ? passesUnscheduled : failsUnscheduled }],
       ];
     case 'noFailure': {
-      if (report.runs === 0) return [[{ text: `Canceled during the first run (${duration}). If it hangs, set a --timeout.` }]];
+      if (report.runs === 0)
+        return [[{ text: `Canceled during the first run (${duration}). If it hangs, set a --timeout.` }, ...doubtLines(report.doubts)]];
       const result = report.unconfirmed === 0 ? 'No failure' : 'No repeatable failure';
       const text = `${report.isCanceled ? 'Canceled. ' : ''}${result} in ${schedules} (${formatQuantity(report.orders, 'different order')}, ${duration}).`;
       const unconfirmed = `${formatCount(report.unconfirmed)} of them failed, but replays of the same orders had other results. The reason is unknown. Look for a shared port, another process or node:crypto.`;

@@ -8,6 +8,7 @@ import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
 import { maySavePassingRun, prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import type { LimitListener } from '../../host/explore/seenLimits.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
 import type {
   DecidingEvent,
@@ -20,7 +21,7 @@ import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
 import { recordTimelines } from './timelines.ts';
 
-export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'> {
+export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'>, LimitListener {
   readonly seed: number;
   readonly maxRuns: number | null;
   readonly searchMs: number | null;
@@ -62,7 +63,8 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     return {
       version: 1,
       ...outcome,
-      doubts,
+      doubts: [...doubts, ...command.limits.doubts],
+      realFiles: command.limits.realFiles,
       file,
       runs,
       orders,

@@ -70,8 +70,8 @@ Without a command, runs the one that you explored, in its folder. For a file
 from another machine, pass the command, which then runs in the current folder.
 
   --times N      Repeat it N times, and print only the results
-  --debug        Wait for a debugger on port 9229, and run in the folder itself.
-                 Breakpoints change neither the order nor any timeout
+  --debug        Wait for a debugger on port 9229. Set breakpoints in your own
+                 files. They change neither the order nor any timeout
   --trace FILE   Also record the run, and write its trace to FILE
   --in-place     Run in the folder itself, instead of a copy
   --timeout 20s  A run that takes longer has failed. Default: 15 s more than

@@ -1,7 +1,9 @@
 // `trace-concurrency explore`: runs a command under many schedules until it fails, and explains the failure.
 
 import { defaultRuns, type ExplorationProgress, type ExplorationReport } from '../../model/schedule/report.ts';
+import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import { formatCount, formatQuantity } from '../../text/format.ts';
+import { translateText } from '../../text/translate.ts';
 import { exitAfterOutput } from '../arguments/invariantsOption.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { readProgramOrCluster } from '../arguments/readProgram.ts';
@@ -18,7 +20,7 @@ import { exploreHelp } from '../explore/help.ts';
 import { readCount, readMs } from '../explore/optionValues.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { printableJson } from '../terminal/printable.ts';
+import { printable, printableJson } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
 
 export const exploreSubcommand: Subcommand = {
@@ -47,7 +49,11 @@ const clearLine = '\r\u001b[K';
 async function explore(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const { flags } = parsed;
   if (flags.has('json') && flags.has('markdown')) throw new UsageError('expected one format, found --json --markdown');
-  const request = { ...readRequest(parsed), onProgress: (progress: ExplorationProgress) => printProgress(progress, flags) };
+  const request = {
+    ...readRequest(parsed),
+    onProgress: (progress: ExplorationProgress) => printProgress(progress, flags),
+    onRealFiles: printWarning,
+  };
   const cluster = readCluster(parsed);
   const failsOnDoubt = readFailOn(parsed).includes('doubt');
   const signal = await watchCancelation();
@@ -100,6 +106,10 @@ function readRequest(parsed: ParsedOptions): Omit<ExploreRequest, 'signal' | 'on
 function format(report: ExplorationReport, flags: ParsedOptions['flags']): string {
   if (flags.has('json')) return printableJson(report);
   return flags.has('markdown') ? explorationMarkdown(report) : explorationText(report, styleFor(process.stdout));
+}
+
+function printWarning(warning: TranslatableText): void {
+  process.stderr.write(`${process.stderr.isTTY ? clearLine : ''}trace-concurrency: ${printable(translateText(warning))}\n`);
 }
 
 function printProgress(progress: ExplorationProgress, flags: ParsedOptions['flags']): void {

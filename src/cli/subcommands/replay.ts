@@ -44,7 +44,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
   const isDebugged = flags.has('debug');
   const request = { ...chooseCommand(parsed, file), environment: process.env, node: values.get('node'), preload, scheduler };
   const signal = await watchCancelation();
-  const isInPlace = isDebugged || flags.has('in-place');
+  const isInPlace = flags.has('in-place');
   if (isOfCluster(file)) return replayCluster(parsed, file, { ...request, isInPlace, signal });
   const stray = Object.keys(clusterOptions).find((name) => values.has(name) || flags.has(name) || parsed.lists?.has(name));
   if (stray !== undefined) throw new UsageError(`--${stray} needs a schedule from "explore --faults"`);

@@ -67,7 +67,7 @@ export async function debugFailure(failed: FailedExploration, dependencies: RunD
     name,
     runtimeExecutable: node,
     program: join(dist, 'cli.cjs'),
-    args: replayArguments(failed, '--debug', '--trace', file),
+    args: replayArguments(failed, '--debug', '--trace', file, ...(failed.isInPlace ? ['--in-place'] : [])),
     cwd: program.cwd,
     env: environment,
     // The command line prints the output of the program, so the console of the program would repeat it.

@@ -27,7 +27,9 @@ export function eventsOf({ order, delays }: FailureExplanation): readonly Decidi
 
 /** @param name - of the test or program */
 export function resultPage(name: string, report: ExplorationReport, language: string): string {
-  return pageOf(language, [text('h1', name), ...bodyOf(report)]);
+  // A search in which all runs have passed shows its doubts as a part of its verdict.
+  const doubts = report.kind === 'noFailure' && report.error === null ? [] : report.doubts;
+  return pageOf(language, [text('h1', name), ...doubts.map((doubt) => text('p', translateText(doubt), 'bad')), ...bodyOf(report)]);
 }
 
 function bodyOf(report: ExplorationReport): readonly string[] {

@@ -110,7 +110,7 @@ function noFailureParts(report: ExplorationReport): readonly string[] {
   ];
 }
 
-function triedParts({ nodes, messages, faults, invariants, failOn, simulatedMs, refused, sharedFiles }: TriedFaults): readonly string[] {
+function triedParts({ nodes, messages, faults, invariants, failOn, simulatedMs, refused }: TriedFaults): readonly string[] {
   const list = (names: readonly string[]): string =>
     [...names.slice(0, maxListed), ...(names.length > maxListed ? ['…'] : [])].join(', ') || t('none');
   const counts = Object.entries(faults).map(([kind, count]) => t('{0} ({1})', t(faultNames[kind as FaultKind]), formatCount(count)));
@@ -125,7 +125,6 @@ function triedParts({ nodes, messages, faults, invariants, failOn, simulatedMs, 
     `<ul>${lines.map((line) => text('li', line)).join('')}</ul>`,
     invariants.length === 0 ? text('p', t('No invariant was checked. Choose one when you break the cluster again.')) : '',
     refused.length === 0 ? '' : text('p', t('No node listens at {0}, so connections to there were refused.', list(refused))),
-    sharedFiles.length === 0 ? '' : text('p', t('All runs share {0}, outside of the project.', list(sharedFiles))),
     text('p', t('A search finds only shallow bugs, and proves nothing.')),
   ];
 }

@@ -28,7 +28,7 @@ export interface MachineSetup extends Pick<Machine, 'names' | 'addresses' | 'boo
   /** An empty folder with a short path. */
   readonly folder: string;
   readonly scheduler: string;
-  readonly membership: Pick<Membership, 'root' | 'folders' | 'isExplained'>;
+  readonly membership: Pick<Membership, 'root' | 'debuggedRoot' | 'folders' | 'isExplained'>;
   /** For the commands of `--start` and the main program. */
   commandLineOf(launch: Launch, life: Life): CommandLine;
   /** In real time, for each start and each turn; null for none. */

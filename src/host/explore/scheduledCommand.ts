@@ -67,6 +67,7 @@ export class ScheduledCommand {
     // With --in-place, the user has asked for writes to the project. A traced run only repeats one that was watched.
     const scratch = slot.copy ? [this.#slots.folder] : [root, tmpdir()];
     const watched = trace === undefined && { folders: { scratch, own: [slot.logs] } };
+    const debuggedRoot = debuggedThread === null ? undefined : this.#slots.cwd;
     let output = '';
     const onOutput = (text: string): void => {
       output = (output + text).slice(-keptCharacters);
@@ -75,7 +76,16 @@ export class ScheduledCommand {
     try {
       prepareLogs(
         slot.logs,
-        { root, plan: plan ?? { seed: 0, delays: {} }, usesSourceMaps, isPaced: trace !== undefined, debuggedThread, marks, ...watched },
+        {
+          root,
+          plan: plan ?? { seed: 0, delays: {} },
+          usesSourceMaps,
+          isPaced: trace !== undefined,
+          debuggedThread,
+          debuggedRoot,
+          marks,
+          ...watched,
+        },
         recorded,
       );
       const request = { ...this.#requestIn(slot, plan !== null), onOutput };

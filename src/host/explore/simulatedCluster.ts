@@ -80,6 +80,7 @@ export class SimulatedCluster {
         notePresent: (traceMs) => trace?.notePresent(traceMs),
         membership: {
           root: request.cwd,
+          debuggedRoot: debugged && this.#slots.cwd,
           folders: {
             scratch: slot.copy ? [this.#slots.folder] : [],
             own: [folder, dirname(scheduler), ...(contract ? [contract.folder, contract.cache] : [])],

@@ -21,6 +21,8 @@ export interface Plan {
 export interface SchedulerContract {
   /** The folder of the project. Its files are user code, except for those in `node_modules`. */
   readonly root: string;
+  /** Only under a debugger: the user's own folder, of which `root` may be a copy. */
+  readonly debuggedRoot?: string | undefined;
   /** If it is set, the threads log their writes to real files. */
   readonly folders?: WritableFolders;
   readonly plan: Plan;

@@ -37,6 +37,8 @@ export interface Membership {
   readonly traceMs: number;
   /** The folder of the project. */
   readonly root: string;
+  /** Only under a debugger: the user's own folder, of which `root` may be a copy. */
+  readonly debuggedRoot?: string | undefined;
   readonly folders: WritableFolders;
   /** Whether each message and state has the line of its original source, which is slower. */
   readonly isExplained: boolean;

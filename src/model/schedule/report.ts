@@ -111,6 +111,8 @@ export type ExplorationReport = ExplorationOutcome & {
   readonly isCanceled: boolean;
   /** Why the verdict means less than it seems to. */
   readonly doubts: readonly TranslatableText[];
+  /** Absolute paths of the files outside of the copy to which the program has written. A doubt names the first of them. */
+  readonly realFiles?: readonly string[];
   /** Absolute path of the saved schedule; null if there is none. If all runs have passed or all have failed, it is that of the first. */
   readonly file: string | null;
   /** Only with `--faults`. */

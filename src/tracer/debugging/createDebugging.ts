@@ -34,6 +34,8 @@ export function createDebugging({ contract, recorder, stallDetector, probes, loa
   const { pid } = process;
   const tasks = new DebuggedTasks(probes, recorder);
   const pauses = new Pauses(recorder, stallDetector);
+  const { copy } = contract;
+  const inCopy = (file: string): string => (copy === undefined ? file : file.replace(copy.original, () => copy.folder));
   const debug: DebugQueries = {
     position: (frameTask) => ({
       runId: contract.runId,
@@ -42,7 +44,7 @@ export function createDebugging({ contract, recorder, stallDetector, probes, loa
       taskId: frameTask || tasks.current,
       timeNs: pauses.startNs ?? recorder.clock.time,
     }),
-    columnEdits: (file) => loading?.columnEditsOf(file) ?? null,
+    columnEdits: (file) => loading?.columnEditsOf(inCopy(file)) ?? null,
     isInTask: (taskPid, taskThread, taskId) => taskPid === pid && taskThread === threadId && taskId === tasks.current,
     isAnotherCallWaiting: () => tasks.isAnotherCallWaiting(),
     hasReceived: watchMessages(recorder.begin()),

@@ -62,6 +62,7 @@ export async function breakCluster(request: BreakRequest, installation: Installa
       ...outcome,
       tried,
       doubts: tried.doubts,
+      realFiles: tried.sharedFiles,
       file: failing !== undefined || keepsBaseline ? path : null,
       runs,
       orders: orders.size,
@@ -141,7 +142,7 @@ async function keepFailure(
 
 function describeSearch(
   { baseline, failing, hits, kinds, simulatedMs, rules, knowledge, values, hasFailed, unconfirmed }: FaultSearch,
-  { invariants, request }: Session,
+  { invariants, request, cluster }: Session,
 ): TriedFaults {
   const events = [...(knowledge?.events.keys() ?? [])];
   const messages = events.flatMap((event) => (event.startsWith('send ') ? [event.slice('send '.length)] : []));
@@ -153,6 +154,7 @@ function describeSearch(
       ...(hasFailed && failing === undefined && unconfirmed.length === 0 ? [canceledAfterFailure] : []),
       ...(skipsInvariants ? [translatableText('The invariants were not checked, because --fail-on leaves them out.')] : []),
       ...(knowledge === undefined ? [] : doubtsOf(request.checks, { ...evidence, events: knowledge.events })),
+      ...cluster.limits.doubts,
     ],
     nodes: baseline?.nodes.map(({ name }) => name) ?? [],
     faults: Object.fromEntries(kinds.map((kind) => [kind, hits.get(kind) ?? 0])),
@@ -162,6 +164,6 @@ function describeSearch(
     failOn: rules.failOn.filter((kind) => kind !== 'invariant' && (kind !== 'hang' || rules.isEnding)),
     cutOffAfterMs: rules.isEnding ? null : rules.durationMs,
     refused: baseline?.strangers.map(({ address }) => formatAddress(address)) ?? [],
-    sharedFiles: [...(baseline?.sharedFiles ?? [])],
+    sharedFiles: cluster.limits.realFiles,
   };
 }

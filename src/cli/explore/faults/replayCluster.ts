@@ -56,7 +56,7 @@ export async function replayCluster(parsed: ParsedOptions, file: ClusterSchedule
       const sentences = session.tell(run, options.trace);
       if (path !== undefined) session.save(path, run, file.rules, sentences, run.missed);
       const result = describeResult(file, run, added.length > 0);
-      const doubts = [...tellMissedFaults(run), ...doubtsOf(checks, run)];
+      const doubts = [...tellMissedFaults(run), ...doubtsOf(checks, run), ...session.cluster.limits.doubts];
       const report: ReplayReport = {
         version: 1,
         result,

@@ -19,7 +19,7 @@ export function searchParagraphs(report: ExplorationReport, tried: TriedFaults):
   const runs = formatQuantity(report.runs, 'run');
   const duration = formatDuration(report.durationMs * 1e6);
   if (report.kind === 'failure') return failureParagraphs(report.failure, `in ${runs} (seed ${report.failure.seed}, ${duration})`, tried);
-  if (report.runs === 0) return [[{ text: `Canceled during the first run (${duration}).` }]];
+  if (report.runs === 0) return [[{ text: `Canceled during the first run (${duration}).` }, ...doubtLines(tried.doubts)]];
   const { unconfirmed = 0, error = null } = report.kind === 'noFailure' ? report : {};
   const simulated = `${formatDuration(tried.simulatedMs * 1e6)} of simulated time in ${duration}`;
   const headline = `${report.isCanceled ? 'Canceled. ' : ''}No ${unconfirmed === 0 ? '' : 'repeatable '}failure in ${runs} (${simulated}).`;
@@ -91,13 +91,8 @@ function failureParagraphs(failure: FoundFailure, effort: string, tried: TriedFa
   ];
 }
 
-function notesOf({ refused, sharedFiles }: TriedFaults): Paragraph {
-  return [
-    ...(refused.length > 0 ? [{ text: `No node listens at ${listOf(refused)}, so connections to there were refused.` }] : []),
-    ...(sharedFiles.length > 0
-      ? [{ text: `All runs share ${listOf(sharedFiles)}, outside of the project. No power cut changes that.` }]
-      : []),
-  ];
+function notesOf({ refused }: TriedFaults): Paragraph {
+  return refused.length > 0 ? [{ text: `No node listens at ${listOf(refused)}, so connections to there were refused.` }] : [];
 }
 
 function listOf(names: readonly string[]): string {

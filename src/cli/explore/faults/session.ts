@@ -45,7 +45,12 @@ export class Session {
     const first = new Session({ ...request, checks: { invariants: null, expectations: [], fields: {} } });
     const running = first.run({ seed: 0, faults: [] }, { ...rules, untilMs: firstStatesMs });
     const run = await unlessCanceled(running, signal).finally(() => first.cluster.dispose());
-    return new Session({ ...request, checks: followingExpected(checks, new Set(run?.values.keys())) });
+    const { realFiles } = first.cluster.limits;
+    // The short run has warned of these already. A later run may not change them again, as after a deletion.
+    const onRealFiles = realFiles.length === 0 ? request.onRealFiles : undefined;
+    const session = new Session({ ...request, onRealFiles, checks: followingExpected(checks, new Set(run?.values.keys())) });
+    session.cluster.limits.add(realFiles.map((path) => ['realFile', path]));
+    return session;
   }
 
   run(plan: FaultPlan, rules: RunRules, options: MachineOptions & Pick<RunSetup, 'onOutput'> = {}): Promise<ClusterRun> {

@@ -66,7 +66,7 @@ export async function stepCluster(
     // A failure can be the last thing that happened at its time.
     session.save(path, run, { ...request.rules, untilMs: run.endMs + (state!.isOver ? 1 : 0) }, session.tell(run, trace));
     const failure = run.failure && translateText(tellFailure(run, distinctNames(run.nodes)).text);
-    const doubts = doubtsOf(request.checks, run);
+    const doubts = [...doubtsOf(request.checks, run), ...session.cluster.limits.doubts];
     print({ ...state!, isOver: true, trace, file: path, doubts, ...(failure !== null && { failure }) });
     return { hasFailed: failure !== null, hasDoubt: doubts.length > 0 };
   } finally {
