@@ -27,6 +27,7 @@ const bundles = {
   startRegistered: 'src/cli/register/startRegistered.ts',
   store: 'src/store/main.ts',
   helperMain: 'src/host/flight/helperMain.ts',
+  cleanUp: 'src/host/explore/cleanUpMain.ts',
   holders: 'src/host/holders/main.ts',
   extension: 'src/extension/activate.ts',
   terminalMain: 'src/extension/terminal/terminalMain.ts',

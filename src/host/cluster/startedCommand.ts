@@ -6,7 +6,7 @@ import { afterDraining, captureOutput, type OutputListener } from '../launch/cap
 import type { Ending } from '../system/endings.ts';
 import { splitVariables, withVariables } from '../system/environment.ts';
 import { GracePeriod, graceMs } from '../system/gracePeriod.ts';
-import { guardGroup } from '../system/guardGroup.ts';
+import { guardGroup } from '../system/guards.ts';
 import { hasProcessGroups } from '../system/processes.ts';
 import { endTree, hasEnded } from '../system/processTree.ts';
 import type { ClusterOutput } from './clusterOutput.ts';

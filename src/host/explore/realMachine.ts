@@ -17,6 +17,7 @@ import {
 import { wordsOf } from '../../model/texts/copyNames.ts';
 import { describeSystemError } from '../errors.ts';
 import type { CommandLine } from '../launch/startProgram.ts';
+import { guardGroup } from '../system/guards.ts';
 import { descendantsOf, listProcesses } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { kindOfProgram } from './findProgram.ts';
@@ -107,6 +108,7 @@ export class RealMachine implements Machine {
     // The other pipes stay empty, but the child must find them.
     const stdio = wanted.map((each, fd) => outputs[fd]?.descriptor ?? files[fd] ?? ('id' in each ? 'pipe' : 'ignore'));
     const child = spawn(file, args, { cwd, env, stdio, detached: true, ...(spawned && { argv0: spawned.args[0]! }) });
+    child.once('exit', guardGroup(child.pid, 0));
     for (const descriptor of files) if (descriptor !== undefined) closeSync(descriptor);
     const command = new Command(child, life.name, outputs, this.#wait, (endMs) => this.endsMs.has(pid) || this.endsMs.set(pid, endMs));
     this.#commands.set(pid, command);

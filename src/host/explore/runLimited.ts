@@ -4,7 +4,6 @@ import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import { captureOutput } from '../launch/captureOutput.ts';
 import type { CommandLine } from '../launch/startProgram.ts';
 import { startCommand } from '../system/commands.ts';
-import { identifyProcess, listPids, readEnvironment, signalProcess } from '../system/processes.ts';
 import { endTree } from '../system/processTree.ts';
 
 export interface LimitedCommand {
@@ -48,13 +47,5 @@ export async function runLimited({
   } finally {
     clearTimeout(timer);
     signal.removeEventListener('abort', stop);
-  }
-}
-
-/** Ends the processes that have left the group of a run, but inherited this `name=value` from it. Only Linux shows that. */
-export function killLeftovers(variable: string): void {
-  if (process.platform !== 'linux') return;
-  for (const pid of listPids()) {
-    if (readEnvironment(pid)?.includes(variable)) signalProcess(identifyProcess(pid), 'SIGKILL');
   }
 }

@@ -8,7 +8,8 @@ import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../launch/runTraced.ts';
 import { commandLine } from '../launch/startProgram.ts';
 import { readVariable, withVariables } from '../system/environment.ts';
-import { killLeftovers, runLimited } from './runLimited.ts';
+import { killLeftovers } from './leftovers.ts';
+import { runLimited } from './runLimited.ts';
 import { prepareLogs, readLogs } from './runLogs.ts';
 import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
@@ -101,7 +102,7 @@ export class ScheduledCommand {
     } finally {
       this.limits.add(readLimits(slot.logs));
       // A debugger has helper processes among them.
-      if (debuggedThread === null) killLeftovers(`${schedulerVariable}=${slot.logs}`);
+      if (debuggedThread === null) killLeftovers(slot.logs);
     }
   }
 

@@ -14,6 +14,7 @@ import { createFolders } from '../files/createFolders.ts';
 import { programEnvironment } from '../launch/prepareRun.ts';
 import { type CommandLine, clientOf, commandLine } from '../launch/startProgram.ts';
 import { hasProcessGroups } from '../system/processes.ts';
+import { killLeftovers } from './leftovers.ts';
 import { RealMachine } from './realMachine.ts';
 import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
 import { SimulatedDisk } from './simulatedDisk.ts';
@@ -100,6 +101,7 @@ export class SimulatedCluster {
         trace?.pack(result, machine.endsMs);
         return result;
       } finally {
+        if (debugged === undefined) killLeftovers(folder);
         disk.dispose();
         this.limits.add([...readLimits(folder), ...disk.limits]);
         trace?.remove();

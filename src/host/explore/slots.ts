@@ -2,11 +2,15 @@
 
 import { realpathSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, sep } from 'node:path';
+import { dirname, join } from 'node:path';
+import { entryOf } from '../../model/entryOf.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import type { RunRequest } from '../launch/runTraced.ts';
 import { withVariables } from '../system/environment.ts';
+import { guardWithScript } from '../system/guards.ts';
+import { slotVariable } from './leftovers.ts';
+import { redirectPaths } from './redirectPaths.ts';
 import { ScratchCopy } from './scratchCopy.ts';
 
 export interface CommandRequest extends Pick<RunRequest, 'kind' | 'command' | 'cwd' | 'environment' | 'node' | 'preload'> {
@@ -34,6 +38,8 @@ export class Slots {
   readonly #request: CommandRequest;
   readonly #free: Slot[] = [];
   readonly #pending = new Set<Promise<unknown>>();
+  readonly #requests = new Map<Slot, CommandRequest>();
+  readonly #releaseGuard: () => void;
   #count = 0;
 
   /** @throws HostError */
@@ -48,6 +54,7 @@ export class Slots {
     } catch (error) {
       throw new HostError('OUTPUT_UNWRITABLE', `a copy of ${request.cwd} can't be created in ${tmpdir()}: ${describeSystemError(error)}`);
     }
+    this.#releaseGuard = guardWithScript(join(dirname(request.scheduler), 'cleanUp.cjs'), this.folder);
   }
 
   /** The copy is as the project is. */
@@ -58,21 +65,27 @@ export class Slots {
   }
 
   /** The request with the paths of the copy. */
-  requestIn({ copy }: Slot): CommandRequest {
+  requestIn(slot: Slot): CommandRequest {
+    return entryOf(this.#requests, slot, () => this.#createRequest(slot));
+  }
+
+  #createRequest({ copy, logs }: Slot): CommandRequest {
     const { command, environment: inherited } = this.#request;
     const cwd = copy?.root ?? this.cwd;
-    const environment = withVariables(
-      Object.fromEntries(Object.entries(inherited).filter(([name]) => !runnerVariables.test(name))),
-      copy === undefined ? {} : { PWD: cwd, TMPDIR: copy.temporary, TEMP: copy.temporary, TMP: copy.temporary },
-    );
-    const inCopy = command.map((argument) => argument.replaceAll(this.cwd + sep, cwd + sep).replaceAll(this.#request.cwd + sep, cwd + sep));
-    return { ...this.#request, command: inCopy as [string, ...string[]], cwd, environment };
+    const redirect = (text: string): string => (copy === undefined ? text : redirectPaths(text, this.cwd, cwd));
+    const variables = Object.entries(inherited).filter(([name]) => !runnerVariables.test(name));
+    const environment = withVariables(Object.fromEntries(variables.map(([name, value]) => [name, value && redirect(value)])), {
+      [slotVariable]: logs,
+      ...(copy && { PWD: cwd, TMPDIR: copy.temporary, TEMP: copy.temporary, TMP: copy.temporary }),
+    });
+    return { ...this.#request, command: command.map(redirect) as [string, ...string[]], cwd, environment };
   }
 
   /** Deletes the copies when all runs have ended. */
   async dispose(): Promise<void> {
     await Promise.allSettled(this.#pending);
     removeOwn(this.folder);
+    this.#releaseGuard();
   }
 
   async #runInSlot<Result>(run: (slot: Slot) => Promise<Result>): Promise<Result> {

@@ -6,6 +6,7 @@ import { basename, join, win32 } from 'node:path';
 import { spawn } from 'cross-spawn';
 import { describeSystemError, HostError } from '../errors.ts';
 import { readPath, readVariable } from './environment.ts';
+import { guardGroup } from './guards.ts';
 import { hasProcessGroups } from './processes.ts';
 
 /** The file that the command `node` starts. */
@@ -54,7 +55,7 @@ export function isExecutable(path: string): boolean {
 export interface CommandOptions extends Pick<SpawnOptions, 'cwd' | 'env'> {
   /** Its output is piped, and it has no input. Otherwise, it has the streams of this process. */
   readonly isCaptured: boolean;
-  /** Signals of the terminal do not reach it, and `endTree` also finds its orphans. Windows has no such groups. */
+  /** Signals of the terminal do not reach it, and `endTree` also finds its orphans. It is killed if this process dies. Windows has no such groups. */
   readonly hasOwnGroup: boolean;
 }
 
@@ -76,6 +77,7 @@ export function startCommand(
       detached: hasOwnGroup && hasProcessGroups,
       windowsHide: isCaptured,
     });
+    if (hasOwnGroup) child.once('exit', guardGroup(child.pid, 0));
     return { child, started: new Promise((done, fail) => child.once('spawn', done).on('error', (error) => fail(failure(error)))) };
   } catch (error) {
     throw failure(error);

@@ -62,8 +62,8 @@ export class Holders {
     const parent = parts.contract.takesHeapSnapshot === true && this.#isTraced(process.ppid) ? process.ppid : 0;
     this.#catchSignals = parts.addon?.watchStops(onSignal, parent);
     if (parts.contract.takesHeapSnapshot !== true) return;
-    subscribe('worker_threads', (message) => {
-      this.#workers.push((message as { readonly worker: Worker }).worker);
+    subscribe('worker_threads', ({ worker }) => {
+      this.#workers.push(worker as Worker);
       this.update();
     });
   }

@@ -29,18 +29,26 @@ export function pipeSnapshot(bundles: string, runFolder: string): HolderReport |
   const startMs = now();
   const reader = startReader(join(bundles, 'holders.cjs'), file);
   const input = reader.stdin!.on('error', ignore);
+  let hasFailed = false;
+  const onWritten = (error?: Error | null): void => {
+    hasFailed ||= error != null;
+  };
   try {
     (input as unknown as Pipe)._handle.setBlocking(true);
     const snapshot = takeSnapshot({ exposeNumericValues: true });
     // One call of `read` produces all chunks, which the stream would keep.
-    snapshot.push = (chunk: Uint8Array | null): boolean => chunk === null || input.errored !== null || input.write(chunk) || true;
+    snapshot.push = (chunk: Uint8Array | null): boolean => {
+      // `write` would queue all chunks after the first on Windows, where even a blocking write reports its end in a later turn.
+      if (chunk !== null && !hasFailed) input._write(chunk, 'buffer' as BufferEncoding, onWritten);
+      return true;
+    };
     snapshot.read();
     snapshot.destroy();
     const untilMs = 2 * now() - startMs + minWaitMs;
     const cell = new Int32Array(new SharedArrayBuffer(4));
     while (statSync(file, { throwIfNoEntry: false }) === undefined) {
       const isFolderGone = statSync(runFolder, { throwIfNoEntry: false }) === undefined;
-      if (isFolderGone || input.errored !== null || now() > untilMs) return null;
+      if (isFolderGone || hasFailed || now() > untilMs) return null;
       wait(cell, 0, 0, pollMs);
     }
     const report = parse(readFileSync(file, 'utf8')) as HolderReport | null;

@@ -1,0 +1,93 @@
+// A signal has the same effect on a traced program as on one that runs alone, and a heap snapshot harms nothing.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import { observationsOf } from '../../src/analysis/observations.ts';
+import { createCheckReport } from '../../src/cli/check/checkReport.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { valueOrNull } from '../../src/host/valueOrNull.ts';
+import { nodes } from '../support/nodes.ts';
+import { byEffort } from '../support/thorough.ts';
+import { commandLine, makeFolder, programs, runTraced } from './support/runs.ts';
+
+const node = process.execPath;
+
+/** Sends the signal when the program is in its state, and returns what has happened after that. */
+async function stop(launch, signal, state, hasHandler) {
+  const cwd = makeFolder();
+  const command = [...launch, join(programs, 'harm/stopped.cjs'), state, hasHandler ? signal : ''];
+  const child = spawn('sh', ['-c', 'ulimit -c 0; exec "$@"', 'sh', ...command], { cwd, stdio: ['ignore', 'pipe', 'ignore'] });
+  const closed = once(child, 'close');
+  const pid = Number(String((await once(child.stdout, 'data'))[0]));
+  let output = '';
+  child.stdout.on('data', (text) => {
+    output += text;
+  });
+  const status = () => valueOrNull(() => readFileSync(`/proc/${pid}/status`, 'utf8')) ?? 'State:\tZ';
+  const until = (pattern) => vi.waitFor(() => expect(status()).toMatch(pattern), { timeout: 30_000, interval: 5 });
+  if (state !== 'computing') await until(/State:\tS/);
+  process.kill(pid, signal);
+  // A worker runs on until the main thread has a CPU for the signal, also in Node.js alone. A snapshot would start its reader by then.
+  const hasChild = () => Boolean(valueOrNull(() => readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')));
+  if (state.endsWith('worker')) await vi.waitUntil(() => /State:\t[ZX]/.test(status()) || hasChild(), { timeout: 30_000, interval: 5 });
+  writeFileSync(join(cwd, 'sent'), '');
+  return { ended: await closed, output };
+}
+
+const states = ['idle', 'computing', 'sleeping', 'spawning'];
+const withOtherCode = [
+  ['SIGTERM', 'idle beside a worker', false],
+  ['SIGINT', 'idle with async hooks', false],
+];
+const table = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR2', 'SIGALRM', 'SIGKILL'].flatMap((signal) =>
+  states.flatMap((state) => (signal === 'SIGKILL' ? [false] : [false, true]).map((hasHandler) => [signal, state, hasHandler])),
+);
+const sample = [
+  ['SIGINT', 'idle', false],
+  ['SIGTERM', 'computing', false],
+  ['SIGINT', 'spawning', false],
+  ['SIGTERM', 'idle', true],
+];
+
+describe.each(nodes)('under Node $major', ({ path }) => {
+  it.concurrent.each([...byEffort(sample, path === node ? table : sample), ...withOtherCode])(
+    '%s has its usual effect on a program that is %s (handler: %s)',
+    async (...row) => {
+      const [alone, traced] = await Promise.all([
+        stop([path], ...row),
+        stop([node, commandLine, 'run', '--quiet', '--node', path], ...row),
+      ]);
+      expect(traced).toEqual(alone);
+      if (!row[2]) expect(traced).toEqual({ ended: [null, row[0]], output: '' });
+    },
+  );
+});
+
+async function record(source) {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'app.cjs'), source);
+  return loadTrace((await runTraced(['--level', 'full', 'app.cjs'], { node, cwd })).trace).trace;
+}
+
+it('the holders of 1,000 waits for one emitter are found', async () => {
+  const trace = await record(`const { EventEmitter, once } = require('node:events');
+globalThis.bus = new EventEmitter().setMaxListeners(0);
+async function wait() { await once(bus, 'ready'); }
+globalThis.again = wait;
+for (let count = 0; count < 1000; count++) wait();`);
+  const holders = observationsOf(trace, 'holder');
+  expect(holders.length).toBeGreaterThanOrEqual(1000);
+  expect([...new Set(holders.map(({ holder, variable, event }) => `${holder} ${variable} ${event}`))]).toEqual(['listener bus ready']);
+});
+
+it('there is no snapshot if its memory is not free, and the report says so', async () => {
+  const trace = await record(`const binding = process.binding('fs');
+const { readFileUtf8 } = binding;
+binding.readFileUtf8 = (path, flags) => (path === '/proc/meminfo' ? 'MemAvailable: 9000 kB' : readFileUtf8(path, flags));
+void (async () => await new Promise(() => {}))();`);
+  expect(observationsOf(trace, 'holder')).toEqual([]);
+  expect(createCheckReport(trace, null).leftNotes).toEqual([expect.stringMatching(/needs [\d.]+\sMB more memory than is free/)]);
+});
