@@ -16,6 +16,7 @@ import { planKeptPromiseProbes } from './keptPromises.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { visitWithLockProbes } from './locks/lockProbes.ts';
 import { planLockProbes } from './locks/planLockProbes.ts';
+import { type RunOptional, withOptionalAnalyses } from './optionalAnalyses.ts';
 import { findPackageCallbacks } from './packageCallbacks.ts';
 import { parse } from './parse.ts';
 import { addAccessProbes } from './sharedState/accessProbes.ts';
@@ -40,32 +41,42 @@ export { findModuleFacts } from './moduleFacts.ts';
  * @throws SyntaxError if the source does not parse. Then run it unchanged, so that Node.js reports the error.
  */
 export function transform(request: TransformRequest): Instrumentation | null {
-  const { source, fileName, format, typescript, removesUnusedImports = false, isLibraryAt, isDebugged = false, stateFields = [] } = request;
-  if (!needsTransform(source, typescript, stateFields)) return null;
-  const program = parse(source, fileName, format);
+  if (!needsTransform(request.source, request.typescript, request.stateFields)) return null;
+  return withOptionalAnalyses((optional, failures) => {
+    const program = parse(request.source, request.fileName, request.format);
+    const edits = findEdits(program, request, optional);
+    for (const [subject, error] of failures) edits.skip(subject, program, `an analysis of the file failed: ${error.replace(/\.$/, '')}`);
+    const instrumentation = edits.finish();
+    return instrumentation.edits.length === 0 && instrumentation.skipped === undefined ? null : instrumentation;
+  });
+}
+
+function findEdits(program: NodeOf<'Program'>, request: TransformRequest, optional: RunOptional): EditList {
+  const { source, format, typescript, removesUnusedImports = false, isLibraryAt, isDebugged = false, stateFields = [] } = request;
   const isModule = format === 'module' || (format === 'unambiguous' && hasModuleSyntax(program));
   hideCompilerWrappers(program, source);
   const helpers = findCompilerHelpers(program, source);
   const compiled = restoreAsyncFunctions(program, helpers);
   const isLibrary = (node: Node): boolean =>
     helpers?.contains(node) === true || isLibraryAt?.(node.loc.start.line, node.loc.start.column + 1) === true;
-  const walk = createWalk(program, { source, compiled, isLibrary, desugar: typescript, isModule, isDebugged });
-  const flows = findFlows(program, isLibrary);
-  addAccessProbes(flows, walk);
-  addContextProbes(flows, walk);
-  planLockProbes(program, walk);
-  addDutyProbes(program, walk);
-  planWatchProbes(program, walk);
-  planKeptPromiseProbes(program, walk);
-  planStateProbes(program, stateFields, walk);
+  const walk = createWalk(program, { source, compiled, isLibrary, desugar: typescript, isModule, isDebugged }, optional);
+  const flows = optional('the shared state and the async contexts', () => findFlows(program, isLibrary));
+  if (flows !== undefined) {
+    optional('the shared state', () => addAccessProbes(flows, walk));
+    optional('the async contexts', () => addContextProbes(flows, walk));
+  }
+  optional('the locks', () => planLockProbes(program, walk));
+  optional('the completion callbacks and flags', () => addDutyProbes(program, walk));
+  optional('the file watchers', () => planWatchProbes(program, walk));
+  optional('the stored promises', () => planKeptPromiseProbes(program, walk));
+  optional('the variables of --state', () => planStateProbes(program, stateFields, walk));
   walk.visit(program, program, moduleScope());
   for (const alias of walk.aliases) desugarAlias(alias, walk);
   for (const declaration of walk.imports) dropUnusedNames(declaration, removesUnusedImports, walk);
   const [inEs5] = [...compiled.restored].find(([node, machine]) => machine !== null && !isLibrary(node)) ?? [];
   if (inEs5 !== undefined)
     walk.edits.skip('the shared state and the missing awaits of the async functions', inEs5, 'they were compiled to ES5');
-  const instrumentation = walk.edits.finish();
-  return instrumentation.edits.length === 0 && instrumentation.skipped === undefined ? null : instrumentation;
+  return walk.edits;
 }
 
 /** Whether the file has an `import` or `export` that makes it an ES module. Type-only ones don't. */
@@ -78,10 +89,11 @@ function hasModuleSyntax(program: NodeOf<'Program'>): boolean {
 
 type Settings = Pick<Walk, 'source' | 'compiled' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged'>;
 
-function createWalk(program: NodeOf<'Program'>, settings: Settings): Walk {
+function createWalk(program: NodeOf<'Program'>, settings: Settings, optional: RunOptional): Walk {
   const hasMembers = settings.desugar && /\b(?:enum|namespace)\b/.test(settings.source);
   const edits = new EditList(settings.source);
   const startsWithoutProbe = (node: Node): boolean => settings.isLibrary(node) || settings.compiled.restored.has(node);
+  const unlessDebugged: RunOptional = settings.isDebugged ? () => undefined : optional;
   const walk: Walk = {
     ...settings,
     edits,
@@ -92,13 +104,14 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings): Walk {
     prefixes: hasMembers ? findMemberPrefixes(program) : new Map(),
     mergedDeclarations: new Set(),
     aliases: [],
-    knownFunctions: settings.isDebugged ? new Set() : findKnownFunctions(program, startsWithoutProbe),
-    plainFunctions: findPlainFunctions(program, settings.source),
-    packageCallbacks: settings.isDebugged ? new Map() : findPackageCallbacks(program, settings.source, bindingsOf(program)),
-    ignoredCalls: settings.isDebugged ? new Map() : findIgnoredCalls(program, settings.source),
-    awaitRoles: findIndependentAwaits(program, settings.source),
+    knownFunctions: unlessDebugged('the calls of local functions', () => findKnownFunctions(program, startsWithoutProbe)) ?? new Set(),
+    plainFunctions: optional('the names of timers', () => findPlainFunctions(program, settings.source)) ?? new Set(),
+    packageCallbacks:
+      unlessDebugged('the callbacks of packages', () => findPackageCallbacks(program, settings.source, bindingsOf(program))) ?? new Map(),
+    ignoredCalls: unlessDebugged('the missing awaits', () => findIgnoredCalls(program, settings.source)) ?? new Map(),
+    awaitRoles: optional('the independent awaits', () => findIndependentAwaits(program, settings.source)) ?? new Map(),
     bindings: bindingsOf(program),
-    pauses: findPauses(program, settings.source),
+    pauses: optional('the pauses', () => findPauses(program, settings.source)) ?? new Set(),
     instantProbes: new Set(),
     lockProbes: new Map(),
     onThrow: new Map(),

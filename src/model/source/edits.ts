@@ -18,7 +18,7 @@ export interface Instrumentation {
   readonly sites: readonly Site[];
   /** Ordered by `at`. Edits at the same offset are in the order in which their texts are inserted. */
   readonly edits: readonly Edit[];
-  /** The async functions that got no probes. */
+  /** The async functions that got no probes, and the subjects of the analyses that have failed. */
   readonly skipped?: readonly SkippedFunction[];
 }
 

@@ -66,7 +66,11 @@ export function findDuty(owner: Path, uses: readonly Path[], more: readonly Exit
     paths.set(within.node, within);
     if (isNew && within.node !== owner.node) queue.push(...handOversOf(within, owner));
   }
-  const exits = [...carriers].flatMap(([node, statements]) => exitsOf(paths.get(node)!, statements, carriers)).concat(more);
+  const exits = [...carriers]
+    .flatMap(([node, statements]) => exitsOf(paths.get(node)!, statements, carriers))
+    // The duty exists only inside its owner. If that is itself a callback of `then`, the `catch` after it is outside.
+    .filter(({ within }) => contains(owner.node, within.node))
+    .concat(more);
   return exits.length === 0 ? null : { exits, carriers, handOvers: queue.slice(uses.length) };
 }
 
