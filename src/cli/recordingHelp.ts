@@ -30,6 +30,8 @@ Options (must come before the program)
                  With "--", its folder is put first on the PATH
   --level L      full, watch (requests, long waits, stalls and errors), or auto
                  (default: full, then watch in threads that stay very busy).
+  --include PATH Treat the files below PATH as your code, also inside
+                 node_modules. Repeat it for each folder or file
   --no-output    Do not record what the program prints, nor the messages of
                  its errors. Includes --no-names
   --no-names     Do not record the names of messages, nor annotations
@@ -87,5 +89,6 @@ Options
                replace them. Blocks the process for seconds, and may crash it
 
 --level, --no-output, --no-names, --name-field, --values, --record-arguments,
---write-mode, --keep, --limit, --rate, --save-on and --paused work as for "run".
+--include, --write-mode, --keep, --limit, --rate, --save-on and --paused work as
+for "run".
 `;

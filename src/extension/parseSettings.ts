@@ -35,6 +35,8 @@ export interface Settings {
   readonly fields: Readonly<Record<keyof ChosenFields, readonly string[]>>;
   /** Whether to record the values in the commands of other programs than Node.js. */
   readonly recordArguments: boolean;
+  /** The folders and files that count as user code, also inside `node_modules`. `readSettings` turns them into real paths. */
+  readonly include: readonly string[];
   readonly heapSnapshot: boolean;
   /** The file with the invariants, relative to the workspace folder; empty if not set. */
   readonly invariants: string;
@@ -70,6 +72,7 @@ export function parseSettings(getValue: (name: string) => unknown): Settings {
       stateFields: asNames(getValue('stateFields')),
     },
     recordArguments: getValue('recordArguments') === true,
+    include: asTexts(getValue('include')).filter((path) => path !== ''),
     heapSnapshot: getValue('heapSnapshot') !== false,
     invariants: text('invariants'),
     exploreRuns: asCount(getValue('explore.runs')) || defaultRuns,

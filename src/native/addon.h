@@ -17,7 +17,7 @@ static inline napi_value fail(napi_env env, const char *what, int error) {
 bool prepare_files(napi_env env);
 
 /** In an interrupt: writes the fields that describe the current stack (see model/contract/stackSamples.ts), and returns their length. */
-size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, char *text, size_t size);
+size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, const char *included, char *text, size_t size);
 
 napi_value open_segment(napi_env env, napi_callback_info info);
 napi_value close_segment(napi_env env, napi_callback_info info);

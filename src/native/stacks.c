@@ -23,7 +23,17 @@ static bool starts_with(const char *text, const char *prefix) {
   return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
-static bool is_user_script(const char *script) {
+/** `included` has the paths and URLs of `--include`, each with a line break after it. */
+static bool is_included(const char *script, const char *included) {
+  for (const char *end; (end = strchr(included, '\n')) != NULL; included = end + 1) {
+    size_t length = (size_t)(end - included);
+    if (strncmp(script, included, length) == 0 && (script[length] == '/' || script[length] == '\0')) return true;
+  }
+  return false;
+}
+
+static bool is_user_script(const char *script, const char *included) {
+  if (is_included(script, included)) return true;
   return (is_absolute_path(script) || starts_with(script, "file:")) && strstr(script, "/node_modules/") == NULL;
 }
 
@@ -41,7 +51,7 @@ static void copy_package(const char *script, char *package) {
   snprintf(package, MAX_NAME_LENGTH, "%.*s", (int)length, start);
 }
 
-size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, char *text, size_t size) {
+size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, const char *included, char *text, size_t size) {
   void *stack = v8.in_context(isolate) ? v8.current_stack(isolate, MAX_FRAMES, STACK_OPTIONS) : NULL;
   int count = stack == NULL ? 0 : v8.frame_count(stack);
   char script[MAX_SCRIPT_LENGTH], path[MAX_SCRIPT_LENGTH], name[MAX_NAME_LENGTH] = "", callee[MAX_NAME_LENGTH];
@@ -56,8 +66,10 @@ size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, ch
     if (starts_with(path, tracer_folder)) continue;
     strcpy(callee, name);
     copy_text(env, v8.function_name(frame), name, sizeof name);
-    if (found == 0) copy_package(path, package);
-    if (!is_user_script(path)) continue;
+    if (!is_user_script(path, included)) {
+      if (found == 0) copy_package(path, package);
+      continue;
+    }
     Location at = v8.location(frame);
     int is_compiled = v8.source_map(frame) != NULL;
     int added = snprintf(text + length, size - length, "\t%s\t%d\t%d\t%s\t%s\t%d", script, at.line + 1, at.column + 1, name, callee, is_compiled);

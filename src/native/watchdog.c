@@ -27,7 +27,7 @@ static struct {
   /** NULL unless the thread is running. */
   void *isolate;
   uv_loop_t *loop;
-  char file[MAX_PATH_LENGTH], tracer_folder[MAX_PATH_LENGTH];
+  char file[MAX_PATH_LENGTH], tracer_folder[MAX_PATH_LENGTH], included[8 * MAX_PATH_LENGTH];
   uint64_t origin_ns, progress_ns, sampled_ns;
   /** The value of `progress_ns` when the pending interrupt was requested. */
   uint64_t requested_ns;
@@ -96,7 +96,7 @@ static void add_sample(void) {
   if (samples.length + MAX_SAMPLE_LENGTH > sizeof samples.text) return;
   char *line = samples.text + samples.length;
   size_t length = (size_t)snprintf(line, MAX_SAMPLE_LENGTH, "%llu\t%llu", from_ns, (unsigned long long)(state.sampled_ns - state.origin_ns));
-  length += describe_stack(state.env, state.isolate, state.tracer_folder, line + length, MAX_SAMPLE_LENGTH - length);
+  length += describe_stack(state.env, state.isolate, state.tracer_folder, state.included, line + length, MAX_SAMPLE_LENGTH - length);
   line[length] = '\n';
   samples.length += length + 1;
   if (state.sampled_ns - state.progress_ns >= LONG_NS) save_samples();
@@ -156,10 +156,10 @@ static void stop(void *data) {
   uv_mutex_unlock(&lock);
 }
 
-/** startWatchdog(file: string, tracerFolder: string, origin: bigint). Only for the main thread. Does nothing if it fails. */
+/** startWatchdog(file: string, tracerFolder: string, origin: bigint, included: string). Only for the main thread. Does nothing if it fails. */
 napi_value start_watchdog(napi_env env, napi_callback_info info) {
-  size_t count = 3;
-  napi_value arguments[3];
+  size_t count = 4;
+  napi_value arguments[4];
   bool is_lossless;
   has_lock = has_lock || (uv_mutex_init(&lock) == 0 && uv_cond_init(&woken) == 0);
   if (!has_lock) return NULL;
@@ -167,6 +167,7 @@ napi_value start_watchdog(napi_env env, napi_callback_info info) {
   if (napi_get_cb_info(env, info, &count, arguments, NULL, NULL) == napi_ok &&
       napi_get_value_string_utf8(env, arguments[0], state.file, MAX_PATH_LENGTH, NULL) == napi_ok &&
       napi_get_value_string_utf8(env, arguments[1], state.tracer_folder, MAX_PATH_LENGTH, NULL) == napi_ok &&
+      napi_get_value_string_utf8(env, arguments[3], state.included, sizeof state.included, NULL) == napi_ok &&
       napi_get_value_bigint_uint64(env, arguments[2], &state.origin_ns, &is_lossless) == napi_ok && state.env == NULL &&
       napi_get_uv_event_loop(env, &state.loop) == napi_ok && napi_add_env_cleanup_hook(env, stop, NULL) == napi_ok) {
     state.env = env;
@@ -176,6 +177,7 @@ napi_value start_watchdog(napi_env env, napi_callback_info info) {
     if (state.isolate != NULL) start_thread(&thread, watch, NULL);
   }
   use_slashes(state.tracer_folder);
+  use_slashes(state.included);
   uv_mutex_unlock(&lock);
   return NULL;
 }

@@ -34,6 +34,11 @@ const minFailedShare = 0.2;
 
 /** @param parts - of the critical path, the largest first */
 export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
+  const headline = describeRun(trace, findings, parts);
+  return trace.header.isUninstrumented ? t('None of your files was instrumented (see --include). {0}', headline) : headline;
+}
+
+function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
   const { excerpt, ended, trigger } = trace.header;
   if (trace.header.imported !== undefined) return describeMessages(trace) ?? t('Imported from {0}', trace.header.imported.file);
   const verdict = verdictOf(trace);

@@ -23,14 +23,23 @@ const olderLayoutTexts: Readonly<Record<OlderLayout, string>> = {
   first: 'An earlier release recorded this trace, without tests, requests, locks, open handles, shared state and missing awaits.',
 };
 
+/** Every report starts with this, because its lack of findings says nothing. */
+export const uninstrumentedText =
+  "None of your files was instrumented, so most problems can't be found. If your code is inside node_modules, record it with --include PATH.";
+
 const maxNamedThreads = 5;
 
 /** What was not recorded, one text each. */
 export function missingTexts(run: Run): readonly string[] {
-  const { level, gaps, lost, lostAtMost } = run.header;
+  const { level, gaps, lost, lostAtMost, isUninstrumented } = run.header;
   // If the number is exact, the gaps contain it.
   const losses = lost === lostAtMost ? [] : [`up to ${formatQuantity(lostAtMost, 'record')} lost`];
-  return [...gaps, ...losses, ...levelTexts[level].map((text) => withThreadNames(text, run))];
+  return [
+    ...(isUninstrumented ? [uninstrumentedText] : []),
+    ...gaps,
+    ...losses,
+    ...levelTexts[level].map((text) => withThreadNames(text, run)),
+  ];
 }
 
 /**
@@ -61,6 +70,7 @@ export function isWhole(trace: Trace): boolean {
   return (
     endingOf(ended) === 'succeeded' &&
     excerpt === null &&
+    !trace.header.isUninstrumented &&
     traceHas(trace, 'all records') &&
     gaps.length + describeCutSearches(trace).length === 0
   );
@@ -72,7 +82,7 @@ export function describeNoFindings(trace: Trace): string {
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
   if (!traceHas(trace, 'level full'))
     return withThreadNames(t('No problems found. Some can be found only at the recording level "full".'), trace);
-  if (!traceHas(trace, 'no gaps') || header.gaps.length > 0) return t('No problems found in what was recorded');
+  if (!traceHas(trace, 'no gaps') || header.gaps.length > 0 || header.isUninstrumented) return t('No problems found in what was recorded');
   if (header.ended === null) return t('No problems found so far');
   return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
 }

@@ -1,4 +1,5 @@
 // Starts tracing a thread: writes its header, then installs all hooks and patches in the order of their dependencies.
+// Long because that order is easiest to check in one place.
 
 import type { IncomingMessage } from 'node:http';
 import { syncBuiltinESMExports } from 'node:module';
@@ -7,6 +8,7 @@ import { threadId } from 'node:worker_threads';
 import { defaultThresholds, type LaunchContract } from '../model/contract/launch.ts';
 import type { TracerLink } from '../model/schedule/lockstep.ts';
 import type { NodeState } from '../model/trace/nodes.ts';
+import { includeInUserCode } from '../model/userCode.ts';
 import { installAttached } from './attach/installAttached.ts';
 import { installCalls } from './calls/installCalls.ts';
 import { Clock, nativeElapsedMs } from './clock.ts';
@@ -17,7 +19,8 @@ import { LoopCounters } from './eventLoop/loopCounters.ts';
 import { StallDetector } from './eventLoop/stallDetector.ts';
 import type { Loading } from './loading/installLoading.ts';
 import type { ModuleScope } from './loading/moduleScope.ts';
-import { startLoading } from './loading/startLoading.ts';
+import { followProgramSource, startLoading } from './loading/startLoading.ts';
+import { UserCodeFacts } from './loading/userCodeFacts.ts';
 import { type FailureHandlers, installFailureMarks } from './marks/failureMarks.ts';
 import { installOutputMarks } from './marks/outputMarks.ts';
 import { installPerformanceMarks } from './marks/performanceMarks.ts';
@@ -68,6 +71,7 @@ import { installLevels, type Levels } from './watch/installLevels.ts';
 export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLink): Recorder {
   const externalPipes = launch.contract.externalPipes ?? stdioFileIds();
   const contract = { ...launch.contract, externalPipes, isDebugged: launch.contract.isDebugged === true || isInspectorOpenAtStart() };
+  includeInUserCode(contract.includedPaths ?? []);
   const isSimulated = link?.elapsedMs !== undefined;
   const clock = isSimulated
     ? new Clock(null, link.elapsedMs)
@@ -110,6 +114,7 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
       holders?.update();
       guarded(() => checkCalls?.());
       traits?.repeat();
+      userCode.repeat();
       recordIdentity?.();
       annotations?.repeat();
       const awaitsResponse = requests?.checkOpen() === true;
@@ -146,7 +151,9 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
         });
 
   const traits = attempt('arguments and variables', () => followTraits(recorder, contract));
-  loading = attempt('functions', () => startLoading(recorder, contract, scope, [levels, foreignTimers], traits));
+  const userCode = new UserCodeFacts(recorder, contract.includedPaths);
+  const source = contract.recordsNames ? followProgramSource(recorder, contract, stallDetector) : undefined;
+  loading = attempt('functions', () => startLoading(recorder, contract, scope, [levels, foreignTimers], { traits, userCode, source }));
   const unsettled = loading?.unsettled;
   const suspended = (site: number): void => unsettled?.suspended(site);
   const full = createFullProbes(recorder, promises, foreignTimers, suspended);
@@ -206,7 +213,7 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
   );
   const checkCalls = attempt('outgoing calls', () => installCalls(recorder, () => stacks?.workOrigins.record()));
   const links = new Links(recorder, contract.linkSecret);
-  const names = contract.recordsNames ? new MessageNames(recorder, contract) : undefined;
+  const names = source && new MessageNames(recorder, source, contract);
   if (names && loading?.places) names.senders = new Senders(recorder, loading.places);
   const streams = attempt('messages', () =>
     installMessages({

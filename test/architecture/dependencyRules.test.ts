@@ -83,7 +83,7 @@ describe('contents of the bundles', () => {
 
   it('the scheduler bundle contains only scheduler, model, node:*, and how the tracer reads names and annotations', () => {
     const ofTracer =
-      'messages/(names/|socketIdentity|transferList)|nodes/readAnnotation|budget|patching/nodeUtil|services/handleStamp|tasks/promiseStamp';
+      'messages/(names/|socketIdentity|transferList)|nodes/readAnnotation|budget|patching/(nodeUtil|originalFs)|services/handleStamp|tasks/promiseStamp';
     expect(findForbidden(inputsOf('scheduler'), new RegExp(`^(src/scheduler/|src/model/|node:|src/tracer/(${ofTracer}))`))).toEqual([]);
   });
 

@@ -1,6 +1,8 @@
 // The options of `run` and `attach` for what a recording contains, its limits, and how it is written.
 
+import { realpathSync } from 'node:fs';
 import type { RunRequest } from '../../host/launch/runTraced.ts';
+import { attempt } from '../../model/attempt.ts';
 import { type ChosenFields, canChoose } from '../../model/contract/chosenFields.ts';
 import { defaultLimits, type RecordingLimits, type WriteMode } from '../../model/contract/launch.ts';
 import { defaultLevel, levelOptions } from '../../model/contract/levels.ts';
@@ -8,6 +10,7 @@ import { type SaveTriggers, type TriggerKind, triggerKinds, triggerTraits } from
 import { parseLevel } from '../../model/deprecatedNames.ts';
 import { parseCount, parseDuration, parseSize } from '../../model/texts/quantities.ts';
 import { maxValueFields } from '../../model/trace/nodes.ts';
+import { maxIncludedPaths } from '../../model/userCode.ts';
 import type { OptionKinds, ParsedOptions } from './options.ts';
 import { UsageError } from './usageError.ts';
 
@@ -18,6 +21,7 @@ export const recordingOptions: OptionKinds = {
   limit: 'value',
   rate: 'value',
   'save-on': 'value',
+  include: 'list',
   paused: 'flag',
   'no-output': 'flag',
   'no-names': 'flag',
@@ -35,11 +39,13 @@ const savedNs = 30e9;
 export function readRecordingOptions({
   values,
   flags,
+  lists,
 }: ParsedOptions): Pick<
   RunRequest,
   | 'level'
   | 'writeMode'
   | 'limits'
+  | 'includedPaths'
   | 'startPaused'
   | 'recordsOutput'
   | 'recordsNames'
@@ -61,6 +67,7 @@ export function readRecordingOptions({
     level,
     writeMode: parseWriteMode(values.get('write-mode')),
     limits,
+    ...(lists?.has('include') && { includedPaths: readIncludedPaths(lists.get('include')!) }),
     startPaused: flags.has('paused'),
     recordsOutput: !flags.has('no-output'),
     recordsNames: !flags.has('no-names'),
@@ -85,6 +92,17 @@ export function readChosenFields({ values, flags }: Pick<ParsedOptions, 'values'
   const valueFields = read('values', 'valueFields', `up to ${maxValueFields} names of fields, such as term,granted`);
   const stateFields = read('state', 'stateFields', `up to ${maxValueFields} names of variables or fields, such as role,Node.term`);
   return { ...(nameField && { nameField }), ...(valueFields && { valueFields }), ...(stateFields && { stateFields }) };
+}
+
+/** Returns real paths, because Node.js names each module by its real path. */
+function readIncludedPaths(paths: readonly string[]): readonly string[] {
+  if (paths.length > maxIncludedPaths)
+    throw new UsageError(`--include: expected up to ${maxIncludedPaths} paths, found ${paths.length}; name a folder above them`);
+  return paths.map((path) => {
+    const real = attempt(() => realpathSync(path));
+    if (real === undefined) throw new UsageError(`--include: expected a folder or a file that exists, found ${JSON.stringify(path)}`);
+    return real;
+  });
 }
 
 function parseWriteMode(mode: string | undefined): WriteMode | undefined {

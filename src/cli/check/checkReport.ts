@@ -20,7 +20,7 @@ import { machineNameOf } from '../../model/trace/runs.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { missingFromAnalysis } from '../../report/missing.ts';
+import { missingFromAnalysis, uninstrumentedText } from '../../report/missing.ts';
 import { describeOutcome } from '../../report/outcome.ts';
 import { tellSimulation } from '../../report/simulatedRun.ts';
 import { displayName } from '../../text/displayName.ts';
@@ -35,6 +35,8 @@ export interface CheckReport {
   readonly version: 1;
   /** Set if the trace is from another tool, so that no rule applies. */
   readonly imported?: true;
+  /** Set if none of the user's files was instrumented. The headline then says so. */
+  readonly uninstrumented?: true;
   /** The message of the first finding; without findings, the outcome. */
   readonly headline: string;
   /** One sentence: how the run ended, how long it took, and where most of the time went. */
@@ -140,7 +142,8 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
   }));
   return {
     version: 1,
-    headline: findings[0]?.message ?? outcome,
+    ...(trace.header.isUninstrumented && { uninstrumented: true }),
+    headline: trace.header.isUninstrumented ? uninstrumentedText : (findings[0]?.message ?? outcome),
     outcome,
     findings,
     failedRequests: findFailedRequests(trace),
@@ -167,7 +170,7 @@ function reportWait({ message, location, count, ns, mayBeIdle }: LongWait): Repo
 }
 
 export function withFindings(report: CheckReport, findings: readonly ReportedFinding[]): CheckReport {
-  return { ...report, headline: findings[0]?.message ?? report.outcome, findings };
+  return { ...report, headline: report.uninstrumented ? report.headline : (findings[0]?.message ?? report.outcome), findings };
 }
 
 function uncheckedTexts({ fromNs, toNs, runNs }: RunExcerpt, checkedFromNs = fromNs): readonly string[] {

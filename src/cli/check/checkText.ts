@@ -27,6 +27,7 @@ export function checkLines(report: CheckReport, style: TextStyle): readonly stri
   const { outcome, findings, criticalPath, missing } = report;
   const outcomeLines = wrap(printable(outcome), style.width);
   return [
+    ...(report.uninstrumented ? [...wrap(report.headline, style.width), ''] : []),
     ...(findings.length === 0
       ? [...outcomeLines, '', withoutFindings(report)]
       : [...findingLines(findings, style).flatMap((lines) => [...lines, '']), ...outcomeLines]),
@@ -37,7 +38,10 @@ export function checkLines(report: CheckReport, style: TextStyle): readonly stri
     ...leftSection(report, style),
     ...pathSection(criticalPath, style),
     ...whatIfSection(report, style),
-    ...missingSection(missing, style),
+    ...missingSection(
+      missing.filter((text) => text !== report.headline),
+      style,
+    ),
   ];
 }
 

@@ -30,7 +30,11 @@ function serve(parsed: ParsedOptions, installation: Installation): void {
   if (parsed.positionals.length > 0) throw new UsageError(`expected only options, found ${parsed.positionals.join(' ')}`);
   // Reports invalid options now, instead of in each call.
   readToolOptions(parsed, installation);
-  const given = [...[...parsed.flags].map((flag) => `--${flag}`), ...[...parsed.values].flatMap(([name, value]) => [`--${name}`, value])];
+  const listed = [...(parsed.lists ?? [])].flatMap(([name, list]) => list.map((value) => [name, value] as const));
+  const given = [
+    ...[...parsed.flags].map((flag) => `--${flag}`),
+    ...[...parsed.values, ...listed].flatMap(([name, value]) => [`--${name}`, value]),
+  ];
   const launch = { node: process.execPath, commandLine, options: given, cwd: process.cwd(), environment: {} };
   const { serveMcp } = loadBundle<typeof import('../tools/mcpServer.ts')>(dirname(commandLine), 'mcpServer');
   serveMcp(version(), (name, input, signal) => callTool(launch, name, input, signal));

@@ -67,6 +67,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
   const style = styleFor(stream);
   const empty = describeEmptyRun(trace);
   const lines = [
+    ...(report.uninstrumented ? wrap(report.headline, style.width) : []),
     ...outcomeLines(header, report, style),
     ...(empty === null ? [] : [empty]),
     ...excerptLines(header, showPath(result.trace), style),
@@ -74,7 +75,9 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
     ...failedRequestLines(report, maxFailedRoutes, style),
     ...leftAfterRun(report, header.ended !== null && isStop(header.ended), showPath(result.trace), style),
     ...missingSection(
-      [...missingTexts({ ...trace, header: { ...header, gaps } }), ...describeCutSearches(trace)],
+      [...missingTexts({ ...trace, header: { ...header, gaps } }), ...describeCutSearches(trace)].filter(
+        (text) => text !== report.headline,
+      ),
       showPath(result.trace),
       style,
     ),

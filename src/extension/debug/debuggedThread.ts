@@ -8,10 +8,10 @@ import { valueOrNull } from '../../host/valueOrNull.ts';
 import { columnEditsExpression, type DebugPosition, positionExpression } from '../../model/contract/debugging.ts';
 import { type ColumnEdits, columnEditsOf } from '../../model/source/columnEdits.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
-import { isInPackage } from '../../model/userCode.ts';
 import type { DebugFocus, DebugStop, StepAction } from '../../protocol/debugMessages.ts';
 import type * as Transformer from '../../transform/transform.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
+import { isPackageFile } from '../settings.ts';
 import { realPath } from '../workspacePath.ts';
 import type { AdapterMessage, Body, StackFrame } from './adapterMessages.ts';
 import { ProbeFilter } from './probeFilter.ts';
@@ -141,7 +141,7 @@ class FileEdits {
   }
 
   #isUserCode(path: string): boolean {
-    return isAbsolute(path) && !isInPackage(path) && !path.startsWith(this.#dist);
+    return isAbsolute(path) && !isPackageFile(vscode.Uri.file(path)) && !path.startsWith(this.#dist);
   }
 
   /** Breakpoints are set before their file is loaded. The real site ids may be longer, but V8 moves a breakpoint forward. */

@@ -4,8 +4,8 @@ import { isAbsolute, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as vscode from 'vscode';
 import { valueOrNull } from '../../host/valueOrNull.ts';
-import { isInPackage } from '../../model/userCode.ts';
 import { pathOf } from '../pathOf.ts';
+import { isPackageFile } from '../settings.ts';
 import { findInWorkspace, realPath } from '../workspacePath.ts';
 
 const createdFolders = new Set<string>();
@@ -28,10 +28,10 @@ export function findWorkspaceFile(file: string): vscode.Uri | null {
   return found === null ? null : vscode.Uri.joinPath(folders[found.folder]!, found.relativePath.replaceAll(sep, '/'));
 }
 
-/** Like {@link findWorkspaceFile}, but returns null for files in `node_modules`. */
+/** Like {@link findWorkspaceFile}, but returns null for the files of packages. */
 export function workspaceFile(file: string): vscode.Uri | null {
   const uri = findWorkspaceFile(file);
-  return uri !== null && isInPackage(uri.path) ? null : uri;
+  return uri !== null && isPackageFile(uri) ? null : uri;
 }
 
 /** The path of the file, and its real path if they differ. */

@@ -1,9 +1,8 @@
 // The code lenses that run a program, above its entry point, or make it fail, also above asynchronous tests.
 
 import * as vscode from 'vscode';
-import { isInPackage } from '../../model/userCode.ts';
 import { pathOf } from '../pathOf.ts';
-import { settingsSection } from '../settings.ts';
+import { isPackageFile, settingsSection } from '../settings.ts';
 import { findTestLines } from '../tests/findTestLines.ts';
 import { maxTextLength } from './fileContexts.ts';
 import { findEntry } from './findEntry.ts';
@@ -28,7 +27,7 @@ export function registerRunLenses(): vscode.Disposable {
 }
 
 function lensesOf(document: vscode.TextDocument): vscode.CodeLens[] {
-  if (!vscode.workspace.isTrusted || declarations.test(document.uri.path) || isInPackage(document.uri.path)) return [];
+  if (!vscode.workspace.isTrusted || declarations.test(document.uri.path) || isPackageFile(document.uri)) return [];
   if (vscode.workspace.getConfiguration(settingsSection, document.uri).get('codeLens') === false) return [];
   const { uri } = document;
   const text = document.getText();

@@ -9,13 +9,21 @@ import type { Settings } from '../parseSettings.ts';
 
 type RecordingSettings = Pick<
   Settings,
-  'level' | 'limits' | 'startPaused' | 'recordOutput' | 'recordNames' | 'fields' | 'recordArguments' | 'heapSnapshot'
+  'level' | 'limits' | 'startPaused' | 'recordOutput' | 'recordNames' | 'fields' | 'recordArguments' | 'heapSnapshot' | 'include'
 >;
 
 export interface Recording {
   readonly options: Pick<
     AutoRecording,
-    'level' | 'limits' | 'startPaused' | 'recordsOutput' | 'recordsNames' | 'recordsArguments' | 'takesHeapSnapshot' | keyof ChosenFields
+    | 'level'
+    | 'limits'
+    | 'startPaused'
+    | 'recordsOutput'
+    | 'recordsNames'
+    | 'recordsArguments'
+    | 'takesHeapSnapshot'
+    | 'includedPaths'
+    | keyof ChosenFields
   >;
   /** The same for the command line, for example `['--keep', '30s', '--paused']`. */
   readonly args: readonly string[];
@@ -38,6 +46,7 @@ export function recordingOf({
   fields,
   recordArguments,
   heapSnapshot,
+  include,
 }: RecordingSettings): Recording {
   const parsed = { keep: parseDuration(limits.keep), limit: parseSize(limits.limit), rate: parseCount(limits.rate) };
   const given = (['keep', 'limit', 'rate'] as const).filter((name) => limits[name] !== '');
@@ -55,6 +64,7 @@ export function recordingOf({
       recordsNames: recordNames,
       recordsArguments: recordArguments,
       takesHeapSnapshot: heapSnapshot,
+      ...(include.length > 0 && { includedPaths: include }),
       ...Object.fromEntries(chosen.map((name) => [name, name === 'nameField' ? fields[name][0] : fields[name]])),
     },
     args: [
@@ -65,6 +75,7 @@ export function recordingOf({
       ...(recordNames ? [] : ['--no-names']),
       ...chosen.flatMap((name) => [fieldOptions[name], fields[name].join(',')]),
       ...(recordArguments ? ['--record-arguments'] : []),
+      ...include.flatMap((path) => ['--include', path]),
       ...(heapSnapshot ? [] : ['--no-heap-snapshot']),
     ],
     invalid: [...given.filter((name) => parsed[name] === null), ...asked.filter((name) => !chosen.includes(name))],

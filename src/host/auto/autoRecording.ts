@@ -10,7 +10,7 @@ export interface AutoRecording
   extends ChosenFields,
     Pick<
       LaunchContract,
-      'level' | 'limits' | 'recordsOutput' | 'recordsNames' | 'recordsArguments' | 'takesHeapSnapshot' | 'replacesTool'
+      'level' | 'limits' | 'recordsOutput' | 'recordsNames' | 'recordsArguments' | 'takesHeapSnapshot' | 'replacesTool' | 'includedPaths'
     > {
   /** The folder with the built bundles. */
   readonly dist: string;

@@ -25,7 +25,7 @@ import { rememberRun } from '../traces/runHistory.ts';
 export interface RecordingOptions
   extends Pick<RunManifest, 'command' | 'cwd' | 'adopted'>,
     ChosenFields,
-    Pick<LaunchContract, 'isDebugged' | 'takesHeapSnapshot' | 'replacesTool' | 'replacesOldNode' | 'thresholds'> {
+    Pick<LaunchContract, 'isDebugged' | 'takesHeapSnapshot' | 'replacesTool' | 'replacesOldNode' | 'thresholds' | 'includedPaths'> {
   readonly environment: NodeJS.ProcessEnv;
   readonly level: LaunchContract['level'];
   /** Default: `mapped`, or `buffered` where that is not supported. */
@@ -79,6 +79,7 @@ export function prepareRun(
     recordsNames,
     ...(recordsNames ? chosenFieldsOf(options) : {}),
     ...(options.recordsArguments === true ? { recordsArguments: true } : {}),
+    ...(options.includedPaths && { includedPaths: options.includedPaths }),
     linkSecret: options.environment[linkSecretVariable] || linkSecretIn(cache),
     writeMode: options.writeMode ?? 'mapped',
     limits: options.limits ?? defaultLimits,

@@ -52,6 +52,8 @@ export interface LaunchContract extends ChosenFields {
   readonly recordsNames?: boolean;
   /** Whether to record the values in the commands of other programs than Node.js. Absent means no. */
   readonly recordsArguments?: boolean;
+  /** The real, absolute paths of `--include`. The files below them are user code, also inside `node_modules`. */
+  readonly includedPaths?: readonly string[];
   /** Whether a process takes a heap snapshot when it ends or is stopped while calls wait. Absent means only on request. */
   readonly takesHeapSnapshot?: boolean;
   /** The key of the hashes by which messages are linked through brokers and proxies. Never to be stored. Without it, none are linked. */

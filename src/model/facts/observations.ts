@@ -289,6 +289,10 @@ const rows = {
   verdict: { failure: failureKinds as typeof failureKinds, node: 'text', detail: 'text' },
   /** The datagram that the thread receives next was sent this long ago. */
   simulatedReceive: { ageNs: 'number' },
+  /** The files below this path of `--include` are user code. Replay lists it in the header. */
+  pathIncluded: { path: 'text' },
+  /** The thread loads its first file, or its first one that is instrumented. */
+  fileLoaded: { isInstrumented: 'flag' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -88,6 +88,10 @@ export interface TraceHeader {
   readonly hasUnreadRecords: boolean;
   /** Set if a process of Node.js was not traced, or may have outlived a program that ended by itself. */
   readonly hasUnseenProcesses?: true;
+  /** The paths of `--include`. Absent if there are none. */
+  readonly includedPaths?: readonly string[];
+  /** Set if the run has loaded files, and none of them was instrumented. */
+  readonly isUninstrumented?: true;
   /** The fields of messages and the variables whose values the trace holds, by `--values` and `--state`. Absent if there are none. */
   readonly recordedValues?: readonly string[];
   /** Those of {@link recordedValues} that are fields of messages. Absent if there are none. */

@@ -19,6 +19,7 @@ import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
 import type { RunPlace, SharedLists } from './assembleLanes.ts';
 import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
+import { describeUserCode } from './describeUserCode.ts';
 import { countLosses, describeGaps } from './gaps.ts';
 import { describeUnmatchedFields } from './unmatchedFields.ts';
 
@@ -136,6 +137,7 @@ export function assembleMetadata(
     header: {
       ...describeRun(withSilentStall(manifest, known[0], silentEnds[0]), known, durationNs),
       ...describeFields(known),
+      ...describeUserCode(manifest, known, state === 'growing'),
       ...countLosses(manifest, known, live),
       hasUnreadRecords: inputs.some(({ damage }) => damage !== null),
       ...((untraced.length > 0 || (manifest.ended?.signal === null && known.some(mayGoOn))) && { hasUnseenProcesses: true as const }),

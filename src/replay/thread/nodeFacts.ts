@@ -8,6 +8,7 @@ import { type FieldsOf, type Observation, observationTypes } from '../../model/f
 import { parseValues } from '../../model/trace/messageLabels.ts';
 import { type Annotation, annotationSteps, maxNameLength, maxSeenFields, maxValueFields } from '../../model/trace/nodes.ts';
 import { partitionGroups } from '../../model/trace/partitionGroups.ts';
+import { maxIncludedPaths } from '../../model/userCode.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 const maxAddresses = 100;
@@ -49,6 +50,11 @@ export class NodeFacts {
   /** The fields of its states, followed or published. */
   readonly stateFields: Set<string> = new Set();
 
+  /** The paths of `--include`. */
+  readonly includedPaths: Set<string> = new Set();
+  /** Undefined if it has loaded no file, and in older traces. */
+  hasInstrumentedFile: boolean | undefined;
+
   /** Whether a signal has ended it, and it has lived on only for its heap snapshot. */
   hasStopSignal = false;
 
@@ -83,7 +89,12 @@ export class NodeFacts {
       if (this.traits.size < maxTraits) this.traits.set(this.#clean(observation.key), this.#clean(observation.value));
       return true;
     }
-    if (observation.kind === 'processTitle') this.title = this.#clean(observation.title);
+    if (observation.kind === 'pathIncluded') {
+      if (this.includedPaths.size < maxIncludedPaths) this.includedPaths.add(observation.path);
+      return true;
+    }
+    if (observation.kind === 'fileLoaded') this.hasInstrumentedFile ||= observation.isInstrumented;
+    else if (observation.kind === 'processTitle') this.title = this.#clean(observation.title);
     else if (observation.kind === 'simulatedNode') this.simulated = this.#clean(observation.node);
     else if (observation.kind === 'chosenField' && Object.hasOwn(this.chosen, observation.option))
       this.#addNames(this.chosen[observation.option as keyof ChosenFields], [observation.name], maxSeenFields);

@@ -2,11 +2,12 @@
 
 import type { MessageRecorder } from '../../tracer/messages/messageRecorder.ts';
 import { MessageNames } from '../../tracer/messages/names/messageNames.ts';
-import { withoutIds } from '../../tracer/messages/names/nameTexts.ts';
+import { spelledParts } from '../../tracer/messages/names/nameTexts.ts';
 import { nameWrite } from '../../tracer/messages/names/nameWrite.ts';
 import { nameInData } from '../../tracer/messages/names/packetNames.ts';
 import { nameInValue } from '../../tracer/messages/names/valueNames.ts';
 import type { Stream } from '../../tracer/messages/streams.ts';
+import { spelling } from './loadedCode.ts';
 
 const maxLineBytes = 200;
 let firstName = '';
@@ -17,7 +18,7 @@ function keep(name: string): number {
 }
 
 const recorder: Partial<MessageRecorder> = { hasFullDetail: true, clock: { time: 0 }, intern: keep, nameMessage: keep, observe() {} };
-const names = new MessageNames(recorder as MessageRecorder);
+const names = new MessageNames(recorder as MessageRecorder, spelling);
 
 /** All of these return an empty text if they find no name. */
 export function nameDatagram(bytes: Uint8Array): string {
@@ -46,8 +47,9 @@ export class StreamNamer {
     this.#request = requestIn(text) || this.#request;
   }
 
-  announce(path: string): void {
-    this.#announced ||= withoutIds(path.split('?')[0]!);
+  /** The path of a call of gRPC is its service and its method, which the protocol spells. */
+  announce(path: string, isGrpc = false): void {
+    this.#announced ||= isGrpc ? path : spelledParts(path.split('?')[0]!, spelling);
   }
 
   /** `text`: the same bytes. */
@@ -64,9 +66,9 @@ export class StreamNamer {
   }
 }
 
-/** `POST /vote`, without a query and ids. */
+/** `POST /vote`, without a query and the parts that the source does not spell. */
 function requestIn(text: string): string {
   if (text[0]! < 'A' || text[0]! > 'Z') return '';
   const [method, target, version] = text.slice(0, maxLineBytes).split(' ', 3);
-  return version?.startsWith('HTTP/1.') ? `${method} ${withoutIds(target!.split('?')[0]!)}` : '';
+  return version?.startsWith('HTTP/1.') ? `${method} ${spelledParts(target!.split('?')[0]!, spelling)}` : '';
 }

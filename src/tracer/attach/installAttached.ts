@@ -71,18 +71,33 @@ function editLoadedFunctions(loading: Loading, bundles: string): readonly string
   const session = new (process.getBuiltinModule('node:inspector').Session)();
   const before = process.cpuUsage();
   const editing = { session, loading, hasTime: () => process.cpuUsage(before).user < maxCpuMicroseconds };
-  const scripts: Debugger.ScriptParsedEventDataType[] = [];
   session.connect();
   try {
-    session.on('Debugger.scriptParsed', ({ params }) => scripts.push(params));
-    post(session, 'Debugger.enable', {});
-    return scripts.flatMap((script) => {
+    return listScripts(session).flatMap((script) => {
       const path = script.url.startsWith('file:///') ? fileURLToPath(script.url) : script.url;
       return path.startsWith('/') && !isInPackage(path) && dirname(path) !== bundles ? editScript(script, path, editing) : [];
     });
   } finally {
     session.disconnect();
   }
+}
+
+/** The names of the scripts that were loaded before the tracer. Only the inspector knows the ES modules among them. */
+export function findEarlierScripts(): readonly string[] {
+  const session = new (process.getBuiltinModule('node:inspector').Session)();
+  session.connect();
+  try {
+    return listScripts(session).map(({ url }) => url);
+  } finally {
+    session.disconnect();
+  }
+}
+
+function listScripts(session: Session): readonly Debugger.ScriptParsedEventDataType[] {
+  const scripts: Debugger.ScriptParsedEventDataType[] = [];
+  session.on('Debugger.scriptParsed', ({ params }) => scripts.push(params));
+  post(session, 'Debugger.enable', {});
+  return scripts;
 }
 
 function editScript(script: Debugger.ScriptParsedEventDataType, path: string, { session, loading, hasTime }: LiveEditing): string[] {

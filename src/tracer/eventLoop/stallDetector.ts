@@ -61,6 +61,11 @@ export class StallDetector {
     if (blockedNs > this.stallNs) this.record(time, start, blockedNs);
   }
 
+  /** Shortens the current turn by a time in which the tracer has done work of its own. */
+  exclude(ns: number): void {
+    if (this.#start !== 0) this.#start += ns;
+  }
+
   endTurn(): void {
     const time = this.#recorder.clock.read();
     this.startTurn(time, time);

@@ -82,7 +82,13 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   if (dependencies.isAttached !== true) guarded(() => noteEarlierCode(dependencies.bundles, pipeline.noteUninstrumented));
   const unsettled = new UnsettledAwaits(files, dependencies.suppressRecording, dependencies.scope);
   unsettled.watchHooks(registerPatch);
+  const noteModule = (name: string): void =>
+    guarded(() => {
+      dependencies.onModule?.(name);
+      if (isInPackage(name) && dirname(name) !== dependencies.bundles) dependencies.onFile?.(false);
+    });
   const compileHook: CompileHook = new CompileHook(registerPatch, (loaded, path) => {
+    noteModule(path);
     if (isInPackage(path)) return undefined;
     guarded(() => dependencies.onSource?.(loaded.source, path));
     return prepareSource({ ...loaded, path, url: path, isCompiled: true, isImported: false }, pipeline);
@@ -96,6 +102,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
       return prepareSource(file, pipeline);
     },
     beforeLoad: (url) => {
+      noteModule(url);
       triggers.beforeLoad(url);
       unsettled.beforeLoad(url);
       if (url.startsWith('data:text/javascript') && /\basync\b/.test(url.replaceAll(/%\w\w/g, ' ')))
@@ -116,6 +123,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   }
   installEvaluated({
     scope: dependencies.scope,
+    noteModule,
     triggers,
     registerPatch,
     instrument: (request) => pipeline.instrument(request),

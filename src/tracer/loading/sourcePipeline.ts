@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { Site } from '../../model/facts/sites.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
-import { isInPackage } from '../../model/userCode.ts';
+import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { util } from '../patching/nodeUtil.ts';
 import {
   acceptHandover,
@@ -35,6 +35,12 @@ export interface SourceDependencies {
   readonly isDebugged?: boolean;
   /** See `ChosenFields.stateFields`. */
   readonly stateFields?: readonly string[] | undefined;
+  /** See `LaunchContract.includedPaths`. */
+  readonly includedPaths?: readonly string[] | undefined;
+  /** Gets the path or URL of each module, also of packages, at least once. */
+  onModule?(name: string): void;
+  /** See `UserCodeFacts.noteFile`. */
+  onFile?(isInstrumented: boolean): void;
   /** See `LaunchContract.replacesTool`. */
   readonly replacesTool?: boolean;
   /** Whether the program has a loader for TypeScript, which then decides what can be imported. */
@@ -54,19 +60,25 @@ export class SourcePipeline implements PrepareDependencies {
   readonly noteUninstrumented: NoteUninstrumented;
   readonly #dependencies: SourceDependencies;
   readonly #instrumenting: InstrumentDependencies;
+  readonly #isCoverageCollected: () => boolean;
   readonly #triggers: LoadTriggers;
   readonly #resolverBundle: LazyBundle<Resolver>;
   readonly #typeScript: TypeScriptFiles;
   readonly #imports: ImportResolution;
 
   constructor(dependencies: SourceDependencies, files: LoadedSources, triggers: LoadTriggers, isCoverageCollected: () => boolean) {
-    const { bundles, note, isDebugged = false, replacesTool = false, stateFields } = dependencies;
+    const { bundles, note, isDebugged = false, replacesTool = false, stateFields, includedPaths } = dependencies;
     const transformer = new LazyBundle<FactFinder & { readonly transform: Transform }>(join(bundles, 'transform.cjs'), dependencies.cache);
     const uncached: Transform = (request) => transformer.call(({ transform }) => transform({ ...request, isDebugged, stateFields }));
-    const cached = cacheTransform(uncached, dependencies.cache, `${transformer.version} ${isDebugged} ${stateFields ?? ''}`);
+    const cached = cacheTransform(
+      uncached,
+      dependencies.cache,
+      `${transformer.version} ${isDebugged} ${stateFields ?? ''} ${includedPaths ?? ''}`,
+    );
     const cache = new ResultCache(dependencies.cache);
     this.noteUninstrumented = createUninstrumentedNotes(note);
     this.#dependencies = dependencies;
+    this.#isCoverageCollected = isCoverageCollected;
     this.#triggers = triggers;
     this.#resolverBundle = new LazyBundle(join(bundles, 'resolve.cjs'), dependencies.cache);
     this.#imports = new ImportResolution(this.resolveAsTypeScript, replacesTool ? (path) => this.#resolver.preferSource(path) : undefined);
@@ -88,18 +100,28 @@ export class SourcePipeline implements PrepareDependencies {
 
   instrument(request: InstrumentRequest): string | undefined {
     const { path, url = path, source } = request;
+    this.#dependencies.onModule?.(path);
     if (isInPackage(path) && path === process.argv[1]) this.noteUninstrumented(path, 'it is in node_modules');
     if (isInPackage(path) || this.#isScheduler(path)) return undefined;
     this.#triggers.beforeUserCode(globalThis);
     this.#triggers.beforeSource(source);
     if (request.sourceMap !== undefined) this.#instrumenting.files.addSeparateMap(path, url, request.sourceMap);
-    const code = this.#attempt(path, () => instrument(request, this.#instrumenting), source);
+    let isInstrumented = !this.#isCoverageCollected();
+    const code = this.#attempt(
+      path,
+      () => instrument(request, this.#instrumenting),
+      source,
+      () => {
+        isInstrumented = false;
+      },
+    );
+    this.#dependencies.onFile?.(isInstrumented);
     if (code === undefined) this.#instrumenting.files.addUnedited(path, url, source);
     return code;
   }
 
   planTypeScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined {
-    return this.#attempt(path, () => this.#typeScript.plan(source, path, declared, !isInPackage(path)));
+    return this.#attempt(path, () => this.#typeScript.plan(source, path, declared, !isInPackageFolder(path)));
   }
 
   planJavaScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined {
@@ -149,12 +171,13 @@ export class SourcePipeline implements PrepareDependencies {
     return path === join(this.#dependencies.bundles, 'scheduler.cjs');
   }
 
-  #attempt<T>(path: string, step: () => T, source?: string): T | undefined {
+  #attempt<T>(path: string, step: () => T, source?: string, onFailure?: () => void): T | undefined {
     try {
       return this.#dependencies.withoutRecording(step);
     } catch (error) {
       // Node.js reports a real syntax error itself, and runs nothing of the file. It can't report one in JSX.
       if (error instanceof SyntaxError && source !== undefined && !isJsxFile(path) && !canNodeParse(source)) return undefined;
+      onFailure?.();
       const reason = error instanceof SyntaxError ? `it could not be parsed: ${error.message}` : `of an error: ${String(error)}`;
       this.noteUninstrumented(path, reason.replace(/\.$/, ''));
       return undefined;

@@ -66,7 +66,9 @@ function installBroadcast(ports: Ports, { recorder, registerPatch, memory, names
       // As on a port, a worker first announces its message, because the receiver can terminate it before the call returns.
       const isAnnounced = !workerThreads.isMainThread;
       if (isAnnounced)
-        guarded(() => (names ? names.announce(nameInValue(args[0], names), endpoint) : recorder.announceMessage(endpoint, '')));
+        guarded(() =>
+          names ? names.announce(names.orSender(nameInValue(args[0], names), endpoint), endpoint) : recorder.announceMessage(endpoint, ''),
+        );
       let isSent = false;
       try {
         const result = Reflect.apply(target, channel, args);
@@ -76,7 +78,7 @@ function installBroadcast(ports: Ports, { recorder, registerPatch, memory, names
           const duration = Math.ceil(recorder.now() - time);
           memory.sending(args[0]);
           recorder.begin().send(time, endpoint, duration, []);
-          if (!isAnnounced) names?.record(nameInValue(args[0], names), 0);
+          if (!isAnnounced) names?.record(names.orSender(nameInValue(args[0], names), endpoint), 0);
         });
         return result;
       } finally {

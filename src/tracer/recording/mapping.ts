@@ -17,7 +17,7 @@ export interface Mapping extends Descriptors {
 
 /** See `src/native/watchdog.c`. */
 export interface Watchdog {
-  startWatchdog(file: string, tracerFolder: string, origin: bigint): void;
+  startWatchdog(file: string, tracerFolder: string, origin: bigint, included: string): void;
   wakeWatchdog(): void;
   takeSamples(): string;
 }

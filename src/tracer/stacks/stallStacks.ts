@@ -1,6 +1,7 @@
 // Records which line ran during a stall of the main thread, from the samples of the addon's watchdog.
 
 import { dirname, join, sep, toNamespacedPath } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import { busiestPackage, busiestStack, parseSamples, type StackSample, samplesFileSuffix } from '../../model/contract/stackSamples.ts';
@@ -29,7 +30,8 @@ export function sampleStalls(
   const isTested = testedNodes.includes(Number.parseInt(process.versions.node, 10)) && process.versions.electron === undefined;
   if (!isMainThread || !isTested || contract.isDebugged) return undefined;
   const file = toNamespacedPath(join(contract.folder, process.pid + samplesFileSuffix));
-  watchdog.startWatchdog(file, dirname(contract.preload) + sep, BigInt(contract.origin));
+  const included = (contract.includedPaths ?? []).map((path) => `${path}\n${pathToFileURL(path).href}\n`).join('');
+  watchdog.startWatchdog(file, dirname(contract.preload) + sep, BigInt(contract.origin), included);
   let wokenAtIdleNs = 0;
   return {
     onTurn(idleNs) {

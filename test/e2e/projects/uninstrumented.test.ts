@@ -9,7 +9,7 @@ const node = process.execPath;
 const stuck = 'async function stuck() { await new Promise(() => {}); } stuck();';
 
 /** The files, the arguments of `run`, and what is missing. */
-const cases: Readonly<Record<string, readonly [Files, readonly string[], RegExp]>> = {
+const cases: Readonly<Record<string, readonly [Files, readonly string[], ...RegExp[]]>> = {
   'a script of node:vm': [
     { 'app.js': `require('node:vm').runInThisContext('${stuck}', { filename: __dirname + '/plugin.js' });` },
     ['app.js'],
@@ -23,6 +23,7 @@ const cases: Readonly<Record<string, readonly [Files, readonly string[], RegExp]
   'an entry point among the packages': [
     { 'node_modules/a/app.ts': stuck },
     ['node_modules/a/app.ts'],
+    /^None of your files/,
     /app\.ts, because it is in node_modules/,
   ],
   'the code of --eval': [{ 'app.js': '' }, ['--', node, '-e', stuck], /^Not instrumented: the code of --eval, because/],
@@ -34,6 +35,7 @@ const cases: Readonly<Record<string, readonly [Files, readonly string[], RegExp]
   'syntax that only V8 knows': [
     { 'app.js': `%IsSmi(1); ${stuck}` },
     ['--', node, '--allow-natives-syntax', 'app.js'],
+    /^None of your files/,
     /^Not instrumented: .*app\.js, because it could not be parsed: /,
   ],
   'a plugin of the compiler': [
@@ -58,9 +60,9 @@ const cases: Readonly<Record<string, readonly [Files, readonly string[], RegExp]
 };
 
 describe('the trace says what is missing', () => {
-  it.each(Object.entries(cases))('for %s', async (_name, [files, args, text]) => {
+  it.each(Object.entries(cases))('for %s', async (_name, [files, args, ...texts]) => {
     const { trace } = await record(args, { node, cwd: writeProject(files) });
-    expect(check(trace).missing).toEqual([expect.stringMatching(text)]);
+    expect(check(trace).missing).toEqual(texts.map((text) => expect.stringMatching(text)));
   });
 
   it('for a file that was loaded before register', async () => {

@@ -45,11 +45,16 @@ describe('recordingOf', () => {
     });
   });
 
-  it.each([{}, all, fields, { ...fields, recordNames: false }, { ...fields, ...all }, { keep: '30', limit: '0MB', rate: '5' }])(
-    'has the options that the command line reads from its arguments: %j',
-    (values) => {
-      const { args, options } = recordingFor(values);
-      expect(readRecordingOptions(parseOptions(args, recordingOptions, false))).toEqual(options);
-    },
-  );
+  it.each([
+    {},
+    { include: [import.meta.dirname, import.meta.filename] },
+    all,
+    fields,
+    { ...fields, recordNames: false },
+    { ...fields, ...all },
+    { keep: '30', limit: '0MB', rate: '5' },
+  ])('has the options that the command line reads from its arguments: %j', (values) => {
+    const { args, options } = recordingFor(values);
+    expect(readRecordingOptions(parseOptions(args, recordingOptions, false))).toEqual(options);
+  });
 });

@@ -12,6 +12,9 @@ import { nameOfPublication } from '../../../src/tracer/messages/names/publicatio
 import { nameInValue } from '../../../src/tracer/messages/names/valueNames.ts';
 import type { Stream } from '../../../src/tracer/messages/streams.ts';
 
+/** These tests are about where a name is in a message, so the source spells all but a few texts. spelledNames.test.ts has the rule. */
+const spells = (text: string) => !/48213|7f3a/.test(text);
+const spelling = { spells, userSpells: spells };
 const thorough = { hasFullDetail: true, clock: { time: 0 }, observe: () => {} };
 
 /** Each name with the offset at which its message ends. A number stands for bytes that were not seen. */
@@ -21,7 +24,7 @@ function namesIn(writes: readonly (string | Buffer | number)[], start = 0, chose
   const nameMessage = (name: string, end: number) => found.push(`${name} ${offset + (end || bytes)}`);
   const observe = (kind: string, _site: number, fields: { name: string; values: string; end: number }) =>
     kind === 'messageName' && nameMessage(fields.name + fields.values, fields.end);
-  const names = new MessageNames({ ...thorough, nameMessage, observe, intern: String } as unknown as MessageRecorder, chosen);
+  const names = new MessageNames({ ...thorough, nameMessage, observe, intern: String } as unknown as MessageRecorder, spelling, chosen);
   for (const data of writes) {
     bytes = typeof data === 'number' ? data : Buffer.byteLength(data);
     if (bytes > 0 && typeof data !== 'number') nameWrite(names, stream, data, false, offset, bytes);
@@ -55,7 +58,7 @@ const framings: Record<string, readonly [start: string, wrap: (value: object) =>
 };
 
 it('a call that only wraps its argument is named after that argument, each time', () => {
-  const names = new MessageNames(thorough as unknown as MessageRecorder);
+  const names = new MessageNames(thorough as unknown as MessageRecorder, spelling);
   const calls = [
     ['msg', { type: 'vote' }],
     ['msg', { type: 'beat' }],
@@ -175,7 +178,7 @@ describe('in a stream', () => {
 });
 
 describe('in a value', () => {
-  const names = () => new MessageNames(thorough as unknown as MessageRecorder);
+  const names = () => new MessageNames(thorough as unknown as MessageRecorder, spelling);
   const fail = () => expect.unreachable();
 
   it('runs no getter and no trap', () => {
@@ -189,7 +192,7 @@ describe('in a value', () => {
   it('has the shapes of JSON, and lists the keys that are no secrets', () => {
     const keys: string[] = [];
     const observe = (_kind: string, _site: number, { name }: { name: string }) => keys.push(name);
-    const known = new MessageNames({ hasFullDetail: true, observe } as unknown as MessageRecorder);
+    const known = new MessageNames({ hasFullDetail: true, observe } as unknown as MessageRecorder, spelling);
     const body = Object.defineProperty({ tipo: 'voto', apiToken: 'x', user48213: 1 }, 'term', { get: fail, enumerable: true });
     const messages = [{ from: 1, body }, { type: 2 }, 'PING 1', '{"type":"text"}', { data: new Proxy({}, { ownKeys: fail }) }];
     expect([messages.map((each) => nameInValue(each, known)), keys]).toEqual([
@@ -199,12 +202,12 @@ describe('in a value', () => {
   });
 
   it('at level watch, only the usual fields are read, and no stack', () => {
-    const watched = Object.assign(new MessageNames({ hasFullDetail: false } as MessageRecorder), { senders: { path: fail } });
+    const watched = Object.assign(new MessageNames({ hasFullDetail: false } as MessageRecorder, spelling), { senders: { path: fail } });
     const messages = [{ kind: 'vote' }, { body: { type: 'nested' } }, 'PING'];
     expect(messages.map((each) => watched.orSender(nameInValue(each, watched), 0))).toEqual(['vote', '', '']);
   });
 
-  it('a channel has a name without the parts that may be ids or secrets', () => {
+  it('a channel has a name without the parts that the source does not spell', () => {
     const channels = ['orders', 'p2p.room1', 'user:7f3a:inbox', 'user-7f3a', 'to/ann@example.com'];
     expect(channels.map((each) => names().ofTopic('', each))).toEqual(['orders', 'p2p.room1', 'user:*:inbox', '', 'to/*.com']);
   });
@@ -234,7 +237,7 @@ describe('in a value', () => {
 });
 
 it('a publication is named after its content, or else its channel', () => {
-  const names = new MessageNames(thorough as unknown as MessageRecorder, {});
+  const names = new MessageNames(thorough as unknown as MessageRecorder, spelling, {});
   expect(['{"type":"vote"}', '{"id":1}', 'private'].map((payload) => nameOfPublication('room', payload, names))).toEqual([
     'vote',
     'room',

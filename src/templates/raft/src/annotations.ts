@@ -27,10 +27,11 @@ function describeLog(log: Log): string {
   return runs.join(' ') || 'empty';
 }
 
-/** Says more than the kind. A name that ends in `Reply` gets a dashed arrow. */
+/** Says more than the kind. A name that ends in `Reply` gets a dashed arrow. The tracer records only names that stand in the source. */
 export function nameOf(message: PeerMessage): string {
   if (message.kind === 'requestVote' && message.isPreVote) return 'requestPreVote';
-  if (message.kind === 'requestVoteReply') return `${message.isPreVote ? 'preVote' : 'vote'}${message.voteGranted ? 'Yes' : 'No'}Reply`;
+  if (message.kind === 'requestVoteReply' && message.isPreVote) return message.voteGranted ? 'preVoteYesReply' : 'preVoteNoReply';
+  if (message.kind === 'requestVoteReply') return message.voteGranted ? 'voteYesReply' : 'voteNoReply';
   return message.kind === 'appendEntriesReply' && !message.success ? 'mismatchReply' : message.kind;
 }
 

@@ -24,6 +24,8 @@ export interface EvaluatedDependencies {
   readonly triggers: LoadTriggers;
   readonly registerPatch: RegisterPatch;
   instrument(request: InstrumentRequest): string | undefined;
+  /** Gets the name of each script, also of packages. Never throws. */
+  noteModule(name: string): void;
   readonly noteUninstrumented: NoteUninstrumented;
   /** Called once for each context in which instrumented code runs. */
   hideInstrumentation(realm: Realm): void;
@@ -38,6 +40,7 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
   /** The path of the last script that the instrumenter was given. It notes its own failures. */
   let offered: string | undefined;
   const instrument: InstrumentEvaluated = (source, scriptName, format) => {
+    if (typeof scriptName === 'string') dependencies.noteModule(scriptName);
     let code: string | undefined;
     guarded(() => {
       const request = toRequest(source, scriptName, format);
@@ -51,6 +54,7 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
   triggers.add(usesAsyncFunction, () => installAsyncFunctionHook(instrument, dependencies.scope, registerPatch));
   let hasVmHook = false;
   const noteScript = (source: unknown, scriptName: unknown): void => {
+    if (typeof scriptName === 'string') dependencies.noteModule(scriptName);
     // The tools also evaluate code of their own, which has no file.
     const what = toRequest(source, scriptName, 'commonjs')?.path ?? (hasVmHook || !isAnonymous(scriptName) ? undefined : 'a script');
     const isHandled = what === offered;

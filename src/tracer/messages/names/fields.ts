@@ -1,7 +1,7 @@
 // Knows what each field of a message is good for, by its key: a name, the envelope of further fields, or a value that the user wants.
 
 import type { ChosenFields } from '../../../model/contract/chosenFields.ts';
-import { isIdentifier, KnownNames } from './nameTexts.ts';
+import { isIdentifier, KnownNames, type Spelling } from './nameTexts.ts';
 
 /** In the order of precedence. Only these are looked up in an object at level `watch`. */
 const usualKeys = ['type', 'kind', 'method', 'op', 'cmd', 'event', 'action'];
@@ -10,7 +10,7 @@ const nameWords = `${usualKeys.join(' ')} command operation opcode verb rpc tipo
   typ befehl aktion commande azione`.split(/\s+/);
 const envelopeWords = 'message msg body payload data header packet request req content mensaje mensagem cuerpo corpo nachricht'.split(' ');
 const fillWords = ['name', 'of', 'de', 'da'];
-/** A key with one of these is not listed among those that were seen. */
+/** A key with one of these is not listed among those that were seen, so that the editor does not offer to record its values. */
 const secretParts = ['secret', 'pass', 'token', 'key', 'auth', 'cookie', 'credential'];
 /** Further keys are data, as in a dictionary. */
 const maxFields = 1000;
@@ -34,11 +34,13 @@ export interface Field {
 export class Fields {
   readonly usual: readonly Field[];
   readonly #chosen: ChosenFields;
+  readonly #spelling: Spelling;
   readonly #byKey = new Map<string, Field>();
   readonly #byHash = new Map<number, Field>();
   readonly #other: Field;
 
-  constructor(chosen: ChosenFields) {
+  constructor(chosen: ChosenFields, spelling: Spelling) {
+    this.#spelling = spelling;
     this.#chosen = chosen;
     this.#other = this.of('');
     this.usual = usualKeys.map((key) => this.of(key));
@@ -48,7 +50,7 @@ export class Fields {
   of(key: string): Field {
     const known = this.#byKey.get(key);
     if (known !== undefined || this.#byKey.size === maxFields || key.length > 40) return known ?? this.#other;
-    const field = describeField(key, this.#chosen);
+    const field = describeField(key, this.#chosen, this.#spelling);
     this.#byKey.set(key, field);
     return field;
   }
@@ -71,7 +73,7 @@ export class Fields {
 // Captured at startup, because the program may replace it.
 const { fromCharCode } = String;
 
-function describeField(key: string, { nameField, valueFields = [] }: ChosenFields): Field {
+function describeField(key: string, { nameField, valueFields = [] }: ChosenFields, spelling: Spelling): Field {
   const words = wordsOf(key);
   const rank = key === nameField ? 0 : indexIn(usualKeys, key) + 1 || (isNameKey(words) ? usualKeys.length + 1 : noRank);
   const isEnvelope = words.length === 1 && indexIn(envelopeWords, words[0]!) >= 0;
@@ -80,7 +82,8 @@ function describeField(key: string, { nameField, valueFields = [] }: ChosenField
   for (let at = 0; at < secretParts.length; at++) isNew &&= !key.toLowerCase().includes(secretParts[at]!);
   // The trace must show whether `--name-field` was found.
   isNew ||= rank === 0;
-  return { key, rank, isEnvelope, position, isRead: rank < noRank || isEnvelope || position >= 0, names: new KnownNames(), isNew };
+  const names = new KnownNames(rank === 0 ? null : spelling);
+  return { key, rank, isEnvelope, position, isRead: rank < noRank || isEnvelope || position >= 0, names, isNew };
 }
 
 function isNameKey(words: readonly string[]): boolean {

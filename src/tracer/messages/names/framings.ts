@@ -52,6 +52,8 @@ export class Framing {
   /** Whether the start of the current line was not seen. */
   #isPartial = false;
   #isSocketIo = false;
+  /** Whether the last frame belongs to Socket.IO, but is no event. Its sender does not name it. */
+  #isAttachment = false;
   #engineIo: EngineIoLayer = 'none';
   #endsInWrite = 0;
   /** Set if the last write has ended with a message whose name is poor. The caller then has to record it. */
@@ -150,8 +152,9 @@ export class Framing {
     if (++this.#endsInWrite > maxNamesPerWrite) return;
     if (isPartial || (isWebSocket && (first & 8) !== 0)) return;
     this.#names.begin();
+    this.#isAttachment = this.#isSocketIo;
     const name = this.#nameOf(head ?? noBytes, length, first);
-    this.poorName = end === 0 && !this.#isSocketIo && this.#names.isPoor(name) ? name : undefined;
+    this.poorName = end === 0 && !this.#isAttachment && this.#names.isPoor(name) ? name : undefined;
     if (this.poorName === undefined) this.#names.record(name, end);
   }
 
@@ -168,6 +171,7 @@ export class Framing {
     const name = nameInSocketIo(head, 0, length, this.#names);
     // The other frames of Socket.IO are attachments, which are data, or end the connection.
     this.#isSocketIo ||= name !== undefined;
+    this.#isAttachment &&= name === undefined;
     return name ?? (this.#isSocketIo ? '' : nameInPacket(head, length, this.#names));
   }
 

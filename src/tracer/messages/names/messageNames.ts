@@ -7,7 +7,7 @@ import { maxNameLength, maxSeenFields, type NodeState } from '../../../model/tra
 import { Budget } from '../../budget.ts';
 import type { MessageRecorder } from '../messageRecorder.ts';
 import { type Field, Fields, noRank } from './fields.ts';
-import { KnownNames, keywordOf, withoutIds } from './nameTexts.ts';
+import { KnownNames, keywordOf, type Spelling, spelledParts } from './nameTexts.ts';
 import type { Senders } from './senders.ts';
 
 /** An array that starts with so many texts is a list of data. */
@@ -27,10 +27,10 @@ const { isFinite: isFiniteNumber, isInteger } = Number;
 export class MessageNames {
   readonly fields: Fields;
   /** Further sources of names. Like a field, each has its own values. */
-  readonly firstElements: KnownNames = new KnownNames();
-  readonly keywords: KnownNames = new KnownNames();
-  readonly events: KnownNames = new KnownNames();
-  readonly functions: KnownNames = new KnownNames();
+  readonly firstElements: KnownNames;
+  readonly keywords: KnownNames;
+  readonly events: KnownNames;
+  readonly functions: KnownNames;
   /** Whether the user has chosen fields, which may be anywhere in a message. */
   readonly hasChosenFields: boolean;
   /** A field that comes later in a serialized message is not found. */
@@ -38,7 +38,8 @@ export class MessageNames {
   /** Undefined if stacks can't be read. */
   senders: Senders | undefined;
   readonly #recorder: MessageRecorder;
-  readonly #topics = new KnownNames();
+  readonly #topics = new KnownNames(null);
+  readonly #spelling: Spelling;
   readonly #valueFields: readonly string[];
   /** Reading an HTTP body takes about 3 µs, and most servers have only bodies without names. */
   readonly #namelessBodies = new Budget(5000, 1e6);
@@ -51,9 +52,16 @@ export class MessageNames {
   #origin: RecordedOrigin | undefined;
   #values: ({ readonly json: string; readonly place: number } | undefined)[] | undefined;
 
-  constructor(recorder: MessageRecorder, chosen: ChosenFields = {}) {
+  constructor(recorder: MessageRecorder, spelling: Spelling, chosen: ChosenFields = {}) {
     this.#recorder = recorder;
-    this.fields = new Fields(chosen);
+    this.#spelling = spelling;
+    this.fields = new Fields(chosen, spelling);
+    this.firstElements = new KnownNames(spelling);
+    this.keywords = new KnownNames(spelling);
+    this.events = new KnownNames(spelling);
+    this.functions = new KnownNames(spelling);
+    // The protocol spells this one.
+    this.events.add('ack');
     this.#valueFields = chosen.valueFields ?? [];
     this.hasChosenFields = chosen.nameField !== undefined || this.#valueFields.length > 0;
     this.headBytes = this.hasChosenFields ? 4096 : 256;
@@ -124,9 +132,9 @@ export class MessageNames {
     return name;
   }
 
-  /** `prefix` and a topic or a channel without its ids. Empty if it has no word, if it is too long, or if there are too many. */
+  /** `prefix` and the spelled parts of a topic or a channel. Empty if it has no word, if it is too long, or if there are too many. */
   ofTopic(prefix: string, topic: string): string {
-    const words = withoutIds(topic);
+    const words = spelledParts(topic, this.#spelling);
     const name = prefix + words;
     return words !== '' && words !== '*' && name.length <= maxNameLength && this.#topics.add(name) ? name : '';
   }
@@ -183,7 +191,10 @@ export class MessageNames {
   #recordKey(field: Field): void {
     if (!this.#recorder.hasFullDetail && field.rank !== 0) return;
     field.isNew = false;
-    if (this.#seenFields++ < maxSeenFields) this.#recorder.observe('messageField', 0, { name: field.key }, true);
+    // The keys of a dictionary are data. A key that is read is one of the tracer's own words, or the user has named it.
+    if (this.#seenFields === maxSeenFields || !(field.isRead || this.#spelling.userSpells(field.key))) return;
+    this.#seenFields++;
+    this.#recorder.observe('messageField', 0, { name: field.key }, true);
   }
 
   /** Of several fields with one key, the first that is nearest to the top level counts. */

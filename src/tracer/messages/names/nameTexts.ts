@@ -5,15 +5,25 @@ import { maxNameLength } from '../../../model/trace/nodes.ts';
 
 /** A source of names with more values holds data, and not types. */
 const maxValues = 64;
-/** More digits are those of an id. */
-const maxDigits = 3;
-/** More capitals in a row are a code. */
-const maxKeywordLength = 24;
+
+/** Tells names from data. No shape can do that: a password may look like any word. */
+export interface Spelling {
+  /** Whether the program's source spells the text, its packages included. */
+  spells(text: string): boolean;
+  /** The same without the packages. */
+  userSpells(text: string): boolean;
+}
 
 /** The names that one source, such as a field, has given so far. */
 export class KnownNames {
   /** Null if there were too many. */
   #names: Set<string> | null = new Set();
+  readonly #spelling: Spelling | null;
+
+  /** `spelling`: null for a field that the user has named, whose values need not be spelled. */
+  constructor(spelling: Spelling | null) {
+    this.#spelling = spelling;
+  }
 
   has(text: string): boolean {
     return this.#names?.has(text) === true;
@@ -21,7 +31,9 @@ export class KnownNames {
 
   /** Whether a text can be a name. */
   accepts(text: string, maxSpaces = 0): boolean {
-    return this.has(text) || (this.#names !== null && isIdentifier(text, maxSpaces) && maskUrls(text) === text && this.add(text));
+    if (this.has(text)) return true;
+    if (this.#names === null || !isIdentifier(text, maxSpaces) || this.#spelling?.spells(text) === false) return false;
+    return maskUrls(text) === text && this.add(text);
   }
 
   /** Returns false if the source has too many. */
@@ -33,15 +45,18 @@ export class KnownNames {
 
 export function isIdentifier(text: string, maxSpaces: number): boolean {
   if (text.length === 0 || text.length > maxNameLength) return false;
-  let digits = 0;
   let spaces = 0;
   for (let at = 0; at < text.length; at++) {
     const unit = text[at]!;
     if (isLetter(unit)) continue;
-    const isSeparator = unit === '.' || unit === '-' || unit === ':' || unit === '/' || (unit === ' ' && ++spaces <= maxSpaces);
-    if (at === 0 || !(isSeparator || (isDigit(unit) && ++digits <= maxDigits))) return false;
+    if (at === 0 || !(isSeparator(unit) || isDigit(unit)) || (unit === ' ' && ++spaces > maxSpaces)) return false;
   }
   return true;
+}
+
+/** Whether it can stand between the words of a name. */
+export function isSeparator(unit: string): boolean {
+  return unit === '.' || unit === '-' || unit === ':' || unit === '/' || unit === ' ';
 }
 
 /** Of any script with capitals, or of Chinese, Japanese and Korean. */
@@ -54,33 +69,25 @@ export function isDigit(unit: string): boolean {
   return unit >= '0' && unit <= '9';
 }
 
-/** The word in capitals with which a text starts, as in `ELECTION 3`; else empty. Any other first word could be data. */
+/** The word in capitals with which a text starts, as in `ELECTION 3`; else empty. */
 export function keywordOf(text: string): string {
   let end = 0;
   while (end < text.length && ((text[end]! >= 'A' && text[end]! <= 'Z') || (end > 0 && (text[end] === '_' || text[end] === '-')))) end++;
   const isWhole = end === text.length || ' \t\r\n:;,|#"{'.includes(text[end]!);
-  return end > 1 && end <= maxKeywordLength && isWhole ? text.slice(0, end) : '';
+  return end > 1 && end <= maxNameLength && isWhole ? text.slice(0, end) : '';
 }
 
-/** A topic or a channel, with `*` for each part that may be an id or a secret: `room/*` for `room/48213`. */
-export function withoutIds(topic: string): string {
+/** A topic or a channel, with `*` for each part that the source does not spell: `room/*` for `room/48213`. */
+export function spelledParts(topic: string, spelling: Spelling): string {
   if (maskUrls(topic) !== topic) return '*';
   let name = '';
   for (let start = 0, end = 0; end <= topic.length && name.length <= maxNameLength; end++) {
     const separator = topic[end] ?? '';
     if (!'/:.'.includes(separator)) continue;
     const part = topic.slice(start, end);
-    const isWord =
-      part === '' || part === '+' || part === '#' || (isIdentifier(part, 1) && part.length <= maxKeywordLength && countNumbers(part) < 2);
+    const isWord = part === '' || part === '+' || part === '#' || (isIdentifier(part, 1) && spelling.spells(part));
     name += (isWord ? part : '*') + separator;
     start = end + 1;
   }
   return name;
-}
-
-/** Letters and digits alternate in a hash, but not in a word. */
-function countNumbers(text: string): number {
-  let count = 0;
-  for (let at = 0; at < text.length; at++) if (isDigit(text[at]!) && !isDigit(text[at - 1] ?? '')) count++;
-  return count;
 }

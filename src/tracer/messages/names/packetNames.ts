@@ -122,7 +122,9 @@ function skipPacketLength(head: Uint8Array, start: number, length: number): numb
 /** IPC puts a text in quotes. */
 function keywordIn(head: Uint8Array, length: number): string {
   const start = head[0] === 0x22 ? 1 : 0;
-  return head[start]! >= 0x41 && head[start]! <= 0x5a ? keywordOf(textOf(head, start, length < 32 ? length : 32)) : '';
+  return head[start]! >= 0x41 && head[start]! <= 0x5a
+    ? keywordOf(textOf(head, start, length < maxLineLength ? length : maxLineLength))
+    : '';
 }
 
 /** The offset of `{"`; −1 if no header of a plausible length ends there. */

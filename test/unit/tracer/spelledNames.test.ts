@@ -1,0 +1,111 @@
+// A text of a message is recorded only if the program's source spells it.
+
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { serialize } from 'node:v8';
+import fc from 'fast-check';
+import { afterAll, expect, it } from 'vitest';
+import type { MessageRecorder } from '../../../src/tracer/messages/messageRecorder.ts';
+import { MessageNames } from '../../../src/tracer/messages/names/messageNames.ts';
+import { nameWrite } from '../../../src/tracer/messages/names/nameWrite.ts';
+import { ProgramSource } from '../../../src/tracer/messages/names/programSource.ts';
+import { nameOfPublication } from '../../../src/tracer/messages/names/publicationNames.ts';
+import { nameInValue } from '../../../src/tracer/messages/names/valueNames.ts';
+import type { Stream } from '../../../src/tracer/messages/streams.ts';
+
+const files = {
+  'app.js': `// Log in as commented.
+    /* Or as
+       explained. */
+    send('VOTE', { type: 'append ack' }, Kind.Prepare, "eleição", 'a\\nPING', \`PRE-VOTE \${term}\`, '{\\"op\\":\\"kv.put\\"}');
+    reply(\`\${type}Reply\`, type + '_ok', \`raft:\${type}\`, \`AUTH \${password}\`, 4711);`,
+  'node_modules/library.js': "send('heartbeat');",
+  'config.json': '{ "password": "configured" }',
+};
+const folder = mkdtempSync(join(tmpdir(), 'spelled-'));
+mkdirSync(join(folder, 'node_modules'));
+for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function load(unobserved?: (read: () => void) => void): ProgramSource {
+  const source = new ProgramSource('', unobserved);
+  for (const name of ['deleted.js', ...Object.keys(files)]) source.addModule(join(folder, name));
+  return source;
+}
+
+it('the source spells its words and literals, also with a prefix or a suffix that it adds', () => {
+  const texts = 'VOTE,append ack,Prepare,eleição,PING,PRE-VOTE,kv.put,heartbeat,VOTEReply,VOTE_ok,raft:VOTE'.split(',');
+  expect(texts.filter((text) => !load().spells(text))).toEqual([]);
+});
+
+it('it spells no comment, JSON module, number, part of a word, or new combination of words', () => {
+  const texts = 'commented,explained,configured,4711,Prep,vote,ack append,send-reply,AUTH heartbeat,secretReply'.split(',');
+  expect(texts.filter((text) => load().spells(text))).toEqual([]);
+});
+
+it('files are read only for a text that is not found yet, and never again for new data', () => {
+  let searches = 0;
+  const source = load((read) => {
+    searches++;
+    read();
+  });
+  expect([searches, source.spells('VOTE'), searches]).toEqual([0, true, 1]);
+  for (let at = 0; at < 1000; at++) source.spells(`late${at}`);
+  expect(searches).toBe(2);
+  source.addModule('data:text/javascript,send(%22late7%22)');
+  expect([source.spells('late7'), searches]).toEqual([true, 3]);
+});
+
+type Send = (names: MessageNames) => unknown;
+
+function write(names: MessageNames, ...chunks: readonly (string | Buffer)[]): void {
+  const stream = { namedUntil: 0, identity: null, handle: {} } as Stream;
+  for (const chunk of chunks) nameWrite(names, stream, chunk, false, stream.namedUntil, Buffer.byteLength(chunk));
+}
+
+/** Each way in which a text can get from a message into a trace. */
+function sendsOf(text: string): readonly Send[] {
+  const sized = (start: readonly number[], body: string | Buffer) => Buffer.from([...start, body.length, ...Buffer.from(body)]);
+  const upgrade = 'GET / HTTP/1.1\r\nUpgrade: websocket\r\n\r\n';
+  const values = [{ type: text }, { command: `AUTH ${text}` }, { data: text }, { [text]: 5 }, [text, {}]];
+  return [
+    ...values.flatMap((value): Send[] => [
+      (names) => nameInValue(value, names),
+      (names) => write(names, `${JSON.stringify(value)}\n`),
+      (names) => write(names, sized([0, 0, 0], serialize(value))),
+      (names) => write(names, `POST / HTTP/1.1\r\n\r\n${JSON.stringify(value)}`),
+      (names) => write(names, upgrade, sized([0x81], JSON.stringify(value))),
+      (names) => nameOfPublication('room', JSON.stringify(value), names),
+    ]),
+    (names) => nameInValue({ body: { op: text } }, names),
+    (names) => write(names, `${text}\n`),
+    (names) => write(names, upgrade, sized([0x81], `42["${text}"]`)),
+    (names) => write(names, sized([0x10], '\0\x04MQTT\x04'), sized([0x30], sized([0], `send/${text}`))),
+    (names) => nameOfPublication(`send:${text}`, '', names),
+  ];
+}
+
+const source = load();
+
+function recordedBy(send: Send, chosen = {}): string {
+  const recorded: unknown[] = [];
+  const keep = (...values: unknown[]) => recorded.push(values);
+  const recorder = { hasFullDetail: true, clock: { time: 0 }, observe: keep, nameMessage: keep, intern: keep };
+  keep(send(new MessageNames(recorder as unknown as MessageRecorder, source, chosen)));
+  return JSON.stringify(recorded);
+}
+
+it('property: a random token is never recorded, where a word of the source always is', () => {
+  for (const send of sendsOf('VOTE')) expect(recordedBy(send)).toContain('VOTE');
+  const tokens = [/^[a-z]{8,16}$/, /^[A-Z]{4}-[A-Z]{4}$/, /^[A-Za-z0-9]{12}$/].map((form) => fc.noBias(fc.stringMatching(form)));
+  fc.assert(
+    fc.property(fc.oneof(...tokens), (token) => {
+      for (const send of sendsOf(token)) expect(recordedBy(send)).not.toContain(token);
+    }),
+  );
+});
+
+it('the field that the user has named needs no spelling', () => {
+  expect(recordedBy((names) => nameInValue({ step: 'unspelled' }, names), { nameField: 'step' })).toContain('unspelled');
+});
