@@ -1,7 +1,7 @@
 // The scheduler's preload: takes over the event loop of a thread when its user code starts.
 
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { join, resolve, sep } from 'node:path';
 import { isInternalThread, isMainThread, threadId } from 'node:worker_threads';
 import { contractFileName, type SchedulerContract, schedulerVariable, unsupportedFileName } from '../model/schedule/contract.ts';
 import { type Membership, type TracerLink, tracerLinkGlobal } from '../model/schedule/lockstep.ts';
@@ -9,6 +9,7 @@ import { isInPackage } from '../model/userCode.ts';
 import { Clocks } from './clocks.ts';
 import { type Internals, loadInternals } from './internals.ts';
 import { enter, findMembership } from './lockstep/enter.ts';
+import { addEvaluatedFile } from './lockstep/loadedCode.ts';
 import { startLockstep } from './lockstep/startLockstep.ts';
 import { showOriginalNames } from './originalNames.ts';
 import { isEntryToUserCode, Project } from './project.ts';
@@ -31,13 +32,14 @@ function joinCluster(own: Membership): void {
     const project = new Project(own.root);
     const scripts = new Scripts(project, showOriginalNames(internals, own.root, own.debuggedRoot));
     const thread = { internals, project, scripts, clocks: new Clocks(internals) };
-    let isStarted = !isTool(project, true);
+    const isInTool = isTool(project, true);
+    let isStarted = !isInTool;
     if (isStarted && !own.isExplained) return startLockstep(thread, member, link);
     scripts.watch((path) => {
+      if (isInTool) addEvaluatedFile(resolve(own.root, path));
       if (isStarted || !isEntryToUserCode(path)) return;
       isStarted = true;
       startLockstep(thread, member, link);
-      if (!own.isExplained) process.nextTick(() => scripts.stopWatching());
     });
     if (isStarted) startLockstep(thread, member, link);
   };

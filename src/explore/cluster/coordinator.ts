@@ -7,7 +7,7 @@ import { maskText } from '../../model/texts/secrets.ts';
 import { Addresses, formatAddress, targetOf } from './addresses.ts';
 import { Connections, farEnd } from './connections.ts';
 import { isReachable, sendDatagram } from './datagrams.ts';
-import { fatalNamesOf, Injector } from './injector.ts';
+import { fatalNamesOf, Injector, plannedNamesOf } from './injector.ts';
 import { type CheckedInvariant, Judge } from './judge.ts';
 import { type LifeListener, Lives } from './lives.ts';
 import { type Message, type SimulatedNode, Stage } from './stage.ts';
@@ -69,7 +69,11 @@ export class Coordinator implements LifeListener {
     // What was posted to a worker before it started.
     if (node.launch === null) this.#posters.set(node, node.parent!);
     const start = { nowMs, traceMs, node: id, seed: `${plan.seed} ${id} ${lives}`, sentCount, ...pipes };
-    return this.#serve(node, { ...start, fatalNames: fatalNamesOf(plan.faults) } satisfies Start);
+    return this.#serve(node, {
+      ...start,
+      fatalNames: fatalNamesOf(plan.faults),
+      plannedNames: plannedNamesOf(plan.faults),
+    } satisfies Start);
   }
 
   /** `horizonMs`: when anything else happens. */

@@ -197,6 +197,11 @@ export class Injector {
   }
 }
 
+/** The names of the messages to which these faults are tied. */
+export function plannedNamesOf(faults: readonly Fault[]): readonly string[] {
+  return faults.flatMap(({ when }) => ('event' in when ? (/^(?:send|receive|unsynced) (.+)/.exec(when.event)?.[1] ?? []) : []));
+}
+
 /** The messages after which a node may crash; null for all. */
 export function fatalNamesOf(faults: readonly Fault[]): readonly string[] | null {
   const events = faults.flatMap(({ kind, when }) => (fatalFaults.includes(kind) && 'event' in when ? [when.event] : []));

@@ -63,7 +63,7 @@ export class HeapCode {
   /** Empty unless a function or scope is in an installed package. */
   packageOf(node: number): string {
     const file = this.fileOf(node);
-    if (file.startsWith(this.#tracerFolder)) return '';
+    if (file.startsWith(this.#tracerFolder) || !isInPackage(file)) return '';
     return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file.replaceAll('\\', '/'))?.[1] ?? '';
   }
 

@@ -2,12 +2,14 @@
 
 import { readSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { includeInUserCode } from '../../model/userCode.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { findHolders } from './findHolders.ts';
 import { HeapGraph } from './heapGraph.ts';
 import { readSnapshot } from './readSnapshot.ts';
 
-const [, bundle, file] = process.argv as [string, string, string];
+const [, bundle, file, ...includedPaths] = process.argv as [string, string, string, ...string[]];
+includeInUserCode(includedPaths);
 const program = process.ppid;
 
 /** The work is synchronous, so it asks between its steps. While it reads, it sees the end of its input instead. */

@@ -130,6 +130,8 @@ export const tracesFolderName = '.trace-concurrency';
 
 /** Recording is paused while a file with this name exists in the run's folder. */
 export const pauseFileName = 'paused';
+/** The same file in a run of the first release. */
+export const firstPauseFileName = 'stopped';
 
 /** The threads of an attached run stop recording for good when a file with this name exists in the run's folder. */
 export const detachFileName = 'detached';

@@ -74,6 +74,8 @@ export interface Start {
   readonly sentCount: number;
   /** After a message with one of these names, the thread asks whether it still lives. Null for all messages. */
   readonly fatalNames: readonly string[] | null;
+  /** The names of the messages to which the plan ties faults. */
+  readonly plannedNames: readonly string[];
   /** The ids of the streams behind its stdin and its further descriptors. */
   readonly descriptors: readonly (readonly [fd: number, id: string])[];
   /** The id of the stream behind its IPC channel. */

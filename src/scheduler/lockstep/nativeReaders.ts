@@ -38,7 +38,8 @@ export function bridgeNativeReaders(world: World, handles: StreamHandles): void 
   // The headers are one text, with a null character after each name and value.
   proxyMethod(sessions, 'request', (request, session, args) => {
     const parts = String((args[0] as readonly unknown[])[0]).split('\0');
-    streams.get(session)?.namer?.announce(parts[parts.indexOf(':path') + 1] ?? '');
+    const isGrpc = parts.some((part) => part.startsWith('application/grpc'));
+    streams.get(session)?.namer?.announce(parts[parts.indexOf(':path') + 1] ?? '', isGrpc);
     return Reflect.apply(request, session, args);
   });
 }

@@ -34,6 +34,7 @@ import { simulateDisk } from './disk.ts';
 import type { Member } from './enter.ts';
 import { LockstepLatencies } from './latencies.ts';
 import { Line } from './line.ts';
+import { followLoadedCode } from './loadedCode.ts';
 import { simulateLookups } from './lookups.ts';
 import { bridgeNativeReaders } from './nativeReaders.ts';
 import { observeProgram, refuseOutsideWork } from './observeProgram.ts';
@@ -55,6 +56,7 @@ export function startLockstep({ internals, project, clocks, scripts }: LockstepT
   const line = new Line(internals, membership.socket, clock, member.end);
   const start = line.exchange<Start>({ key: membership.key, threadId, pid: membership.pid, realPid } satisfies Hello);
   if (membership.waitsForDebugger) waitForDebugger();
+  followLoadedCode(internals, start.plannedNames);
   clock.advanceTo(start.traceMs);
   link.observe?.('simulatedNode', { node: start.node });
 

@@ -132,7 +132,7 @@ export class Holders {
     const startNs = readNs();
     const found: { report: HolderReport | null } = { report: null };
     const take = (): void => {
-      found.report = recorder.withoutRecording(() => pipeSnapshot(dirname(contract.preload), contract.folder));
+      found.report = recorder.withoutRecording(() => pipeSnapshot(dirname(contract.preload), contract.folder, contract.includedPaths));
     };
     const lackingBytes =
       heapBytes > maxBytes ? 0 : Math.max(0, heapBytes * snapshotMemoryRatio - recorder.withoutRecording(freeMemoryBytes));

@@ -24,10 +24,10 @@ const takeSnapshot = getHeapSnapshot;
 const ignore = (): void => {};
 
 /** Blocks the thread. Null if the reader has failed. @throws if no process can be started */
-export function pipeSnapshot(bundles: string, runFolder: string): HolderReport | null {
+export function pipeSnapshot(bundles: string, runFolder: string, includedPaths: readonly string[] = []): HolderReport | null {
   const file = join(runFolder, pid + reportSuffix);
   const startMs = now();
-  const reader = startReader(join(bundles, 'holders.cjs'), file);
+  const reader = startReader(join(bundles, 'holders.cjs'), file, includedPaths);
   const input = reader.stdin!.on('error', ignore);
   let hasFailed = false;
   const onWritten = (error?: Error | null): void => {
@@ -61,11 +61,11 @@ export function pipeSnapshot(bundles: string, runFolder: string): HolderReport |
 }
 
 /** Not by `spawn`, which tests often replace. Detached, so that Ctrl+C does not reach it. It ends when this process does. */
-function startReader(bundle: string, file: string): ChildProcess {
+function startReader(bundle: string, file: string, includedPaths: readonly string[]): ChildProcess {
   const reader = new (process.getBuiltinModule('node:child_process').ChildProcess)().on('error', ignore);
   const options = {
     file: execPath,
-    args: [execPath, bundle, file],
+    args: [execPath, bundle, file, ...includedPaths],
     envPairs: ['ELECTRON_RUN_AS_NODE=1'],
     detached: true,
     windowsHide: true,
