@@ -39,11 +39,16 @@ function contentOf(path) {
 const folders = fc.constantFrom('.', 'build', 'build-2', 'build.segments', 'data', 'data/build');
 const paths = fc.tuple(folders, fc.constantFrom('log', 'run.json', 'out', 'paused', 'a.ctrace')).map((parts) => parts.join('/'));
 const append = (path) => `fs.mkdirSync(require('node:path').dirname('${path}'), { recursive: true }); fs.appendFileSync('${path}', '+')`;
-const rotate = (path) => `fs.existsSync('${path}.1') || fs.renameSync('${path}', '${path}.1')`;
+/** Appends to each file of a folder and renames it, so that every start has work that is not synced. */
+const rotate = (folder) => `for (const name of fs.readdirSync('${folder}').filter((each) => each.startsWith('log'))) {
+  const path = '${folder}/' + name;
+  fs.appendFileSync(path, '+');
+  if (!fs.existsSync(path + '.1')) fs.renameSync(path, path + '.1');
+}`;
 /** No step deletes or overwrites anything. */
 const steps = fc.oneof(
   { weight: 3, arbitrary: paths.map(append) },
-  paths.map(rotate),
+  folders.map(rotate),
   fc.tuple(paths, paths).map(([from, to]) => `fs.linkSync('${from}', '${to}')`),
   folders.map((folder) => `fs.symlinkSync('data', '${folder}')`),
   paths.map((path) => `cp.spawnSync('sh', ['-c', 'printf + >> ${path}'])`),
@@ -82,7 +87,7 @@ it('property: "explore" deletes and cuts no real file, and leaves no process', {
 }`;
     const { root, cwd, volume, options, expectNothingLeft } = makeWorld(source + noteSizes + (args.length > 1 ? pings : daemon));
     const project = contentOf(cwd);
-    const { code, stderr } = await run(node, [commandLine, 'explore', '--runs', '3', '--jobs', '1', ...args], options);
+    const { code, stderr } = await run(node, [commandLine, 'explore', '--runs', '4', '--jobs', '1', ...args], options);
     expect(code, stderr).toBe(0);
     const sizes = new Map(
       readdirSync(volume)
@@ -98,7 +103,7 @@ it('property: "explore" deletes and cuts no real file, and leaves no process', {
     if (args[0] !== '--in-place') expect(contentOf(cwd)).toEqual(project);
     await expectNothingLeft();
   });
-  const examples = [[toSource([append('data/log'), rotate('data/log')]), power]];
+  const examples = [[toSource([rotate('data')]), power]];
   await fc.assert(property, { numRuns: byEffort(3, 15), endOnFailure: true, examples });
 });
 
