@@ -4,7 +4,7 @@
 // So the installation gets a copy of the lock file with addresses, under the name that npm prefers. The checksums stay the same.
 
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { runNpm } from './npmEnvironment.mjs';
 
 const copyIn = (folder) => join(folder, 'npm-shrinkwrap.json');
@@ -28,6 +28,7 @@ function installWithAddresses(folder, args, options) {
 
 /** `args`: further arguments of `npm ci`. `options`: those of its process. */
 export function installLocked(folder, args = [], options = {}) {
+  console.error(`Installing the packages of ${relative('.', folder)} with npm`);
   // Ctrl+C ends npm. This process has to outlive it, because a copy that stayed would hide later changes of the lock file.
   const ignore = () => {};
   process.on('SIGINT', ignore);

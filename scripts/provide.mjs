@@ -7,12 +7,13 @@ import { ensureNodes } from './ensureNodes.mjs';
 import { ensureVscode } from './ensureVscode.mjs';
 import { findOrInstall } from './systemPrograms.mjs';
 
-const tools = (name) => void execFileSync(process.execPath, ['scripts/ensureTools.mjs', name]);
+const tools = (name) => void execFileSync(process.execPath, ['scripts/ensureTools.mjs', name], { stdio: ['ignore', 'ignore', 'inherit'] });
 
 const providers = {
   nodes: () => Object.fromEntries(Object.entries(ensureNodes()).map(([major, path]) => [`NODE_${major}`, path])),
   loaders: () => tools('loaders'),
   libraries: () => tools('libraries'),
+  runners: () => tools('runners/current'),
   vscode: () => void ensureVscode(),
   chromium: () => ({ CHROMIUM_PATH: ensureChromium() }),
   redis: () => void findOrInstall(['redis-server'], 'redis-server'),

@@ -1,4 +1,5 @@
 // `npm run release`: builds the VSIX and the npm package into build/release, each with the native addon of every platform. Needs zig.
+// It refuses if the changelog does not start with this version, or if one of the soak tests for a release fails.
 //
 //   npm run release -- --base-url URL    see package.mjs
 
@@ -12,6 +13,7 @@ import { addonName } from './addonSources.mjs';
 import { crossBuild, releasePlatforms, requireZig } from './crossBuild.mjs';
 import { runNpm } from './npmEnvironment.mjs';
 
+const soaks = ['rules', 'installation', 'conformance', 'thorough', 'nodes'];
 const out = resolve('build/release');
 /** No part of the npm package. Without `src`, the script `prepare` does not build dist/ again, which would delete the addons. */
 const notCopied = ['.git', 'build', 'node_modules', 'src', 'test', 'tools'];
@@ -21,6 +23,16 @@ const isCopied = (name) => !notCopied.includes(name) && !name.endsWith('.tgz');
 /** @type {(script: string, ...args: string[]) => void} */
 function runScript(script, ...args) {
   execFileSync(process.execPath, [script, ...args], { stdio: 'inherit' });
+}
+
+/** @type {() => void} */
+function checkVersion() {
+  const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const [first, ...earlier] = Array.from(readFileSync('CHANGELOG.md', 'utf8').matchAll(/^## (\S+)/gm), ([, name]) => name);
+  if (first !== version || earlier.includes(version))
+    throw new Error(
+      `Each release needs a new version. package.json has ${version}, which must be the first section of CHANGELOG.md and no other.`,
+    );
 }
 
 /** @type {(baseUrl: string | undefined) => string} */
@@ -55,10 +67,12 @@ function checkAddons(file, archive, folder) {
 
 try {
   const { 'base-url': baseUrl } = parseArgs({ options: { 'base-url': { type: 'string' } } }).values;
+  checkVersion();
   requireZig();
   rmSync(out, { recursive: true, force: true });
   mkdirSync(out, { recursive: true });
   runScript('scripts/build.mjs');
+  for (const name of soaks) runScript('test/soak/run.ts', name);
   for (const platform of releasePlatforms) {
     console.log(`Building the addon for ${platform}`);
     crossBuild(platform, 'dist/native');

@@ -22,6 +22,7 @@ function find(names) {
 /** Returns the first of the names or absolute paths that exists, or null. Only root on Debian installs the package. */
 export function findOrInstall(names, debianPackage) {
   if (find(names) === null && process.getuid?.() === 0 && existsSync('/etc/debian_version')) {
+    console.error(`Installing ${debianPackage} on this machine with apt-get`);
     const options = { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } };
     execFileSync('apt-get', ['update', '-qq'], options);
     execFileSync('apt-get', ['install', '-y', '-qq', '--no-install-recommends', debianPackage], options);

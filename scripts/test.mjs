@@ -2,14 +2,15 @@
 //
 // A test that did not run counts as failed, and so does a skipped test without a reason in test/skips.md.
 // `npm test -- unit/tracer vscode/runs` runs only the test files whose paths start with test/unit/tracer or test/vscode/runs.
+// With `--own-suites`, the suite `templates` runs the templates' own checks instead of the examples of the main ones.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, realpathSync, rmSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { countLeftToSoak } from './leftToSoak.mjs';
+import { parseArgs } from 'node:util';
 import { isPathLeftOut, leftOutPaths } from './skips.mjs';
 import { readResults, reportOf } from './testReports.mjs';
 
@@ -30,9 +31,9 @@ const optionsOf = {
   vscode: ['--no-file-parallelism'],
 };
 
-/** What provide.mjs installs before a suite starts. Suites that need nothing run meanwhile. */
+/** What provide.mjs installs before the first test. */
 const needsOf = {
-  e2e: ['nodes', 'loaders', 'libraries', 'redis', 'postgres'],
+  e2e: ['nodes', 'loaders', 'libraries', 'runners', 'redis', 'postgres'],
   templates: ['nodes', 'redis'],
   ui: ['chromium'],
   vscode: ['nodes', 'vscode', 'chromium'],
@@ -48,18 +49,34 @@ async function provide(need) {
   return JSON.parse(output);
 }
 
-/** Starts to provide what the suites need, each thing once. Returns a promise for each need. */
-function provideAll(selected) {
+/** Provides what the suites need, each thing once. Resolves when all is done, with a promise for each need. */
+async function provideAll(selected) {
   const provided = new Map();
   let debian = Promise.resolve();
   for (const need of new Set(selected.flatMap((suite) => needsOf[suite] ?? []))) {
     const result = fromDebian.includes(need) ? debian.then(() => provide(need)) : provide(need);
-    // A suite gets the error when it is its turn.
-    const settled = result.catch(() => {});
-    if (fromDebian.includes(need)) debian = settled;
+    if (fromDebian.includes(need)) debian = result.catch(() => {});
     provided.set(need, result);
   }
+  // A suite gets the error when it is its turn.
+  await Promise.allSettled(provided.values());
   return provided;
+}
+
+/** The projects of the tests can't be in the clone, whose configuration and packages they would find. @returns {string} */
+function makeTemporaryFolder() {
+  // As programs see it: on macOS it is a link, and on Windows it can have a short name.
+  const folder = mkdtempSync(join(realpathSync.native(tmpdir()), 'tc'));
+  // Some tests change to another user.
+  chmodSync(folder, 0o1777);
+  process.once('exit', () => {
+    try {
+      rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    } catch {
+      // Windows refuses while a process has a file open. That must not change the result of the tests.
+    }
+  });
+  return folder;
 }
 
 /** Returns `vscode` for `vscode/runs`. */
@@ -90,7 +107,7 @@ async function runSuite(suite, names, env) {
   const seconds = Math.round((performance.now() - startedMs) / 1000);
   const { passed, skipped, failed } = results;
   console.log(`${suite}: ${passed} passed, ${skipped} skipped with a reason, ${failed} failed, ${seconds} s`);
-  return { ...results, leftToSoak: await countLeftToSoak(suite, env) };
+  return results;
 }
 
 async function runRow(row, namesBySuite, env, provided) {
@@ -103,22 +120,21 @@ async function runRow(row, namesBySuite, env, provided) {
 }
 
 function failed(error) {
-  return { passed: 0, failed: 1, leftToSoak: 0, failures: [String(error)] };
+  return { passed: 0, failed: 1, failures: [String(error)] };
 }
 
 async function runAll() {
-  const requested = process.argv.slice(2);
+  const { positionals: requested, values } = parseArgs({ allowPositionals: true, options: { 'own-suites': { type: 'boolean' } } });
   const selected = (requested.length > 0 ? requested : suites).filter((name) => !isPathLeftOut(`${name}/`));
   if (leftOutPaths.length > 0) console.log(`Left out on this platform (test/skips.md): ${leftOutPaths.join(', ')}`);
   const unknown = selected.find((name) => !suites.includes(suiteOf(name)));
   if (unknown !== undefined) throw new Error(`Unknown suite ${unknown}: expected ${suites.join(', ')}, or a path under one of them.`);
   const namesBySuite = Map.groupBy(selected, suiteOf);
-  const env = { ...process.env };
-  // As programs see it: on macOS it is a link, and on Windows it can have a short name.
-  env[process.platform === 'win32' ? 'TEMP' : 'TMPDIR'] = realpathSync.native(tmpdir());
+  const env = { ...process.env, XDG_CACHE_HOME: resolve('build/cache'), TEST_OWN_SUITES: String(values['own-suites'] === true) };
+  env[process.platform === 'win32' ? 'TEMP' : 'TMPDIR'] = makeTemporaryFolder();
   rmSync(dirname(reportOf('all')), { recursive: true, force: true });
   mkdirSync(dirname(reportOf('all')), { recursive: true });
-  const provided = provideAll(suites.filter((suite) => namesBySuite.has(suite)));
+  const provided = await provideAll(suites.filter((suite) => namesBySuite.has(suite)));
   return (await Promise.all(rows.map((row) => runRow(row, namesBySuite, env, provided)))).flat();
 }
 
@@ -127,5 +143,4 @@ const count = (key) => results.reduce((sum, result) => sum + result[key], 0);
 process.exitCode = count('failed') === 0 ? 0 : 1;
 // At the end, because the log is long.
 for (const failure of results.flatMap(({ failures }) => failures)) console.log(`failed: ${failure}`);
-console.log(`${count('leftToSoak')} further variants were left to npm run soak -- thorough`);
 console.log(`${count('passed')} passed, ${count('failed')} failed`);

@@ -9,6 +9,22 @@ permissions:
   contents: read
 
 jobs:
+  checks:
+    strategy:
+      fail-fast: false
+      matrix:
+        script: [check, types, unused, 'test:templates']
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm run ${{ matrix.script }}
+
   test:
     strategy:
       fail-fast: false
@@ -32,8 +48,9 @@ jobs:
           path: build/tests
 
   release:
+    if: github.event_name == 'push'
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6

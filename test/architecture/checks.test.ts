@@ -1,6 +1,5 @@
-// Checks of the whole repository: lint, types, unused code, and the documentation with its paths and links.
+// Checks of the whole repository: its dependencies, the headers of its files, and the documentation with its paths and links.
 
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -10,11 +9,6 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
 function filesIn(...folders: readonly string[]): readonly string[] {
   return folders.flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((path) => `${folder}/${path}`));
-}
-
-function run(tool: string, args: readonly string[]): string {
-  const done = spawnSync(process.execPath, [join(root, 'node_modules', tool), ...args], { cwd: root, encoding: 'utf8' });
-  return done.status === 0 ? '' : done.stdout + done.stderr;
 }
 
 interface Package {
@@ -51,22 +45,6 @@ function isBrokenLink(document: string, link: string): boolean {
       .includes(anchor)
   );
 }
-
-describe('static checks', () => {
-  it('Biome reports no formatting or lint errors', () => {
-    expect(run('@biomejs/biome/bin/biome', ['check', '--error-on-warnings', '.'])).toBe('');
-  });
-
-  // `npm run types` also checks the tests. The suite `templates` checks each template with its own configuration.
-  it('the TypeScript compiler reports no errors in the source', () => {
-    const projects = components.filter((component) => existsSync(join(root, component, 'tsconfig.json')));
-    expect(run('typescript/bin/tsc', ['-b', ...projects])).toBe('');
-  });
-
-  it('Knip reports no unused code or dependencies', () => {
-    expect(run('knip/bin/knip.js', [])).toBe('');
-  });
-});
 
 describe('documentation', () => {
   it.each(components)('ARCHITECTURE.md mentions %s, which has a README', (component) => {

@@ -18,7 +18,7 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
-import { commandLine, makeFolder, programs, run, runTraced } from './support/runs.ts';
+import { commandLine, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
 
 const node = process.execPath;
 const secret = 'hunterTwoSecret';
@@ -189,10 +189,11 @@ it.runIf(hasSignals)('a process does not wait for the holders when the run folde
   const source =
     "require('fs').rmSync('run.ctrace-run', { recursive: true });\nconsole.log(process.pid);\nvoid (async () => await new Promise(() => {}))();";
   const { report } = await start(makeProject({ 'cleans.cjs': source }), 'cleans.cjs');
-  const startMs = performance.now();
   expect(await report).toContain('was deleted while the program ran');
-  // The reader of a snapshot gets at least 10 s.
-  expect(performance.now() - startMs).toBeLessThan(10_000);
+  const withoutWaits = `Atomics.wait = () => { throw new Error('It waits for the reader.'); };
+console.log(require(process.argv[1]).pipeSnapshot(process.argv[2], 'gone.ctrace-run'));`;
+  const paths = [join(root, 'src/tracer/things/pipeSnapshot.ts'), join(root, 'dist')];
+  expect(await run(node, ['-e', withoutWaits, ...paths], { cwd: makeFolder() })).toMatchObject({ code: 0, stdout: 'null\n' });
 });
 
 it.runIf(process.platform === 'linux')('"check" says in one line that its output cannot be written', async () => {

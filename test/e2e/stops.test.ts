@@ -52,7 +52,7 @@ const sample = [
   ['SIGTERM', 'idle', true],
 ];
 
-describe.each(nodes)('under Node $major', ({ path }) => {
+describe.each(nodes)('under Node $version', ({ path }) => {
   it.concurrent.each([...byEffort(sample, path === node ? table : sample), ...withOtherCode])(
     '%s has its usual effect on a program that is %s (handler: %s)',
     async (...row) => {

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
@@ -18,7 +18,6 @@ import { countCode } from '../support/countCode.ts';
 import { isThorough } from '../support/thorough.ts';
 import { fillCompileCache } from './compileCache.ts';
 import { checkSnippets } from './snippets.ts';
-import { isVerified, markAsVerified } from './verified.ts';
 
 vi.setConfig({ testTimeout: 900_000, hookTimeout: 300_000 });
 
@@ -46,11 +45,12 @@ const stressTests = [
 ];
 /** Their examples run only once, traced. The others also run untraced, and must print the same. */
 const longExamples = isThorough ? [] : ['actors', 'raft', 'fetch', 'messages', 'cloud'];
-/** Between them, they use threads, processes and sockets. The others are tested only when they have changed. */
-const alwaysTraced = ['rpc', 'raft', 'threads'];
+/** `npm test` traces their examples. `npm run test:templates` traces those of the labs. */
+const mainTemplates = ['rpc', 'actors', 'raft', 'fetch'];
+/** Whether to run the checks that use nothing of the product. */
+const checksItself = isThorough || process.env.TEST_OWN_SUITES === 'true';
 
 const catalog = readCatalog(join(root, 'dist/templates.json'));
-const changed = catalog.filter((template) => isThorough || !isVerified(template));
 
 /** These examples cut connections on purpose, and one origin of `fetch` never responds. The clients of `raft` repeat a request that takes too long. */
 const intendedFindings: Readonly<Record<string, readonly string[]>> = {
@@ -87,7 +87,7 @@ async function createProject(template: Template, project: string): Promise<void>
 
 /** Templates with the same dependencies follow each other. */
 const tested = catalog
-  .filter((template) => changed.includes(template) || alwaysTraced.includes(template.id))
+  .filter((template) => checksItself || mainTemplates.includes(template.id))
   .sort((a, b) => dependenciesOf(a).length - dependenciesOf(b).length);
 
 describe.each(tested)('template $id', (template) => {
@@ -110,17 +110,8 @@ describe.each(tested)('template $id', (template) => {
     run(command, args, { cwd: project, env, maxBuffer: 1 << 28 });
   const npm = (words: string): Promise<{ stdout: string }> => runInShell(`npm ${words}`, { cwd: project, env, maxBuffer: 1 << 28 });
 
-  /** Whether to run the checks that use nothing of the product. Their results stay the same until the template changes. */
-  const checksItself = changed.includes(template);
-  const ownChecks = { declared: 0, passed: 0 };
-  const itself = (name: string, check: (context: TestContext) => Promise<unknown>): void => {
-    if (!checksItself) return;
-    ownChecks.declared++;
-    it(name, async (context) => {
-      await check(context);
-      if (++ownChecks.passed === ownChecks.declared) markAsVerified(template);
-    });
-  };
+  const itself = checksItself ? it : () => undefined;
+  const traces = isThorough || !checksItself || isLab ? it : () => undefined;
 
   beforeAll(async () => {
     await createProject(template, project);
@@ -160,15 +151,15 @@ describe.each(tested)('template $id', (template) => {
     itself('has snippets in its README that pass the type check and run as they are', () => checkSnippets(project, env));
   }
 
-  it('runs its example, and its trace has the properties that its README promises and no unintended findings', async () => {
+  traces('runs its example, and its trace has the properties that its README promises and no unintended findings', async () => {
     const trace = join(parent, 'run.ctrace');
-    // Users have no compile cache, so the templates that are always traced have none either.
-    const isTracedWithCache = !isThorough && !alwaysTraced.includes(id);
+    // Users have no compile cache, so the main templates have none either.
+    const isTracedWithCache = !isThorough && !mainTemplates.includes(id);
     // MARKS makes Raft record what the check of its safety properties needs. PATIENCE lets it hold its elections on a busy machine.
     const options = { cwd: project, env: { ...(isTracedWithCache ? env : process.env), MARKS: 'all', PATIENCE: '4' } };
     const traced = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, start], options);
     expect(traced.stdout.split('\n').length).toBeGreaterThan(1);
-    if (checksItself && !longExamples.includes(id)) {
+    if (!longExamples.includes(id)) {
       const plain = await (isLab ? inProject(process.execPath, start) : npm('start'));
       expect(withoutNumbers(plain.stdout)).toContain(withoutNumbers(traced.stdout));
     }
@@ -232,7 +223,7 @@ describe.each(tested)('template $id', (template) => {
   }
 
   if (id === 'raft') {
-    it('has the safety properties of Raft in the trace of its example', async () => {
+    traces('has the safety properties of Raft in the trace of its example', async () => {
       const { stdout } = await inProject(process.execPath, 'example/checkTrace.ts', exported);
       expect(stdout).toMatch(/^[1-9]\d{2,} observations were checked\.$/m);
     });
@@ -252,7 +243,7 @@ describe.each(tested)('template $id', (template) => {
   }
 });
 
-if (changed.length > 0)
+if (checksItself)
   it('the files that templates share pass their tests', async () => {
     await run(process.execPath, ['--test', '*.test.ts'], { cwd: join(root, 'src/templates/shared'), env: withCompileCache });
   });
