@@ -5,17 +5,25 @@ import { createRequire } from 'node:module';
 import { extname, resolve } from 'node:path';
 import type { RunRequest } from '../../host/launch/runTraced.ts';
 import { isCommand, isCommandFile } from '../../host/system/commands.ts';
+import { withVariables } from '../../host/system/environment.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { commandOfCluster } from '../../model/contract/cluster.ts';
 import type { ParsedOptions } from './options.ts';
 import { UsageError } from './usageError.ts';
 
 /** @throws UsageError if there is none */
-export function readProgram(parsed: ParsedOptions): Pick<RunRequest, 'kind' | 'command' | 'cwd' | 'environment' | 'node'> {
+export function readProgram(
+  parsed: ParsedOptions,
+  environment: NodeJS.ProcessEnv = process.env,
+): Pick<RunRequest, 'kind' | 'command' | 'cwd' | 'environment' | 'node'> {
   const [first, ...rest] = parsed.positionals;
-  const kind = parsed.hasSeparator || (first !== undefined && namesCommand(first)) ? 'command' : 'program';
+  const kind = parsed.hasSeparator || (first !== undefined && namesCommand(first, environment)) ? 'command' : 'program';
   if (first === undefined) throw new UsageError(`expected a ${kind} to run, found nothing`);
-  return { kind, command: [first, ...rest], cwd: process.cwd(), environment: process.env, node: parsed.values.get('node') };
+  if (isAssignment(first))
+    throw new UsageError(
+      `expected a ${kind} to run, found the variable ${first.split('=')[0]}; set it in your shell, before "trace-concurrency"`,
+    );
+  return { kind, command: [first, ...rest], cwd: process.cwd(), environment, node: parsed.values.get('node') };
 }
 
 /** With `--start`, the command is that of a cluster. @throws UsageError if there is none */
@@ -28,12 +36,34 @@ export function readProgramOrCluster(parsed: ParsedOptions): ReturnType<typeof r
   return { kind: 'command', command, cwd: process.cwd(), environment: process.env, node: parsed.values.get('node') };
 }
 
-/** A command needs no `--`, which npm's scripts for PowerShell drop. A script that Node.js finds under this name goes first. */
-export function namesCommand(word: string): boolean {
-  if (!isCommand(word, process.env)) return false;
-  const path = resolve(word);
+/**
+ * As {@link readProgramOrCluster}, and takes variables before a single program, as in `PORT=1 node app.js`. They are no part of the
+ * command, so this does not suit a command that is saved to be replayed.
+ */
+export function readProgramWithVariables(parsed: ParsedOptions): ReturnType<typeof readProgram> {
+  const count = parsed.positionals.findIndex((word) => !isAssignment(word));
+  if (count <= 0 || parsed.lists?.has('start')) return readProgramOrCluster(parsed);
+  const variables = Object.fromEntries(parsed.positionals.slice(0, count).map((word) => word.split(/=(.*)/s, 2)));
+  const hasSeparator = parsed.positionals[count] === '--';
+  const positionals = parsed.positionals.slice(hasSeparator ? count + 1 : count);
+  return readProgram({ ...parsed, positionals, hasSeparator: hasSeparator || parsed.hasSeparator }, withVariables(process.env, variables));
+}
+
+/** A script with such a name goes first. */
+function isAssignment(word: string): boolean {
+  return /^[a-z_]\w*=/i.test(word) && findScript(resolve(word)) === null;
+}
+
+function findScript(path: string): string | null {
   const typeScript = ['', '/index'].flatMap((name) => ['.ts', '.tsx', '.mts', '.cts'].map((extension) => path + name + extension));
-  const script = typeScript.find(existsSync) ?? valueOrNull(() => createRequire(path).resolve(path));
+  return typeScript.find(existsSync) ?? valueOrNull(() => createRequire(path).resolve(path));
+}
+
+/** A command needs no `--`, which npm's scripts for PowerShell drop. A script that Node.js finds under this name goes first. */
+export function namesCommand(word: string, environment: NodeJS.ProcessEnv = process.env): boolean {
+  if (!isCommand(word, environment)) return false;
+  const path = resolve(word);
+  const script = findScript(path);
   // On Windows, npm puts a shell script without an extension beside each batch file.
-  return script === null || isCommandFile(word) || (extname(script) === '' && isCommand(path, process.env));
+  return script === null || isCommandFile(word) || (extname(script) === '' && isCommand(path, environment));
 }

@@ -17,7 +17,7 @@ import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { readOtlpUrl } from '../arguments/otlpReceiver.ts';
-import { readProgramOrCluster } from '../arguments/readProgram.ts';
+import { readProgramWithVariables } from '../arguments/readProgram.ts';
 import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
 import { readStoreOptions, storeOptions, withStoreDefaults } from '../arguments/storeOptions.ts';
 import { failureOf } from '../exitCodes.ts';
@@ -77,7 +77,7 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
 function createRequest(parsed: ParsedOptions, installation: Installation): RunRequest {
   const dist = dirname(installation.commandLine);
   return {
-    ...readProgramOrCluster(parsed),
+    ...readProgramWithVariables(parsed),
     out: parsed.values.get('out'),
     ...readRecordingOptions(withStoreDefaults(parsed)),
     replacesOldNode: parsed.flags.has(switchedFlag),
