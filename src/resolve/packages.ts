@@ -3,6 +3,7 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { type PathConditions, type PathConditionsMap, resolveExports, resolveImports } from 'resolve-pkg-maps';
+import { parseJsonFile } from '../model/texts/jsonFile.ts';
 
 interface Manifest {
   readonly name?: string;
@@ -30,7 +31,7 @@ function packageAt(folder: string): Package | null {
   if (!packages.has(folder)) {
     try {
       packages.set(folder, {
-        manifest: JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) ?? {},
+        manifest: parseJsonFile<Manifest | null>(readFileSync(join(folder, 'package.json'), 'utf8')) ?? {},
         folder: realpathSync(folder),
       });
     } catch {

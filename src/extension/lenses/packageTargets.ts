@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { valueOrNull } from '../../host/valueOrNull.ts';
+import { parseJsonFile } from '../../model/texts/jsonFile.ts';
 
 interface KnownPackage {
   readonly changedMs: number;
@@ -33,7 +34,7 @@ function targetsOf(path: string): ReadonlySet<string> {
 
 /** Returns an empty object if the file can't be read. */
 function readPackage(path: string): Readonly<Record<string, unknown>> {
-  const content: unknown = valueOrNull(() => JSON.parse(readFileSync(path, 'utf8')));
+  const content: unknown = valueOrNull(() => parseJsonFile(readFileSync(path, 'utf8')));
   return typeof content === 'object' ? { ...content } : {};
 }
 

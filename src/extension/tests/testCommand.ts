@@ -6,6 +6,7 @@ import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { TestLocation } from '../../model/source/testLocation.ts';
 import type { RunnerName, TestRunner } from '../../model/testRunners.ts';
 import { testRunners } from '../../model/testRunners.ts';
+import { parseJsonFile } from '../../model/texts/jsonFile.ts';
 import { foldersAbove } from '../workspacePath.ts';
 
 export interface TestCommand {
@@ -44,7 +45,7 @@ function readProject(file: string, source: string) {
   const folders = foldersAbove(file);
   const packages = folders.filter((folder) => existsSync(join(folder, 'package.json')));
   const manifests = packages.map(
-    (folder): Manifest => valueOrNull(() => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))) ?? {},
+    (folder): Manifest => valueOrNull(() => parseJsonFile<Manifest>(readFileSync(join(folder, 'package.json'), 'utf8'))) ?? {},
   );
   const runner = testRunners.find(({ module }) => imports(source, module)) ?? manifests.map(runnerOf).find(Boolean);
   return { folders, packages, manifests, runner };

@@ -9,6 +9,7 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { attempt } from '../../model/attempt.ts';
 import { isJsxFile, isTypeScriptFile } from '../../model/source/typeScript.ts';
+import { parseJsonFile } from '../../model/texts/jsonFile.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { Module } from '../patching/nodeModules.ts';
 import { realpathSync, statSync } from '../patching/originalFs.ts';
@@ -183,7 +184,7 @@ function loadJsonModule(url: string): LoadFnOutput | undefined {
 /** As string literals. */
 function namesOf(json: string): readonly string[] | undefined {
   try {
-    const value: unknown = JSON.parse(json.replace(/^\ufeff/, ''));
+    const value: unknown = parseJsonFile(json);
     const names = typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.keys(value) : [];
     return names.filter((name) => name !== 'default' && name.isWellFormed()).map((name) => JSON.stringify(name));
   } catch {
