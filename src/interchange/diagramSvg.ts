@@ -4,6 +4,7 @@ import { type Diagram, type DiagramSlice, findMore, type Order } from '../layout
 import { drawDiagram } from '../layout/diagram/drawDiagram.ts';
 import { drawLegend } from '../layout/diagram/drawLegend.ts';
 import { cutToWidth, type Frame, fontSize, heightOf, type Ink, type Shape } from '../layout/diagram/shapes.ts';
+import { cleanText } from '../model/texts/cleanText.ts';
 import { formatInstant } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 
@@ -78,9 +79,9 @@ function round(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** XML has no form for the two noncharacters, or for half of a surrogate pair. */
+/** XML has no form for control characters, for the two noncharacters, or for half of a surrogate pair. */
 function escapeText(text: string): string {
-  return text
+  return cleanText(text)
     .toWellFormed()
     .replaceAll(/[\ufffe\uffff]/g, '\ufffd')
     .replaceAll(/[<>&]/g, (character) => `&#${character.charCodeAt(0)};`);

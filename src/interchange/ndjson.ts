@@ -224,9 +224,13 @@ function* observationLines({ observations }: Trace, text: NdjsonText): Generator
       return `,"${name}":${types[at] === 'site' ? text.source(value) : types[at] === 'time' ? text.time(value || Number.NaN) : JSON.stringify(value)}`;
     });
     for (const { kind, source, object, value, name } of deprecatedRowsOf(observation)) {
+      const isOwn = kind === observation.kind;
+      // A field of the observation replaces the deprecated field of the same name.
+      const deprecated = Object.entries({ object, value, name })
+        .filter(([key]) => !(isOwn && names.includes(key)))
+        .map(([key, each]) => `,"${key}":${JSON.stringify(each)}`);
       yield `{"type":"observation","kind":"${kind}","timeNs":${text.time(observation.timeNs)},"task":"t${observation.task}"` +
-        `,"source":${text.source(source)},"object":${object},"value":${value},"name":${JSON.stringify(name)}` +
-        `${kind === observation.kind ? fields.join('') : ''}}\n`;
+        `,"source":${text.source(source)}${deprecated.join('')}${isOwn ? fields.join('') : ''}}\n`;
     }
   }
 }

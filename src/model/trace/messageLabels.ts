@@ -1,6 +1,7 @@
 // The label of a message: its name with the values that the user has asked for.
 
 import { attempt } from '../attempt.ts';
+import { cleanText } from '../texts/cleanText.ts';
 import type { MessageIndex } from './indexes.ts';
 import type { NodeState } from './nodes.ts';
 import type { Trace } from './trace.ts';
@@ -23,7 +24,7 @@ export function labelOfMessage(trace: Messages, message: MessageIndex, name?: st
   const own = name ?? trace.strings[trace.messages.name[message] ?? 0] ?? '';
   if (trace.messages.values[message] === 0) return own;
   const values = Object.values(valuesOfMessage(trace, message)).map((value) =>
-    value === true ? 'yes' : value === false ? 'no' : String(value),
+    value === true ? 'yes' : value === false ? 'no' : cleanText(String(value)),
   );
   return values.length === 0 ? own : `${own}(${values.join(', ')})`;
 }
