@@ -2,6 +2,7 @@
 
 import { activityCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { isSecret, mask } from '../../model/texts/secrets.ts';
 import { checkCount, ImportError, importLimits, leftOut, quote } from './importError.ts';
 import { type JsonObject, objectIn, textIn, visitObjects } from './jsonObjects.ts';
@@ -73,9 +74,14 @@ function shortArguments(args: unknown, isNested = false): readonly string[] {
   if (Array.isArray(args)) return [];
   const texts = Object.entries(objectIn(args)).flatMap(([name, value]) => {
     if (typeof value === 'object') return isNested ? [] : shortArguments(value, true);
-    return value === '' ? [] : [`${name}: ${isSecret(name) ? mask : value}`];
+    return value === '' ? [] : [`${name}: ${isSecret(name) ? mask : outlineIfCommand(String(value))}`];
   });
   return texts.filter((text) => text.length <= maxArgumentLength && !text.includes('\n')).slice(0, maxArguments);
+}
+
+/** A text with an option is taken for a command line, in which any value can be a secret. A long text is dropped in any case. */
+function outlineIfCommand(text: string): string {
+  return text.length <= maxArgumentLength && /\s--?[a-z]/.test(text) ? outlineCommand(['sh', '-c', text])[2] : text;
 }
 
 function endOf(...entries: readonly Entry[]): SpanEnd {

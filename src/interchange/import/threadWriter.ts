@@ -5,7 +5,7 @@ import type { ThreadHeader } from '../../model/contract/threadHeader.ts';
 import { observationTypes } from '../../model/facts/observations.ts';
 import type { RecordedThread } from '../../model/stored/recordedRun.ts';
 import type { Frame } from '../../model/stored/segment.ts';
-import { maskName, maskText } from '../../model/texts/secrets.ts';
+import { mask, maskName, maskText } from '../../model/texts/secrets.ts';
 import { annotationSteps, maxNameLength } from '../../model/trace/nodes.ts';
 import { maxFixedRecordBytes, RecordWriter } from '../../model/wire/recordWriter.ts';
 import { importLimits } from './importError.ts';
@@ -42,9 +42,13 @@ function storedDetail(detail: SpanEnd['detail']): string {
   return typeof detail === 'string' ? storedText(detail) : detail.map(storedText).join(', ').slice(0, importLimits.textLength);
 }
 
+/** A value that follows the letter of its option, as in `mysql -psecret`, has no name that would show it to be a secret. */
+const attachedValue = /(\s-[a-z])(?:"[^"]*"|'[^']*'|\S)+/g;
+
 function storedText(text: string): string {
   const short = text.length > importLimits.textLength ? `${text.slice(0, importLimits.textLength - 1)}…` : text;
-  return (mayHaveSecret.test(short) ? maskText(short) : maskName(short)).slice(0, importLimits.textLength);
+  const masked = mayHaveSecret.test(short) ? maskText(short) : maskName(short);
+  return masked.replaceAll(attachedValue, `$1${mask}`).slice(0, importLimits.textLength);
 }
 
 /** Times must not decrease from call to call. */

@@ -43,3 +43,14 @@ describe('imported slices', () => {
     expect(lines.join('\n')).not.toMatch(/running|%/);
   });
 });
+
+it.each([
+  [{ args: { cmd: 'mysql -pswordfish' } }, 'cmd: mysql -p***'],
+  [{ args: { data: { line: 'redis-cli -a swordfish' } } }, 'line: redis-cli -a ***'],
+  [{ name: 'cmd: mysql -pswordfish' }, 'cmd: mysql -p***'],
+  [{ args: { note: 'from -1 to -Infinity' } }, 'note: from -1 to -Infinity'],
+])('an import has the options of a command line without their values: %j', (fields, text) => {
+  const { strings } = imported(JSON.stringify([{ ph: 'X', pid: 1, ts: 0, dur: 9, name: 'exec', ...fields }]));
+  expect(strings).toContain(text);
+  expect(strings.join()).not.toContain('swordfish');
+});
