@@ -5,6 +5,7 @@ import { objectIn, textIn } from '../../interchange/import/jsonObjects.ts';
 import type { OtlpBatch } from '../../interchange/otlp.ts';
 import { decodeProtobuf, encodeProtobuf, otlpMessages } from '../../interchange/otlpProtobuf.ts';
 import { attempt } from '../../model/attempt.ts';
+import { cleanText } from '../../model/texts/cleanText.ts';
 
 export interface Receiver {
   readonly url: string;
@@ -92,12 +93,18 @@ async function post(body: Uint8Array<ArrayBuffer>, { url, headers }: Receiver): 
   }
 }
 
-/** The message of a `Status`, which a receiver or a proxy before it may send as JSON, whatever the encoding of the request. */
+/** The message of a `Status`, which a receiver or a proxy before it may send as JSON or plain text, whatever the encoding of the request. */
 function errorMessageIn(bytes: Uint8Array): string {
   const status =
     attempt((): unknown => JSON.parse(new TextDecoder().decode(bytes))) ?? attempt(() => decodeProtobuf(bytes, otlpMessages.status));
   const { message, error } = objectIn(status);
-  return textIn(message ?? objectIn(error).message ?? error);
+  return textIn(message ?? objectIn(error).message ?? error) || plainTextIn(bytes);
+}
+
+/** The text in one line. Empty for binary data, markup and JSON objects. */
+function plainTextIn(bytes: Uint8Array): string {
+  const text = cleanText(new TextDecoder().decode(bytes)).trim();
+  return /^[<{]|\ufffd/.test(text) ? '' : text.replaceAll(/\s+/g, ' ');
 }
 
 /** A receiver should answer in the encoding of the request, but a rejection must not pass for a success if it does not. */

@@ -68,3 +68,13 @@ it.each([
 ])('shows the message of an error in %s', async (_, body) => {
   expect(await sendTo([400, {}, body])).toMatchObject({ problems: ['HTTP 400: no key'] });
 });
+
+it.each([
+  ['text/plain; charset=utf-8', 'no org id\r\nin the request\n', 'HTTP 401: no org id in the request'],
+  ['application/json', 'invalid key', 'HTTP 401: invalid key'],
+  ['text/plain', '\x12\x03old', 'HTTP 401: old'],
+  ['text/html', '<html>Log in</html>', 'HTTP 401'],
+  ['application/x-protobuf', '\x08\x10', 'HTTP 401'],
+])('reports the reason of an error of the type %s with the body %j', async (type, body, problem) => {
+  expect(await sendTo([401, { 'content-type': type }, Buffer.from(body)])).toMatchObject({ problems: [problem] });
+});
