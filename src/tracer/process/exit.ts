@@ -17,12 +17,12 @@ export function installExit(recorder: Recorder, registerPatch: RegisterPatch, cu
   });
   patchMethod(process, 'abort', registerPatch, (_self, _args, proceed) => {
     guarded(() => recorder.begin().mark(recorder.now(), codeOf(markKinds, 'process.abort'), ''));
-    recorder.flush();
+    guarded(() => recorder.flush());
     return proceed();
   });
   patchMethod(process, 'kill', registerPatch, (_self, args, proceed) => {
     // A signal that the process sends to itself may end it.
-    if (Number(args[0]) === process.pid || Number(args[0]) <= 0) recorder.flush();
+    if (Number(args[0]) === process.pid || Number(args[0]) <= 0) guarded(() => recorder.flush());
     return proceed();
   });
 }
@@ -43,11 +43,11 @@ function recordExitCall(recorder: Recorder, exitCode: unknown, currentSite: () =
 /** Writes the thread's last record. `exitCode`: as passed to `process.exit`, or undefined. */
 export function endRecording(recorder: Recorder, exitCode: unknown): void {
   const code = Number(exitCode ?? process.exitCode ?? 0);
-  recorder.end(Number.isInteger(code) ? code : 1);
+  guarded(() => recorder.end(Number.isInteger(code) ? code : 1));
 }
 
 /** Called before Node.js handles an uncaught exception, which may end the thread. */
 export function prepareForFatalException(recorder: Recorder): void {
-  if (isExiting()) recorder.end(exitListenerThrewCode);
-  else recorder.flush();
+  if (isExiting()) guarded(() => recorder.end(exitListenerThrewCode));
+  else guarded(() => recorder.flush());
 }

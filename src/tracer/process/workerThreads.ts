@@ -21,7 +21,11 @@ interface WorkerOptions {
   readonly env?: unknown;
   readonly execArgv?: unknown;
   readonly name?: unknown;
+  readonly resourceLimits?: { readonly stackSizeMb?: unknown } | null;
 }
+
+/** Node.js reserves 192 KB of a worker's stack, and the tracer needs 56 KB above the frames of the program. It fails at 0.3 MB. */
+const minStackMb = 0.4;
 
 interface WorkerInternals {
   readonly threadId: number;
@@ -51,6 +55,11 @@ export function installWorkerThreads(
     if (!isReadable(contract.preload)) {
       recorder.note(`Worker ${name} was not traced because the tracer's files can't be read any more.`);
       return constructUntraced(original, args, options, newTarget);
+    }
+    const stackMb = options.resourceLimits?.stackSizeMb;
+    if (typeof stackMb === 'number' && stackMb > 0 && stackMb < minStackMb) {
+      recorder.note(`Worker ${name} was not traced because its stackSizeMb is less than ${minStackMb}.`);
+      return untracedWorker(() => Reflect.construct(original, args, newTarget) as object);
     }
     const evaluated = options.eval && typeof args[0] === 'string' ? instrument(args[0]) : undefined;
     const handover = evaluated === undefined ? {} : { handover: evaluated.handover };
