@@ -94,17 +94,20 @@ function victimsOf(trace: Trace, open: ReadonlySet<Transaction>): ReadonlyMap<Tr
 
 function describe(trace: Trace, transaction: Transaction, victims: readonly WaitIndex[]): readonly Found[] {
   const { begin, commands, opener, holder } = transaction;
-  const task = settledAt(trace, holder) < Infinity && commands.length > 0 ? holder : opener;
+  const inheritor = findInheritor(trace, transaction);
+  const isNested = inheritor !== undefined && sentAt(trace, inheritor) < settledAt(trace, holder);
+  const task = isNested || (settledAt(trace, holder) < Infinity && commands.length > 0) ? holder : opener;
   const later = commands.find((command) => callerOf(trace, command) >= 0 && sentAt(trace, command) > settledAt(trace, task));
-  const next = findInheritor(trace, transaction) ?? later;
+  const next = inheritor ?? later;
   const effect = effectOf(trace, transaction, victims, next);
   if (effect === null) return [];
   const source = sourceOfCommand(trace, begin);
   const found = foundAt(trace, 'transactionLeftOpen', opener, source);
   const values = [capitalizedFunctionName(nameOfTask(trace, task)), begin.service, placeOf(trace, source), effect];
   const last = lastWaitBefore(trace, task, next);
-  const message =
-    trace.tasks.outcome[task] === outcomeCode.rejected
+  const message = isNested
+    ? translatableText('{0} began a second {1} transaction without ending the one from {2}, so {3}.', ...values)
+    : trace.tasks.outcome[task] === outcomeCode.rejected
       ? translatableText('{0} threw an error without ending the {1} transaction from {2}, so {3}.', ...values)
       : translatableText('{0} returned without ending the {1} transaction from {2}, so {3}.', ...values);
   return [
@@ -116,7 +119,7 @@ function describe(trace: Trace, transaction: Transaction, victims: readonly Wait
       evidence: [{ kind: 'span', index: begin.span }],
       explains: explainedBy(trace, victims),
       related: [
-        ...(last === source ? [] : relatedAt(trace, last, translatableText('This was its last await'))),
+        ...(isNested || last === source ? [] : relatedAt(trace, last, translatableText('This was its last await'))),
         ...(next === undefined ? [] : relatedAt(trace, sourceOfCommand(trace, next), translatableText('This command ran inside of it'))),
         ...describeVictims(trace, victims),
       ],
@@ -136,6 +139,7 @@ function effectOf(
   next: Command | undefined,
 ): TranslatableText | null {
   if (victims.length > 0) return translatableText('later calls are blocked');
+  if (next?.role === 'begin' && hasFailed(trace, next)) return translatableText('the server refused to begin the next one');
   if (next !== undefined) return translatableText('later commands on its connection ran inside of it');
   if (commands.some(({ role }) => role === 'write')) return translatableText('its changes were never committed');
   return ending === 'open' && !trace.threads[threadOf(trace, begin)].isFinished
