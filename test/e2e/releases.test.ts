@@ -4,6 +4,7 @@ import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
+  clusterRelease,
   type Fields,
   firstRelease,
   missingFields,
@@ -32,7 +33,7 @@ describe('a program for an earlier release', () => {
     const { stderr } = await call(makeProject(), 'run', '--json', '--level', 'full', 'app.mjs');
     // Stalls and findings depend on the load of the machine.
     const fields = { stalls: [], findings: [] };
-    for (const release of [firstRelease, secondRelease, storeRelease])
+    for (const release of [firstRelease, secondRelease, storeRelease, clusterRelease])
       expect(missingFields({ ...readJson<Fields>(release, 'full.run.json'), ...fields }, JSON.parse(stderr))).toEqual([]);
   });
 
@@ -56,7 +57,7 @@ describe('a program for an earlier release', () => {
     expect(info).toMatchObject({ level: 'watch', recordings: [{ recording: 'buffered' }] });
   });
 
-  it.each(['6ffe40f/full.ctrace', '6ffe40f/light.ctrace', '65a7b36e/full.ctrace'])(
+  it.each(['6ffe40f/full.ctrace', '6ffe40f/light.ctrace', '65a7b36e/full.ctrace', '98e7869a/full.ctrace'])(
     'finds the fields of info --json for %s',
     async (name) => {
       const released = releasedInfo(name);
@@ -71,7 +72,7 @@ describe('a program for an earlier release', () => {
     },
   );
 
-  it.each(['65a7b36e', '108ee9d4'])('finds the fields of check --json of %s', async (commit) => {
+  it.each(['65a7b36e', '108ee9d4', '98e7869a'])('finds the fields of check --json of %s', async (commit) => {
     const release = join(releasesFolder, commit);
     const { stdout } = await runCliHere(release, 'check', 'full.ctrace', '--json');
     expect(missingFields(readJson(release, 'full.check.json'), JSON.parse(stdout))).toEqual([]);
@@ -122,6 +123,12 @@ describe('what a release has stored', () => {
     const schedule = join(secondRelease, 'bank.schedule.json');
     const { code, stderr } = await call(makeProject(), 'replay', schedule, '--', process.execPath, '--test', 'bank.test.ts');
     expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure')]);
+  });
+
+  it('replays the failure of a cluster', async () => {
+    const schedule = join(clusterRelease, 'counter.schedule.json');
+    const { code, stderr } = await call(makeProject(), 'replay', schedule, '--start', 'node counter.mjs server', 'counter.mjs');
+    expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure, in the same order')]);
   });
 
   it('is read by the templates raft and fetch', async () => {

@@ -9,6 +9,8 @@ export const firstRelease: string = join(releasesFolder, '6ffe40f');
 export const secondRelease: string = join(releasesFolder, '65a7b36e');
 /** The first release with a store. */
 export const storeRelease: string = join(releasesFolder, '108ee9d4');
+/** Has the schedule of a cluster. */
+export const clusterRelease: string = join(releasesFolder, '98e7869a');
 
 /** The released commits. */
 export const releases: readonly string[] = readdirSync(releasesFolder).filter((name) => /^[\da-f]+$/.test(name));
