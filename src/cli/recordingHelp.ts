@@ -12,7 +12,7 @@ Runs a TypeScript or JavaScript program and records it, or any command that
 starts Node.js processes, such as "run npm test". After "--", it is a command
 even if a file has its name. The program keeps its own input, output, signals
 and exit code. After it ends, how it ended and what went wrong is printed to
-stderr.
+stderr. Variables can precede a single program: "run PORT=1 node app.js".
 
 Options (must come before the program)
   --start COMMAND

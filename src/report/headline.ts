@@ -2,6 +2,7 @@
 
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { Occasion } from '../analysis/findings/rule.ts';
+import { handledStopOf } from '../analysis/handles/handledStop.ts';
 import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
 import { graphOf } from '../analysis/nodes/graphOf.ts';
 import { fateCode } from '../analysis/nodes/nodeGraph.ts';
@@ -65,7 +66,9 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
     headlineFor('result', trace, findings.filter(needsAction)) ??
     describeMessages(trace) ??
     requests ??
-    explainDuration(duration, durationNs, parts)
+    (handledStopOf(trace) === null
+      ? explainDuration(duration, durationNs, parts)
+      : (describeStop(trace, findings) ?? t('Stopped after {0}', duration)))
   );
 }
 

@@ -1,5 +1,6 @@
 // Describes how a run ended, how long it took, and where most of the time went.
 
+import type { HandledStop } from '../analysis/handles/handledStop.ts';
 import { longestParts, type PathPart } from '../analysis/path/pathParts.ts';
 import type { Trigger } from '../model/contract/triggers.ts';
 import { isSimulated } from '../model/stored/machine.ts';
@@ -18,7 +19,7 @@ import { describeSimulatedEnd } from './simulatedRun.ts';
 const minPart = 1 / 10;
 
 /** `path`: the critical path, empty if unknown. */
-export function describeOutcome(header: TraceHeader, path: readonly PathPart[]): string {
+export function describeOutcome(header: TraceHeader, path: readonly PathPart[], stop: HandledStop | null = null): string {
   const { ended, durationNs, trigger } = header;
   const runs = endingsOfRuns(header);
   if (ended === null && trigger !== undefined) {
@@ -28,6 +29,10 @@ export function describeOutcome(header: TraceHeader, path: readonly PathPart[]):
   if (header.imported !== undefined) return `Imported from ${header.imported.file}.`;
   if (runs.length > 1) return `${describeRuns(runs, durationNs)}.`;
   if (header.isRunning) return `Still running after ${formatDuration(durationNs)}.`;
+  if (stop !== null && ended?.signal === null) {
+    const handled = `stopped by ${stop.signal}, which it handled ${formatDuration(durationNs - stop.atNs)} before its end`;
+    return `${describeExit(ended)} after ${formatDuration(durationNs)}: ${handled}.`;
+  }
   const part = longestParts(path).at(0);
   // A part without a location is in Node.js or a library, and says little about the program.
   const isUseful = part !== undefined && part.location !== null && part.ns >= durationNs * minPart;

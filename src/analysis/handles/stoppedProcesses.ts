@@ -1,6 +1,6 @@
 // Finds the processes that were still running when the run was stopped from outside, and the handles that they had.
 
-import { eventCode, functionCodes, markCode, taskCode } from '../../model/codes.ts';
+import { eventCode, functionCodes, taskCode } from '../../model/codes.ts';
 import { isStop } from '../../model/contract/launch.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { runsOf } from '../../model/trace/runs.ts';
@@ -8,6 +8,7 @@ import type { Thread, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { stopDelayOf } from '../stopDelay.ts';
 import { endlessStallOf } from '../traceEnd.ts';
+import { stopsHandledBy } from './handledStop.ts';
 import { handlesOpenDuring, type OpenHandle } from './openHandles.ts';
 import { testEndsOf } from './testEnds.ts';
 
@@ -21,7 +22,6 @@ export interface Stop {
 
 /** Younger handles belong to work in progress, and a process may need this long to end. */
 const settleNs = 500e6;
-const stopSignals: readonly string[] = ['SIGINT', 'SIGTERM'];
 
 /** O(events). */
 export function findStops(trace: Trace): readonly Stop[] {
@@ -70,12 +70,6 @@ function hasFinishedBeside({ tasks, waits, events, threads }: Trace, thread: Thr
   return hasWorked && !hasReceived;
 }
 
-function handledSignals({ events, strings }: Trace, { eventRanges }: Thread): readonly Nanoseconds[] {
-  const { kind, detail, name, timeNs } = events;
-  const times: Nanoseconds[] = [];
-  for (const { first, end } of eventRanges)
-    for (let event = first; event < end; event++)
-      if (kind[event] === eventCode.mark && detail[event] === markCode.signal && stopSignals.includes(strings[name[event]]))
-        times.push(timeNs.at(event));
-  return times;
+function handledSignals(trace: Trace, thread: Thread): readonly Nanoseconds[] {
+  return stopsHandledBy(trace, thread).map(({ atNs }) => atNs);
 }

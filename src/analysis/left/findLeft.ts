@@ -1,10 +1,12 @@
 // Lists what is still there at the end of a run, or at any moment of it.
 
 import { isSimulated } from '../../model/stored/machine.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { ThreadGap, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { detailOf, threadHas } from '../coverage.ts';
+import { handledStopOf } from '../handles/handledStop.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { verdictOf } from '../simulation.ts';
 import { reachesEnd, seenUntil } from '../traceEnd.ts';
@@ -17,13 +19,23 @@ import { leftPromises } from './leftPromises.ts';
 import { leftThings } from './leftThings.ts';
 import { leftWaits } from './leftWaits.ts';
 
-/** At the end of the trace, or the present. Once per trace. */
-export const findLeft: (trace: Trace) => readonly Left[] = oncePerTrace((trace) => findLeftAt(trace, Number.POSITIVE_INFINITY));
+const rankOf = ({ isUnusual, kind }: Left): number => (isUnusual ? 0 : leftKinds.length) + leftKinds.indexOf(kind);
+
+/** At the end of the trace, or the present. If the program has handled a stop, also what it has cleaned up since then. Once per trace. */
+export const findLeft: (trace: Trace) => readonly Left[] = oncePerTrace((trace) => {
+  const [atEnd, stop] = [findLeftAt(trace, Number.POSITIVE_INFINITY), handledStopOf(trace)];
+  if (stop === null) return atEnd;
+  const keyOf = ({ kind, location }: Left): string => `${kind} ${location.file}:${location.line}`;
+  const listed = new Set(atEnd.map(keyOf));
+  const atStop = findLeftAt(trace, stop.atNs)
+    .filter((entry) => !listed.has(keyOf(entry)))
+    .map((entry) => ({ ...entry, message: translatableText('When {0} arrived: {1}', stop.signal, entry.message) }));
+  return [...atEnd, ...atStop].sort((a, b) => rankOf(a) - rankOf(b));
+});
 
 /** The unusual entries first, then by kind. O(waits + tasks + observations). */
 export function findLeftAt(trace: Trace, atNs: Nanoseconds): readonly Left[] {
   const moment = momentOf(trace, atNs);
-  const rankOf = ({ isUnusual, kind }: Left): number => (isUnusual ? 0 : leftKinds.length) + leftKinds.indexOf(kind);
   // A simulation ends in the middle of the work of its nodes, unless it has waited for them in vain.
   const isCutShort = atNs === Number.POSITIVE_INFINITY && isSimulated(trace.header) && verdictOf(trace)?.failure !== 'hang';
   return [leftWaits, leftThings, leftHandles, leftCalls, leftCallbacks, leftPromises]

@@ -3,6 +3,7 @@
 import { type FailedRequests, findFailedRequests } from '../../analysis/activities/failedRequests.ts';
 import { threadOfEvidence, timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
+import { handledStopOf } from '../../analysis/handles/handledStop.ts';
 import type { LongWait } from '../../analysis/hangs/longWait.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { describeMissingSnapshots } from '../../analysis/left/describeHolders.ts';
@@ -41,6 +42,8 @@ export interface CheckReport {
   readonly headline: string;
   /** One sentence: how the run ended, how long it took, and where most of the time went. */
   readonly outcome: string;
+  /** The signal to stop, if the program has handled one. */
+  readonly handledStop?: string;
   /** The most important first. */
   readonly findings: readonly ReportedFinding[];
   /** The requests that a server answered with an error, by route and status. The most frequent first. */
@@ -111,10 +114,11 @@ export function stepName({ name, detail }: ReportedStep): string {
 const maxEvidence = 100;
 
 /** For a report without findings. A trace with missing parts does not prove that there are no problems. */
-export function withoutFindings({ missing, waiting, failedRequests, invariants, imported }: CheckReport): string {
+export function withoutFindings({ missing, waiting, failedRequests, invariants, imported, handledStop }: CheckReport): string {
   if (imported) return 'Not checked for problems';
   if (failedRequests.length > 0) return 'No findings that explain the failed requests';
   if (missing.length > 0 || invariants?.some(({ result }) => result === 'unknown')) return 'No findings in the checked part';
+  if (handledStop !== undefined) return 'No findings, but the program was stopped';
   return waiting === undefined ? 'No findings' : 'No findings so far';
 }
 
@@ -132,7 +136,8 @@ export function failedRequestsText({ route, status, count }: FailedRequests): st
 /** `damage`: why a part of the trace could not be read; null if all of it was. `checkedFromNs`: if earlier excerpts were checked too. */
 export function createCheckReport(trace: Trace, damage: string | null, checkedFromNs?: number): CheckReport {
   const path = endsArbitrarily(trace) ? [] : condensePath(criticalPath(trace), (step) => detailOfStep(trace, step));
-  const outcome = isSimulated(trace.header) ? tellSimulation(trace) : describeOutcome(trace.header, path);
+  const stop = handledStopOf(trace);
+  const outcome = isSimulated(trace.header) ? tellSimulation(trace) : describeOutcome(trace.header, path, stop);
   const findings = [...reportFindings(trace).values()];
   const invariants = checkInvariants(trace).map(({ name, result, cuts, message }) => ({
     name,
@@ -145,6 +150,7 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
     ...(trace.header.isUninstrumented && { uninstrumented: true }),
     headline: trace.header.isUninstrumented ? uninstrumentedText : (findings[0]?.message ?? outcome),
     outcome,
+    ...(stop !== null && { handledStop: stop.signal }),
     findings,
     failedRequests: findFailedRequests(trace),
     ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),

@@ -73,7 +73,12 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
     ...excerptLines(header, showPath(result.trace), style),
     ...findingSection(report, showPath(result.trace), style, stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY),
     ...failedRequestLines(report, maxFailedRoutes, style),
-    ...leftAfterRun(report, header.ended !== null && isStop(header.ended), showPath(result.trace), style),
+    ...leftAfterRun(
+      report,
+      report.handledStop !== undefined || (header.ended !== null && isStop(header.ended)),
+      showPath(result.trace),
+      style,
+    ),
     ...missingSection(
       [...missingTexts({ ...trace, header: { ...header, gaps } }), ...describeCutSearches(trace)].filter(
         (text) => text !== report.headline,
