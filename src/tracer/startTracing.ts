@@ -180,9 +180,7 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
   const recordIdentity = attempt('titles and addresses', () => followIdentity(recorder, contract.recordsNames === true));
   const annotations = contract.recordsNames ? attempt('annotations', () => installAnnotations(recorder, currentSite)) : undefined;
   const expected = new ExpectedErrors(recorder);
-  attempt('failures', () =>
-    installFailureMarks(recorder, registerPatch, createFailureHandlers(loading, obstacles, expected), contract.recordsOutput),
-  );
+  attempt('failures', () => installFailureMarks(recorder, registerPatch, createFailureHandlers(loading, obstacles, expected), contract));
   attempt('tests', () => loading && installTests(recorder, resources, loading, expected, contract.recordsOutput));
   // Each step causes garbage collections, so a debugger that steps through their observer would never get to its end.
   if (!contract.isDebugged && !isSimulated) attempt('garbage collections', () => installGcSpans(recorder));
@@ -245,7 +243,16 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
       }),
   );
   const stacks = attempt('stacks', () =>
-    installStacks({ contract, recorder, resources, stallDetector, loading, obstacles, watchdog: isSimulated ? undefined : addon }),
+    installStacks({
+      contract,
+      recorder,
+      resources,
+      stallDetector,
+      loading,
+      obstacles,
+      spelling: source,
+      watchdog: isSimulated ? undefined : addon,
+    }),
   );
   const hasAllPromises = (): boolean => resources.isEnabled && resources.interruptions === 0 && !isAttached;
   const holders =

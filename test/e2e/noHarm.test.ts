@@ -121,3 +121,13 @@ it.each([[[]], [['--faults', 'delay']]])('SIGKILL of explore %j leaves no proces
   explore.kill('SIGKILL');
   await expectNothingLeft();
 });
+
+it.each([
+  ['run', '--out'],
+  ['run', '--html'],
+  ['explore', '--out'],
+])('"%s %s" does not replace a file of another kind', async (...args) => {
+  const { cwd, options } = makeWorld('process.exitCode = 1;');
+  const { code, stderr } = await run(node, [commandLine, ...args, 'log', 'app.cjs'], options);
+  expect([code, stderr, contentOf(cwd).log]).toEqual([2, expect.stringContaining('found another file'), 'precious']);
+});

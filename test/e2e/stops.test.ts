@@ -4,9 +4,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { observationsOf } from '../../src/analysis/observations.ts';
 import { createCheckReport } from '../../src/cli/check/checkReport.ts';
+import { isFatalFor } from '../../src/host/launch/fatalSignals.ts';
+import { isRunning } from '../../src/host/runFolder/writers.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { nodes } from '../support/nodes.ts';
@@ -90,4 +92,28 @@ binding.readFileUtf8 = (path, flags) => (path === '/proc/meminfo' ? 'MemAvailabl
 void (async () => await new Promise(() => {}))();`);
   expect(observationsOf(trace, 'holder')).toEqual([]);
   expect(createCheckReport(trace, null).leftNotes).toEqual([expect.stringMatching(/needs [\d.]+\sMB more memory than is free/)]);
+});
+
+it('a stop has no snapshot while a child runs, which may end only with its parent', async () => {
+  const trace = join(makeFolder(), 'run.ctrace');
+  await stop([node, commandLine, 'run', '--quiet', '--out', trace], 'SIGTERM', 'idle beside a child', false);
+  expect(observationsOf(loadTrace(trace).trace, 'stopSignalled')).toEqual([]);
+});
+
+it('the launcher forwards a signal without any wait, unless the program listens for it', async () => {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'app.cjs'), "process.on('SIGINT', () => {}).on('SIGHUP', () => {}).stdin.resume(); console.log(process.pid);");
+  // With this preload, a timer that the launcher sets for the signal never fires.
+  writeFileSync(
+    join(cwd, 'frozen.cjs'),
+    `const { setTimeout } = globalThis;
+process.prependListener('SIGTERM', () => { globalThis.setTimeout = (call) => setTimeout(call, 1e9); setImmediate(() => { globalThis.setTimeout = setTimeout; }); });`,
+  );
+  const launcher = spawn(node, ['-r', './frozen.cjs', commandLine, 'run', '--quiet', '--out', 'run.ctrace', 'app.cjs'], { cwd });
+  onTestFinished(() => void launcher.kill('SIGKILL'));
+  const pid = Number(String((await once(launcher.stdout, 'data'))[0]));
+  const fatal = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'].filter((signal) => isFatalFor(pid, signal, join(cwd, 'run.ctrace-run')));
+  expect(fatal).toEqual(['SIGTERM', 'SIGQUIT']);
+  launcher.kill('SIGTERM');
+  await expect.poll(() => isRunning(pid)).toBe(false);
 });

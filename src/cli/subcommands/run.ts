@@ -5,6 +5,7 @@ import { dirname, resolve } from 'node:path';
 import { describeSystemError, reportAsUnwritable } from '../../host/errors.ts';
 import { checkReplaceable } from '../../host/files/atomicFile.ts';
 import { createFolders } from '../../host/files/createFolders.ts';
+import { checkSameKind } from '../../host/files/outputKinds.ts';
 import { withOtlp } from '../../host/flight/otlpUploads.ts';
 import { uploadsTo } from '../../host/flight/uploads.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
@@ -96,6 +97,7 @@ function checkWritable(file: string): void {
     createFolders(folder);
     accessSync(folder, constants.W_OK);
     checkReplaceable(file);
+    checkSameKind(file, 'web page');
   });
 }
 

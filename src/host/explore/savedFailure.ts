@@ -18,6 +18,7 @@ import { describeSystemError, HostError, reportAsUnwritable } from '../errors.ts
 import { writePrivateFile } from '../files/atomicFile.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
 import { createFolders } from '../files/createFolders.ts';
+import { checkSameKind } from '../files/outputKinds.ts';
 import { makeRunId } from '../launch/prepareRun.ts';
 import { findRecordedCommand, rememberRun } from '../traces/runHistory.ts';
 import { makeTracesFolder, traceNameOf } from '../traces/tracesFolder.ts';
@@ -34,6 +35,7 @@ export function prepareSchedulePath(cwd: string, out: string | undefined, progra
   for (let number = 2; out === undefined && existsSync(path); number++) path = `${stem}-${number}${scheduleExtension}`;
   return reportAsUnwritable(path, () => {
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) throw new Error('expected a file, found a folder');
+    checkSameKind(path, 'schedule');
     if (out === undefined) makeTracesFolder(dirname(path));
     else createFolders(dirname(path));
     return path;

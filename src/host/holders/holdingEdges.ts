@@ -8,9 +8,9 @@ const sharedEdges = /^(?:__proto__|constructor|prototype|map|global|native_conte
 
 /** Whether an edge leads from a timer that has yet to fire to its callback, or to the arguments of that. */
 export function isFromTimer(graph: HeapGraph, edge: number): boolean {
-  return (
-    /^_(?:onTimeout|timerArgs)$/.test(graph.nameOfEdge(edge)) && graph.nameOf(graph.follow(graph.sourceOf(edge), '_destroyed')) !== 'true'
-  );
+  if (!/^_(?:onTimeout|timerArgs)$/.test(graph.nameOfEdge(edge))) return false;
+  // Such a timer is in a list. Its flag `_destroyed` is of no use, because a snapshot of Node.js 22 has no booleans.
+  return /^(?:Timeout|TimersList)$/.test(graph.nameOf(graph.follow(graph.sourceOf(edge), '_idlePrev')));
 }
 
 export function isPending(graph: HeapGraph, node: number): boolean {

@@ -127,7 +127,7 @@ async function start(
     const cluster = clusterOf(request.command);
     if (cluster !== null) return { manifest, program: await startCluster(cluster, request, contract, [file, args, environment]) };
     const env = refusesPreload(request.command, contract.nodeOptions) ? environment : programEnvironment(environment, contract);
-    return { manifest, program: await spawnProgram(file, args, request, env) };
+    return { manifest, program: await spawnProgram(file, args, request, env, paths.folder) };
   } catch (error) {
     removeRunFolder(paths.folder);
     if (error instanceof HostError) throw error;

@@ -8,7 +8,7 @@ import { GroupWitness } from './groupWitness.ts';
 const terminalSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGQUIT', 'SIGHUP'];
 /** Includes SIGUSR1, which would otherwise start the debugger in this process instead of the program. */
 export const programSignals: readonly NodeJS.Signals[] = [
-  ...new Set([...terminalSignals, 'SIGTERM', 'SIGUSR1', 'SIGUSR2', ...consoleSignals] as const),
+  ...new Set([...terminalSignals, 'SIGTERM', 'SIGUSR1', 'SIGUSR2', 'SIGALRM', ...consoleSignals] as const),
 ];
 
 /** `timeout` and service managers signal this process and the rest of its group in turn. Within this time, that is one signal. */
@@ -21,12 +21,22 @@ export interface SignalTarget {
   kill(signal: NodeJS.Signals): boolean;
 }
 
+interface ForwardingOptions {
+  readonly signals?: readonly NodeJS.Signals[];
+  /** Ends a program on Windows that does not share the console of this process. */
+  readonly onConsoleSignal?: (() => unknown) | undefined;
+  /** Such a signal is forwarded at once, because the program must not run on while this process waits for a second copy. */
+  readonly isFatal?: (signal: NodeJS.Signals) => boolean;
+  /** Whether the program is a command line of ours, which itself waits for a copy that is sent to the group a moment later. */
+  readonly isLauncher?: boolean;
+}
+
 /** While it exists, the signals do not end this process. Each reaches the program once, whether it was sent to this process or to its group. */
 export class SignalForwarding {
   readonly #program: SignalTarget;
   readonly #listeners: ReadonlyMap<NodeJS.Signals, () => void>;
   readonly #witness: GroupWitness;
-  readonly #onConsoleSignal: (() => unknown) | undefined;
+  readonly #options: ForwardingOptions;
   /** The signals that the group has just got. */
   readonly #recent: NodeJS.Signals[] = [];
   /** The signals that this process has got, and that the group has not got so far. */
@@ -35,12 +45,10 @@ export class SignalForwarding {
   /** `process.hrtime` of the last Ctrl+C in a console of Windows. */
   interruptedAt: bigint | null = null;
 
-  /**
-   * @param program - a child process that has just been started in the group of this process
-   * @param onConsoleSignal - ends a program on Windows that does not share the console of this process
-   */
-  constructor(program: SignalTarget, signals: readonly NodeJS.Signals[] = programSignals, onConsoleSignal?: () => unknown) {
-    this.#onConsoleSignal = onConsoleSignal;
+  /** @param program - a child process that has just been started in the group of this process */
+  constructor(program: SignalTarget, options: ForwardingOptions = {}) {
+    const { signals = programSignals } = options;
+    this.#options = options;
     this.#program = program;
     this.#listeners = new Map(signals.map((signal) => [signal, () => this.#onOwnSignal(signal)]));
     for (const [signal, listener] of this.#listeners) listen(signal, listener);
@@ -63,8 +71,8 @@ export class SignalForwarding {
   #onOwnSignal(signal: NodeJS.Signals): void {
     if (signal === 'SIGINT' && consoleSignals.includes(signal)) this.interruptedAt = process.hrtime.bigint();
     if (this.#isMuted) return;
-    if (consoleSignals.includes(signal)) this.#onConsoleSignal?.();
-    else if (hasLeftGroup(this.#program.pid)) this.#program.kill(signal);
+    if (consoleSignals.includes(signal)) this.#options.onConsoleSignal?.();
+    else if (this.#options.isFatal?.(signal) === true || hasLeftGroup(this.#program.pid)) this.#program.kill(signal);
     else if (this.#witness.isWatching) void this.#forwardUnlessInGroup(signal);
     else if (!mayBeFromTerminal(signal)) this.#program.kill(signal);
   }
@@ -73,7 +81,7 @@ export class SignalForwarding {
     if (this.#recent.includes(signal)) return;
     const received = { signal };
     this.#undecided.add(received);
-    await new Promise((resume) => setTimeout(resume, sameSignalMs));
+    if (this.#options.isLauncher !== true) await new Promise((resume) => setTimeout(resume, sameSignalMs));
     await this.#witness.catchUp();
     if (this.#undecided.delete(received)) this.#program.kill(signal);
   }

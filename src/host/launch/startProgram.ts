@@ -12,8 +12,9 @@ import { isBatch, startCommand } from '../system/commands.ts';
 import type { Ending } from '../system/endings.ts';
 import { endTree, hasEnded } from '../system/processTree.ts';
 import { captureOutput, type OutputListener } from './captureOutput.ts';
+import { isFatalFor } from './fatalSignals.ts';
 import { programEnvironment, type RecordingOptions } from './prepareRun.ts';
-import { programSignals, SignalForwarding } from './signals.ts';
+import { SignalForwarding } from './signals.ts';
 
 export interface ProgramRequest extends Pick<RecordingOptions, 'cwd' | 'environment'> {
   /** `program`: a script that Node.js runs. `command`: any command, or that of a {@link Cluster}. */
@@ -41,12 +42,16 @@ export async function spawnProgram(
   args: readonly string[],
   { cwd, onOutput, isShielded = false }: ProgramRequest,
   env: NodeJS.ProcessEnv,
+  runFolder: string,
 ): Promise<RunningProgram & { kill(signal: NodeJS.Signals): void }> {
   const { child, started } = startCommand(file, args, { cwd, env, isCaptured: onOutput !== undefined, hasOwnGroup: isShielded });
   const output = onOutput === undefined ? Promise.resolve() : captureOutput(child, onOutput);
   const forwarding = isShielded
     ? null
-    : new SignalForwarding(child, programSignals, onOutput === undefined ? undefined : () => endTree(child, 'SIGTERM'));
+    : new SignalForwarding(child, {
+        onConsoleSignal: onOutput === undefined ? undefined : () => endTree(child, 'SIGTERM'),
+        isFatal: (signal) => isFatalFor(child.pid!, signal, runFolder),
+      });
   const ended = new Promise<Ending>((done) => {
     child.once('exit', (code, signal) => done(output.then(() => ({ code, signal }))));
   });
@@ -82,7 +87,7 @@ export async function startCluster(
   let client: RunningProgram | undefined;
   const startClient = async (): ReturnType<typeof spawnProgram> => {
     const { kind, command } = clientOf(cluster);
-    const started = await spawnProgram(file, args, request, traced(command, own, { replacesTool: kind === 'program' }));
+    const started = await spawnProgram(file, args, request, traced(command, own, { replacesTool: kind === 'program' }), contract.folder);
     client = started;
     return started;
   };

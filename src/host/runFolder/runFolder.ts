@@ -16,6 +16,7 @@ import { describeSystemError, HostError } from '../errors.ts';
 import { checkReplaceable } from '../files/atomicFile.ts';
 import { createFolders } from '../files/createFolders.ts';
 import { withDescriptor } from '../files/fileBytes.ts';
+import { checkSameKind } from '../files/outputKinds.ts';
 import { replaceFile } from '../system/fileEntries.ts';
 import { outFileName, stemOfTrace, traceOfRunFolder } from '../traces/traceOnDisk.ts';
 import { makeTracesFolder, traceNameOf } from '../traces/tracesFolder.ts';
@@ -36,6 +37,7 @@ export function makeRunFolder(cwd: string, out: string | undefined, program: str
   const wanted = out === undefined ? join(cwd, tracesFolderName, `${traceNameOf(program, now)}.ctrace`) : resolve(cwd, out);
   try {
     if (out !== undefined) checkReplaceable(wanted, out);
+    checkSameKind(wanted, 'trace');
     if (out === undefined) makeTracesFolder(dirname(wanted));
     else createFolders(dirname(wanted));
     return createUnusedFolder(wanted, out !== undefined);

@@ -72,6 +72,17 @@ static bool has_interrupted_wait(void) {
   return uv_metrics_idle_time(state.async.loop) > idle_ns;
 }
 
+static void note_child(uv_handle_t *handle, void *found) {
+  if (handle->type == UV_PROCESS && uv_is_active(handle)) *(bool *)found = true;
+}
+
+/** A child that ends with its parent would run on during the snapshot. */
+static bool has_children(void) {
+  bool found = false;
+  uv_walk(state.async.loop, note_child, &found);
+  return found;
+}
+
 /** A terminal has the pid 0. A second Ctrl+C ends the process at once, but the copy of the first that a parent passes on does not. */
 static void on_signal(int number, siginfo_t *info, void *context) {
   (void)context;
@@ -85,7 +96,7 @@ static void on_signal(int number, siginfo_t *info, void *context) {
     bool is_from_program = sender != 0 && (sender == getpid() || sender == state.parent);
     // The thread pool would go on with the requests of the program, for example with the deletion of files.
     bool has_requests = state.async.loop->active_reqs.count > 0;
-    if (!is_from_program && !has_requests && has_interrupted_wait()) {
+    if (!is_from_program && !has_requests && has_interrupted_wait() && !has_children()) {
       set_deadline(SNAPSHOT_MS);
       call_tracer(true, sender);
     }

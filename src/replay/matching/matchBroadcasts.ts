@@ -16,7 +16,7 @@ const maxUnreceived = 1_000_000;
 export function matchBroadcasts(threadEndpoints: readonly ThreadEndpoint[], messages: MessageSink): void {
   for (const group of Map.groupBy(threadEndpoints, groupName).values()) {
     const posts = new Posts(group);
-    const facts: MessageFacts = { transport: 'broadcastChannel', bytes: null, name: nameOf(group[0]), peer: '' };
+    const facts: MessageFacts = { transport: 'broadcastChannel', bytes: null, name: group.map(nameOf).find(Boolean) ?? '', peer: '' };
     const known = knownUntil(group);
     const received = group.reduce((sum, endpoint) => sum + endpoint.in.length, 0);
     if (posts.order.length * group.length > received + maxUnreceived) {
@@ -31,7 +31,7 @@ export function matchBroadcasts(threadEndpoints: readonly ThreadEndpoint[], mess
   }
 }
 
-/** The key contains a time at which the channel was open, and its name. */
+/** The key contains a time at which the channel was open, a hash of its name since version 0.8.0, and the name to show. */
 export function broadcastName(key: string): string {
   return key.slice(key.indexOf(' ') + 1);
 }
@@ -45,7 +45,8 @@ function openSince({ of, index }: ThreadEndpoint): number {
 }
 
 function groupName(endpoint: ThreadEndpoint): string {
-  return `${endpoint.of.process} ${nameOf(endpoint)}`;
+  const { of, index } = endpoint;
+  return `${of.process}${/^[\d.]+(#[1-9]\d*)/.exec(of.endpoints[index].key)?.[1] ?? ` ${nameOf(endpoint)}`}`;
 }
 
 /** Returns the time after which posts of some sender may be missing. */

@@ -2,6 +2,7 @@
 
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import type { Loading } from '../loading/installLoading.ts';
+import { type Spelling, spelledName } from '../messages/names/nameTexts.ts';
 import { guarded, patchMethod } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { WorkOrigins } from '../stacks/workOrigins.ts';
@@ -19,12 +20,11 @@ import { watchWebStreams } from './webStreams.ts';
 type OnInstance = (emitter: object) => void;
 
 const maxHeldStreams = 16;
-/** Longer names, and those with digits, may be the user's data. */
-const plainName = /^[A-Za-z][A-Za-z:_-]{0,23}$/;
+/** Node.js spells these itself, when it listens to a stream or a signal for the program. */
+const eventsOfNode = ['abort', 'close', 'data', 'drain', 'end', 'error', 'finish', 'readable', 'unpipe'];
 // Captured at startup, because the program may replace them.
 const { apply, getPrototypeOf } = Reflect;
 const { get, set } = WeakMap.prototype;
-const { exec } = RegExp.prototype;
 const workerClasses = new WeakMap<object, true>();
 
 interface Dependencies extends Pick<EmitterTools, 'recorder' | 'stacks' | 'obstacles'> {
@@ -32,6 +32,7 @@ interface Dependencies extends Pick<EmitterTools, 'recorder' | 'stacks' | 'obsta
   readonly things: Things;
   readonly workOrigins: WorkOrigins;
   readonly loading: Loading;
+  readonly spelling: Spelling | undefined;
 }
 
 /** @returns a function that removes or restores the wrappers of `emit` and `on` */
@@ -43,10 +44,12 @@ export function installEmitters({
   things,
   workOrigins,
   loading,
+  spelling,
 }: Dependencies): (isInPlace: boolean) => void {
   const EventEmitter = process.getBuiltinModule('node:events');
   const patch = createPatcher(loading.registerPatch);
-  const nameEvent = (event: string): string => (contract.recordsNames === true && apply(exec, plainName, [event]) !== null ? event : '');
+  const nameEvent = (event: string): string =>
+    spelling === undefined ? '' : eventsOfNode.includes(event) ? event : spelledName(event, spelling);
   const tools: EmitterTools = { recorder, stacks, patch, nameEvent, obstacles: all.createGroup(maxHeldStreams) };
   const buffers = new GrowingBuffers(recorder, stacks);
   const ofEvents = new RemovablePatches(patch);

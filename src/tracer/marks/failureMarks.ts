@@ -1,6 +1,7 @@
 // Records uncaught exceptions, unhandled rejections and signals as marks, and the thread's exit if they cause it.
 
 import { atob } from 'node:buffer';
+import type { LaunchContract } from '../../model/contract/launch.ts';
 import { siteKinds } from '../../model/facts/sites.ts';
 import { codeOf, type MarkKind, markKinds } from '../../model/vocabulary.ts';
 import type { ErrorPlace } from '../loading/errorPlaces.ts';
@@ -8,6 +9,7 @@ import { util } from '../patching/nodeUtil.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import { endRecording, prepareForFatalException } from '../process/exit.ts';
 import { installProcessEmit, type ProcessEvents } from '../process/processEmit.ts';
+import { noteSignalListeners } from '../process/signalListeners.ts';
 import type { Recorder } from '../recorder.ts';
 
 export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 'onIdle' | 'onUnhandledRejection' | 'onRejectionHandled'> {
@@ -37,7 +39,7 @@ export function installFailureMarks(
   recorder: Recorder,
   registerPatch: RegisterPatch,
   handlers: FailureHandlers,
-  recordsMessages: boolean,
+  { recordsOutput: recordsMessages, folder }: LaunchContract,
 ): void {
   const describe = recordsMessages ? describeError : nameError;
   const sites = new ErrorSites(recorder);
@@ -75,6 +77,7 @@ export function installFailureMarks(
     },
     onRejectionHandled: (promise) => guarded(() => handlers.onRejectionHandled(promise)),
     onExiting: () => guarded(() => recorder.endLastTurn()),
+    onListener: noteSignalListeners(recorder, folder),
     onSignal: (name) => guarded(() => recorder.mark(codeOf(markKinds, 'signal'), name)),
   };
   installProcessEmit(events, registerPatch);

@@ -56,7 +56,7 @@ export function installMessages(dependencies: MessageDependencies): FollowedStre
 }
 
 /** Records the messages that this thread sends and receives on BroadcastChannels. */
-function installBroadcast(ports: Ports, { recorder, registerPatch, memory, names }: MessageDependencies): void {
+function installBroadcast(ports: Ports, { recorder, registerPatch, memory, names, links }: MessageDependencies): void {
   const endpoints = new WeakMap<object, number>();
   replaceFunction(workerThreads.BroadcastChannel.prototype, 'postMessage', registerPatch, () => ({
     apply(target, channel: object, args) {
@@ -90,8 +90,10 @@ function installBroadcast(ports: Ports, { recorder, registerPatch, memory, names
     ports.takeNewPorts();
     const port = getSymbolProperty(channel, 'kHandle');
     if (typeof port !== 'object' || port === null) return;
+    // The name can be data, so channels are paired by a hash of it.
+    const [hash, shown] = [links.keyOf(channel.name), names?.ofTopic('', channel.name) ?? ''];
     // The key contains a time at which the channel was open, because the `endpoint` record has none.
-    const endpoint = defineEndpoint(recorder, 'broadcastChannel', `${Math.ceil(recorder.now())} ${channel.name}`);
+    const endpoint = defineEndpoint(recorder, 'broadcastChannel', `${Math.ceil(recorder.now())}#${hash} ${shown}`);
     endpoints.set(channel, endpoint);
     ports.watchReceives(port, endpoint); // Sends are recorded by the patch of `postMessage` above.
   });

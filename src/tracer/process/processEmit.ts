@@ -43,6 +43,8 @@ export interface ProcessEvents {
   onRejectionHandled(promise: unknown): void;
   /** Called before the program's listeners. Signals without listeners are not reported. */
   onSignal(name: string): void;
+  /** Called before a listener is added to `process` in the main thread. */
+  onListener(event: unknown): void;
 }
 
 /**
@@ -52,7 +54,7 @@ export interface ProcessEvents {
  * If the program listens for unhandled rejections, every reader gets a wrapper. So does Node.js when it starts to listen for a signal.
  */
 export function installProcessEmit(events: ProcessEvents, registerPatch: RegisterPatch): void {
-  const isReadForSignal = watchSignalListening(registerPatch);
+  const isReadForSignal = watchSignalListening(events, registerPatch);
   const inherited = Object.getPrototypeOf(Object.getPrototypeOf(process)) as { readonly emit: Emit };
   let assigned: Emit | undefined;
   let wasExiting = false;
@@ -82,7 +84,7 @@ export function installProcessEmit(events: ProcessEvents, registerPatch: Registe
  * For the first listener of a signal, a `newListener` listener of Node.js binds `process.emit` to a new handle.
  * @returns a function that says whether this is that read of `emit`
  */
-function watchSignalListening(registerPatch: RegisterPatch): () => boolean {
+function watchSignalListening(events: ProcessEvents, registerPatch: RegisterPatch): () => boolean {
   let isAboutToRead = false;
   const listeners = internals._events.newListener;
   // A single listener is stored without an array.
@@ -94,7 +96,8 @@ function watchSignalListening(registerPatch: RegisterPatch): () => boolean {
     isAboutToRead = false;
     return was;
   };
-  const setFlag = (): (() => void) => {
+  const setFlag = (_self: object, args: readonly unknown[]): (() => void) => {
+    events.onListener(args[0]);
     isAboutToRead = true;
     // The event may not be a signal, or have a handle already.
     return takeFlag;

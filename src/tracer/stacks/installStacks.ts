@@ -5,6 +5,7 @@ import { installEmitters } from '../emitters/installEmitters.ts';
 import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import type { ErrorSites } from '../marks/failureMarks.ts';
+import type { Spelling } from '../messages/names/nameTexts.ts';
 import { ownerOf } from '../messages/socketIdentity.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import { Duties } from '../obstacles/duties.ts';
@@ -32,6 +33,8 @@ interface StackDependencies {
   readonly stallDetector: StallDetector;
   readonly loading: Loading | undefined;
   readonly obstacles: Obstacles;
+  /** Undefined if no names are recorded. */
+  readonly spelling: Spelling | undefined;
   readonly watchdog: Watchdog | undefined;
 }
 
@@ -59,7 +62,7 @@ interface ReadableState {
 
 /** Undefined if stacks can't be read. */
 export function installStacks(dependencies: StackDependencies): StackRecords | undefined {
-  const { contract, recorder, resources, stallDetector, loading, obstacles, watchdog } = dependencies;
+  const { contract, recorder, resources, stallDetector, loading, obstacles, spelling, watchdog } = dependencies;
   if (loading?.places === undefined) return undefined;
   const stacks = new UserStacks(recorder, loading.places);
   const handles = new OpenHandles(recorder, stacks, followDatagramServers(loading.registerPatch));
@@ -72,7 +75,7 @@ export function installStacks(dependencies: StackDependencies): StackRecords | u
   obstacles.duties = new Duties(recorder, stacks);
   const things = new Things(recorder, stacks);
   const workOrigins = new WorkOrigins(recorder, stacks, resources);
-  const setWrappers = installEmitters({ contract, recorder, stacks, obstacles, things, workOrigins, loading });
+  const setWrappers = installEmitters({ contract, recorder, stacks, obstacles, things, workOrigins, loading, spelling });
   const answers = watchAnswers(recorder, stacks, loading.registerPatch);
   stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
   const captureAccess = stacks.createCapture(200, 20e6);

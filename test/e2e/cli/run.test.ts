@@ -122,12 +122,12 @@ describe('two runs with the same --out', () => {
     };
     const notice = (place: string) => `trace-concurrency: a.ctrace: its last run ended without writing it; ${place}\n`;
     await runAndKill('first');
-    expect(await read()).toEqual([['app.mjs', 'first'], notice('reading the records in a')]);
+    expect(await read()).toEqual([['app.mjs', 'first'], notice('reading the records in a.ctrace-run')]);
     expect((await runCli(folder, 'pause', 'a.ctrace')).stderr).toContain('expected a run in progress, found one that has ended');
-    expect((await runCli(folder, 'run', '--out', 'a.ctrace', 'old.mjs')).stderr).toContain(notice('those records stay in a'));
+    expect((await runCli(folder, 'run', '--out', 'a.ctrace', 'old.mjs')).stderr).toContain(notice('those records stay in a.ctrace-run'));
     expect(await read()).toEqual([['old.mjs'], '']);
     expect(await runAndKill('second')).toBe('');
-    expect(await read()).toEqual([['app.mjs', 'second'], notice('reading the records in a-2')]);
+    expect(await read()).toEqual([['app.mjs', 'second'], notice('reading the records in a-2.ctrace-run')]);
   });
 
   it('keep both traces if they run at the same time', async () => {
@@ -215,9 +215,11 @@ describe('run, when recording fails', () => {
     const folder = makeFolder({ 'app.mjs': 'import { mkdirSync } from "node:fs"; mkdirSync("a.ctrace"); process.exitCode = 6' });
     const { stdout, stderr, code } = await runCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
     expect([stdout, code]).toEqual(['', 6]);
-    expect(stderr).toMatch(/^trace-concurrency: .*[\\/]a\.ctrace: cannot be written: .* \(E\w+\); the recorded data is in .*[\\/]a\n$/);
+    expect(stderr).toMatch(
+      /^trace-concurrency: .*[\\/]a\.ctrace: cannot be written: .* \(E\w+\); the recorded data is in .*[\\/]a\.ctrace-run\n$/,
+    );
     expect((await runCliHere(folder, 'info', 'a')).stdout).toContain('Exit code 6');
-    expect(readdirSync(folder).sort()).toEqual(['a', 'a.ctrace', 'app.mjs']);
+    expect(readdirSync(folder).sort()).toEqual(['a.ctrace', 'a.ctrace-run', 'app.mjs']);
   });
 
   it('prints one line and exits with code 125 when --node is not a supported Node', async () => {

@@ -1,5 +1,5 @@
 // Waits in the given state until the file `sent` says that it has got its signal, and then prints that it still runs.
-const { spawnSync } = require('node:child_process');
+const { spawn, spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const [state, handled] = process.argv.slice(2);
 
@@ -24,6 +24,7 @@ const states = {
     goOn();
   },
   'idle beside a worker'() {},
+  'idle beside a child'() {},
   'idle with async hooks'() {
     require('node:async_hooks').createHook({ init: () => fs.existsSync('sent') && print('hook') }).enable();
   },
@@ -40,6 +41,7 @@ if (state.endsWith('worker')) {
   const source = "const fs = require('fs'); setInterval(() => fs.existsSync('sent') && fs.writeSync(1, 'worker'), 10);";
   new (require('node:worker_threads').Worker)(source, { eval: true });
 }
+if (state.endsWith('child')) spawn('cat');
 // The tracer takes a snapshot only while a call waits, and only after the first second.
 void (async () => await new Promise((resolve) => setTimeout(resolve, 60_000)))();
 setTimeout(() => {

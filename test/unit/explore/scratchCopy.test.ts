@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ScratchCopy } from '../../../src/host/explore/scratchCopy.ts';
+import { makeTemporaryFolder } from '../../../src/ownFiles/ownFiles.ts';
 import { makeFolder } from '../cli/commandLine.ts';
 
 function makeRepository(): { readonly repository: string; readonly copy: ScratchCopy } {
@@ -18,7 +19,7 @@ function makeRepository(): { readonly repository: string; readonly copy: Scratch
     mkdirSync(dirname(join(repository, path)), { recursive: true });
     writeFileSync(join(repository, path), path);
   }
-  const copy = new ScratchCopy(join(repository, 'packages/app'), makeFolder());
+  const copy = new ScratchCopy(join(repository, 'packages/app'), makeTemporaryFolder(makeFolder()));
   copy.reset();
   return { repository, copy };
 }
@@ -57,7 +58,7 @@ it('leads links to the project, also those of workspaces, to the copy, and has n
     mkdirSync(join(project, folder), { recursive: true });
   symlinkSync('../../lib', join(project, 'node_modules/@shop/lib'));
   symlinkSync(join(project, 'lib'), join(project, 'absolute'));
-  const copy = new ScratchCopy(project, realpathSync(makeFolder()));
+  const copy = new ScratchCopy(project, makeTemporaryFolder(realpathSync(makeFolder())));
   copy.reset();
   expect(['node_modules/@shop/lib', 'absolute', 'node_modules/installed'].map((path) => realpathSync(join(copy.root, path)))).toEqual([
     join(copy.root, 'lib'),

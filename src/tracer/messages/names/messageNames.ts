@@ -7,7 +7,7 @@ import { maxNameLength, maxSeenFields, type NodeState } from '../../../model/tra
 import { Budget } from '../../budget.ts';
 import type { MessageRecorder } from '../messageRecorder.ts';
 import { type Field, Fields, noRank } from './fields.ts';
-import { KnownNames, keywordOf, type Spelling, spelledParts } from './nameTexts.ts';
+import { KnownNames, keywordOf, type Spelling, spelledName } from './nameTexts.ts';
 import type { Senders } from './senders.ts';
 
 /** An array that starts with so many texts is a list of data. */
@@ -134,9 +134,9 @@ export class MessageNames {
 
   /** `prefix` and the spelled parts of a topic or a channel. Empty if it has no word, if it is too long, or if there are too many. */
   ofTopic(prefix: string, topic: string): string {
-    const words = spelledParts(topic, this.#spelling);
+    const words = spelledName(topic, this.#spelling);
     const name = prefix + words;
-    return words !== '' && words !== '*' && name.length <= maxNameLength && this.#topics.add(name) ? name : '';
+    return words !== '' && name.length <= maxNameLength && this.#topics.add(name) ? name : '';
   }
 
   /** Whether the code that sends a message may say more than this name: it is empty, or made of a number. */

@@ -91,3 +91,9 @@ export function spelledParts(topic: string, spelling: Spelling): string {
   }
   return name;
 }
+
+/** As {@link spelledParts}, but empty if nothing of the text is spelled, or if it is too long for a name. */
+export function spelledName(text: string, spelling: Spelling): string {
+  const name = spelledParts(text, spelling);
+  return name === '*' || name.length > maxNameLength ? '' : name;
+}

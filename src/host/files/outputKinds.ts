@@ -1,0 +1,19 @@
+// Keeps an option such as `--out` from replacing a file of another kind, as it would in `run --out app.js input.txt`.
+
+import { statSync } from 'node:fs';
+import { containerMagic } from '../../model/stored/container.ts';
+import { openSource } from './fileBytes.ts';
+
+const outputKinds = {
+  trace: { name: /\.ctrace$/, start: new RegExp(`^${containerMagic}`) },
+  schedule: { name: /\.schedule\.json$/, start: /^\s*\{\s*"version":\s*\d+,\s*"runId":/ },
+  'web page': { name: /\.html?$/i, start: /^<!doctype html>/ },
+} as const;
+
+/** Accepts an existing file if it is empty, or if its name or its content is of this kind. @throws Error otherwise */
+export function checkSameKind(path: string, kind: keyof typeof outputKinds): void {
+  const [{ name, start }, status] = [outputKinds[kind], statSync(path, { throwIfNoEntry: false })];
+  if (status?.isFile() !== true || status.size === 0 || name.test(path)) return;
+  if (!start.test(new TextDecoder().decode(openSource(path).read(0, 64))))
+    throw new Error(`expected a new file or a ${kind}, found another file; choose another name, or delete it first`);
+}
