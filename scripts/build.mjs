@@ -1,4 +1,5 @@
 // Builds dist/: the command line, the bundles that run inside a traced program, the extension and the timeline page.
+// With --development, the bundles that run in Node.js have source maps and are not minified.
 
 import { copyFile, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { build } from 'esbuild';
@@ -6,6 +7,9 @@ import { installNative } from './buildNative.mjs';
 import { buildTimeline, buildTimelineForEditor } from './buildWebview.mjs';
 import { packTemplates } from './packTemplates.mjs';
 import { trimTypeScript } from './trimTypeScript.mjs';
+
+const isDevelopment = process.argv.includes('--development');
+const { version } = JSON.parse(await readFile('package.json', 'utf8'));
 
 /** The bundles that run in Node. test/architecture checks their dependencies from the metafiles in build/meta. */
 const bundles = {
@@ -69,17 +73,18 @@ async function buildForNode(name, input) {
     target: name === 'enter' ? 'node8' : 'node20',
     // npm links the command to this file.
     banner: name === 'cli' ? { js: '#!/usr/bin/env node' } : {},
-    sourcemap: false,
+    sourcemap: isDevelopment,
     charset: 'ascii',
     // Loading the bundles is half of the startup overhead of a small program. Identifiers stay readable for stack traces.
-    minifySyntax: true,
-    minifyWhitespace: true,
-    minifyIdentifiers: withShortNames.includes(name),
+    minifySyntax: !isDevelopment,
+    minifyWhitespace: !isDevelopment,
+    minifyIdentifiers: !isDevelopment && withShortNames.includes(name),
     legalComments: 'inline',
     metafile: true,
     logLevel: 'warning',
     // A script from the code cache has no `import()`.
     ...(name === 'commandLine' && { supported: { 'dynamic-import': false } }),
+    ...(name === 'tracer' && { define: { packageVersion: JSON.stringify(version) } }),
     ...(name === 'compile' && compilerOptions),
     // Only of ES modules can the unused parts of the S3 client be left out.
     ...(name === 'store' && { mainFields: ['module', 'main'] }),
@@ -121,8 +126,11 @@ await mkdir('build/meta', { recursive: true });
 await Promise.allSettled(versionedFiles.map((name) => rename(`dist/${name}`, `build/previous-${name}`)));
 await rm('dist', { recursive: true, force: true });
 await Promise.all([...Object.entries(bundles).map(([name, entry]) => buildForNode(name, { entryPoints: [entry] })), buildWorkers()]);
-await Promise.all(['dist/tracer.cjs', 'dist/scheduler.cjs'].map(hideFromExcerpts));
-await Promise.all(['dist/commandLine.cjs', 'dist/transform.cjs'].map(escapeToAscii));
+// Both steps move code, which would make a source map wrong.
+if (!isDevelopment) {
+  await Promise.all(['dist/tracer.cjs', 'dist/scheduler.cjs'].map(hideFromExcerpts));
+  await Promise.all(['dist/commandLine.cjs', 'dist/transform.cjs'].map(escapeToAscii));
+}
 await copyFile('node_modules/typescript6/lib/lib.es5.d.ts', 'dist/lib.es5.d.ts');
 await Promise.all(versionedFiles.map(keepIfUnchanged));
 await buildTimeline();

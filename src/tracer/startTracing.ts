@@ -48,6 +48,7 @@ import { hasFinished } from './process/processEmit.ts';
 import { followTraits } from './process/readVariables.ts';
 import type { Launch } from './process/takeLaunch.ts';
 import { installUserChange } from './process/userChange.ts';
+import { recordVersion } from './process/version.ts';
 import { installWorkerThreads } from './process/workerThreads.ts';
 import { Recorder } from './recorder.ts';
 import { startFlushTimer } from './recording/flushTimer.ts';
@@ -115,6 +116,7 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
       guarded(() => checkCalls?.());
       traits?.repeat();
       userCode.repeat();
+      repeatVersion();
       recordIdentity?.();
       annotations?.repeat();
       const awaitsResponse = requests?.checkOpen() === true;
@@ -151,6 +153,7 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
         });
 
   const traits = attempt('arguments and variables', () => followTraits(recorder, contract));
+  const repeatVersion = recordVersion(recorder);
   const userCode = new UserCodeFacts(recorder, contract.includedPaths);
   const source = contract.recordsNames ? followProgramSource(recorder, contract, stallDetector) : undefined;
   loading = attempt('functions', () => startLoading(recorder, contract, scope, [levels, foreignTimers], { traits, userCode, source }));
@@ -271,6 +274,7 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
     guarded(() => services?.recordSlow(false));
     guarded(() => checkCalls?.());
     guarded(() => recordIdentity?.());
+    guarded(repeatVersion);
     // At level `watch`, only this sample shows the work of the last callbacks. Outside of Linux, nothing else shows their CPU time.
     if (!recorder.hasFullDetail || process.platform !== 'linux') guarded(() => counters?.sample());
     if (hasFinished()) guarded(() => holders?.onFinished());

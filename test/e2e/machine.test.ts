@@ -82,7 +82,9 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
       const info = JSON.parse((await run(process.execPath, [commandLine, 'info', trace, '--json'])).stdout) as Record<string, unknown>;
       const version = (await run(path, ['-p', 'JSON.stringify([process.versions.node, process.versions.v8, process.versions.uv])'])).stdout;
       const [node, v8, uv] = JSON.parse(version) as string[];
-      expect(info.processes).toEqual([{ pid: expect.any(Number), node, v8, uv, threadPoolSize: 8, heapLimitBytes: expect.any(Number) }]);
+      expect(info.processes).toEqual([
+        { pid: expect.any(Number), node, v8, uv, threadPoolSize: 8, heapLimitBytes: expect.any(Number), tracerVersion: expect.any(String) },
+      ]);
       expect(info.machines).toEqual([expect.objectContaining({ availableParallelism: expect.any(Number), cpus: expect.any(Number) })]);
       expect(info.sampler).toEqual({ everyMs: 50, end: { passes: expect.any(Number), costNs: expect.any(Number), unsampledThreads: 0 } });
     });

@@ -82,6 +82,7 @@ const inOtherTests = {
   'e2e/asideMessages.test.ts': ['chosenField'],
   'e2e/cluster.test.ts': ['trait'],
   'e2e/faults.test.ts': ['simulatedNode', 'simulatedSend', 'simulatedReceive', 'fault', 'verdict'],
+  'e2e/version.test.ts': ['tracerVersion'],
   'e2e/projects/include.test.ts': ['pathIncluded', 'fileLoaded'],
   'e2e/owners.test.ts': ['claim'],
   'e2e/merge.test.ts': ['tlsSession'],

@@ -31,15 +31,16 @@ function limitTexts({ cpus, availableParallelism, controlGroup, memoryBytes }: M
   return limits.length === 0 ? [] : [`limited to ${limits.join(' and ')}`];
 }
 
-/** Distinct descriptions of processes, for example `node 24.21.0, v8 13.6, uv 1.52.1, 4 pool threads`. */
+/** Distinct descriptions of processes, for example `node 24.21.0, v8 13.6, uv 1.52.1, 4 pool threads, Trace Concurrency 0.8.0`. */
 export function processTexts(processes: readonly ProcessDescription[]): readonly string[] {
-  const descriptions = processes.map(({ node, v8, uv, threadPoolSize }) => {
+  const descriptions = processes.map(({ node, v8, uv, threadPoolSize, tracerVersion }) => {
     const versions = [
       ['node', node],
       ['v8', v8],
       ['uv', uv],
     ].flatMap(([name, version]) => (version === '' ? [] : [`${name} ${version}`]));
-    return printable([...versions, formatQuantity(threadPoolSize, 'pool thread')].join(', '));
+    const tracer = `Trace Concurrency ${tracerVersion ?? 'version unknown'}`;
+    return printable([...versions, formatQuantity(threadPoolSize, 'pool thread'), tracer].join(', '));
   });
   return [...new Set(descriptions)];
 }

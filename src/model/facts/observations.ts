@@ -293,6 +293,8 @@ const rows = {
   pathIncluded: { path: 'text' },
   /** The thread loads its first file, or its first one that is instrumented. */
   fileLoaded: { isInstrumented: 'flag' },
+  /** The version of Trace Concurrency that records the thread. Replay lists it with the process. */
+  tracerVersion: { version: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

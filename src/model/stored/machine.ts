@@ -48,6 +48,8 @@ export interface ProcessDescription {
   readonly threadPoolSize: number;
   /** The main thread's `--max-old-space-size`, or else V8's limit for its whole heap. Absent if unknown. */
   readonly heapLimitBytes?: number;
+  /** The version of Trace Concurrency that has recorded the process. Absent if unknown, as before 0.8.0. */
+  readonly tracerVersion?: string;
 }
 
 /** First record of the sampler's segment. */

@@ -41,11 +41,20 @@ export function groupProcesses(threads: readonly KnownThread[]): readonly KnownP
   return processes;
 }
 
-/** Describes the runtime of each traced process, from the headers of its threads. */
+/** Describes the runtime of each traced process and the version of its tracer. */
 export function describeProcesses(processes: readonly KnownProcess[]): readonly ProcessDescription[] {
   return processes.map(({ pid, threads }) => {
     const { nodeVersion, v8Version, uvVersion, threadPoolSize, heapLimitBytes } = threads[0].header;
     const heap = heapLimitBytes === undefined ? {} : { heapLimitBytes };
-    return { pid, node: nodeVersion, v8: v8Version ?? '', uv: uvVersion ?? '', threadPoolSize: threadPoolSizeOf(threadPoolSize), ...heap };
+    const tracerVersion = threads.map(({ replay }) => replay.node.tracerVersion).find((version) => version !== '');
+    return {
+      pid,
+      node: nodeVersion,
+      v8: v8Version ?? '',
+      uv: uvVersion ?? '',
+      threadPoolSize: threadPoolSizeOf(threadPoolSize),
+      ...heap,
+      ...(tracerVersion !== undefined && { tracerVersion }),
+    };
   });
 }

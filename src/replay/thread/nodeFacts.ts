@@ -54,6 +54,8 @@ export class NodeFacts {
   readonly includedPaths: Set<string> = new Set();
   /** Undefined if it has loaded no file, and in older traces. */
   hasInstrumentedFile: boolean | undefined;
+  /** Empty in the traces of versions before 0.8.0. */
+  tracerVersion = '';
 
   /** Whether a signal has ended it, and it has lived on only for its heap snapshot. */
   hasStopSignal = false;
@@ -94,6 +96,7 @@ export class NodeFacts {
       return true;
     }
     if (observation.kind === 'fileLoaded') this.hasInstrumentedFile ||= observation.isInstrumented;
+    else if (observation.kind === 'tracerVersion') this.tracerVersion = this.#clean(observation.version.slice(0, maxNameLength));
     else if (observation.kind === 'processTitle') this.title = this.#clean(observation.title);
     else if (observation.kind === 'simulatedNode') this.simulated = this.#clean(observation.node);
     else if (observation.kind === 'chosenField' && Object.hasOwn(this.chosen, observation.option))

@@ -55,6 +55,7 @@ export function processFacts({ trace }: TraceIndex, lane: LaneIndex): Facts {
   const versions = [`node ${found.node}`, ...(found.v8 === '' ? [] : [`v8 ${found.v8}`]), ...(found.uv === '' ? [] : [`uv ${found.uv}`])];
   return [
     fact(t('versions'), versions.join(', ')),
+    fact('Trace Concurrency', found.tracerVersion ?? t('unknown')),
     fact(t('libuv thread pool'), translateCount(found.threadPoolSize, 'thread', 'threads')),
   ];
 }

@@ -29,9 +29,9 @@ describe('machineText, processTexts and warningTexts', () => {
 
   it('list the versions and pool size of processes, once for identical processes', () => {
     const one = { pid: 1, node: '24.21.0', v8: '13.6', uv: '1.52.1', threadPoolSize: 4 };
-    expect(processTexts([one, { ...one, pid: 2 }, { ...one, pid: 3, v8: '', uv: '', threadPoolSize: 1 }])).toEqual([
-      'node 24.21.0, v8 13.6, uv 1.52.1, 4 pool threads',
-      'node 24.21.0, 1 pool thread',
+    expect(processTexts([one, { ...one, pid: 2 }, { ...one, pid: 3, v8: '', uv: '', threadPoolSize: 1, tracerVersion: '0.8.0' }])).toEqual([
+      'node 24.21.0, v8 13.6, uv 1.52.1, 4 pool threads, Trace Concurrency version unknown',
+      'node 24.21.0, 1 pool thread, Trace Concurrency 0.8.0',
     ]);
   });
 

@@ -106,6 +106,7 @@ describe('createTimelineSource, for a lane', () => {
       'pid: 1',
       'threads: 1',
       'versions: node 24.0.0, v8 13, uv 1.52',
+      'Trace Concurrency: unknown',
       'libuv thread pool: 2 threads',
     ]);
     expect(await facts('thread')).toContain('OS thread: 44% on CPU, 13% waiting for CPU, 44% idle');
