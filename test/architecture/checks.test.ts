@@ -21,7 +21,13 @@ const components = [...readdirSync(join(root, 'src')).map((name) => `src/${name}
 
 /** Documents about the code name files relative to their folder. The manual also names the files of its examples. */
 const codeDocuments = ['ARCHITECTURE.md', ...components.map((component) => `${component}/README.md`)];
-const documents = ['README.md', 'CHANGELOG.md', ...codeDocuments, ...filesIn('docs', 'media').filter((path) => path.endsWith('.md'))];
+const documents = [
+  'README.md',
+  'CHANGELOG.md',
+  'CONTRIBUTING.md',
+  ...codeDocuments,
+  ...filesIn('docs', 'media').filter((path) => path.endsWith('.md')),
+];
 
 /** Returns the first group of each match outside of code blocks. */
 function findIn(document: string, pattern: RegExp): readonly string[] {
