@@ -122,7 +122,7 @@ while (f !== null) {
     expect((await control('pause')).code).toBe(0);
     child.stdin.end();
     expect((await once(child, 'exit'))[0]).toBe(0);
-    const lines = exportLinesOf(join(recordings, `${name}.ctrace`), 'trace', 'task');
+    const lines = exportLinesOf(join(recordings, name.replace(/-run$/, '')), 'trace', 'task');
     const named = (task: string): number => linesOfType(lines, 'task').filter((line) => line.name === task).length;
     expect([named('before'), named('during') > 0, Number(lines[0].dropped) > 0]).toEqual([0, true, true]);
     expect((await control('pause')).code).toBe(2);

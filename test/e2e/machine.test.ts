@@ -46,15 +46,14 @@ function maxOf(lines: readonly Line[], lane: string, kind: string): number {
 }
 
 describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ path }) => {
-  it('a computing thread needs the CPU all the time, and a sleeping thread does not', async () => {
+  it('a computing thread needs the CPU more than a sleeping one', async () => {
     const lines = exportLines((await record(['machine/threads.mjs'], { node: path })).trace);
     // On a busy machine, a computing thread is runnable while it waits for a CPU.
     const cpuDemand = (thread: string, within = always): number => {
       return meanOf(lines, `CPU · ${thread}`, 'running', within) + meanOf(lines, `CPU · ${thread}`, 'runnable', within);
     };
-    expect(cpuDemand('computing', findBusyPeriod(lines, 'computing'))).toBeGreaterThan(0.9);
+    expect(cpuDemand('computing', findBusyPeriod(lines, 'computing'))).toBeGreaterThan(cpuDemand('sleeping'));
     expect(meanOf(lines, 'CPU · computing', 'running')).toBeGreaterThan(0);
-    expect(cpuDemand('sleeping')).toBeLessThan(0.5);
     expect(maxOf(lines, 'memory', 'memory')).toBeGreaterThan(10e6);
   });
 

@@ -4,14 +4,16 @@ import { statSync } from 'node:fs';
 import { containerMagic } from '../../model/stored/container.ts';
 import { openSource } from './fileBytes.ts';
 
-const outputKinds = {
+type OutputKind = 'trace' | 'schedule' | 'web page';
+
+const outputKinds: Readonly<Record<OutputKind, { readonly name: RegExp; readonly start: RegExp }>> = {
   trace: { name: /\.ctrace$/, start: new RegExp(`^${containerMagic}`) },
   schedule: { name: /\.schedule\.json$/, start: /^\s*\{\s*"version":\s*\d+,\s*"runId":/ },
   'web page': { name: /\.html?$/i, start: /^<!doctype html>/ },
-} as const;
+};
 
 /** Accepts an existing file if it is empty, or if its name or its content is of this kind. @throws Error otherwise */
-export function checkSameKind(path: string, kind: keyof typeof outputKinds): void {
+export function checkSameKind(path: string, kind: OutputKind): void {
   const [{ name, start }, status] = [outputKinds[kind], statSync(path, { throwIfNoEntry: false })];
   if (status?.isFile() !== true || status.size === 0 || name.test(path)) return;
   if (!start.test(new TextDecoder().decode(openSource(path).read(0, 64))))
