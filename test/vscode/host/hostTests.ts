@@ -126,8 +126,8 @@ export const hostTests: readonly HostTest[] = [
       const folder = join(workspace, '.trace-concurrency');
       const findLive = (): string | undefined =>
         readdirSync(folder)
-          .filter((name) => /-slow(-\d+)?$/.test(name) && existsSync(join(folder, name, manifestFileName)))
-          .map((name) => join(folder, `${name}.ctrace`))
+          .filter((name) => /-slow(-\d+)?\.ctrace-run$/.test(name) && existsSync(join(folder, name, manifestFileName)))
+          .map((name) => join(folder, name.replace(/-run$/, '')))
           .find((trace) => !existsSync(trace));
       rmSync(join(workspace, 'enough'), { force: true });
       const running = runProgram(context, 'slow.ts');
