@@ -26,6 +26,9 @@ interface Write extends Target {
   readonly scope: Node | undefined;
 }
 
+/** The key that `Object.assign` writes to. It only shows which object has the state, and the tracer finds what has changed. */
+const anyKey = '*';
+
 /** O(program + writes of these names × writes). */
 export function planStateProbes(program: Node, fields: readonly string[], walk: Walk): void {
   if (fields.length === 0) return;
@@ -38,16 +41,30 @@ export function planStateProbes(program: Node, fields: readonly string[], walk: 
       lastName(write) === name && (owner === undefined || owner === ownerName(write)) && isState(write, writes, program);
     // In a file that writes to it in no other way, the object that is written to has the state.
     const mayAdopt = owner === undefined && !writes.some(isDirect);
+    const started = writes.filter(({ value }) => hasField(value && unwrap(value), name!));
+    const isAssigned = writes.some((write) => lastName(write) === name && (write.keys.length > 0 || isDirect(write)));
+    const otherKeys = [...fields.map((other) => other.split('.').at(-1)!), ...(isAssigned ? [] : [anyKey])];
     for (const write of writes) {
-      const literal = write.value && unwrap(write.value);
+      const isObject = (owner === undefined || owner === lastName(write)) && setsObjectWith(write, started);
       if (isDirect(write)) planWrite(write, (operands) => plan(write, write.node, operands));
-      else if (hasField(literal, name!) && (owner === undefined || owner === lastName(write)) && isHolder(write, name!, writes, program))
+      else if (isObject && isHolder(write, name!, writes, program))
         plan(write, write.value!, `"result","field"${write.isDeclaration && write.scope !== program ? '' : ',1'}`);
+      // A field that is never assigned belongs to the state if another field of its object does.
+      else if (isObject && otherKeys.some((key) => isHolder(write, key, writes, program)))
+        plan(write, write.value!, '"result","field",3');
+      else if (isObject && write.isDeclaration && write.scope === program) plan(write, write.value!, '"result","field",4');
       // Only the run can tell whether this object is the one that has the state.
       else if (lastName(write) === name && write.root !== 'this' && write.keys.length > 0)
         planWrite(write, (operands) => plan(write, write.node, `${operands},${mayAdopt ? 2 : 0}`));
     }
   }
+}
+
+/** Whether it is among `started`, whose values are literals with the field, or replaces such an object, as `node = next(node)` does. */
+function setsObjectWith(write: Write, started: readonly Write[]): boolean {
+  if (started.includes(write)) return true;
+  const isReplaced = !write.isDeclaration && write.value !== undefined && !/Function|Class/.test(unwrap(write.value).type);
+  return isReplaced && started.some((other) => isSameTarget(other, write));
 }
 
 function planWrite({ root, keys, value, isDeclaration }: Write, plan: (operands: string) => void): void {
@@ -65,7 +82,7 @@ function isState(write: Write, writes: readonly Write[], program: Node): boolean
   return writes.some((other) => isSameTarget(other, write) && !isInConstructor(other));
 }
 
-/** Whether an object with this field holds the state: it is a constant of the file, or the field is assigned to later. */
+/** Whether an object with this field holds the state: the field is assigned to later. */
 function isHolder(write: Write, name: string, writes: readonly Write[], program: Node): boolean {
   const field = { ...write, keys: [...write.keys, name] };
   return writes.some((other) => isSameTarget(other, field) && isState(other, writes, program));
@@ -114,8 +131,7 @@ function findWrites(program: Node, walk: Walk): readonly Write[] {
     const own = isFunction(node) || node === program ? new Set(isFunction(node) ? node.params.flatMap(boundNames) : []) : names;
     if (own !== names) declared.set(node, own);
     if (is(node, 'VariableDeclarator')) for (const name of boundNames(node.id)) own.add(name);
-    const write = writeAt(path);
-    if (write !== undefined && !walk.isLibrary(node)) found.push(write);
+    for (const write of writesAt(path)) if (!walk.isLibrary(node)) found.push(write);
     forEachChild(node, (child) => visit({ node: child, parent: path }, own));
   };
   visit({ node: program, parent: undefined }, new Set());
@@ -124,20 +140,26 @@ function findWrites(program: Node, walk: Walk): readonly Write[] {
   return found.map((write) => ({ ...write, scope: closest(write.path, isScopeOf(write.root))?.node }));
 }
 
-function writeAt(path: Path): Omit<Write, 'scope'> | undefined {
+function writesAt(path: Path): readonly Omit<Write, 'scope'>[] {
   const { node } = path;
   if (is(node, 'AssignmentExpression', 'UpdateExpression')) {
-    const target = targetOf(is(node, 'UpdateExpression') ? node.argument : node.left);
-    const isReadable = target?.keys.every((key, at) => !key.startsWith('#') || (at === 0 && isPrivateField(path, target))) === true;
-    const value = is(node, 'AssignmentExpression') && node.operator === '=' ? node.right : undefined;
-    return isReadable ? { ...target!, path, node, value, isDeclaration: false } : undefined;
+    const left = is(node, 'UpdateExpression') ? node.argument : node.left;
+    const value = is(node, 'AssignmentExpression') && node.operator === '=' && targetOf(left) ? node.right : undefined;
+    return targetsOf(left)
+      .filter((target) => target.keys.every((key, at) => !key.startsWith('#') || (at === 0 && isPrivateField(path, target))))
+      .map((target) => ({ ...target, path, node, value, isDeclaration: false }));
+  }
+  if (is(node, 'CallExpression')) {
+    const [callee, first] = [targetOf(node.callee), node.arguments[0]];
+    const target = callee?.root === 'Object' && callee.keys.join() === 'assign' && first && targetOf(first);
+    return target ? [{ ...target, keys: [...target.keys, anyKey], path, node, value: undefined, isDeclaration: false }] : [];
   }
   const declaration = (root: string, keys: readonly string[], value: Node): Omit<Write, 'scope'> => {
     return { root, keys, path, node: value, value, isDeclaration: true };
   };
-  if (is(node, 'VariableDeclarator') && is(node.id, 'Identifier') && node.init) return declaration(node.id.name, [], node.init);
+  if (is(node, 'VariableDeclarator') && is(node.id, 'Identifier') && node.init) return [declaration(node.id.name, [], node.init)];
   const isField = is(node, 'ClassProperty', 'ClassPrivateProperty') && !node.computed && keyOf(node.key) !== '';
-  return isField && node.value ? declaration('this', [keyOf(node.key)], node.value) : undefined;
+  return isField && node.value ? [declaration('this', [keyOf(node.key)], node.value)] : [];
 }
 
 /** Unlike a private accessor, a private field can be read without running code. */
@@ -145,6 +167,15 @@ function isPrivateField(path: Path, { root, keys }: Target): boolean {
   const body = closest(path, (node) => is(node, 'ClassBody'))?.node;
   const isDeclared = is(body, 'ClassBody') && body.body.some((each) => is(each, 'ClassPrivateProperty') && keyOf(each.key) === keys[0]);
   return isDeclared && root === 'this' && keys.length === 1;
+}
+
+/** A pattern has several. */
+function targetsOf(node: Node): readonly Target[] {
+  if (is(node, 'ObjectPattern')) return node.properties.flatMap((each) => (is(each, 'ObjectProperty') ? targetsOf(each.value) : []));
+  if (is(node, 'ArrayPattern')) return node.elements.flatMap((each) => (each ? targetsOf(each) : []));
+  if (is(node, 'AssignmentPattern')) return targetsOf(node.left);
+  const target = targetOf(node);
+  return target ? [target] : [];
 }
 
 function targetOf(wrapped: Node): Target | undefined {

@@ -46,6 +46,8 @@ export class RecordedResources implements AsyncResources {
   /** Pending ticks whose creation was recorded. */
   readonly #ticks = new PendingTicks();
   readonly own: OwnResources = new OwnResources();
+  /** Is called at the end of each callback, and before each one for the sake of the promise reactions that have run in between. */
+  betweenCallbacks: (() => void) | undefined;
   lastAsyncId = 0;
   isEnabled = false;
   readonly #hook = this.#createHook();
@@ -179,6 +181,7 @@ export class RecordedResources implements AsyncResources {
     const recorder = this.#recorder;
     const clock = recorder.clock;
     const lastActive = clock.time;
+    this.betweenCallbacks?.();
     const isKnownTick = this.#ticks.take(asyncId);
     // A known tick was queued before the last callback ended, so the event loop has not waited in between.
     if (isKnownTick) clock.now(ranSinceReading.microtasks);
@@ -215,6 +218,7 @@ export class RecordedResources implements AsyncResources {
 
   #after(asyncId: number): void {
     if (this.#isHidden(asyncId)) return;
+    this.betweenCallbacks?.();
     const clock = this.#recorder.clock;
     clock.read();
     this.#recorder.begin().at(clock).asyncAfterNow(asyncId);

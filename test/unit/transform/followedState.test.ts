@@ -10,13 +10,18 @@ import { instrument } from './instrument.ts';
 function statesOf(source: string, option = 'role'): string {
   const found: string[] = [];
   const stateFields = option.split(',');
+  let endCallback = (): void => {};
   const l = withFollowedState(
     (_site, _kind, operands) => operands,
     stateFields,
     (state) => found.push(Object.values(state).join('/')),
     () => found.push('note'),
+    (readAgain) => {
+      endCallback = readAgain;
+    },
   );
   new Function(runtimeGlobal, instrument(source, { format: 'commonjs', typescript: false, stateFields }))({ l });
+  endCallback();
   return found.join(' ');
 }
 
@@ -34,6 +39,13 @@ it.each([
     'a b c',
   ],
   ['no message and no record', "class Entry { constructor() { this.role = 'a' } } const m = { role: 'b' }; new Entry()", ''],
+  ['Object.assign', "const s = { role: 'a' }; s.role = 'b'; Object.assign(s, { role: 'c' })", 'a b c'],
+  ['an object that only Object.assign changes', "const m = { role: 'x' }, s = { role: 'a' }; Object.assign(s, { role: 'b' })", 'a b'],
+  ['an object from its first change without a probe', "const m = { role: 'x' }, s = { role: 'a' }; Reflect.set(s, 'role', 'b')", 'b'],
+  ['a computed key', "class N { role = 'a'; f() { this.role = 'x' } } const n = new N(); n['role'] = 'b'", 'a b'],
+  ['destructuring', "let role = 'a'; [, role] = [0, 'b']; ({ x: { role = 'c' } } = { x: {} })", 'a b c'],
+  ['a changed copy', "let s = { role: 'a' }; s.role = 'b'; s = { ...s, ...{ role: 'c' } }", 'a b c'],
+  ['no getter that is added later', "const s = {}; s.role = 'a'; Object.defineProperty(s, 'role', { get: () => 'b' })", 'a ?'],
   ['no getter', "const s = { get role() { throw 1 }, set role(v) {} }; s.role = 'a'", '?'],
   ['none of several objects', "class N { f(r) { this.role = r } } new N().f('a'); new N().f('b'); new N().f('c')", 'a note ?'],
 ])('follows %s', (_, source, expected) => {
@@ -43,6 +55,10 @@ it.each([
 it('follows the field of one class, and keeps the order of the option', () => {
   const source = "class A { f() { this.term = 1; this.role = 'a' } } class B { f() { this.role = 'b' } } new B().f(); new A().f()";
   expect(statesOf(source, 'A.role,term')).toBe('1 a/1');
+});
+
+it('follows a field that is never assigned, if its object has the state', () => {
+  expect(statesOf("const m = { term: 9 }, s = { role: 'a', term: 1 }; s.role = 'b'", 'role,term')).toBe('a a/1 b/1');
 });
 
 it('leaves a file alone unless it is asked for', () => {
