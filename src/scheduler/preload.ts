@@ -1,11 +1,18 @@
 // The scheduler's preload: takes over the event loop of a thread when its user code starts.
 
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { join, resolve, sep } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { isInternalThread, isMainThread, threadId } from 'node:worker_threads';
-import { contractFileName, type SchedulerContract, schedulerVariable, unsupportedFileName } from '../model/schedule/contract.ts';
-import { type Membership, type TracerLink, tracerLinkGlobal } from '../model/schedule/lockstep.ts';
+import {
+  contractFileName,
+  type SchedulerContract,
+  schedulerVariable,
+  slotVariable,
+  unsupportedFileName,
+} from '../model/schedule/contract.ts';
+import { type Membership, membershipVariable, type TracerLink, tracerLinkGlobal } from '../model/schedule/lockstep.ts';
 import { isInPackage } from '../model/userCode.ts';
+import { watchTool } from './children/watchTool.ts';
 import { Clocks } from './clocks.ts';
 import { type Internals, loadInternals } from './internals.ts';
 import { enter, findMembership } from './lockstep/enter.ts';
@@ -34,6 +41,8 @@ function joinCluster(own: Membership): void {
     const thread = { internals, project, scripts, clocks: new Clocks(internals) };
     const isInTool = isTool(project, true);
     let isStarted = !isInTool;
+    const variables = { [slotVariable]: process.env[slotVariable], [membershipVariable]: process.env[membershipVariable] };
+    if (isInTool) watchTool(internals, { ...own, folder: dirname(own.socket), variables }, () => isStarted);
     if (isStarted && !own.isExplained) return startLockstep(thread, member, link);
     scripts.watch((path) => {
       if (isInTool) addEvaluatedFile(resolve(own.root, path));
@@ -68,7 +77,10 @@ function prepare(folder: string): void {
     if (!contract.usesSourceMaps) process.nextTick(() => scripts.stopWatching());
   };
   const scripts = new Scripts(project, showOriginalNames(internals, contract.root, contract.debuggedRoot));
-  const thread: Thread = { folder, contract, internals, project, parent, clocks: new Clocks(internals), scripts };
+  const { scheduler, folders } = contract;
+  const inheritance = { scheduler, variables: { [schedulerVariable]: folder, [slotVariable]: folder } };
+  if (isInTool && folders) watchTool(internals, { ...inheritance, folder, folders }, () => isStarted);
+  const thread: Thread = { folder, contract, inheritance, internals, project, parent, clocks: new Clocks(internals), scripts };
   if (isInTool || contract.usesSourceMaps) scripts.watch(onScript);
   if (!isInTool) start(parent === undefined ? process.argv.slice(1).join(' ') : '');
 }

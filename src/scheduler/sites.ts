@@ -90,6 +90,10 @@ export class Sites {
     return scripts.find(({ kind, path }) => kind === 'user' || path.startsWith('node:internal/modules/'))?.kind === 'node';
   }
 
+  hasUserCodeOnStack(): boolean {
+    return this.#findCaller().userCode !== undefined;
+  }
+
   #add(name: string, { origin, userLine }: Partial<Site>, description: OperationSite): Site {
     const key = hashText(name).toString(36);
     const site = { ...description, key, origin: origin ?? key, userLine, count: 0 };

@@ -7,6 +7,8 @@ import { isMainThread, parentPort } from 'node:worker_threads';
 import { endlessFileName, replayFileName, type SchedulerContract } from '../model/schedule/contract.ts';
 import { createRandom } from '../model/schedule/random.ts';
 import type { ThreadSchedule } from '../model/schedule/schedule.ts';
+import { beforeSpawn, type Inheritance, passToProcess, passToWorkers } from './children/passOn.ts';
+import { findUnseenPrograms } from './children/unseenPrograms.ts';
 import type { Clocks } from './clocks.ts';
 import { DelayPlan } from './delays.ts';
 import { watchWrites } from './files/realWrites.ts';
@@ -39,6 +41,7 @@ import { WallClock } from './wallClock.ts';
 export interface Thread {
   readonly folder: string;
   readonly contract: SchedulerContract;
+  readonly inheritance: Inheritance;
   readonly internals: Internals;
   readonly project: Project;
   readonly clocks: Clocks;
@@ -64,7 +67,10 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const resources = new Resources(parts, sites);
   const sockets = new Sockets(internals, operations, resources);
   const ports = new Ports(operations, resources);
-  if (contract.folders) watchWrites(internals, contract.folders, openLimitLog(internals, thread.folder));
+  // Loaders and test runners start programs for themselves, such as esbuild.
+  const actsForUser = (): boolean =>
+    !sites.isLoadingModule() && ((isMainThread && !isInTool) || sites.hasUserCodeOnStack() || Boolean(steps.running?.site.userCode));
+  watchFilesAndChildren(thread, actsForUser);
   replaceRequestTimeouts(internals, () => time.nowMs);
   new FileTimes(internals, () => wallClock.now());
   new ThreadPool(internals, parts, resources).install();
@@ -93,6 +99,17 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
       steps.running = undefined;
     },
   });
+}
+
+function watchFilesAndChildren({ internals, contract, folder, inheritance }: Thread, actsForUser: () => boolean): void {
+  const logLimit = openLimitLog(internals, folder);
+  const lookup = contract.folders && watchWrites(internals, contract.folders, logLimit);
+  beforeSpawn(internals, (spawned) => {
+    const isOfUser = actsForUser();
+    if (lookup && isOfUser) for (const name of findUnseenPrograms(spawned, lookup)) logLimit('unseenProgram', name);
+    passToProcess(spawned, inheritance, isOfUser);
+  });
+  passToWorkers(inheritance);
 }
 
 function createParts(

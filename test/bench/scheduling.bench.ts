@@ -17,14 +17,15 @@ const plan = { seed: 1, delays: {}, random: { share: 0.01, minMs: 0.1, maxMs: 30
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-scheduling-'));
   const logs = join(folder, 'logs');
-  const scheduled = { NODE_OPTIONS: withPreload(undefined, join(root, 'dist/scheduler.cjs')), [schedulerVariable]: logs };
+  const scheduler = join(root, 'dist/scheduler.cjs');
+  const scheduled = { NODE_OPTIONS: withPreload(undefined, scheduler), [schedulerVariable]: logs };
   try {
     return Object.entries(workloads).map(([workload, name]) => {
       const cpuOf = (environment: NodeJS.ProcessEnv): number =>
         measure([process.execPath, join(import.meta.dirname, 'workloads/scheduled.mjs'), workload], { TMPDIR: folder, ...environment })
           .cpuSeconds;
       const ratios = Array.from({ length: rounds }, () => {
-        prepareLogs(logs, { root, plan, usesSourceMaps: false, isPaced: false, debuggedThread: null, marks: [] }, []);
+        prepareLogs(logs, { root, scheduler, plan, usesSourceMaps: false, isPaced: false, debuggedThread: null, marks: [] }, []);
         return cpuOf(scheduled) / cpuOf({});
       });
       return createResult(`scheduling: ${name}`, '×', ratios, { target: 3, bestPossible: 1 });

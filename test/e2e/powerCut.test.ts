@@ -48,6 +48,28 @@ it.each(byEffort(nodes, allNodes))(
   },
 );
 
+it('a power cut at a truncation keeps it, and names the files that it has simulated only in part', async () => {
+  const program = `const fs = require('node:fs');
+    const names = ['rewritten', 'shortened', 'output'];
+    if (fs.existsSync('mixed')) console.error(JSON.stringify(names.map((name) => fs.readFileSync(name, 'utf8'))));
+    else {
+      require('node:net').createServer().listen(7300, '127.0.0.1', () => {
+        console.log('lost');
+        fs.appendFileSync('ofBoth', 'lost');
+        for (const name of ['mixed', 'syncedLater']) for (const flag of ['a', 'as']) fs.appendFileSync(name, 'x', { flag });
+        fs.fsyncSync(fs.openSync('syncedLater'));
+        fs.truncateSync('shortened', 2);
+        fs.writeFileSync('rewritten', 'lost');
+      });
+    }`;
+  const cwd = makeFolder({ 'app.cjs': program, rewritten: 'safe', shortened: 'safe' });
+  await withSession(['--start', `echo x > ofBoth; "${process.execPath}" app.cjs >> output`], { cwd }, async (session) => {
+    const run = await session.run({ seed: 0, faults: [{ kind: 'power', when: { event: 'truncate', nth: 2 }, ms: 50 }] }, usualRules);
+    expect(printedBy(run)).toBe('["","sa",""]\n');
+    expect(session.cluster.limits.doubts).toEqual([describeLimit('partlySimulatedFile', ['mixed', 'ofBoth'])]);
+  });
+});
+
 it('with --in-place, a power cut changes no file, and all are named as real', async () => {
   const { cwd, stores, limits } = await cutPower(process.execPath, true);
   expect(stores).toMatchObject({ rotated: { b: 'safe lost' }, hardLink: { b: 'lost' }, neverSynced: { a: 'lost' } });

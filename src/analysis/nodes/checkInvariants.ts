@@ -1,6 +1,7 @@
 // Checks the user's predicates on the states of the nodes: in this run, and in every order that its messages allow.
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { describeAbsentFields } from '../../model/trace/fieldsRead.ts';
 import type { Invariant } from '../../model/trace/nodes.ts';
 import { runsOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -9,7 +10,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { partWithNodes } from '../runContacts.ts';
 import { verdictOf } from '../simulation.ts';
 import { graphOf } from './graphOf.ts';
-import { findNamesRead, findSharedNames, nameNodesFor } from './invariantNames.ts';
+import { findAbsentFields, findNamesRead, findSharedNames, nameNodesFor } from './invariantNames.ts';
 import { type GlobalState, type Lattice, latticeOf, pointsOf, stateAt, visitCuts, visitRun } from './searchCuts.ts';
 import { pointsOfVerdict } from './verdictCut.ts';
 
@@ -56,7 +57,11 @@ function checkByNames(trace: Trace, unnamed: Lattice, invariant: Invariant, budg
   const used = new Set(shared.length === 0 ? [] : [...graphOf(trace).nodes.map(({ name }) => name), ...findNamesRead(lattice, invariant)]);
   const unclear = shared.find((name) => used.has(name));
   if (unclear !== undefined) return unchecked(invariant, translatableText('several threads have the name {0} at once', unclear));
-  const result = checkInvariant(lattice, invariant, budget);
+  const checked = checkInvariant(lattice, invariant, budget);
+  // The result stays the same, because such a field may be optional.
+  const absent = checked.result === 'holds' || checked.result === 'unknown' ? findAbsentFields(lattice, invariant) : [];
+  const result =
+    absent.length === 0 ? checked : { ...checked, message: translatableText('{0} {1}', checked.message, describeAbsentFields(absent)) };
   if (renamed === undefined) return result;
   return { ...result, message: translatableText('{0} Its "{1}" is the node that the diagram calls "{2}".', result.message, ...renamed) };
 }

@@ -3,6 +3,7 @@
 import { attempt } from '../../model/attempt.ts';
 import { clusterOf } from '../../model/contract/cluster.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
+import { addFieldsRead } from '../../model/trace/fieldsRead.ts';
 import type { Invariant } from '../../model/trace/nodes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { nodeName, numberedNamesOf } from '../threadNames.ts';
@@ -69,6 +70,17 @@ export function findNamesRead(lattice: Lattice, { holds }: Invariant): ReadonlyS
   let count = 0;
   visitCuts(lattice, (cut) => ++count <= maxProbedCuts && probe(cut));
   return read;
+}
+
+/** The fields that it reads in the states through which the run has gone, and that no node has ever had. */
+export function findAbsentFields(lattice: Lattice, invariant: Invariant): readonly string[] {
+  const read = new Set<string>();
+  visitRun(lattice, (cut) => {
+    const state = stateAt(lattice, cut);
+    if (state !== null) addFieldsRead(read, invariant, state);
+    return true;
+  });
+  return [...read].filter((name) => !lattice.changes.some(({ status }) => status !== null && status !== 'down' && name in status));
 }
 
 /** The names that several threads have given themselves at once, or under which several have published the states of their inner nodes. */

@@ -100,7 +100,7 @@ function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreReques
       command.limitMs = limitMs ?? Math.min(firstLimitMs, Math.max(minLimitMs, 10 * (performance.now() - startMs)));
       if (run.schedule.threads.length > 0) return run;
       const lastLine = run.output.trim().split('\n').at(-1)!.slice(0, 200);
-      const problem = `expected the command to run JavaScript or TypeScript from ${cwd}, but it ended (${run.ended}) without doing so`;
+      const problem = `expected the command to run JavaScript or TypeScript from ${cwd} that is not in node_modules (to explore a package, start in its folder), but it ended (${run.ended}) without doing so`;
       throw new HostError('INPUT_MISSING', lastLine === '' ? problem : `${problem}: ${lastLine}`);
     },
   };

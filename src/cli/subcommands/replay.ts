@@ -70,6 +70,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
     await command.dispose();
   }
   for (const [text, count] of results) process.stderr.write(`${times === null ? '\n' : `${count} of ${times}: `}${text}\n`);
+  for (const doubt of command.limits.doubts) process.stderr.write(`${printable(translateText(doubt))}\n`);
 }
 
 function chooseCommand(parsed: ParsedOptions, file: ScheduleFile | ClusterScheduleFile): Pick<CommandRequest, 'kind' | 'command' | 'cwd'> {

@@ -1,6 +1,6 @@
 // Gives one thread at a time the turn, and carries out what it asks for.
 
-import type { FaultPlan, RunRules } from '../../model/schedule/faults.ts';
+import { type FaultPlan, type RunRules, truncateEvent } from '../../model/schedule/faults.ts';
 import type { Effect, Place, Question, Start, Turn } from '../../model/schedule/lockstep.ts';
 import { type Machine, NotSimulatedError, type RealEnding, type ThreadLine } from '../../model/schedule/machine.ts';
 import { maskText } from '../../model/texts/secrets.ts';
@@ -204,9 +204,12 @@ export class Coordinator implements LifeListener {
         return { isFound: this.lives.kill(question.pid, question.signal) };
       case 'portMessage':
         return { latencyMs: this.#sendOnPort(this.#posters.get(node) ?? node, node, question.name) };
-      case 'changeFile':
-        this.stage.machine.disk.beforeChange(question.change, { writer: node.process, place: question.place });
+      case 'changeFile': {
+        const { change, place } = question;
+        if (this.stage.machine.disk.beforeChange(change, { writer: node.process, place }))
+          this.stage.onOccurrence({ events: [truncateEvent], sender: node, receiver: node, truncation: { path: change.path, place } });
         return {};
+      }
       case 'isAlive':
         return {};
       case 'unsupported':

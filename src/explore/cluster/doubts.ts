@@ -1,6 +1,7 @@
 // Says why the verdict on a search or a run means less than it seems to. A pass is shown as good only if there is no such doubt.
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { describeAbsentFields } from '../../model/trace/fieldsRead.ts';
 import { type Expectation, keyOfField, parseExpectation } from './expectations.ts';
 import type { ClusterRun } from './simulation.ts';
 
@@ -12,7 +13,9 @@ interface Checked {
   readonly fields: { readonly stateFields?: readonly string[] };
 }
 
-interface Evidence extends Pick<ClusterRun, 'failure' | 'values' | 'isEndJudged'> {
+interface Evidence
+  extends Pick<ClusterRun, 'failure' | 'values' | 'isEndJudged'>,
+    Partial<Pick<ClusterRun, 'fieldsRead' | 'violatedWithEnded'>> {
   readonly events: ReadonlyMap<string, unknown>;
   /** Only for a search: how often a fault has hit something. */
   readonly hits?: number;
@@ -31,8 +34,17 @@ export function doubtsOf({ expectations, invariants, fields }: Checked, evidence
   const ofFile = invariants === null ? [] : unreadFields({ fields: fields.stateFields ?? [] }, values);
   const isBlind = invariants !== null && values.size === 0 && ofFile.length === 0;
   const blind = isBlind ? [translatableText('No node has a state, so the invariants have checked nothing.')] : [];
-  const all = [...doubtsOfNetwork(evidence), ...ofExpectations, ...ofFile, ...blind];
+  const all = [...doubtsOfNetwork(evidence), ...ofExpectations, ...ofFile, ...blind, ...doubtsOfStates(fields.stateFields ?? [], evidence)];
   return [...new Map(all.map((doubt) => [JSON.stringify(doubt), doubt])).values()];
+}
+
+/** A field in `followed` that no node has had is left to {@link unreadFields}. */
+function doubtsOfStates(followed: readonly string[], { values, fieldsRead, violatedWithEnded }: Evidence): readonly TranslatableText[] {
+  const absent = [...(fieldsRead ?? [])].filter((name) => !values.has(name) && !followed.map(keyOfField).includes(name));
+  const ofEnded = [...(violatedWithEnded ?? [])].map((name) =>
+    translatableText('"{0}" held only because a node with one of these values had ended before the other value occurred.', name),
+  );
+  return [...(absent.length === 0 ? [] : [describeAbsentFields(absent)]), ...ofEnded];
 }
 
 function doubtsOfNetwork({ events, hits }: Evidence): readonly TranslatableText[] {

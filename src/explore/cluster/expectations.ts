@@ -5,6 +5,8 @@ import type { Invariant, NodeState } from '../../model/trace/nodes.ts';
 export interface Expectation extends Invariant {
   /** Whether it only has to hold when the faults are over. */
   readonly isFinal: boolean;
+  /** Whether the user may also mean the nodes that have ended, as with the outcome of a transaction. */
+  readonly concernsEnded?: boolean;
   /** The names of the variables or fields that it reads, as for `--state`. */
   readonly fields: readonly string[];
   /** The values that it looks for, each after its field. */
@@ -68,7 +70,8 @@ function parse(given: string, value: string): Expectation | null {
     return create(true, [agreed], (nodes) => new Set(Object.values(nodes).flatMap((state) => read(state, agreed) ?? [])).size < 2);
   const [first, one, second, other] = match(`never ${value}(?:${gap}and | ?&& ?)${value}`);
   if (first === undefined) return null;
-  return create(false, [first, second], (nodes) => having(nodes, first, one!).length === 0 || having(nodes, second!, other!).length === 0);
+  const lacksOne = (nodes: Nodes): boolean => having(nodes, first, one!).length === 0 || having(nodes, second!, other!).length === 0;
+  return { ...create(false, [first, second], lacksOne), concernsEnded: true };
 }
 
 function withoutQuotes(text: string): string {

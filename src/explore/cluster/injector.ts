@@ -149,7 +149,7 @@ export class Injector {
       if (isFatal && (undone !== undefined || pendingWrite !== null))
         applied.loss = { path: path ?? null, place: undone?.place ?? pendingWrite };
       if (fault.kind === 'kill') this.#lives.end(node, { code: null, signal: 'SIGKILL' });
-      else if (isFatal) this.#lives.crash(node, fault.kind === 'power');
+      else if (isFatal) this.#lives.crash(node, fault.kind === 'power', occurrence?.truncation !== undefined);
       else node.pauses++;
       this.#endLater(applied, () => {
         if (isFatal) return this.#lives.restart(node);

@@ -4,6 +4,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import type { FailureKind } from '../../model/kinds/faultKinds.ts';
 import type { Deed, Place } from '../../model/schedule/lockstep.ts';
 import { NotSimulatedError } from '../../model/schedule/machine.ts';
+import { addFieldsRead } from '../../model/trace/fieldsRead.ts';
 import type { Invariant, NodeState } from '../../model/trace/nodes.ts';
 import type { SimulatedNode, Stage } from './stage.ts';
 
@@ -26,7 +27,7 @@ export interface NamedState {
   readonly fields: NodeState;
 }
 
-export type CheckedInvariant = Invariant & { readonly isFinal?: boolean };
+export type CheckedInvariant = Invariant & { readonly isFinal?: boolean; readonly concernsEnded?: boolean };
 
 const maxValues = 100;
 
@@ -41,11 +42,17 @@ export class Judge {
   isEndJudged = false;
   /** By field of any state: its first values, as texts. `?` is an unknown one. */
   readonly values: Map<string, Set<string>> = new Map();
+  /** The fields that the invariants have asked for. */
+  readonly fieldsRead: Set<string> = new Set();
+  /** The names of the invariants that are false if the last states of ended nodes count too. */
+  readonly violatedWithEnded: Set<string> = new Set();
   readonly #stage: Stage;
   readonly #invariants: readonly CheckedInvariant[];
   readonly #failOn: readonly FailureKind[];
   /** By the id of a node, with the name that it acts for, if any. A node that has ended in order counts only in the end. */
   readonly #states = new Map<string, NamedState & { hasEnded?: true }>();
+  /** As `#states`, but a node keeps its state however it ends. */
+  readonly #lastStates = new Map<string, NamedState>();
   #lastChange: Pick<ClusterFailure, 'node' | 'place'> | undefined;
 
   constructor(stage: Stage, invariants: readonly CheckedInvariant[], failOn: readonly FailureKind[]) {
@@ -80,7 +87,7 @@ export class Judge {
     this.#lastChange = { node: owner, place };
     if (changes === null) return void this.#states.delete(key);
     const fields = Object.freeze({ ...before, ...changes });
-    this.#states.set(key, { owner, name, fields });
+    for (const states of [this.#states, this.#lastStates]) states.set(key, { owner, name, fields });
     for (const [field, value] of Object.entries(changes)) addValue(this.values, field, String(value));
     const [first, value] = Object.entries(fields)[0] ?? [];
     if (first === undefined || before?.[first] === value) return;
@@ -90,6 +97,8 @@ export class Judge {
   }
 
   onEnd(owner: SimulatedNode, isOrderly: boolean): void {
+    // A node can change its state and end in the same turn.
+    if (isOrderly && this.#lastChange?.node === owner) this.checkChanges();
     for (const [key, state] of this.#states) {
       if (state.owner !== owner) continue;
       this.#lastChange = { node: owner, place: null };
@@ -102,8 +111,12 @@ export class Judge {
   checkChanges(): void {
     const change = this.#lastChange;
     this.#lastChange = undefined;
-    const violated = change && this.#findViolated(false);
+    if (change === undefined) return;
+    const violated = this.#findViolated(false);
     if (violated) this.fail('invariant', violated.name, change.node, { place: change.place, states: violated.states });
+    for (const invariant of this.#invariants)
+      if (invariant.concernsEnded && !holds(invariant, statesByName([...this.#lastStates.values()])))
+        this.violatedWithEnded.add(invariant.name);
   }
 
   get holdsInTheEnd(): boolean {
@@ -121,6 +134,7 @@ export class Judge {
     const states = [...this.#states.values()].filter(({ hasEnded }) => isEnd || !hasEnded);
     const nodes = statesByName(states);
     const violated = this.#invariants.find((invariant) => (invariant.isFinal ?? false) === isEnd && !holds(invariant, nodes));
+    if (!isEnd && violated === undefined) for (const invariant of this.#invariants) addFieldsRead(this.fieldsRead, invariant, nodes);
     return violated && { name: violated.name, states };
   }
 }

@@ -146,11 +146,11 @@ export class Lives {
   }
 
   /** Its parent does not notice. */
-  crash(node: SimulatedNode, isPowerCut: boolean): void {
+  crash(node: SimulatedNode, isPowerCut: boolean, keepsTruncations = false): void {
     this.#takeDown(node, isPowerCut ? 'power' : 'crash', null);
     if (!isPowerCut) return;
     node.hasPower = false;
-    this.#stage.machine.disk.cutPower((writer) => node.powers(writer));
+    this.#stage.machine.disk.cutPower((writer) => node.powers(writer), keepsTruncations);
   }
 
   restart(node: SimulatedNode): void {

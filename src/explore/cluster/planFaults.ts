@@ -1,7 +1,7 @@
 // Draws the faults of a run. It knows no protocol: only which events have occurred, how often, and which timers the program sets.
 
 import { type FaultKind, messageFaults } from '../../model/kinds/faultKinds.ts';
-import { type Anchor, type Fault, type FaultPlan, foreverMs, type Role } from '../../model/schedule/faults.ts';
+import { type Anchor, type Fault, type FaultPlan, foreverMs, type Role, truncateEvent } from '../../model/schedule/faults.ts';
 import { createRandom, logUniform, type Random } from '../../model/schedule/random.ts';
 import type { EventCount } from './injector.ts';
 import type { ClusterRun } from './simulation.ts';
@@ -75,6 +75,10 @@ export function planFaults(seed: number, kinds: readonly FaultKind[], knowledge:
   return { seed, faults: Array.from({ length: draw.burstCount() }, () => draw.burst(own)).flat() };
 }
 
+function hasDataAtRisk(event: string): boolean {
+  return event === truncateEvent || event.startsWith('unsynced ');
+}
+
 class Draw {
   readonly #random: Random;
   readonly #knowledge: Knowledge;
@@ -104,7 +108,7 @@ class Draw {
     if (messageFaults.includes(kind)) return [{ kind, when, ms: kind === 'split' ? logUniform(this.#random, 0.1, 10) : this.#duration() }];
     const { servers } = this.#knowledge;
     if ('atMs' in when) return [this.#ofNodes(kind, when, this.#someOf(servers))];
-    const hasUnsynced = kind === 'power' && when.event.startsWith('unsynced ');
+    const hasUnsynced = kind === 'power' && hasDataAtRisk(when.event);
     const [first, second] = this.oneOf(shapes.filter(([role]) => !hasUnsynced || withSender.includes(role)));
     const fault = this.#ofNodes(kind, when, first);
     if (second === undefined) return [fault];
@@ -135,7 +139,7 @@ class Draw {
     const { events, untilMs } = this.#knowledge;
     const all = this.#knowledge.eventsFor(kind);
     if (!messageFaults.includes(kind) && (all.length === 0 || this.#random() < 0.2)) return { atMs: Math.round(this.#random() * untilMs) };
-    const unsynced = all.filter((event) => event.startsWith('unsynced '));
+    const unsynced = all.filter(hasDataAtRisk);
     const event = this.oneOf(kind === 'power' && unsynced.length > 0 && this.#random() < 0.7 ? unsynced : all);
     return { event, nth: 1 + this.below(events.get(event)!.count) };
   }

@@ -42,6 +42,8 @@ export class FaultSearch {
   readonly hits: Map<FaultKind, number> = new Map();
   /** Those of the states of all runs. */
   readonly values: ClusterRun['values'] = new Map();
+  readonly fieldsRead: ClusterRun['fieldsRead'] = new Set();
+  readonly violatedWithEnded: ClusterRun['violatedWithEnded'] = new Set();
   readonly orders: Set<number> = new Set();
   /** Those that failed, but not again. */
   readonly unconfirmed: ClusterRun[] = [];
@@ -120,6 +122,8 @@ export class FaultSearch {
     this.runs++;
     this.hasFailed ||= run.failure !== null;
     for (const [field, values] of run.values) for (const value of values) addValue(this.values, field, value);
+    for (const field of run.fieldsRead) this.fieldsRead.add(field);
+    for (const name of run.violatedWithEnded) this.violatedWithEnded.add(name);
     this.simulatedMs += run.endMs;
     this.orders.add(checksumsOf(run).reduce((sum, checksum) => sum ^ checksum, 0));
     for (const { kind } of run.plan.faults) this.hits.set(kind, (this.hits.get(kind) ?? 0) + 1);

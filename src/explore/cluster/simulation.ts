@@ -26,6 +26,8 @@ export interface ClusterRun {
   readonly occurrences: Injector['occurrences'];
   readonly timersMs: readonly number[];
   readonly values: Judge['values'];
+  readonly fieldsRead: Judge['fieldsRead'];
+  readonly violatedWithEnded: Judge['violatedWithEnded'];
   readonly isEndJudged: boolean;
   readonly sharedFiles: ReadonlySet<string>;
   /** The connections to addresses at which no node has ever listened. */
@@ -142,6 +144,8 @@ export class Simulation {
       occurrences: injector.occurrences,
       timersMs,
       values: judge.values,
+      fieldsRead: judge.fieldsRead,
+      violatedWithEnded: judge.violatedWithEnded,
       isEndJudged: judge.isEndJudged,
       sharedFiles,
       strangers: connections.refused.filter(({ protocol, address }) => addresses.ownerOf(protocol, address) === undefined),

@@ -117,6 +117,7 @@ export interface Occurrence {
   readonly isReceipt?: boolean;
   /** Of a change of state, as `role = leader`. */
   readonly change?: { readonly text: string; readonly place: Place };
+  readonly truncation?: { readonly path: string; readonly place: Place };
 }
 
 export interface Cut {

@@ -39,7 +39,7 @@ export function tellFaults({ applied, nodes }: Pick<ClusterRun, 'applied' | 'nod
       : isNamed
         ? translatableText('At {0}, {1}, and {2}.', duration(atMs), event, effect)
         : translatableText('At {0}, {1}.', duration(atMs), effect);
-    const own = isNamed ? (occurrence.message ?? occurrence.change)?.place : null;
+    const own = isNamed ? (occurrence.message ?? occurrence.change ?? occurrence.truncation)?.place : null;
     return { text, atMs, places: [own ?? [], loss?.place ?? []].flat() };
   });
 }
@@ -96,10 +96,12 @@ function describeViolation(
 
 /** `hit`: the receivers that a fault of the message has hit. */
 function describeEvent(
-  { sender, receiver, message, change, isReceipt }: Occurrence,
+  { sender, receiver, message, change, truncation, isReceipt }: Occurrence,
   hit: readonly SimulatedNode[],
   nameOf: NameOf,
 ): TranslatableText {
+  if (truncation !== undefined)
+    return translatableText('{0} truncates {1}', nameOf(sender), at(cleanText(truncation.path.split('/').at(-1)!), truncation.place));
   if (message === undefined) return translatableText('{0} changes to {1}', nameOf(sender), at(cleanText(change!.text), change!.place));
   // A message without a name is named after a line of the running script, which may be compiled.
   const isNameless = /^(?:data|.*\.[cm]?[jt]sx?:\d+)$/.test(message.name) && message.place !== null;

@@ -1,10 +1,8 @@
 // Finds the processes of an exploration by a variable that they inherit, also if they have left their process group.
 
 import { sep } from 'node:path';
+import { slotVariable } from '../../model/schedule/contract.ts';
 import { identifyProcess, listPids, readEnvironment, signalProcess } from '../system/processes.ts';
-
-/** Its value is the folder for the logs of the run. */
-export const slotVariable = 'TRACE_CONCURRENCY_SLOT';
 
 /** Kills the processes of the runs whose logs are in or below `folder`, and returns their number. Only Linux shows them. */
 export function killLeftovers(folder: string): number {

@@ -5,6 +5,7 @@ import { closeSync, existsSync, openSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { basename, join } from 'node:path';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
+import { slotVariable, startedByUserVariable } from '../../model/schedule/contract.ts';
 import { type Membership, membershipVariable, type Refusal, type Stdio } from '../../model/schedule/lockstep.ts';
 import {
   type Launch,
@@ -96,7 +97,8 @@ export class RealMachine implements Machine {
       waitsForDebugger: debugged === life.id,
     };
     const options = given.NODE_OPTIONS?.includes(scheduler) ? given.NODE_OPTIONS : withPreload(given.NODE_OPTIONS, scheduler);
-    const env = { ...given, NODE_OPTIONS: options, [membershipVariable]: JSON.stringify(own) };
+    const ofRun = { [slotVariable]: this.#setup.folder, ...(spawned && { [startedByUserVariable]: '1' }) };
+    const env = { ...given, ...ofRun, NODE_OPTIONS: options, [membershipVariable]: JSON.stringify(own) };
     const parent = launch.kind === 'spawned' ? (launch.parent as Command) : undefined;
     const wanted = spawned?.stdio ?? shellStdio;
     const console = parent === undefined ? this.#openOutput(null) : undefined;

@@ -1,9 +1,12 @@
 // Runs one command under the scheduler as often as needed, several times at once, each time in a copy of its folder.
 
+import { realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
+import { sep } from 'node:path';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { type Plan, type SchedulerContract, schedulerVariable } from '../../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
+import { openCacheFolder } from '../files/cacheFolder.ts';
 import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../launch/runTraced.ts';
 import { commandLine } from '../launch/startProgram.ts';
@@ -32,6 +35,9 @@ export class ScheduledCommand {
   readonly limits: SeenLimits;
   readonly #request: CommandRequest;
   readonly #slots: Slots;
+  /** The real paths of the folders to which the tracer writes. */
+  readonly #tracerFolders: string[] = [];
+  #hasRun = false;
 
   /** @throws HostError */
   constructor(request: CommandRequest & LimitListener) {
@@ -65,9 +71,11 @@ export class ScheduledCommand {
   async #runInSlot(slot: Slot, plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<ScheduledRun> {
     const { marks = [], debuggedThread = null, usesSourceMaps = true, trace } = options;
     const root = slot.copy?.root ?? this.#slots.cwd;
-    // With --in-place, the user has asked for writes to the project. A traced run only repeats one that was watched.
+    // With --in-place, the user has asked for writes to the project.
     const scratch = slot.copy ? [this.#slots.folder] : [root, tmpdir()];
-    const watched = trace === undefined && { folders: { scratch, own: [slot.logs] } };
+    // A traced run after another run only repeats one that was watched.
+    const watched = (trace === undefined || !this.#hasRun) && { folders: { scratch, own: [slot.logs] } };
+    this.#hasRun = true;
     const debuggedRoot = debuggedThread === null ? undefined : this.#slots.cwd;
     let output = '';
     const onOutput = (text: string): void => {
@@ -79,6 +87,7 @@ export class ScheduledCommand {
         slot.logs,
         {
           root,
+          scheduler: this.#request.scheduler,
           plan: plan ?? { seed: 0, delays: {} },
           usesSourceMaps,
           isPaced: trace !== undefined,
@@ -100,7 +109,7 @@ export class ScheduledCommand {
         schedule: { seed: plan?.seed ?? 0, threads },
       };
     } finally {
-      this.limits.add(readLimits(slot.logs));
+      this.limits.add(readLimits(slot.logs).filter(([, name]) => !this.#tracerFolders.some((own) => (name + sep).startsWith(own + sep))));
       // A debugger has helper processes among them.
       if (debuggedThread === null) killLeftovers(slot.logs);
     }
@@ -119,7 +128,10 @@ export class ScheduledCommand {
     const lifeline = withTimeLimit(lifelineOf(signal), this.limitMs === null ? maxTimerMs : this.limitMs + tracingMs);
     // The schedule is that of a run in which Node.js alone has loaded the files.
     const recording = { level: 'full', replacesTool: false, original: { command, cwd } } as const;
-    const { ended } = await runTraced({ ...request, ...recording, out, lifeline, isShielded: true });
+    const onStart: RunRequest['onStart'] = ({ folder }) => {
+      this.#tracerFolders.push(realpathSync(folder), realpathSync(openCacheFolder(request.environment) ?? folder));
+    };
+    const { ended } = await runTraced({ ...request, ...recording, onStart, out, lifeline, isShielded: true });
     signal.throwIfAborted();
     return lifeline.isTimedOut() ? 'timeLimit' : (ended.code ?? ended.signal!);
   }

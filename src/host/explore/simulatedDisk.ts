@@ -17,6 +17,8 @@ interface UnsyncedFile extends UnsyncedWrite {
   readonly descriptor: number;
   /** The synced bytes, or only their number as long as they are still the start of the file. */
   synced: Uint8Array | number;
+  /** How many of the synced bytes no truncation has removed. */
+  untruncated: number;
   /** The id of the folder in which the write has created the file, until that folder is synced. */
   newIn: string | undefined;
   /** The processes whose unsynced writes count as synced, because another process has written on top of them. */
@@ -35,6 +37,8 @@ export class SimulatedDisk implements Disk {
   readonly #paths = new Map<string, string>();
   /** The files whose unsynced writes could not be followed, by path. */
   readonly #unfollowed = new Set<string>();
+  /** By id: who has made unsynced writes that count as synced, because a write with `O_SYNC` has followed them. */
+  readonly #presumedSynced = new Map<string, Writer>();
   /** The change that was announced last. Its result is examined before anything else is done. */
   #pending: { readonly path: string; readonly creation: UnsyncedWrite | undefined } | undefined;
   #expectsPowerCut = false;
@@ -49,8 +53,19 @@ export class SimulatedDisk implements Disk {
     for (const [id, { stats }] of listFiles(this.#folders)) this.#versions.set(id, versionOf(stats));
   }
 
-  beforeChange({ action, id, path: given }: FileChange, by: Omit<UnsyncedWrite, 'path'>): void {
+  beforeChange(change: FileChange, by: Omit<UnsyncedWrite, 'path'>): boolean {
     this.settle();
+    const { action, id, truncatesTo = Number.POSITIVE_INFINITY } = change;
+    const earlier = this.#unsynced.get(id ?? '');
+    if (action === 'syncedWrite' && earlier && fstatSync(earlier.descriptor).size > 0) this.#presumedSynced.set(id!, earlier.writer);
+    this.#noteChange(change, by);
+    const file = this.#unsynced.get(id ?? '');
+    if (file === undefined || truncatesTo >= file.untruncated) return false;
+    file.untruncated = truncatesTo;
+    return true;
+  }
+
+  #noteChange({ action, id, path: given }: FileChange, by: Omit<UnsyncedWrite, 'path'>): void {
     if (action === 'name') return;
     const isUnsynced = action === 'append' || action === 'overwrite';
     if (!this.#folders.some((folder) => given.startsWith(folder + sep))) return void (isUnsynced && this.#unfollowed.add(given));
@@ -70,6 +85,7 @@ export class SimulatedDisk implements Disk {
   sync(id: string): void {
     this.settle();
     this.#forget(id);
+    this.#presumedSynced.delete(id);
     for (const file of this.#unsynced.values()) if (file.newIn === id) file.newIn = undefined;
   }
 
@@ -82,7 +98,7 @@ export class SimulatedDisk implements Disk {
     this.#versions.set(idOf(stats), versionOf(stats));
     this.#paths.set(idOf(stats), path);
     const file = creation && this.#follow(stats, creation);
-    if (file !== undefined) Object.assign(file, { synced: 0, newIn: folderIdOf(path) });
+    if (file !== undefined) Object.assign(file, { synced: 0, untruncated: 0, newIn: folderIdOf(path) });
   }
 
   findUnsynced(isChosen: (writer: Writer) => boolean): UnsyncedWrite | undefined {
@@ -95,17 +111,23 @@ export class SimulatedDisk implements Disk {
     return undefined;
   }
 
-  cutPower(isOnMachine: (writer: Writer) => boolean): void {
+  cutPower(isOnMachine: (writer: Writer) => boolean, keepsTruncations: boolean): void {
     this.settle();
     for (const [id, file] of listFiles(this.#folders)) {
       this.#checkVersion(file.paths[0], file.stats);
+      const inPart: Limit = ['partlySimulatedFile', relative(this.#folders[0]!, file.paths[0])];
+      const presumed = this.#presumedSynced.get(id);
+      if (presumed !== undefined && isOnMachine(presumed)) this.limits.push(inPart);
       const unsynced = this.#unsynced.get(id);
       if (unsynced === undefined) continue;
       if ([...unsynced.earlierWriters].some(isOnMachine)) this.#unfollowed.add(file.paths[0]);
       if (!isOnMachine(unsynced.writer)) continue;
       // A process that runs on never sees its own writes vanish.
       if (unsynced.writer.isAlive || !isOnlyScratch(file)) this.#unfollowed.add(file.paths[0]);
-      else this.#undo(unsynced, file);
+      else {
+        this.#undo(unsynced, file, keepsTruncations);
+        if (this.#unfollowed.delete(file.paths[0])) this.limits.push(inPart);
+      }
     }
     for (const [id, { writer }] of this.#unsynced) if (isOnMachine(writer)) this.#forget(id);
     for (const path of this.#unfollowed) this.limits.push(['unsimulatedFile', relative(this.#folders[0]!, path)]);
@@ -117,10 +139,10 @@ export class SimulatedDisk implements Disk {
   }
 
   /** A new file is gone if it has only the name under which it was created. With any other name, it is left empty. */
-  #undo({ path: firstPath, newIn, synced, descriptor }: UnsyncedFile, file: ScratchFile): void {
+  #undo({ path: firstPath, newIn, synced, untruncated, descriptor }: UnsyncedFile, file: ScratchFile, keepsTruncations: boolean): void {
     const [path, ...links] = file.paths;
     if (links.length === 0 && newIn === folderIdOf(path) && basename(path) === basename(firstPath)) return removeOwn(path);
-    restoreContent(file, synced);
+    restoreContent(file, keepsTruncations && typeof synced !== 'number' ? synced.subarray(0, untruncated) : synced);
     this.#versions.set(idOf(file.stats), versionOf(fstatSync(descriptor, { bigint: true })));
   }
 
@@ -129,6 +151,8 @@ export class SimulatedDisk implements Disk {
     const known = this.#versions.get(idOf(stats));
     if (known === versionOf(stats)) return;
     this.#forget(idOf(stats));
+    // An empty file has no data to lose. A shell creates one for a redirection.
+    if (stats.size === 0n) return;
     // Node.js and its loaders keep their caches in the temporary folder.
     if (known !== undefined || path.startsWith(this.#folders[0] + sep)) this.#unfollowed.add(path);
   }
@@ -139,7 +163,7 @@ export class SimulatedDisk implements Disk {
     const descriptor = known?.descriptor ?? valueOrNull(() => openSync(write.path, 'r'));
     if (descriptor === null) return void this.#unfollowed.add(write.path);
     const earlierWriters = new Set(known && [...known.earlierWriters, known.writer]);
-    const file = { ...write, descriptor, synced: Number(stats.size), newIn: undefined, earlierWriters };
+    const file = { ...write, descriptor, synced: Number(stats.size), untruncated: Number(stats.size), newIn: undefined, earlierWriters };
     this.#unsynced.set(idOf(stats), file);
     return file;
   }

@@ -4,12 +4,12 @@ import { realpathSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { entryOf } from '../../model/entryOf.ts';
+import { slotVariable } from '../../model/schedule/contract.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import type { RunRequest } from '../launch/runTraced.ts';
 import { withVariables } from '../system/environment.ts';
 import { guardWithScript } from '../system/guards.ts';
-import { slotVariable } from './leftovers.ts';
 import { redirectPaths } from './redirectPaths.ts';
 import { ScratchCopy } from './scratchCopy.ts';
 

@@ -6,6 +6,12 @@ import type { Delays, OperationSite, Step } from './schedule.ts';
 /** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */
 export const schedulerVariable = 'TRACE_CONCURRENCY_SCHEDULER';
 
+/** All processes of a run have this variable, by which they are found and ended. Its value is the folder for the logs of the run. */
+export const slotVariable = 'TRACE_CONCURRENCY_SLOT';
+
+/** This variable is set in the processes that the user's code has started, also through other programs. */
+export const startedByUserVariable = 'TRACE_CONCURRENCY_STARTED_BY_USER';
+
 export const contractFileName = 'contract.json';
 
 /** Decides the delays of a run. */
@@ -21,6 +27,8 @@ export interface Plan {
 export interface SchedulerContract {
   /** The folder of the project. Its files are user code, except for those in `node_modules`. */
   readonly root: string;
+  /** The path of the built scheduler. */
+  readonly scheduler: string;
   /** Only under a debugger: the user's own folder, of which `root` may be a copy. */
   readonly debuggedRoot?: string | undefined;
   /** If it is set, the threads log their writes to real files. */

@@ -4,9 +4,13 @@ import type { FailureKind, FaultKind } from '../kinds/faultKinds.ts';
 
 /**
  * The `nth` event of its kind in a run, or a time. The events are `send NAME` and `receive NAME` for a message, `unsynced NAME` for the
- * receipt of one whose sender has data that a power cut would lose, `state FIELD=VALUE`, and `from NODE` for any message of a node.
+ * receipt of one whose sender has data that a power cut would lose, `state FIELD=VALUE`, `from NODE` for any message of a node, and
+ * {@link truncateEvent}.
  */
 export type Anchor = { readonly event: string; readonly nth: number } | { readonly atMs: number };
+
+/** A node truncates synced data. With a power cut at this event, truncations have reached the disk, but the writes after them have not. */
+export const truncateEvent = 'truncate';
 
 /** Nodes by their part in the event of the anchor. For a change of state, the node is both the sender and the receiver. */
 export const roles = ['sender', 'receiver', 'notSender', 'notReceiver', 'all'] as const;

@@ -5,9 +5,11 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
 /**
  * - `realFile`: the program has written to this absolute path, which is not in a scratch folder.
  * - `unsimulatedFile`: a power cut has left this file alone, because it is not known what the file would have lost.
+ * - `partlySimulatedFile`: a power cut has kept some writes to this file, although it is not known whether they were synced.
+ * - `unseenProgram`: the user's code has started this program, whose writes can't be seen.
  * - `realClock`: the program has used this API, which does not follow virtual time.
  */
-export type LimitKind = 'realFile' | 'unsimulatedFile' | 'realClock';
+export type LimitKind = 'realFile' | 'unsimulatedFile' | 'partlySimulatedFile' | 'unseenProgram' | 'realClock';
 export type Limit = readonly [kind: LimitKind, name: string];
 
 /** All threads of a run append to this file in the folder of its logs. Each line is a {@link Limit} as JSON. */
@@ -24,6 +26,16 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
   unsimulatedFile: (names) =>
     translatableText(
       'Power cuts were not simulated for files that native code, such as node:sqlite, or another process writes: {0}. It is not known whether their data is synced.',
+      names,
+    ),
+  partlySimulatedFile: (names) =>
+    translatableText(
+      'Power cuts were simulated only in part for these files: {0}. The writes of another process, and those before a write with O_SYNC or O_DSYNC, were kept although they may not be synced.',
+      names,
+    ),
+  unseenProgram: (names) =>
+    translatableText(
+      'The program starts other programs whose writes are not seen: {0}. It is not known whether they change real files.',
       names,
     ),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),

@@ -103,6 +103,8 @@ export interface FileChange {
   readonly path: string;
   /** The numbers of the device and the inode, as in `64:1234`. Null for a name, and for a file that the call creates. */
   readonly id: string | null;
+  /** Is set if the call first truncates the file to this number of bytes. */
+  readonly truncatesTo?: number | undefined;
 }
 
 /** The first probe is sent after `idleMs`, and the connection ends after `count` probes without an answer. */
@@ -239,6 +241,8 @@ export interface TracerLink {
   elapsedMs?: () => number;
   /** To be called when the tracer has started. */
   start?: () => void;
+  /** Reads the followed fields again, and calls `onState` if one has changed. */
+  readState?: () => void;
   onState?: (fields: NodeState) => void;
   observe?: <Kind extends `simulated${'Node' | 'Send' | 'Receive'}` | Noted[0]>(kind: Kind, fields: FieldsOf<Kind>) => void;
 }

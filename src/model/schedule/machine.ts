@@ -53,7 +53,8 @@ export interface UnsyncedWrite {
 export interface Disk {
   /** To be called before the first node starts, if the run may have a power cut. */
   expectPowerCut(): void;
-  beforeChange(change: FileChange, by: Omit<UnsyncedWrite, 'path'>): void;
+  /** Returns whether the change truncates bytes that were synced. */
+  beforeChange(change: FileChange, by: Omit<UnsyncedWrite, 'path'>): boolean;
   /** Notes that the last change is complete, so that a later write of another program is not taken for a part of it. */
   settle(): void;
   /** `id` is that of a file or a folder. */
@@ -61,7 +62,7 @@ export interface Disk {
   /** Returns the oldest unsynced write of these processes. */
   findUnsynced(isChosen: (writer: Writer) => boolean): UnsyncedWrite | undefined;
   /** Undoes the unsynced writes of these processes. It never changes a real file. */
-  cutPower(isOnMachine: (writer: Writer) => boolean): void;
+  cutPower(isOnMachine: (writer: Writer) => boolean, keepsTruncations: boolean): void;
 }
 
 export interface RealEnding {

@@ -33,7 +33,7 @@ export class FileCalls {
     const writeWhole = ([file, flags]: unknown[]): void =>
       this.#changeFile(file, flags as number, typeof file !== 'number' && (flags as number) & O_TRUNC ? 'overwrite' : undefined);
     this.#before(['writeBuffer', 'writeBuffers', 'writeString'], ([fd]) => this.#changeFile(fd, 0));
-    this.#before(['ftruncate'], ([fd]) => this.#changeFile(fd, 0, 'overwrite'));
+    this.#before(['ftruncate'], ([fd, size]) => this.#changeFile(fd, 0, 'overwrite', size as number));
     this.#before(['writeFileUtf8'], ([file, , flags]) => writeWhole([file, flags]));
     beforeWriteJob(internals, writeWhole);
     this.#before(['copyFile'], ([from, to, mode]) => {
@@ -74,13 +74,22 @@ export class FileCalls {
     return result;
   }
 
-  /** `pathFlags` apply if `file` is a path. Without `action`, the call is a write, and the flags say whether it appends. */
-  #changeFile(file: unknown, pathFlags: number, action?: FileChange['action']): void {
+  /**
+   * `pathFlags` apply if `file` is a path. Without `action`, the call is a write, and the flags say whether it appends. With `overwrite`,
+   * it truncates the file to `size`.
+   */
+  #changeFile(file: unknown, pathFlags: number, action?: FileChange['action'], size = 0): void {
     const found = typeof file === 'number' ? this.#lookup.fileOf(file) : this.#findFile(textOf(file), pathFlags);
     if (found === undefined) return;
     const { path, id, flags } = found;
     if (action !== 'touch' && flags & (O_DSYNC | O_SYNC)) this.#onChange({ action: 'syncedWrite', path, id });
-    else this.#onChange({ action: action ?? (flags & O_APPEND ? 'append' : 'overwrite'), path, id });
+    else
+      this.#onChange({
+        action: action ?? (flags & O_APPEND ? 'append' : 'overwrite'),
+        path,
+        id,
+        truncatesTo: action === 'overwrite' ? size : undefined,
+      });
   }
 
   /** Undefined if it is no regular file, or if it can't be opened with these flags. */

@@ -60,6 +60,16 @@ export class FileLookup {
     return join(realFolder ?? this.realNameOf(folder), basename(path));
   }
 
+  /** The first bytes of a regular file, which are enough for a `#!` line. */
+  startOf(path: string): string {
+    const fd = this.#call<number>('open', path, constants.O_RDONLY, 0);
+    if (fd === undefined) return '';
+    const bytes = Buffer.alloc(256);
+    const length = this.#call<number>('read', fd, bytes, 0, bytes.length, -1) ?? 0;
+    this.#call('close', fd);
+    return bytes.toString('latin1', 0, length);
+  }
+
   noteOpened(fd: number, path: string, flags: number): void {
     const id = this.inodeOf(fd)?.id;
     if (id !== undefined) this.#opened.set(fd, { id, path, flags });

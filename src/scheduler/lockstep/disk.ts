@@ -14,7 +14,7 @@ export function simulateDisk(world: World, logLimit: LogLimit): FileLookup {
   const access = (files.access as Original).bind(files);
   let last = { key: '', sentLines: 0 };
   const lookup = watchWrites(internals, member.membership.folders, logLimit, (change) => {
-    const key = `${change.action} ${change.id}`;
+    const key = `${change.action} ${change.id} ${change.truncatesTo}`;
     // The coordinator examines the result when it gets the next line, so a series of like writes to one file is one change.
     if (change.id !== null && key === last.key && line.sentLines === last.sentLines) return;
     // The thread waits for the answer, so that the coordinator can read what the change replaces.

@@ -21,7 +21,10 @@ export function observeProgram(world: World): void {
     else if (step === 'down' || state !== undefined) line.tell({ kind: 'state', node, fields: state ?? null, place: world.place });
   });
   link.onState = (fields) => line.tell({ kind: 'state', node: '', fields, place: world.place });
-  process.prependListener('exit', () => line.tell({ kind: 'exiting' }));
+  process.prependListener('exit', () => {
+    link.readState?.();
+    line.tell({ kind: 'exiting' });
+  });
   // The parent of a worker gets its error.
   if (!isMainThread) return;
   proxyMethod(process, '_fatalException', (handle, self, args) => {

@@ -5,6 +5,8 @@ import { dirname } from 'node:path';
 import { isMainThread, threadId } from 'node:worker_threads';
 import { epochMs, type Hello, membershipVariable, type Start, type TracerLink } from '../../model/schedule/lockstep.ts';
 import { createRandom } from '../../model/schedule/random.ts';
+import { beforeSpawn } from '../children/passOn.ts';
+import { findUnseenPrograms } from '../children/unseenPrograms.ts';
 import type { FileLookup } from '../files/fileLookup.ts';
 import { waitForDebugger } from '../inspect.ts';
 import { openLimitLog } from '../limitLog.ts';
@@ -77,6 +79,9 @@ export function startLockstep({ internals, project, clocks, scripts }: LockstepT
   const world = new World({ member, start, internals, parts, resources, sites, line, link }, `${membership.pid}-${threadId}`);
   const logLimit = openLimitLog(internals, dirname(membership.socket));
   const files = simulateDisk(world, logLimit);
+  beforeSpawn(internals, (spawned) => {
+    for (const name of findUnseenPrograms(spawned, files)) logLimit('unseenProgram', name);
+  });
   replaceRequestTimeouts(internals, () => time.nowMs);
   replaceSqliteDates(internals, () => wallClock.now());
   watchRealClocks(internals, logLimit);
@@ -98,7 +103,10 @@ export function startLockstep({ internals, project, clocks, scripts }: LockstepT
 
   const poolWait = new PoolWait(operations, Number.POSITIVE_INFINITY);
   loop.start({
-    decide: (hasWaited) => poolWait.decide() ?? turns.waitForNativeWork() ?? phases.decide(hasWaited),
+    decide(hasWaited) {
+      link.readState?.();
+      return poolWait.decide() ?? turns.waitForNativeWork() ?? phases.decide(hasWaited);
+    },
     resumeImmediates: timers.runImmediates,
     afterStep() {
       steps.running = undefined;

@@ -2,8 +2,8 @@
 
 import { basename } from 'node:path';
 import { isMainThread, MessagePort, parentPort, setEnvironmentData, type Worker, type WorkerOptions } from 'node:worker_threads';
-import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { type Membership, membershipVariable } from '../../model/schedule/lockstep.ts';
+import { withScheduler } from '../children/passOn.ts';
 import type { Operation } from '../operations.ts';
 import { proxyMethod } from '../proxyMethod.ts';
 import { nameValue } from './messageNamer.ts';
@@ -69,7 +69,7 @@ export class Workers {
     setEnvironmentData(membershipVariable, isSimulated ? JSON.stringify(membership) : (undefined as never));
     const worker = Reflect.construct(
       Class,
-      [file, withScheduler(options as WorkerOptions | undefined, membership.scheduler)],
+      [file, withScheduler(options as WorkerOptions | undefined, { scheduler: membership.scheduler, variables: {} })],
       newTarget as WorkerClass,
     );
     if (!isSimulated) return worker;
@@ -91,11 +91,4 @@ export class Workers {
     line.tell({ kind: 'worker', threadId, name: name || (isCode ? 'worker' : basename(String(file))) });
     return worker;
   }
-}
-
-/** A worker with an environment of its own reads its preloads from there. */
-function withScheduler(options: WorkerOptions | undefined, scheduler: string): WorkerOptions | undefined {
-  const env = options?.env;
-  if (typeof env !== 'object' || env === null || env.NODE_OPTIONS?.includes(scheduler)) return options;
-  return { ...options, env: { ...env, NODE_OPTIONS: withPreload(env.NODE_OPTIONS, scheduler) } };
 }

@@ -98,3 +98,10 @@ it("the program's own time decides what was at the same time", () => {
   ];
   expect(resultOf(traceOfAnnotations(steps)).result).toBe('possible');
 });
+
+it('names a field that an invariant reads and no node ever has, and keeps the result', () => {
+  const term: NodeStep = { kind: 'state', node: 0, state: { term: 1 } };
+  const blind = resultOf(traceOfThreads(2, [term, ...handOver]));
+  expect([blind.result, JSON.stringify(blind.message)]).toEqual(['holds', expect.stringMatching(/no node has ever had.*"role"/)]);
+  expect(JSON.stringify(resultOf(traceOfThreads(2, [term, ...handOver, role(1, 'leader')])).message)).not.toContain('ever had');
+});

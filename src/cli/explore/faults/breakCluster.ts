@@ -16,8 +16,8 @@ import type { RunRules } from '../../../model/schedule/faults.ts';
 import { NotSimulatedError } from '../../../model/schedule/machine.ts';
 import type { ExplorationOutcome, ExplorationReport, FoundFailure, TriedFaults } from '../../../model/schedule/report.ts';
 import { scheduleExtension } from '../../../model/schedule/scheduleFile.ts';
-import { removeOwn } from '../../../ownFiles/ownFiles.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
+import { removeOwn } from '../../../ownFiles/ownFiles.ts';
 import { translateText } from '../../../text/translate.ts';
 import type { Installation } from '../../installation.ts';
 import { standalonePage } from '../../output/htmlExport.ts';
@@ -80,7 +80,9 @@ async function checkBaseline(baseline: ClusterRun, session: Session, { failOn }:
   const { request, invariants } = session;
   if (nodes.every(({ hasRun }) => !hasRun)) {
     const lastLine = [...outputs.values()].join('').trim().split('\n').at(-1)!.slice(0, 200);
-    throw new NotSimulatedError(`no command has run JavaScript or TypeScript from ${request.cwd}${lastLine && `: ${lastLine}`}`);
+    throw new NotSimulatedError(
+      `no command has run JavaScript or TypeScript from ${request.cwd} that is not in node_modules${lastLine && `: ${lastLine}`}`,
+    );
   }
   for (const { address, node } of strangers)
     if (failure !== null || (await isPortInUse(address)))
@@ -141,13 +143,26 @@ async function keepFailure(
 }
 
 function describeSearch(
-  { baseline, failing, hits, kinds, simulatedMs, rules, knowledge, values, hasFailed, unconfirmed }: FaultSearch,
+  {
+    baseline,
+    failing,
+    hits,
+    kinds,
+    simulatedMs,
+    rules,
+    knowledge,
+    values,
+    fieldsRead,
+    violatedWithEnded,
+    hasFailed,
+    unconfirmed,
+  }: FaultSearch,
   { invariants, request, cluster }: Session,
 ): TriedFaults {
   const events = [...(knowledge?.events.keys() ?? [])];
   const messages = events.flatMap((event) => (event.startsWith('send ') ? [event.slice('send '.length)] : []));
   const allHits = [...hits.values()].reduce((sum, count) => sum + count, 0);
-  const evidence = { failure: failing?.failure ?? null, values, isEndJudged: true, hits: allHits };
+  const evidence = { failure: failing?.failure ?? null, values, fieldsRead, violatedWithEnded, isEndJudged: true, hits: allHits };
   const skipsInvariants = failing === undefined && invariants.length > 0 && !rules.failOn.includes('invariant');
   return {
     doubts: [
