@@ -50,8 +50,7 @@ export function planStateProbes(program: Node, fields: readonly string[], walk: 
       else if (isObject && isHolder(write, name!, writes, program))
         plan(write, write.value!, `"result","field"${write.isDeclaration && write.scope !== program ? '' : ',1'}`);
       // A field that is never assigned belongs to the state if another field of its object does.
-      else if (isObject && otherKeys.some((key) => isHolder(write, key, writes, program)))
-        plan(write, write.value!, '"result","field",3');
+      else if (isObject && otherKeys.some((key) => isHolder(write, key, writes, program))) plan(write, write.value!, '"result","field",3');
       else if (isObject && write.isDeclaration && write.scope === program) plan(write, write.value!, '"result","field",4');
       // Only the run can tell whether this object is the one that has the state.
       else if (lastName(write) === name && write.root !== 'this' && write.keys.length > 0)

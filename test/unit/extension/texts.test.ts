@@ -20,6 +20,7 @@ const components = [
   'src/analysis',
   'src/explore',
   'src/model/schedule',
+  'src/model/trace',
   'src/extension',
   'src/report',
   'src/viewmodel',
