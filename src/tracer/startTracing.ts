@@ -119,6 +119,7 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
       repeatVersion();
       recordIdentity?.();
       annotations?.repeat();
+      resources.betweenCallbacks?.();
       const awaitsResponse = requests?.checkOpen() === true;
       const awaitsAnswer = services?.recordSlow(hasTurned) === true;
       levels?.update();
@@ -167,7 +168,11 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
     annotations?.follow(state, site);
     link?.onState?.(state);
   };
-  const l = contract.stateFields ? withFollowedState(facts, contract.stateFields, setState, note) : facts;
+  const repeatReading = (readState: () => void): void => {
+    resources.betweenCallbacks = readState;
+    if (link !== undefined) link.readState = readState;
+  };
+  const l = contract.stateFields ? withFollowedState(facts, contract.stateFields, setState, note, repeatReading) : facts;
   const probes = { ...ofLevel, l };
   const debugging = contract.isDebugged ? createDebugging({ contract, recorder, stallDetector, probes, loading }) : undefined;
   installProbes(debugging?.probes ?? probes, loading?.instrumentBundled);
@@ -269,6 +274,7 @@ export function startTracing(launch: Launch, scope: ModuleScope, link?: TracerLi
   recorder.beforeEnd = () => {
     guarded(() => stacks?.things.recordChanges());
     guarded(() => foreignTimers.record());
+    resources.betweenCallbacks?.();
     requests?.end();
     guarded(() => obstacles.recordCleared());
     guarded(() => services?.recordSlow(false));

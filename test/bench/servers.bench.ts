@@ -110,7 +110,7 @@ async function measureRound(name: string, folder: string, agentPort: string): Pr
   const running = [await startServer([program], process.env, servers[name])];
   try {
     for (const variant of selected(variants)) {
-      const own = mkdtempSync(join(folder, 'run-'));
+      const own = mkdtempSync(join(folder, 'ctrace-tmp-'));
       const [nodeArguments, environment] = launchOf(variant, own, agentPort);
       const server = await startServer([...nodeArguments, program], environment, servers[name]);
       running.push(variant === 'closer look' ? withLooks(server, own) : server);

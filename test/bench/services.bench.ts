@@ -23,7 +23,7 @@ type Level = keyof typeof targets;
 
 function start(build: string | undefined, level: Level, folder: string, environment: NodeJS.ProcessEnv): Promise<WarmServer> {
   const options = { command: [], cwd: root, environment, level, preload: join(build ?? root, 'dist/preload.cjs') };
-  const traced = programEnvironment(environment, prepareRun(mkdtempSync(join(folder, 'run-')), options).contract);
+  const traced = programEnvironment(environment, prepareRun(mkdtempSync(join(folder, 'ctrace-tmp-')), options).contract);
   return startServer([join(serviceFolder, 'server.mjs')], build === undefined ? environment : traced, { connections: 8 });
 }
 

@@ -27,7 +27,7 @@ const ignore = (): void => {};
 /** Blocks the thread. Null if the reader has failed. @throws if no process can be started */
 export function pipeSnapshot(bundles: string, runFolder: string, includedPaths: readonly string[] = []): HolderReport | null {
   const file = join(runFolder, pid + reportSuffix);
-  (isWindows ? passWhole : passInChunks)(join(bundles, 'holders.cjs'), file);
+  (isWindows ? passWhole : passInChunks)([join(bundles, 'holders.cjs'), file, ...includedPaths], file);
   if (!exists(file)) return null;
   const report = parse(readFileSync(file, 'utf8')) as HolderReport | null;
   removeUnobserved(file);
@@ -35,9 +35,9 @@ export function pipeSnapshot(bundles: string, runFolder: string, includedPaths: 
 }
 
 /** Returns when the reader has written `file`, or has been given up. */
-function passInChunks(bundle: string, file: string): void {
+function passInChunks(args: readonly string[], file: string): void {
   const startMs = now();
-  const reader = startReader(bundle, file);
+  const reader = startReader(args);
   const input = reader.stdin!.on('error', ignore);
   try {
     (input as unknown as Pipe)._handle.setBlocking(true);
@@ -55,11 +55,11 @@ function passInChunks(bundle: string, file: string): void {
  * On Windows, a blocking write to a child stays pending, and keeps the process from ending. Holding the whole snapshot is affordable
  * there, because only small heaps get one.
  */
-function passWhole(bundle: string, file: string): void {
+function passWhole(args: readonly string[]): void {
   const startMs = now();
   const chunks: Uint8Array[] = [];
   forEachChunk((chunk) => chunks.push(chunk));
-  runProcess(execPath, [bundle, file], {
+  runProcess(execPath, args, {
     input: Buffer.concat(chunks),
     env: { ELECTRON_RUN_AS_NODE: '1' },
     stdio: ['pipe', 'ignore', 'ignore'],
@@ -84,11 +84,11 @@ function exists(path: string): boolean {
 }
 
 /** Not by `spawn`, which tests often replace. Detached, so that Ctrl+C does not reach it. It ends when this process does. */
-function startReader(bundle: string, file: string, includedPaths: readonly string[]): ChildProcess {
+function startReader(args: readonly string[]): ChildProcess {
   const reader = new (process.getBuiltinModule('node:child_process').ChildProcess)().on('error', ignore);
   const options = {
     file: execPath,
-    args: [execPath, bundle, file, ...includedPaths],
+    args: [execPath, ...args],
     envPairs: ['ELECTRON_RUN_AS_NODE=1'],
     detached: true,
   };

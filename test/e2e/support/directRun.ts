@@ -1,5 +1,6 @@
 // Starts a program with the tracer but without the launcher, so that a test knows the folder of the run.
 
+import { makeTemporaryFolder } from '../../../src/ownFiles/ownFiles.ts';
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -23,7 +24,7 @@ export function startDirectly(
   file: string,
   options: Pick<RecordingOptions, 'level' | 'writeMode' | 'thresholds'>,
 ): DirectRun {
-  const folder = makeFolder();
+  const folder = makeTemporaryFolder(makeFolder());
   const preload = join(root, 'dist/preload.cjs');
   const { manifest, contract } = prepareRun(folder, { command: [file], cwd: root, environment: process.env, preload, ...options });
   const child = spawn(node, [file], { env: programEnvironment(process.env, contract), stdio: ['ignore', 'pipe', 'inherit'] });
