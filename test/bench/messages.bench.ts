@@ -73,7 +73,7 @@ async function measure({
   await page.locator('.message-names').waitFor({ timeout: 0 });
   const wholeMs = await page.evaluate(() => performance.now());
   await page.locator('.messages .headline', { hasText: 'nodes' }).waitFor({ timeout: 0 });
-  await page.keyboard.press('f');
+  await page.keyboard.press('Shift+F');
   await page.getByRole('button', { name: 'Fold', pressed: false }).waitFor();
   const { frames } = await watch(async () => {
     for (const [key, times] of [

@@ -60,13 +60,14 @@ it('keys find an event and follow its causes, and a screen reader hears each', a
 });
 
 it('the selection stays in real time, without a name, and on the way to the timeline and back', async () => {
-  await page.keyboard.press('r');
+  await page.keyboard.press('Shift+R');
   await page.locator('[aria-pressed=true]', { hasText: 'Real time' }).waitFor();
   await page.getByRole('checkbox', { name: 'heartbeat' }).uncheck();
   await expect.poll(table, patient).toEqual(['a\t1\tleader\t1', 'b\t3\tcandidate\t2', '<i>c</i>\t3\tfollower\t1']);
   await page.keyboard.press('t');
   await page.locator('[data-page=selection]:visible', { hasText: 'election.mjs:9' }).waitFor();
-  await page.keyboard.press('Shift+T');
+  await page.keyboard.press('t');
+  expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
   await headline().toBe('<i>c</i> sent voteReply to b');
   await page.getByRole('button', { name: 'a came back' }).click();
   await headline().toBe('a came back');

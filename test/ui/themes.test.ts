@@ -31,10 +31,10 @@ async function openLegend(theme: string): Promise<void> {
   if (!(await page.locator('.legend').isVisible())) await page.keyboard.press('l');
 }
 
-it('T switches to the next theme', async () => {
+it('Shift+L switches to the next theme', async () => {
   const seen: (string | null)[] = [];
   for (let i = 0; i < 4; i++) {
-    await page.keyboard.press('t');
+    await page.keyboard.press('Shift+L');
     seen.push(await page.locator('html').getAttribute('data-theme'));
   }
   expect(seen).toEqual(['light', 'dark', 'contrast-dark', 'dark']);

@@ -1,7 +1,7 @@
-// The commands of the Messages view, with their keys and buttons.
+// The commands of the Messages view, with their actions and buttons.
 
 import type { Move } from '../../src/protocol/diagramFocus.ts';
-import { t, translatable } from '../../src/text/translate.ts';
+import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { icon, iconButton } from '../dom/icons.ts';
 import { keyLabel } from '../input/commands.ts';
@@ -10,6 +10,7 @@ import type { ViewParts } from '../view/showTrace.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 import type { DiagramCanvas } from './diagramCanvas.ts';
 import type { DiagramControl } from './diagramControl.ts';
+import { type DiagramCommandId, diagramKeys } from './diagramKeys.ts';
 
 export interface DiagramCommand {
   readonly title: string;
@@ -51,47 +52,42 @@ export function createDiagramTools(
     control.zoom(factor, fraction >= 0 && fraction <= 1 ? fraction : 0.5);
   };
   const toggleOutput = (): void => void control.reload({ showsOutput: !store.get().options.showsOutput });
-  const command = (title: string, keys: readonly string[], run: () => void, scope: DiagramCommand['scope'] = 'page'): DiagramCommand => ({
-    title,
-    keys,
-    run,
-    scope,
-  });
-  const commands: readonly DiagramCommand[] = [
-    command(translatable('Next event'), ['ArrowRight'], step('next'), 'timeline'),
-    command(translatable('Previous event'), ['ArrowLeft'], step('previous'), 'timeline'),
-    command(translatable('Nearest item in the row above'), ['ArrowUp'], step('above'), 'timeline'),
-    command(translatable('Nearest item in the row below'), ['ArrowDown'], step('below'), 'timeline'),
-    command(translatable('Go to cause'), ['['], step('cause')),
-    command(translatable('Go to effect'), [']'], step('effect')),
-    command(translatable('Play or pause'), ['p'], player.toggle),
-    command(translatable('Go to source'), ['Enter'], reveal, 'timeline'),
-    command(translatable('Show on the timeline'), ['t'], showTimeline),
-    command(translatable('Fold or unfold routine messages'), ['f'], toggleFolds),
-    command(translatable('Show or hide what the nodes print'), ['o'], toggleOutput),
-    command(
-      translatable('Switch between logical and real time'),
-      ['r'],
-      () => void control.reload({ axis: store.get().options.axis === 'real' ? 'logical' : 'real' }),
-    ),
-    command(translatable('Zoom in'), ['w', '+', '='], zoom(1 / 1.5)),
-    command(translatable('Zoom out'), ['s', '-'], zoom(1.5)),
-    command(translatable('Pan left'), ['a'], () => control.pan(-0.1)),
-    command(translatable('Pan right'), ['d'], () => control.pan(0.1)),
-    command(translatable('Pan left by one screen'), ['Shift+a'], () => control.pan(-0.9)),
-    command(translatable('Pan right by one screen'), ['Shift+d'], () => control.pan(0.9)),
-    command(translatable('Show the whole run'), ['0'], zoom(Number.POSITIVE_INFINITY)),
-    command(translatable('Follow the latest events'), ['g'], () => void control.follow()),
-    command(translatable('Search'), ['/', 'Mod+f'], () => find.focus()),
-    command(translatable('Clear the selection'), ['Escape'], () => control.clearSelection()),
-    command(translatable('Keyboard shortcuts'), ['?'], () => showKeys(commands)),
-  ];
+  const actions: Readonly<Record<DiagramCommandId, () => void>> = {
+    next: step('next'),
+    previous: step('previous'),
+    above: step('above'),
+    below: step('below'),
+    cause: step('cause'),
+    effect: step('effect'),
+    play: player.toggle,
+    reveal,
+    messages: showTimeline,
+    fold: toggleFolds,
+    output: toggleOutput,
+    axis: () => void control.reload({ axis: store.get().options.axis === 'real' ? 'logical' : 'real' }),
+    zoomIn: zoom(1 / 1.5),
+    zoomOut: zoom(1.5),
+    panLeft: () => control.pan(-0.1),
+    panRight: () => control.pan(0.1),
+    pageLeft: () => control.pan(-0.9),
+    pageRight: () => control.pan(0.9),
+    fitAll: zoom(Number.POSITIVE_INFINITY),
+    follow: () => void control.follow(),
+    search: () => find.focus(),
+    clear: () => control.clearSelection(),
+    help: () => showKeys(commands),
+  };
+  const commands: readonly DiagramCommand[] = diagramKeys.map((command) => ({ ...command, run: actions[command.id] }));
   const outlined = { class: 'outlined' };
   const axes = (['logical', 'real'] as const).map((axis) =>
-    button(outlined, () => void control.reload({ axis }), axis === 'real' ? t('Real time') : t('Logical time')),
+    button(
+      { ...outlined, title: tooltipOf('axis') },
+      () => void control.reload({ axis }),
+      axis === 'real' ? t('Real time') : t('Logical time'),
+    ),
   );
-  const folds = button({ ...outlined, title: `${t('Fold or unfold routine messages')} (F)` }, toggleFolds, t('Fold'));
-  const output = button({ ...outlined, title: `${t('Show or hide what the nodes print')} (O)` }, toggleOutput, t('Output'));
+  const folds = button({ ...outlined, title: tooltipOf('fold') }, toggleFolds, t('Fold'));
+  const output = button({ ...outlined, title: tooltipOf('output') }, toggleOutput, t('Output'));
   store.subscribe(({ options }) => {
     output.ariaPressed = String(options.showsOutput);
     axes[0].ariaPressed = String(options.axis === 'logical');
@@ -107,6 +103,11 @@ export function createDiagramTools(
   const group = (...buttons: readonly HTMLElement[]): HTMLElement => element('div', { class: 'segments', role: 'group' }, ...buttons);
   const bar = element('div', { class: 'diagram-tools' }, group(...axes), folds, output, group(...steps), find);
   return { bar, commands, reveal, stopPlaying: player.stop };
+}
+
+function tooltipOf(wanted: DiagramCommandId): string {
+  const { title, keys } = diagramKeys.find(({ id }) => id === wanted)!;
+  return `${t(title)} (${keyLabel(keys[0])})`;
 }
 
 /** Moves the cut through the run, one event at a time. */

@@ -32,16 +32,7 @@ export interface MessagesView {
 }
 
 /** The commands of the timeline that also apply here. */
-const sharedCommands: readonly CommandId[] = [
-  'messages',
-  'nextFinding',
-  'previousFinding',
-  'pause',
-  'lookCloser',
-  'share',
-  'compare',
-  'help',
-];
+const sharedCommands: readonly CommandId[] = ['nextFinding', 'previousFinding', 'pause', 'lookCloser', 'share', 'compare', 'theme', 'help'];
 const hints: readonly (readonly [keys: string, action: string])[] = [
   ['ArrowLeft ArrowRight', translatable('step')],
   ['[ ]', translatable('follow causes')],

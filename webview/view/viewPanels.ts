@@ -37,7 +37,8 @@ export function createViewPanels(
   actions: Pick<CommandDependencies, 'tools' | 'toggleFollow' | 'togglePause'>,
 ): ViewPanels {
   const { host, navigation, links } = context;
-  const commands = withBindings(host.keys);
+  // An editor supplies the colors of its own theme, which are unreadable when they are mixed with those of another one.
+  const commands = withBindings(host.keys).filter(({ id }) => id !== 'theme' || host.editor === null);
   const legend = createLegend(() => legendHue(context.store.get().rows, 0));
   const status = createRunStatus();
   const help = createHelp(commands, host.doubleClick);

@@ -55,14 +55,16 @@ export function createToolbar(
   const look = toolButton(commandOf('lookCloser'), run, t('Look closer'));
   const live = element('div', { class: 'live-tools', hidden: true }, follow, pause, look);
   const main = element('div', { class: 'tools' }, ...mainCommands.map(([id, label]) => toolButton(commandOf(id), run, t(label))));
-  const groups = [mainCommands.map(([id]) => id), ...menuGroups].map((ids) => ids.map(commandOf));
+  const groups = [mainCommands.map(([id]) => id), ...menuGroups].map((ids) =>
+    ids.flatMap((id) => commands.filter((command) => command.id === id)),
+  );
   const menu = createMenu(groups, run);
   const hostButtons = (Object.keys(hostTitles) as HostCommand[]).map(
     (id) => [id, iconButton(id, t(hostTitles[id]), () => runInHost(id), { class: 'outlined' })] as const,
   );
   const hostTools = element('div', { class: 'host-tools', hidden: true }, ...hostButtons.map(([, each]) => each));
   const views = [t('Timeline'), t('Messages')].map((label, at) => {
-    const attributes = { class: 'outlined', title: `${label} (Shift+T)`, 'aria-label': label, 'aria-pressed': String(at === 0) };
+    const attributes = { class: 'outlined', title: `${label} (T)`, 'aria-label': label, 'aria-pressed': String(at === 0) };
     return button(attributes, (): unknown => views[at].ariaPressed === 'true' || run('messages'), label);
   });
   return {
