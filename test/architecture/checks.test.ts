@@ -82,7 +82,7 @@ describe('documentation', () => {
     expect(broken).toEqual([]);
   });
 
-  it('every dependency is pinned, has a permissive license and is mentioned in a decision record', () => {
+  it('every dependency is pinned and mentioned in a decision record, and all but axe-core have a permissive license', () => {
     const { devDependencies } = JSON.parse(read('package.json')) as { devDependencies: Record<string, string> };
     const records = readdirSync(join(root, 'docs/decisions'))
       .map((name) => read(`docs/decisions/${name}`))
@@ -90,9 +90,17 @@ describe('documentation', () => {
     for (const [name, version] of Object.entries(devDependencies)) {
       const { license } = JSON.parse(read(`node_modules/${name}/package.json`)) as Package;
       expect(version, name).toMatch(/^(?:npm:[\w-]+@)?\d+\.\d+\.\d+$/);
-      expect(license, name).toMatch(/\b(MIT|ISC|Apache-2\.0|BSD-[23]-Clause)\b/);
+      if (name !== 'axe-core') expect(license, name).toMatch(/\b(MIT|ISC|Apache-2\.0|BSD-[23]-Clause)\b/);
       expect(records, 'docs/decisions').toContain(`\`${name}\``);
     }
+  });
+
+  it('axe-core has the license MPL-2.0, and is never shipped', () => {
+    expect((JSON.parse(read('node_modules/axe-core/package.json')) as Package).license).toBe('MPL-2.0');
+    expect(JSON.parse(read('package-lock.json')).packages['node_modules/axe-core'].dev).toBe(true);
+    const bundlesWith = (name: string) => filesIn('build/meta').filter((path) => read(path).includes(`node_modules/${name}/`));
+    expect(bundlesWith('chart.js')).not.toEqual([]);
+    expect(bundlesWith('axe-core')).toEqual([]);
   });
 
   it('every source file starts with a comment that contains a whole sentence', () => {

@@ -46,7 +46,7 @@ describe('lanes', () => {
     await item('crawl').press('ArrowDown');
     await page.keyboard.press('ArrowLeft');
     await item('fetchPage').waitFor({ state: 'detached' });
-    expect(await page.locator(':focus').textContent()).toBe('crawlPage+4 functions');
+    expect(await page.locator(':focus').textContent()).toBe('crawlPage +4 functions');
     expect(await page.locator(':focus').getAttribute('aria-expanded')).toBe('false');
   });
 

@@ -32,7 +32,7 @@ describe('page of a recorded program', () => {
     await threads.nth(3).waitFor();
     await waitForPaint(page);
     expect(await page.title()).toBe('tree.mjs · Trace Concurrency');
-    expect(await threads.first().getAttribute('aria-label')).toMatch(/^tree\.mjs main thread · .*% busy$/);
+    expect(await threads.first().ariaSnapshot()).toMatch(/treeitem "tree\.mjs [^"]*% busy main thread"/);
     expect(new Set(await threads.locator('.name').allTextContents()).size).toBe(4);
     expect({ pageErrors, requests }).toEqual({ pageErrors: [], requests: [] });
   });
@@ -44,6 +44,6 @@ describe('page of a recorded program', () => {
     await promisify(execFile)(process.execPath, ['dist/cli.cjs', 'export', trace, '--format', 'html', '-o', html]);
     const { page } = await fixture.openFile(html);
     const thread = page.locator('.labels [data-kind=thread]', { hasText: 'main thread' });
-    expect([await thread.textContent(), await thread.getAttribute('aria-label')].join()).not.toContain('busy');
+    expect([await thread.textContent(), await thread.getAttribute('title')].join()).not.toContain('busy');
   });
 });

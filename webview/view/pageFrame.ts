@@ -73,7 +73,7 @@ function columnSplitter(view: HTMLElement, caption: HTMLElement): HTMLElement {
     axis: 'column',
     minSize: 60,
     maxSize: () => view.clientWidth * 0.6,
-    current: () => caption.offsetWidth,
+    resized: caption,
     sign: 1,
     resize: (pixels) => view.style.setProperty('--label-width', `${pixels}px`),
   });
@@ -87,7 +87,7 @@ function panelSplitters(view: HTMLElement, panel: HTMLElement): HTMLElement[] {
       axis: 'column',
       minSize: 240,
       maxSize: () => view.clientWidth * 0.6,
-      current: () => panel.offsetWidth,
+      resized: panel,
       sign: -1,
       resize: (pixels) => view.style.setProperty('--panel-width', `${pixels}px`),
     }),
@@ -96,7 +96,7 @@ function panelSplitters(view: HTMLElement, panel: HTMLElement): HTMLElement[] {
       axis: 'row',
       minSize: 60,
       maxSize: () => view.clientHeight * 0.7,
-      current: () => panel.offsetHeight,
+      resized: panel,
       sign: -1,
       resize: (pixels) => view.style.setProperty('--panel-height', `${pixels}px`),
     }),
@@ -108,7 +108,7 @@ interface SplitterSettings {
   readonly axis: 'column' | 'row';
   readonly minSize: number;
   maxSize(): number;
-  current(): number;
+  readonly resized: HTMLElement;
   /** 1 if moving right or down enlarges the element, else −1. */
   readonly sign: 1 | -1;
   resize(pixels: number): void;
@@ -125,16 +125,21 @@ function createSplitter(settings: SplitterSettings): HTMLElement {
     'aria-label': settings.label,
     'aria-orientation': settings.axis === 'column' ? 'vertical' : 'horizontal',
   });
-  const set = (pixels: number): void => {
-    const clamped = Math.round(Math.min(Math.max(pixels, settings.minSize), settings.maxSize()));
-    settings.resize(clamped);
-    bar.setAttribute('aria-valuenow', String(clamped));
+  const current = (): number => (settings.axis === 'column' ? settings.resized.offsetWidth : settings.resized.offsetHeight);
+  const set = (pixels: number): void => settings.resize(Math.round(Math.min(Math.max(pixels, settings.minSize), settings.maxSize())));
+  const showValue = (): void => {
+    bar.ariaValueNow = String(current());
+    bar.ariaValueMin = String(Math.min(settings.minSize, current()));
+    bar.ariaValueMax = String(Math.max(Math.round(settings.maxSize()), current()));
   };
+  new ResizeObserver(showValue).observe(settings.resized);
+  // The maximum also changes with the size of the window.
+  bar.addEventListener('focus', showValue);
   let start: { readonly at: number; readonly size: number } | null = null;
   const position = (event: PointerEvent): number => (settings.axis === 'column' ? event.clientX : event.clientY);
   bar.addEventListener('pointerdown', (event) => {
     bar.setPointerCapture(event.pointerId);
-    start = { at: position(event), size: settings.current() };
+    start = { at: position(event), size: current() };
     event.preventDefault();
   });
   bar.addEventListener('pointermove', (event) => {
@@ -148,7 +153,7 @@ function createSplitter(settings: SplitterSettings): HTMLElement {
   const [less, more] = settings.axis === 'column' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
   bar.addEventListener('keydown', (event) => {
     if (event.key !== less && event.key !== more) return;
-    set(settings.current() + keyStep * settings.sign * (event.key === more ? 1 : -1));
+    set(current() + keyStep * settings.sign * (event.key === more ? 1 : -1));
     event.preventDefault();
     event.stopPropagation();
   });

@@ -17,24 +17,26 @@ export interface LabelActions {
   scrollToRow(row: number): void;
 }
 
+let createdCount = 0;
+
 export function createItem(row: Row, isPinned: boolean, actions: LabelActions): HTMLElement {
   const isHeading = row.kind === 'heading';
   const level = row.level + Math.sign(row.rowInGroup);
+  const id = `label-${createdCount++}`;
   const item = element(
     'div',
     { class: 'row', role: isHeading ? 'presentation' : 'treeitem', 'data-kind': row.kind, 'data-key': `${row.key}:${row.rowInGroup}` },
     expandButton(row, actions),
-    nameOf(row),
-    row.kind === 'cpu' ? cpuLegend() : null,
-    element('span', { class: 'facts' }),
-    row.kind === 'thread' ? secondLine() : null,
-    ...(row.lane < 0 || row.rowInGroup > 0 ? [] : buttonsOf(row, isPinned, actions)),
+    textOf(row, id),
+    ...(row.lane < 0 || row.rowInGroup > 0 ? [] : buttonsOf(row, id, isPinned, actions)),
   );
   item.classList.toggle('starts-block', row.startsBlock === true);
   item.classList.toggle('secondary', row.lane < 0 || (row.hue === grayHue && !row.startsBlock));
   item.style.setProperty('--level', String(level));
   item.style.setProperty('--hue', cssHue(row.hue));
   if (isHeading) return item;
+  // Voice control needs the name to be the visible text, which depends on the size of the window. The title has the rest.
+  item.setAttribute('aria-labelledby', row.crowded === undefined ? id : `${id} ${id}-tracks`);
   item.ariaLevel = String(level + 1);
   if (row.collapsible) item.ariaExpanded = String(!row.collapsed);
   listenToItem(item, row, actions);
@@ -48,14 +50,21 @@ export function showFacts(item: HTMLElement, { kind, label, subtitle, location, 
   const title = [label, location, summary, note].filter(Boolean).join(' · ');
   if (item.title === title) return;
   item.title = title;
-  if (item.role === 'treeitem') item.ariaLabel = `${label} ${summary}`.trim();
   item.querySelector('.facts')!.textContent = facts;
   item.querySelector('.subtitle')?.replaceChildren(subtitle ?? '');
   item.querySelector('.second-line > .unit')?.replaceChildren(unit);
 }
 
+/** The spaces take no room, but separate the words of the accessible name. */
+function textOf(row: Row, id: string): HTMLElement {
+  const legend = row.kind === 'cpu' ? [cpuLegend(), ' '] : [];
+  const below = row.kind === 'thread' ? [' ', secondLine()] : [];
+  return element('span', { class: 'row-text', id }, nameOf(row), ' ', ...legend, element('span', { class: 'facts' }), ...below);
+}
+
+/** The unit is drawn at the right, but comes first, so that it is read right after its number. */
 function secondLine(): HTMLElement {
-  return element('span', { class: 'second-line' }, element('span', { class: 'subtitle' }), element('span', { class: 'unit' }));
+  return element('span', { class: 'second-line' }, element('span', { class: 'unit' }), ' ', element('span', { class: 'subtitle' }));
 }
 
 /** A number or word at the end distinguishes similar names. A long name is cut before it, and first in its class name. */
@@ -72,7 +81,7 @@ function nameOf({ label }: Row): HTMLElement {
 }
 
 function cpuLegend(): HTMLElement {
-  return element('span', { class: 'cpu-legend' }, element('span', { class: 'wanted' }, t('wanted')), element('span', {}, t('got')));
+  return element('span', { class: 'cpu-legend' }, element('span', { class: 'wanted' }, t('wanted')), ' ', element('span', {}, t('got')));
 }
 
 function expandButton({ collapsible, collapsed, label, key }: Row, actions: LabelActions): HTMLElement {
@@ -81,15 +90,16 @@ function expandButton({ collapsible, collapsed, label, key }: Row, actions: Labe
   return labelButton('twist', collapsed ? 'expand' : 'collapse', name, () => actions.toggleCollapsed(key));
 }
 
-function buttonsOf(row: Row, isPinned: boolean, actions: LabelActions): readonly Child[] {
+function buttonsOf(row: Row, id: string, isPinned: boolean, actions: LabelActions): readonly Child[] {
   const pin = labelButton('pin', 'pin', t('Pin {0}', row.label), () => actions.togglePinned(row.key));
   pin.ariaPressed = String(isPinned);
   if (row.crowded === undefined) return [pin];
   const title = t('Show {0} on tracks', row.label);
   const attributes = { class: 'tracks', tabindex: -1, title, 'aria-label': title };
-  const tracks = button(attributes, () => actions.toggleCollapsed(rowKey('tracks', row.lane)), t('tracks'));
+  const text = element('span', { id: `${id}-tracks` }, t('tracks'));
+  const tracks = button(attributes, () => actions.toggleCollapsed(rowKey('tracks', row.lane)), text);
   tracks.ariaPressed = String(row.crowded === 'tracks');
-  return [pin, tracks];
+  return [pin, ' ', tracks];
 }
 
 function labelButton(className: string, name: IconName, title: string, run: () => void): HTMLElement {

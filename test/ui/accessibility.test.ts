@@ -1,0 +1,53 @@
+// The checks of axe-core on both views, in each theme.
+
+import axe from 'axe-core';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
+
+let fixture: UiFixture;
+let page: Page;
+beforeAll(async () => {
+  fixture = await createUiFixture();
+  ({ page } = await fixture.openSample());
+  // The content security policy of the page would refuse a script element.
+  await page.evaluate(axe.source);
+});
+afterAll(() => fixture.stop());
+
+/** Returns the critical and serious violations. A theme changes only colors, so all rules run in the first one, and those for colors in each. */
+async function findViolations(): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const [at, theme] of ['light', 'dark', 'contrast-light', 'contrast-dark'].entries()) {
+    await page.emulateMedia({
+      colorScheme: theme.endsWith('light') ? 'light' : 'dark',
+      contrast: theme.startsWith('contrast') ? 'more' : 'no-preference',
+    });
+    await page.waitForSelector(`html[data-theme=${theme}]`);
+    await waitForPaint(page);
+    const options = { resultTypes: ['violations'], preload: false, ...(at > 0 && { runOnly: ['color-contrast', 'link-in-text-block'] }) };
+    const violations = await page.evaluate<axe.Result[]>(`axe.run(${JSON.stringify(options)}).then(({ violations }) => violations)`);
+    for (const { id, nodes } of violations.filter(({ impact }) => impact === 'critical' || impact === 'serious'))
+      found.push(...nodes.map(({ target, failureSummary }) => `${theme}: ${id} at ${target}: ${failureSummary}`));
+  }
+  return found;
+}
+
+it('axe-core finds nothing serious in the timeline with the page of the run', async () => {
+  await page.getByRole('heading', { name: 'Where the time went' }).waitFor();
+  expect(await findViolations()).toEqual([]);
+});
+
+it('axe-core finds nothing serious in the timeline with a selection', async () => {
+  await page.keyboard.press('n');
+  await page.locator('[data-page=selection]:visible', { hasText: 'What it led to' }).waitFor();
+  expect(await findViolations()).toEqual([]);
+});
+
+it('axe-core finds nothing serious in the Messages view with a selection', async () => {
+  await page.keyboard.press('t');
+  await page.locator('.message-names').waitFor();
+  await page.locator('.diagram').press('ArrowRight');
+  await page.locator('.cut-table').waitFor();
+  expect(await findViolations()).toEqual([]);
+});
