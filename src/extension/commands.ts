@@ -106,7 +106,7 @@ async function openTrace(context: vscode.ExtensionContext): Promise<void> {
 }
 
 async function showNoRuns(dependencies: RunDependencies): Promise<void> {
-  const run = vscode.l10n.t('Run Current File');
+  const run = vscode.l10n.t('Run Current File with Timeline');
   const sample = vscode.l10n.t('Run the Sample');
   const open = vscode.l10n.t('Open Trace…');
   const answer = await vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'), run, sample, open);

@@ -35,7 +35,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
       createResult('lockstep: simulated ÷ real time, three Raft servers for 30 s', '×', await speeds(raftServers), target),
       createResult('lockstep: simulated ÷ real time, with their clients for 5 s', '×', await speeds(all), target),
       createResult(
-        'lockstep: a recorded run up to its second 2, as for Run Again',
+        'lockstep: a recorded run up to its second 2, as for a replay with a fault',
         'ms',
         (await measure(all, pointMs, join(folder, 'run.ctrace'))).map(([, realMs]) => realMs),
         { target: 2000 },

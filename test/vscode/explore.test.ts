@@ -44,7 +44,7 @@ it('Make This Test Fail explains a race, shows both runs, replays the failure, a
   await page.locator('.part.panel').getByText('B: bank.test-failing').waitFor();
   await workbench.takeScreenshot('explore-comparison');
   await page.getByRole('button', { name: 'Close Comparison' }).click();
-  await result.getByText('Replay', { exact: true }).click();
+  await result.getByText('Replay Schedule', { exact: true }).click();
   await page.locator('.terminal-wrapper', { hasText: 'The same failure, in the same order' }).waitFor();
   await result.getByText('Write a Regression Test').click();
   const offer = await workbench.waitForNotification('bank.regression.schedule.json');
@@ -71,14 +71,14 @@ it('Make This Test Fail explains a race, shows both runs, replays the failure, a
 
   const test = join(folder, 'bank.test.js');
   writeFileSync(test, readFileSync(test, 'utf8').replace('await setTimeout(20)', 'await first'));
-  await workbench.command('Trace Concurrency: Search for a Failure Again');
+  await workbench.command('Trace Concurrency: Search Again');
   const fixed = await workbench.timeline('text=No failure in 10 schedules');
   await fixed.getByText('Try 1,000 More').click();
   const progress = await workbench.waitForNotification(/tried \d+ of 1,000 schedules/);
   await workbench.takeScreenshot('explore-no-failure');
   await progress.getByRole('button', { name: 'Cancel' }).click();
   await workbench.timeline('text=The search was canceled');
-  await workbench.command('Trace Concurrency: Close Failure Search');
+  await page.getByRole('button', { name: 'Close Failure Search' }).click();
   await waitFor(async () => fixed.isDetached(), 'the view to close');
 });
 
@@ -99,5 +99,5 @@ it('Make This Test Fail is in the menus of a test that another extension lists, 
   const result = await workbench.timeline('text=It failed every time');
   expect(await result.locator('body').innerText()).toMatch(/^throws\n.*Error: broken.*It also fails without the scheduler/s);
   await workbench.takeScreenshot('explore-always-fails');
-  await workbench.command('Trace Concurrency: Close Failure Search');
+  await page.getByRole('button', { name: 'Close Failure Search' }).click();
 });

@@ -19,7 +19,7 @@ useSharedWorkbench((shared) => {
 /** Chooses the cluster, and then its invariant, which is remembered from then on. */
 async function start(command: string, isFirst: boolean): Promise<void> {
   const input = workbench.page.locator('.quick-input-widget');
-  await workbench.command(`Trace Concurrency: ${command}`);
+  await workbench.chooseFromRunsMenu(command);
   await input.getByText('takeover', { exact: true }).click();
   await input.getByText('Invariants of takeover').waitFor();
   if (isFirst) await input.getByText('at most one role=leader…').click();
@@ -52,9 +52,9 @@ it('a cluster is taken step by step, runs again without a message, and is broken
   await steps.locator('.status', { hasText: 'simulated run' }).waitFor();
   await steps.getByRole('searchbox', { name: 'Find a name, node or mark' }).fill('takeover 0 beat');
   await steps.getByRole('searchbox', { name: 'Find a name, node or mark' }).press('Enter');
-  await steps.getByText('Run again with a fault').waitFor();
+  await steps.getByText('Replay with a fault').waitFor();
   await steps.locator('.diagram').press('ContextMenu');
-  const lose = steps.getByRole('button', { name: 'Run Again: Lose' });
+  const lose = steps.getByRole('button', { name: 'Replay with a Fault: Lose' });
   await lose.waitFor();
   await workbench.takeScreenshot('faults-menu');
   await lose.click();

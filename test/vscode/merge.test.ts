@@ -31,7 +31,7 @@ async function expectBothPrograms(tab: string): Promise<void> {
 
 it('Merge Traces… opens one timeline of the selected runs', async () => {
   const { page } = workbench;
-  await workbench.command('Trace Concurrency: Merge Traces…');
+  await workbench.chooseFromRunsMenu('Merge Traces…');
   await page.getByPlaceholder('Select the runs to merge').waitFor();
   for (const hasText of ['left.mjs', 'right.mjs']) await page.locator('.quick-input-list .monaco-list-row', { hasText }).first().click();
   await page.locator('.quick-input-widget .monaco-button', { hasText: 'OK' }).click();
@@ -42,7 +42,7 @@ it('Merge Traces… opens one timeline of the selected runs', async () => {
 it('Pull from Store… asks for a store and a time, and opens what it has', async () => {
   const { page } = workbench;
   await closeEditors(workbench);
-  await workbench.command('Trace Concurrency: Pull from Store…');
+  await workbench.chooseFromRunsMenu('Pull from Store…');
   for (const [hasText, answer] of [
     ['The folder of the store', 'store'],
     ['A trace id, or a time', startedAt],

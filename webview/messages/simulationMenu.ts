@@ -40,7 +40,7 @@ export function createSimulationMenu(canvas: DiagramCanvas, control: DiagramCont
           'div',
           { role: 'group', 'aria-label': title },
           element('span', { class: 'dim' }, title),
-          ...actions.map((each) => button({}, choose(each.run), isStepping ? each.title : t('Run Again: {0}', each.title))),
+          ...actions.map((each) => button({}, choose(each.run), isStepping ? each.title : t('Replay with a Fault: {0}', each.title))),
         ),
       ),
     );

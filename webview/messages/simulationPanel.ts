@@ -22,11 +22,11 @@ export function withSimulation(page: readonly Child[], control: DiagramControl, 
   const faults = faultSection(control);
   if (host !== undefined && steps) return [...stepSections(state, steps, host), faults, ...(state.focus === null ? rest : page)];
   const groups = host === undefined ? [] : variationsOfFocus(state, host);
-  const hint = host && element('p', { class: 'dim' }, t('Select or right-click an event to run again with another fault.'));
+  const hint = host && element('p', { class: 'dim' }, t('Select or right-click an event to replay the run with another fault.'));
   if (state.focus === null) return [heading, faults, hint ?? null, ...rest];
   // The sentences about the selection stay below its heading.
   const at = rest.findIndex((child) => child instanceof HTMLElement && child.matches('section'));
-  const again = groups.length === 0 ? null : section(t('Run again with a fault'), null, actionList(groups));
+  const again = groups.length === 0 ? null : section(t('Replay with a fault'), null, actionList(groups));
   return [heading, ...rest.slice(0, at), again, faults, ...rest.slice(at)];
 }
 

@@ -87,7 +87,7 @@ function failureParts({ error, story, timelines, output: printed }: FoundFailure
   const list = (tag: 'ol' | 'ul', events: readonly DecidingEvent[]): string =>
     `<${tag}>${events.map((event) => `<li>${eventLink(event, eventsOf(story).indexOf(event))}</li>`).join('')}</${tag}>`;
   const links = [
-    ...(timelines === null || timelines.passing ? [] : [link('showFailureTimelines', t('Show Timeline'))]),
+    ...(timelines === null || timelines.passing ? [] : [link('showFailureTimelines', t('Open Timeline'))]),
     ...(timelines?.passing ? [link('compareFailure', t('Compare with the Passing Run'))] : []),
   ];
   return [
@@ -97,7 +97,7 @@ function failureParts({ error, story, timelines, output: printed }: FoundFailure
       : [text('h2', t('It fails in this order:')), list('ol', story.order)]),
     ...(story.delays.length === 0 ? [] : [text('h2', t('This is enough to cause it:')), list('ul', story.delays)]),
     button('debugFailure', t('Debug This Failure'), 'primary'),
-    button('replayFailure', t('Replay')),
+    button('replayFailure', t('Replay Schedule')),
     button('writeRegressionTest', t('Write a Regression Test')),
     again,
     ...links.map((each) => `<p>${each}</p>`),

@@ -70,7 +70,7 @@ function runParts({ sentences, hasFailed, trace, other, doubts }: ToldRun, repor
       ? []
       : [button('compareSimulatedRuns', report === undefined ? t('Compare with the Previous Run') : t('Compare with the Passing Run'))]),
     button('debugSimulatedRun', hasFailed ? t('Debug This Failure') : t('Debug This Run'), hasFailed ? 'primary' : ''),
-    button('replaySimulatedRun', t('Replay')),
+    button('replaySimulatedRun', t('Replay Schedule')),
     button('saveSchedule', t('Save Schedule As…')),
   ];
 }

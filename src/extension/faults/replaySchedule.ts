@@ -22,7 +22,7 @@ export async function replaySchedule(
 ): Promise<ClusterResult | null> {
   const found = findSchedule(path);
   if (found === null) {
-    void vscode.window.showInformationMessage(vscode.l10n.t('To run this again, its .schedule.json file must be beside the trace.'));
+    void vscode.window.showInformationMessage(vscode.l10n.t('To replay this run, its .schedule.json file must be beside the trace.'));
     return null;
   }
   const opened = await openSchedule(found.path);

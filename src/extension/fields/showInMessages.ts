@@ -16,6 +16,10 @@ export async function showInMessages(newest: vscode.Uri | null): Promise<void> {
   const next =
     newest !== null && folderOfRun(newest)?.index === folder?.index
       ? runAgainOf(newest)
-      : { title: vscode.l10n.t('Run Current File'), command: `${settingsSection}.runCurrentFile`, target: editor.document.uri };
+      : {
+          title: vscode.l10n.t('Run Current File with Timeline'),
+          command: `${settingsSection}.runCurrentFile`,
+          target: editor.document.uri,
+        };
   await saveFields({ folder, fields: { ...fields, stateFields: toggleState(fields.stateFields, state) }, next });
 }

@@ -24,6 +24,8 @@ export interface Workbench {
   theme(label: string, kind: string): Promise<void>;
   /** Selects an item of the context menu of `target`. */
   chooseFromMenu(target: Locator, item: string): Promise<void>;
+  /** Opens the Runs view, and selects an item of the menu in its title. */
+  chooseFromRunsMenu(item: string): Promise<void>;
   /** Returns the items of the context menu of `target`. */
   listMenuItems(target: Locator): Promise<readonly string[]>;
   /** Enters a path into the open file dialog and confirms it. */
@@ -112,14 +114,27 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
   };
 
   const menu = page.locator('.monaco-menu .action-item .action-label');
-  const openMenu = (target: Locator): Promise<true> =>
+  const openMenu = (target: Locator, button: 'left' | 'right' = 'right'): Promise<true> =>
     waitFor(async () => {
       // A menu that is still open covers the target.
       if (await menu.first().isVisible()) await page.keyboard.press('Escape');
-      await target.click({ button: 'right', ...shortTimeout });
+      await target.click({ button, ...shortTimeout });
       await menu.first().waitFor(shortTimeout);
       return true as const;
     }, 'the context menu');
+
+  const choose = async (target: Locator, item: string, button: 'left' | 'right'): Promise<void> => {
+    // Menus ignore a click whose button is released immediately after they open.
+    await waitFor(async () => {
+      await openMenu(target, button);
+      await menu
+        .filter({ hasText: item })
+        .first()
+        .click({ ...shortTimeout, delay: 300 });
+      await menu.first().waitFor({ state: 'hidden', ...shortTimeout });
+      return true as const;
+    }, `the menu item ${item}`);
+  };
 
   const workbench: Workbench = {
     page,
@@ -148,17 +163,10 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
       await page.keyboard.press('Enter');
       await page.locator(`.monaco-workbench.${kind}`).waitFor();
     },
-    async chooseFromMenu(target, item) {
-      // Menus ignore a click whose button is released immediately after they open.
-      await waitFor(async () => {
-        await openMenu(target);
-        await menu
-          .filter({ hasText: item })
-          .first()
-          .click({ ...shortTimeout, delay: 300 });
-        await menu.first().waitFor({ state: 'hidden', ...shortTimeout });
-        return true as const;
-      }, `the menu item ${item}`);
+    chooseFromMenu: (target, item) => choose(target, item, 'right'),
+    async chooseFromRunsMenu(item) {
+      await workbench.runs();
+      await choose(page.locator('.sidebar .composite.title').getByRole('button', { name: 'More Actions' }), item, 'left');
     },
     async listMenuItems(target) {
       await openMenu(target);
