@@ -36,7 +36,7 @@ export function explainFailure(failing: Run, passing: Run, samples: readonly Run
 }
 
 export const unknownOrder: FailureExplanation = {
-  sentence: translatableText('It fails in this schedule. Which two events decide is unknown.'),
+  sentence: translatableText('It fails in this schedule, but the two events whose order causes the failure were not found.'),
   order: null,
   delays: [],
 };

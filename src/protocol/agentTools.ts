@@ -76,7 +76,7 @@ export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Nam
     isReadOnly: true,
   },
   history: {
-    title: 'Show the History of a Thing',
+    title: 'Show the History of a Resource',
     description:
       'Shows what happened to the timers, streams, listeners, files, child processes, locks and generators that a line of a recorded Node.js run has made or used: who set, wrote, read, cleared or closed each, in order and with source lines. Use it on a line under "What is left".',
     properties: { trace, line: { type: 'string', description: 'A line, such as src/app.ts:12.' } },

@@ -170,7 +170,7 @@ it('an invariant of the end is checked after the faults, and one that matches no
   const [violated, unknown] = [await search('one outcome=commit in the end'), await search('one leader=a in the end')];
   expect([violated.code, violated.stdout]).toEqual([
     1,
-    expect.stringMatching(/It needs no fault:.*still does not hold \(commit: outcome = none\)/s),
+    expect.stringMatching(/It fails without any injected fault:.*still does not hold \(commit: outcome = none\)/s),
   ]);
   expect([unknown.code, unknown.stderr]).toEqual([2, expect.stringContaining('No assignment to leader was followed')]);
 });

@@ -76,7 +76,7 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     expect(stepsAt(44)).toEqual(['created, in top-level code 44', 'cleared, in cancel 46']);
     expect(stepsAt(36)).toEqual(['requested, in update 36', 'granted, in update 36']);
     expect(historyMarkdown(trace, 'leftovers.mjs:46')).toMatch(/A timer of setTimeout.*cleared, in cancel/s);
-    expect(() => reportHistory(trace, 'leftovers.mjs:1')).toThrow('found no thing at leftovers.mjs:1');
+    expect(() => reportHistory(trace, 'leftovers.mjs:1')).toThrow('found no resource at leftovers.mjs:1');
     const [{ timeNs: spawnedNs }] = reportHistory(trace, 'leftovers.mjs:42').things[0].steps.slice(1);
     const kindsAt = (ns: number) => findLeftAt(trace, ns).map(({ kind, location }) => `${kind} ${location.line}`);
     expect(kindsAt(spawnedNs + 1e6)).toContain('wait 42');

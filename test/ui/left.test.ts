@@ -14,16 +14,16 @@ it('an entry has its history, and the list can follow the pointer or the selecti
   const { page, pageErrors } = await fixture.openTrace(storedPathOf('listeners-pile-up/example.ts'));
   const left = page.getByRole('region', { name: 'What is left' });
   await expect.poll(() => left.innerText()).toContain('40 listeners for "abort" on AbortSignal are left');
-  await left.getByText('What happened to it').click();
+  await left.getByText('History', { exact: true }).click();
   await expect.poll(() => left.innerText()).toContain('listener number 32 was added, in lookup');
   await left.getByRole('button', { name: 'At the pointer' }).click();
   await page.locator('canvas').last().hover();
   await page
-    .getByRole('region', { name: /^What was there at \d/ })
+    .getByRole('region', { name: /^Waiting or open at \d/ })
     .getByRole('button', { name: 'At the end' })
     .click();
   await left.getByRole('button', { name: /^40 listeners/ }).click();
-  await page.getByText(/^What was there at \d/).click();
+  await page.getByText(/^Waiting or open at \d/).click();
   await expect.poll(() => page.locator('[data-lazy="moment"]').innerText()).not.toBe('');
   expect(pageErrors).toEqual([]);
 });

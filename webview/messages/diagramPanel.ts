@@ -80,7 +80,7 @@ function focusSections(diagram: LoadedDiagram, focus: DiagramFocus, { reveal }: 
       focus.isWiderCut
         ? t('Vector clock, and the states at the cut of the violation')
         : states.fields.length > 0
-          ? t('Vector clock, and the states in its past')
+          ? t('Vector clock, and the last known state of each node')
           : t('Vector clock'),
       null,
       element('div', { class: 'cut-table' }, ...tables),

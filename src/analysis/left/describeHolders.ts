@@ -100,17 +100,20 @@ export function describeMissingSnapshots(trace: Trace): readonly TranslatableTex
     if (last.kind === 'stopSignalled' ? isStillRunning(trace, thread) : last.outcome === 'taken') return [];
     // A process that was killed during its snapshot has no record of it.
     if (last.kind === 'stopSignalled' || last.outcome === 'failed')
-      return [translatableText('The heap snapshot that shows who holds the waits has failed.')];
+      return [translatableText('The heap snapshot failed, so it is unknown what can end the waits.')];
     if (last.lackingBytes > 0)
       return [
-        translatableText('Who holds the waits is unknown, because a heap snapshot needs {0} more memory than is free.', {
+        translatableText('It is unknown what can end the waits, because a heap snapshot needs {0} more memory than is free.', {
           bytes: last.lackingBytes,
         }),
       ];
     return [
-      translatableText('Who holds the waits is unknown, because a heap of {0} gets no snapshot unless you ask while the program runs.', {
-        bytes: last.heapBytes,
-      }),
+      translatableText(
+        'It is unknown what can end the waits, because a heap of {0} gets no snapshot unless you ask while the program runs.',
+        {
+          bytes: last.heapBytes,
+        },
+      ),
     ];
   });
 }

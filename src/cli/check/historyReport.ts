@@ -29,7 +29,7 @@ export function reportHistory(trace: Trace, target: string): HistoryReport {
   if (count === 0)
     throw new UsageError(
       printable(
-        `found no thing at ${target}; expected a line that has made or used a timer, stream, file, child process or lock, at level full`,
+        `found no resource at ${target}; expected a line that has made or used a timer, stream, file, child process or lock, at level full`,
       ),
     );
   return {

@@ -50,7 +50,9 @@ function doubtsOfStates(followed: readonly string[], { values, fieldsRead, viola
 function doubtsOfNetwork({ events, hits }: Evidence): readonly TranslatableText[] {
   if (![...events.keys()].some((event) => event.startsWith('send ')))
     return [translatableText('The nodes sent no message, so nothing is known about them as a cluster.')];
-  return hits === 0 ? [translatableText('No fault has hit anything, so nothing is known yet. Allow more runs.')] : [];
+  return hits === 0
+    ? [translatableText('No fault has affected a message or a node, so the search has no result yet. Allow more runs.')]
+    : [];
 }
 
 /** One for each field that can't be read, so that its invariant has checked nothing. */

@@ -95,7 +95,7 @@ function failureParts({ error, story, timelines, output: printed }: FoundFailure
     ...(story.order === null
       ? [text('p', translateText(story.sentence))]
       : [text('h2', t('It fails in this order:')), list('ol', story.order)]),
-    ...(story.delays.length === 0 ? [] : [text('h2', t('This is enough to cause it:')), list('ul', story.delays)]),
+    ...(story.delays.length === 0 ? [] : [text('h2', t('These delays are enough to cause the failure:')), list('ul', story.delays)]),
     button('debugFailure', t('Debug This Failure'), 'primary'),
     button('replayFailure', t('Replay Schedule')),
     button('writeRegressionTest', t('Write a Regression Test')),

@@ -31,7 +31,7 @@ export async function chooseChecks(program: Program, memory: vscode.Memento): Pr
     canPickMany: true,
     ignoreFocusOut: true,
     title: vscode.l10n.t('Invariants of {0}', program.name),
-    placeHolder: vscode.l10n.t('Select what must hold, besides ending without errors'),
+    placeHolder: vscode.l10n.t('Select the invariants to check. Uncaught errors always count as failures.'),
   });
   if (picked === undefined) return undefined;
   const expectations = new Set<string>();

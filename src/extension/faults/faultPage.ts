@@ -56,9 +56,9 @@ function runParts({ sentences, hasFailed, trace, other, doubts }: ToldRun, repor
   const headline = report === undefined ? verdict : t('Found a failure in {0} ({1}).', ...effortOf(report));
   const intro =
     found?.faults.length === 0
-      ? t('It needs no fault:')
+      ? t('It fails without any injected fault:')
       : found?.isShrunk
-        ? t('These steps lead to it, and it needs each fault:')
+        ? t('These steps lead to the failure. Each fault is needed to cause it:')
         : t('The search was canceled before it knew which of these faults are needed:');
   const items = sentences.map((sentence, at) => `<li>${sentenceLinks(sentence, at, trace !== null)}</li>`);
   return [

@@ -116,7 +116,7 @@ async function stop(activeRuns: ActiveRuns, node?: RunNode): Promise<void> {
 }
 
 async function lookCloser(activeRuns: ActiveRuns, node?: RunNode): Promise<void> {
-  const prompt = vscode.l10n.t('Select the program to look at');
+  const prompt = vscode.l10n.t('Select the program to record in full detail');
   const run = node?.kind === 'run' ? node.run : await pickActiveRun(activeRuns, node, activeRuns.running, prompt);
   if (run !== undefined) lookCloserAt(run.file);
 }

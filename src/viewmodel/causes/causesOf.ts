@@ -121,7 +121,7 @@ function describeEffects(index: TraceIndex, selection: Selection, anchor: Anchor
   const reason = selection.kind === 'message' && anchor.code === null ? unmatchedText(index.trace, selection.index) : '';
   return {
     steps,
-    end: reason === '' ? t('No message or user code was found that follows from it.') : t('No receive was recorded: {0}.', reason),
+    end: reason === '' ? t('The recording shows no message or user code that this caused.') : t('No receive was recorded: {0}.', reason),
   };
 }
 
@@ -151,7 +151,7 @@ function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'ord
   const total = all.reduce((sum, { concurrent }) => sum + concurrent, 0);
   const sentences = [
     total === 0
-      ? t('Every event of the other threads is before or after it.')
+      ? t('No event of another thread is concurrent with the selection.')
       : t('It is concurrent with {0}: no recorded message fixes which comes first.', translateCount(total, 'event', 'events')),
     shown.size < all.length ? t('Threads not listed: {0}.', formatCount(all.length - shown.size)) : '',
     trace.header.ended === null ? t('Counted up to {0}.', formatInstant(trace.header.durationNs)) : '',

@@ -51,7 +51,7 @@ it('does not blame Math.random for the order in which a database answers, which 
     { seed: 0, maxRuns: 2, jobs: 1, isTimeUp: never, startShrinking: () => never, onProgress() {} },
   );
   await exploration.explore();
-  expect(exploration.failure?.story.sentence.english).toContain('Which two events decide is unknown');
+  expect(exploration.failure?.story.sentence.english).toContain('the two events whose order causes the failure were not found');
 });
 
 it('has a doubt if it is canceled between a failure and its repetition', async () => {

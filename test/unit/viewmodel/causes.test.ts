@@ -92,7 +92,7 @@ describe('causes', () => {
           "",
         ],
         [
-          "No message or user code was found that follows from it.",
+          "The recording shows no message or user code that this caused.",
         ],
       ]
     `);

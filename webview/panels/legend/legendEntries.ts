@@ -43,7 +43,10 @@ function threadEntries(): readonly LegendEntry[] {
     { meaning: t('Interval marked with performance.measure.'), ...span('performance.measure') },
     { meaning: t('Uncaught error or unhandled rejection.'), ...mark('uncaughtException') },
     { meaning: t('Gap: events were dropped or lost here.'), ...span('gap') },
-    { meaning: t('Paused in the debugger: not counted in durations. If no thread ran on, the axis has a break.'), ...span('paused') },
+    {
+      meaning: t('Paused in the debugger: not counted in durations. If no other thread kept running, the axis skips this time.'),
+      ...span('paused'),
+    },
     { meaning: t('Level watch: requests and long calls were recorded, but only samples of the short ones.'), ...span('watch') },
     { meaning: t('Closer look: recorded in full detail, like the parts without dots.'), ...span('look') },
   ];
@@ -58,7 +61,7 @@ function messageEntries(): readonly LegendEntry[] {
       ...between,
       messages: lines([20, 0, 60, 1], [72, 1, 76, 0]),
     },
-    { meaning: t('Many messages. If there are too many, the slowest stand for their neighbors.'), ...between, messages: dense },
+    { meaning: t('Many messages. Where there are too many, only the slowest are drawn.'), ...between, messages: dense },
     { meaning: t('Message within a thread, or within a group of threads.'), threads: [strip()], messages: lines([25, 0, 75, 0]) },
     {
       meaning: t('Unmatched message: only its sender or its receiver is known.'),

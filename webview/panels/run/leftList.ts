@@ -44,7 +44,7 @@ function leftItem({ kind, message, location, related, evidence }: Left, actions:
     {},
     element('p', {}, sentence, ' ', placeLink(location, actions)),
     ...related.map((each) => element('p', { class: 'dim' }, `${translateText(each.message)}: `, placeLink(each.location, actions))),
-    hasHistory ? historyDisclosure(key, t('What happened to it'), location, actions) : null,
+    hasHistory ? historyDisclosure(key, t('History'), location, actions) : null,
   );
 }
 
@@ -58,7 +58,7 @@ export function historyDisclosure(key: string, title: string, { file, line }: So
 
 function historyLists({ things, count }: Histories, actions: LinkActions): Child[] {
   if (count === 0)
-    return [element('p', { class: 'dim' }, t('No timer, stream, file or other thing is known to have been used at this line.'))];
+    return [element('p', { class: 'dim' }, t('The recording shows no timer, stream, file or other resource for this line.'))];
   const lists = things.flatMap(({ title, steps }) => {
     const items = steps.map(({ timeNs, message, location, task }) => {
       const text = translateText(message);

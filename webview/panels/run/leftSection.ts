@@ -17,7 +17,11 @@ import type { StoryActions } from './storyActions.ts';
 
 export function leftSection({ left, waiting, isFinal }: RunStory, pointed: ViewState['pointed'], actions: StoryActions): Child {
   const toggle = button(
-    { class: 'link', 'data-key': 'pointer', title: pointed === null ? t('Show what was there at the time under the pointer') : null },
+    {
+      class: 'link',
+      'data-key': 'pointer',
+      title: pointed === null ? t('Show the waiting calls and open resources at the time under the pointer') : null,
+    },
     () => actions.followPointer(pointed === null),
     pointed === null ? t('At the pointer') : isFinal ? t('At the end') : t('Now'),
   );
@@ -25,9 +29,9 @@ export function leftSection({ left, waiting, isFinal }: RunStory, pointed: ViewS
     const { atNs, list } = pointed;
     const items = list === null ? [dim(t('Move the pointer over the timeline.'))] : leftItems(list, actions);
     return section(
-      list === null ? t('What was there') : t('What was there at {0}', formatInstant(atNs)),
+      list === null ? t('Waiting or open') : t('Waiting or open at {0}', formatInstant(atNs)),
       toggle,
-      ...(items.length === 0 ? [dim(t('Nothing.'))] : items),
+      ...(items.length === 0 ? [dim(t('The recording shows no waiting calls or open resources.'))] : items),
     );
   }
   const isListed = ({ kind, location, hasHolder }: Left): boolean =>
@@ -38,15 +42,15 @@ export function leftSection({ left, waiting, isFinal }: RunStory, pointed: ViewS
     ...leftItems({ ...left, entries, count: left.count - left.entries.length + entries.length }, actions),
   ];
   const { findHolders } = actions;
-  const title = t('Pauses the program for a heap snapshot, of which only names are kept');
+  const title = t('Pauses the program to take a heap snapshot. Only names from the source code are saved.');
   const ask =
     findHolders === null || left.pids.length === 0
       ? null
-      : button({ class: 'outlined', 'data-key': 'holders', title }, () => findHolders(left.pids), t('Who holds these waits?'));
+      : button({ class: 'outlined', 'data-key': 'holders', title }, () => findHolders(left.pids), t('What can end these waits?'));
   return section(
     isFinal ? t('What is left') : t('Waiting now'),
     toggle,
-    ...(items.length === 0 ? [dim(t('Nothing that was recorded.'))] : items),
+    ...(items.length === 0 ? [dim(t('The recording shows no waiting calls or open resources.'))] : items),
     ask,
   );
 }

@@ -34,7 +34,7 @@ export function causeSections(causes: Causes, trail: Trail, actions: SelectionAc
     section(t('What it led to'), keyHint(actions.keyOf('effect'), t('later')), effects, note(causes.effect.end)),
     causes.order.length < 2
       ? null
-      : section(t('Before, after or neither?'), t('events'), orderTable(causes.order), note(causes.orderSummary)),
+      : section(t('Order relative to the selection'), t('events'), orderTable(causes.order), note(causes.orderSummary)),
   ];
 }
 

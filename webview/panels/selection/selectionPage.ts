@@ -64,13 +64,16 @@ function thingDisclosures({ source }: Detail, { position, selection }: Selected,
   if (position === null || selection?.kind === 'lane') return [source && lineHistory(source, actions)];
   const load = async (): Promise<readonly Child[]> => {
     const items = leftItems(await actions.leftAt(Math.max(position.fromNs, position.toNs - 1)), actions);
-    return items.length === 0 ? [element('p', { class: 'dim' }, t('Nothing.'))] : items;
+    return items.length === 0 ? [element('p', { class: 'dim' }, t('The recording shows no waiting calls or open resources.'))] : items;
   };
-  return [source && lineHistory(source, actions), lazyDisclosure('moment', t('What was there at {0}', formatInstant(position.toNs)), load)];
+  return [
+    source && lineHistory(source, actions),
+    lazyDisclosure('moment', t('Waiting or open at {0}', formatInstant(position.toNs)), load),
+  ];
 }
 
 function lineHistory(source: SourceLocation, actions: LeftActions): HTMLElement {
-  return historyDisclosure('selection', t('What happened to the things of {0}', shortLocation(source)), source, actions);
+  return historyDisclosure('selection', t('History of the resources used at {0}', shortLocation(source)), source, actions);
 }
 
 function vectorClock(detail: Detail): Child {

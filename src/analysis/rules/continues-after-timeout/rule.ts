@@ -95,7 +95,7 @@ function describe(trace: Trace, id: string, alike: readonly Overlap[]): Found {
     evidence: [first.row, retry.row],
     related: [
       ...(wait === undefined ? [] : relatedAt(trace, waits.source[wait], translatableText('The first call was still waiting here'))),
-      ...relatedAt(trace, tasks.source[timeout.timer], translatableText('This timer ended only the wait for it')),
+      ...relatedAt(trace, tasks.source[timeout.timer], translatableText('This timer ended the wait, but did not cancel the work')),
       ...(location === null ? [] : [{ location, message: translatableText('The next call was made here') }]),
     ],
   };

@@ -87,7 +87,7 @@ function describe(trace: Trace, history: readonly Row[]): readonly Found[] {
               { count: last.count },
             ),
       related: [
-        ...relatedAt(trace, exit === left.ownerSource ? 0 : exit, translatableText('The call left here')),
+        ...relatedAt(trace, exit === left.ownerSource ? 0 : exit, translatableText('The call exited here without resetting it')),
         ...relatedAt(trace, created, translatableText('The error was created here')),
         ...relatedAt(trace, last.source, translatableText('Later calls found it set here')),
       ],

@@ -86,7 +86,7 @@ function describeQueue(trace: Trace, queued: LockUse, line: readonly HeldWait[])
       { ns: queuedNs(queued) },
     ),
     suggestion: translatableText('If this operation does not need the lock, release the lock first.'),
-    related: relatedAt(trace, queued.source, translatableText('They waited here')),
+    related: relatedAt(trace, queued.source, translatableText('The other calls waited here')),
     evidence: [{ kind: 'wait', index: wait }],
   };
 }

@@ -70,7 +70,7 @@ function failureParagraphs(failure: FoundFailure, effort: string, tried: TriedFa
   const { kind, faults, sentences, isShrunk } = failure.cluster!;
   const intro =
     faults.length === 0
-      ? 'It needs no fault:'
+      ? 'It fails without any injected fault:'
       : isShrunk
         ? `It needs ${faults.length === 1 ? 'this fault' : `each of these ${faults.length} faults`}:`
         : 'Canceled before it was known which of these faults it needs:';
