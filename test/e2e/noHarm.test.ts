@@ -52,7 +52,7 @@ const steps = fc.oneof(
   fc.tuple(paths, paths).map(([from, to]) => `fs.linkSync('${from}', '${to}')`),
   folders.map((folder) => `fs.symlinkSync('data', '${folder}')`),
   paths.map((path) => `cp.spawnSync('sh', ['-c', 'printf + >> ${path}'])`),
-  paths.map((path) => `cp.spawn(process.execPath, ['-e', "${append(`${path}.child`)}"], { stdio: 'ignore' })`),
+  paths.map((path) => `cp.spawn(process.execPath, ['-e', "try { ${append(`${path}.child`)}; } catch {}"], { stdio: 'ignore' })`),
 );
 /** Children that are not awaited start last, so that the result does not depend on their speed. */
 const isAsync = (step) => Number(step.startsWith('cp.spawn('));
@@ -85,10 +85,12 @@ it('property: "explore" deletes and cuts no real file, and leaves no process', {
   const status = fs.lstatSync('data/' + name);
   if (status.isFile()) fs.appendFileSync(process.env.WORLD + '/sizes', status.ino + ' ' + status.size + '\\n', { flush: true });
 }`;
-    const { root, cwd, volume, options, expectNothingLeft } = makeWorld(source + noteSizes + (args.length > 1 ? pings : daemon));
+    // A simulated cluster refuses a node that waits synchronously for a child.
+    const program = args.length > 1 ? source.replaceAll(/^.*spawnSync.*\n/gm, '') + pings : source + daemon;
+    const { root, cwd, volume, options, expectNothingLeft } = makeWorld(program + noteSizes);
     const project = contentOf(cwd);
-    const { code, stderr } = await run(node, [commandLine, 'explore', '--runs', '4', '--jobs', '1', ...args], options);
-    expect(code, stderr).toBe(0);
+    const { code, stdout, stderr } = await run(node, [commandLine, 'explore', '--runs', '4', '--jobs', '1', ...args], options);
+    expect(code, stdout + stderr).toBe(0);
     const sizes = new Map(
       readdirSync(volume)
         .map((name) => lstatSync(join(volume, name)))

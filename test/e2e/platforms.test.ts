@@ -53,7 +53,7 @@ it('with --keep, a process that has waited until it was killed does not expire a
 const child = require('child_process').fork('child.cjs');
 function kill() {
   const anHourAgo = new Date(Date.now() - 3_600_000);
-  fs.utimesSync('run/' + fs.readdirSync('run').find((name) => name.startsWith(child.pid + '-')), anHourAgo, anHourAgo);
+  fs.utimesSync('run.ctrace-run/' + fs.readdirSync('run.ctrace-run').find((name) => name.startsWith(child.pid + '-')), anHourAgo, anHourAgo);
   child.kill('SIGKILL');
 }
 child.once('message', () => setTimeout(kill, 300));

@@ -45,7 +45,7 @@ async function adoptOnlyRun(): Promise<Trace> {
 
 beforeEach(() => {
   root = realpathSync(makeFolder(files));
-  storage = join(makeFolder(), 'with space');
+  storage = join(makeFolder(), 'with space', 'trace-concurrency.trace-concurrency');
   const folders = { dist, traces: join(root, 'traces'), inbox: makeFolder() };
   recording = { ...folders, tag: '', isDebugged: false, level: 'full', limits: noLimits, recordsOutput: true, startPaused: false };
   env = { XDG_CACHE_HOME: storage, NODE_OPTIONS: withPreload('--no-warnings', enable()) };

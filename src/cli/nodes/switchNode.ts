@@ -39,7 +39,7 @@ export function takeOverFromOldNode(parsed: ParsedOptions, kinds: OptionKinds): 
 
 function runWith({ path }: NodeInUse, args: readonly string[]): Promise<Ending> {
   const child = spawn(path, args, { stdio: inheritedStreams(), env: { ...process.env, [switchedVariable]: process.argv[1] } });
-  const forwarding = new SignalForwarding(child, { signals: [...programSignals, recorderSignal], isLauncher: true });
+  const forwarding = new SignalForwarding(child, { signals: [...programSignals, recorderSignal], isUrgent: () => true });
   return new Promise<Ending>((done, fail) => {
     child.once('exit', (code, signal) => done({ code, signal }));
     child.once('error', (error) => fail(new HostError('NODE_MISSING', `${path} can't be started: ${describeSystemError(error)}`)));

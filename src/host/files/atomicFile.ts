@@ -6,11 +6,12 @@ import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { temporaryPathOf } from '../../ownFiles/ownNames.ts';
 import { HostError } from '../errors.ts';
 import { replaceFile } from '../system/fileEntries.ts';
+import { checkMayReplace, startBytes } from './outputKinds.ts';
 
 export interface AtomicFile {
   /** @throws Error if the bytes can't be written, or are not in the file afterwards */
   write(bytes: Uint8Array): void;
-  /** Renames the temporary file, replacing any existing file. `to`: another path on the same file system. */
+  /** Renames the temporary file, if it {@link checkMayReplace may replace} what is there. `to`: another path on the same file system. */
   finish(to?: string): void;
   /** Deletes the temporary file. Has no effect after {@link finish}. */
   discard(): void;
@@ -43,6 +44,7 @@ export function openAtomicFile(path: string, mode = 0o666): AtomicFile {
   const temporaryPath = temporaryPathOf(join(dirname(path), `.${basename(path)}`));
   const descriptor = openSync(temporaryPath, 'wx+', mode);
   const append = createVerifiedWriter(descriptor);
+  let start = '';
   let state: 'open' | 'closed' | 'gone' = 'open';
   const close = (): void => {
     if (state !== 'open') return;
@@ -50,9 +52,13 @@ export function openAtomicFile(path: string, mode = 0o666): AtomicFile {
     closeSync(descriptor);
   };
   return {
-    write: append,
+    write(bytes) {
+      start ||= new TextDecoder().decode(bytes.subarray(0, startBytes));
+      append(bytes);
+    },
     finish(to = path) {
       close();
+      checkMayReplace(to, start);
       replaceFile(temporaryPath, to);
       state = 'gone';
     },

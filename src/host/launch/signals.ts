@@ -25,10 +25,11 @@ interface ForwardingOptions {
   readonly signals?: readonly NodeJS.Signals[];
   /** Ends a program on Windows that does not share the console of this process. */
   readonly onConsoleSignal?: (() => unknown) | undefined;
-  /** Such a signal is forwarded at once, because the program must not run on while this process waits for a second copy. */
-  readonly isFatal?: (signal: NodeJS.Signals) => boolean;
-  /** Whether the program is a command line of ours, which itself waits for a copy that is sent to the group a moment later. */
-  readonly isLauncher?: boolean;
+  /**
+   * Whether to forward a signal as soon as it is known that the group has not got it, without waiting for a later copy. That is right if
+   * the signal ends the program, which must not run on meanwhile, or if the program is a launcher that does this waiting itself.
+   */
+  readonly isUrgent?: (signal: NodeJS.Signals) => boolean;
 }
 
 /** While it exists, the signals do not end this process. Each reaches the program once, whether it was sent to this process or to its group. */
@@ -72,7 +73,7 @@ export class SignalForwarding {
     if (signal === 'SIGINT' && consoleSignals.includes(signal)) this.interruptedAt = process.hrtime.bigint();
     if (this.#isMuted) return;
     if (consoleSignals.includes(signal)) this.#options.onConsoleSignal?.();
-    else if (this.#options.isFatal?.(signal) === true || hasLeftGroup(this.#program.pid)) this.#program.kill(signal);
+    else if (hasLeftGroup(this.#program.pid)) this.#program.kill(signal);
     else if (this.#witness.isWatching) void this.#forwardUnlessInGroup(signal);
     else if (!mayBeFromTerminal(signal)) this.#program.kill(signal);
   }
@@ -81,7 +82,7 @@ export class SignalForwarding {
     if (this.#recent.includes(signal)) return;
     const received = { signal };
     this.#undecided.add(received);
-    if (this.#options.isLauncher !== true) await new Promise((resume) => setTimeout(resume, sameSignalMs));
+    if (this.#options.isUrgent?.(signal) !== true) await new Promise((resume) => setTimeout(resume, sameSignalMs));
     await this.#witness.catchUp();
     if (this.#undecided.delete(received)) this.#program.kill(signal);
   }

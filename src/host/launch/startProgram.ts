@@ -50,7 +50,7 @@ export async function spawnProgram(
     ? null
     : new SignalForwarding(child, {
         onConsoleSignal: onOutput === undefined ? undefined : () => endTree(child, 'SIGTERM'),
-        isFatal: (signal) => isFatalFor(child.pid!, signal, runFolder),
+        isUrgent: (signal) => isFatalFor(child.pid!, signal, runFolder),
       });
   const ended = new Promise<Ending>((done) => {
     child.once('exit', (code, signal) => done(output.then(() => ({ code, signal }))));

@@ -8,7 +8,10 @@ import type { Recorder } from '../recorder.ts';
 
 const { pid } = process;
 
-/** Returns the function to call before a listener is added to `process`. The note stays when that listener is removed. */
+/**
+ * Returns the function to call before a listener is added to `process`. The note stays when that listener is removed: after `once`, the
+ * program may be shutting down, and a second copy of its signal would end it.
+ */
 export function noteSignalListeners(recorder: Recorder, folder: string): (event: unknown) => void {
   const isNoted = { SIGINT: false, SIGTERM: false };
   const note = (event: unknown): void => {

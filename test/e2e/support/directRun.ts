@@ -1,6 +1,5 @@
 // Starts a program with the tracer but without the launcher, so that a test knows the folder of the run.
 
-import { makeTemporaryFolder } from '../../../src/ownFiles/ownFiles.ts';
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -10,6 +9,7 @@ import { prepareRun, programEnvironment, type RecordingOptions } from '../../../
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
+import { makeTemporaryFolder } from '../../../src/ownFiles/ownFiles.ts';
 import { makeFolder, root } from './runs.ts';
 
 export interface DirectRun {
