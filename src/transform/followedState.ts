@@ -2,6 +2,7 @@
 //
 // A message or an entry of a log often has a field with the same name. So only what outlives a call counts as the state of a node.
 
+import type { StateClaim } from '../model/source/factProbes.ts';
 import { boundNames } from './declarations.ts';
 import { escapeNonAscii } from './editList.ts';
 import { planProbe } from './locks/lockProbes.ts';
@@ -26,35 +27,34 @@ interface Write extends Target {
   readonly scope: Node | undefined;
 }
 
-/** The key that `Object.assign` writes to. It only shows which object has the state, and the tracer finds what has changed. */
-const anyKey = '*';
-
 /** O(program + writes of these names × writes). */
 export function planStateProbes(program: Node, fields: readonly string[], walk: Walk): void {
   if (fields.length === 0) return;
   const writes = findWrites(program, walk);
   for (const [position, field] of fields.entries()) {
     const [name, owner] = field.split('.').reverse();
-    const plan = (write: Write, node: Node, operands: string): void =>
-      planProbe(node, 'stateAssigned', walk.edits.site('call', name!, write.node), `${position},${escapeNonAscii(operands)}`, walk);
+    const plan = (write: Write, node: Node, operands: string, claim: StateClaim): void => {
+      const all = escapeNonAscii(`${position},${operands},"${claim}","${lastName(write)}"`);
+      planProbe(node, 'stateAssigned', walk.edits.site('call', name!, write.node), all, walk);
+    };
+    const isNamed = (write: Write): boolean => lastName(write) === name && (owner === undefined || owner === ownerName(write));
+    const isAssigned = writes.some((write) => isNamed(write) && isState(write, writes, program));
+    // A class that the user has named is no record, even if only its constructor sets the field.
     const isDirect = (write: Write): boolean =>
-      lastName(write) === name && (owner === undefined || owner === ownerName(write)) && isState(write, writes, program);
-    // In a file that writes to it in no other way, the object that is written to has the state.
-    const mayAdopt = owner === undefined && !writes.some(isDirect);
+      isNamed(write) && (isState(write, writes, program) || (!isAssigned && owner !== undefined && write.root === 'this'));
     const started = writes.filter(({ value }) => hasField(value && unwrap(value), name!));
-    const isAssigned = writes.some((write) => lastName(write) === name && (write.keys.length > 0 || isDirect(write)));
-    const otherKeys = [...fields.map((other) => other.split('.').at(-1)!), ...(isAssigned ? [] : [anyKey])];
     for (const write of writes) {
+      const { node, value, root, keys, scope, isDeclaration } = write;
       const isObject = (owner === undefined || owner === lastName(write)) && setsObjectWith(write, started);
-      if (isDirect(write)) planWrite(write, (operands) => plan(write, write.node, operands));
+      if (isDirect(write))
+        planWrite(write, (operands) => plan(write, node, operands, isDeclaration && keys.length === 0 ? 'newHolder' : 'holder'));
       else if (isObject && isHolder(write, name!, writes, program))
-        plan(write, write.value!, `"result","field"${write.isDeclaration && write.scope !== program ? '' : ',1'}`);
-      // A field that is never assigned belongs to the state if another field of its object does.
-      else if (isObject && otherKeys.some((key) => isHolder(write, key, writes, program))) plan(write, write.value!, '"result","field",3');
-      else if (isObject && write.isDeclaration && write.scope === program) plan(write, write.value!, '"result","field",4');
+        plan(write, value!, '"result","field"', isDeclaration && scope !== program ? 'holder' : 'newHolder');
+      else if (isObject && !isAssigned && (owner !== undefined || root === 'this' || outlivesCall(write, writes, program)))
+        plan(write, value!, '"result","field"', isInConstructor(write) ? 'candidate' : 'nextCandidate');
       // Only the run can tell whether this object is the one that has the state.
-      else if (lastName(write) === name && write.root !== 'this' && write.keys.length > 0)
-        planWrite(write, (operands) => plan(write, write.node, `${operands},${mayAdopt ? 2 : 0}`));
+      else if (lastName(write) === name && root !== 'this' && keys.length > 0)
+        planWrite(write, (operands) => plan(write, node, operands, owner === undefined && !isAssigned ? 'onlyAlias' : 'alias'));
     }
   }
 }
@@ -70,7 +70,7 @@ function planWrite({ root, keys, value, isDeclaration }: Write, plan: (operands:
   // A probe around a function would take its name away.
   if (isDeclaration && /Function|Class/.test(unwrap(value!).type)) return;
   const holder = `[${[root, ...keys.slice(0, -1).map((key) => `["${key}"]`)].join()}]`;
-  if (keys.length === 0) plan(isDeclaration ? '"variable","result",1' : `"variable",[${root}]`);
+  if (keys.length === 0) plan(isDeclaration ? '"variable","result"' : `"variable",[${root}]`);
   else if (isDeclaration) plan(`${holder},"result"`);
   else plan(`${holder},${keys[0]!.startsWith('#') ? `[this.${keys[0]}]` : '"field"'}`);
 }
@@ -147,11 +147,6 @@ function writesAt(path: Path): readonly Omit<Write, 'scope'>[] {
     return targetsOf(left)
       .filter((target) => target.keys.every((key, at) => !key.startsWith('#') || (at === 0 && isPrivateField(path, target))))
       .map((target) => ({ ...target, path, node, value, isDeclaration: false }));
-  }
-  if (is(node, 'CallExpression')) {
-    const [callee, first] = [targetOf(node.callee), node.arguments[0]];
-    const target = callee?.root === 'Object' && callee.keys.join() === 'assign' && first && targetOf(first);
-    return target ? [{ ...target, keys: [...target.keys, anyKey], path, node, value: undefined, isDeclaration: false }] : [];
   }
   const declaration = (root: string, keys: readonly string[], value: Node): Omit<Write, 'scope'> => {
     return { root, keys, path, node: value, value, isDeclaration: true };

@@ -64,3 +64,23 @@ it('says that a program in node_modules is not explored', async () => {
   const { stderr } = await runCli(projectWithChildren('').cwd, 'explore', 'node_modules/tool/index.js');
   expect(stderr).toContain('that is not in node_modules');
 });
+
+it('a pass names a server without the field, but neither a client nor a value that came late', async () => {
+  const cwd = makeFolder({
+    'node.cjs': `const node = {};
+      const count = (n) => { node.role = n < 110 ? n : 'leader'; if (n < 110) setTimeout(count, 1, n + 1); };
+      if (process.argv[2] === 'a') count(0);`,
+  });
+  const checks = { expectations: ['at most one role=leader'], invariants: null, fields: { stateFields: ['role'] } };
+  const starts = ['a', 'b'].flatMap((name) => ['--start', `"${process.execPath}" node.cjs ${name}`]);
+  const run = await withSession([...starts, 'node.cjs'], { cwd, checks }, (session) => session.run(calm, usualRules));
+  expect(doubtsOf(checks, run).slice(1)).toMatchObject([{ values: ['role', run.nodes[1]!.name] }]);
+});
+
+it('names the programs of the command and of its scripts, and a child with the permission model', async () => {
+  const { cwd } = projectWithChildren(`execFileSync(process.execPath, ['-p', '1'], { env: { NODE_OPTIONS: '--permission' } });`);
+  writeFileSync(join(cwd, 'node_modules/tool/run.js'), "require('node:child_process').execSync('node app.cjs && rm -f missing');");
+  const { stdout } = await runCli(cwd, 'explore', '--runs=1', '--json', '--', 'sh', '-c', 'node node_modules/tool/run.js && touch done');
+  expect(JSON.parse(stdout).doubts).toContainEqual(expect.objectContaining({ values: ['node, rm, touch'] }));
+  expect(JSON.parse(stdout).kind).toBe('noFailure');
+});

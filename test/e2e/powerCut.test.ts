@@ -42,6 +42,7 @@ it.each(byEffort(nodes, allNodes))(
     const realFiles = ['log', 'log.1', 'moved'].map((name) => join(volume, name));
     expect(realFiles.slice(1).map((file) => readFileSync(file, 'utf8'))).toEqual(['precious rotated linked', 'real']);
     expect(limits.doubts).toEqual([
+      describeLimit('unseenProgram', ['echo', 'sh']),
       describeLimit('realFile', realFiles),
       describeLimit('unsimulatedFile', ['ofShell', 'realFiles/a', 'sqlite/db']),
     ]);
@@ -66,7 +67,26 @@ it('a power cut at a truncation keeps it, and names the files that it has simula
   await withSession(['--start', `echo x > ofBoth; "${process.execPath}" app.cjs >> output`], { cwd }, async (session) => {
     const run = await session.run({ seed: 0, faults: [{ kind: 'power', when: { event: 'truncate', nth: 2 }, ms: 50 }] }, usualRules);
     expect(printedBy(run)).toBe('["","sa",""]\n');
-    expect(session.cluster.limits.doubts).toEqual([describeLimit('partlySimulatedFile', ['mixed', 'ofBoth'])]);
+    expect(session.cluster.limits.doubts).toEqual([
+      describeLimit('unseenProgram', ['echo', 'sh']),
+      describeLimit('partlySimulatedFile', ['mixed', 'ofBoth']),
+    ]);
+  });
+});
+
+it('a truncation is a step of its own with O_SYNC too, and a rewrite that no cut can interrupt is named', async () => {
+  const program = `const fs = require('node:fs');
+    if (fs.readFileSync('atOnce', 'utf8') === 'new') console.error(fs.statSync('inSteps').size);
+    else require('node:net').createServer().listen(7300, '127.0.0.1', async () => {
+      fs.writeFileSync('atOnce', 'new', { flush: true });
+      const file = await fs.promises.open('inSteps', fs.constants.O_WRONLY | fs.constants.O_TRUNC | fs.constants.O_SYNC);
+      await file.write('new');
+    });`;
+  const cwd = makeFolder({ 'app.cjs': program, atOnce: 'safe', inSteps: 'safe' });
+  await withSession(['--start', `"${process.execPath}" app.cjs`], { cwd }, async (session) => {
+    const run = await session.run({ seed: 0, faults: [{ kind: 'power', when: { event: 'truncate', nth: 2 }, ms: 50 }] }, usualRules);
+    expect(printedBy(run)).toBe('0\n');
+    expect(session.cluster.limits.doubts).toEqual([describeLimit('rewrittenFile', ['atOnce'])]);
   });
 });
 

@@ -66,6 +66,7 @@ export class Coordinator implements LifeListener {
     const { plan } = this.#setup;
     const { id, lives, sentCount } = node;
     node.thread = { line, dueMs: Number.POSITIVE_INFINITY, nowMs };
+    node.program = node.launch === null ? node.givenName.replace(/ \(\w+\)$/, '') : line.hello.program;
     // What was posted to a worker before it started.
     if (node.launch === null) this.#posters.set(node, node.parent!);
     const start = { nowMs, traceMs, node: id, seed: `${plan.seed} ${id} ${lives}`, sentCount, ...pipes };
@@ -113,6 +114,7 @@ export class Coordinator implements LifeListener {
   async #serve(node: SimulatedNode, first: object): Promise<void> {
     const { stage } = this;
     const thread = node.thread!;
+    stage.machine.disk.startTurn();
     thread.line.send(first);
     while (node.thread === thread) {
       const report = await thread.line.next();

@@ -3,6 +3,7 @@
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { describeAbsentFields } from '../../model/trace/fieldsRead.ts';
 import { type Expectation, keyOfField, parseExpectation } from './expectations.ts';
+import { type NodeEvidence, namesWithout } from './nodeEvidence.ts';
 import type { ClusterRun } from './simulation.ts';
 
 interface Checked {
@@ -17,6 +18,7 @@ interface Evidence
   extends Pick<ClusterRun, 'failure' | 'values' | 'isEndJudged'>,
     Partial<Pick<ClusterRun, 'fieldsRead' | 'violatedWithEnded'>> {
   readonly events: ReadonlyMap<string, unknown>;
+  readonly nodes?: readonly NodeEvidence[];
   /** Only for a search: how often a fault has hit something. */
   readonly hits?: number;
 }
@@ -34,7 +36,15 @@ export function doubtsOf({ expectations, invariants, fields }: Checked, evidence
   const ofFile = invariants === null ? [] : unreadFields({ fields: fields.stateFields ?? [] }, values);
   const isBlind = invariants !== null && values.size === 0 && ofFile.length === 0;
   const blind = isBlind ? [translatableText('No node has a state, so the invariants have checked nothing.')] : [];
-  const all = [...doubtsOfNetwork(evidence), ...ofExpectations, ...ofFile, ...blind, ...doubtsOfStates(fields.stateFields ?? [], evidence)];
+  const needed = [...expectations.flatMap((text) => parseExpectation(text)!.fields.map(keyOfField)), ...(evidence.fieldsRead ?? [])];
+  const all = [
+    ...doubtsOfNetwork(evidence),
+    ...ofExpectations,
+    ...ofFile,
+    ...blind,
+    ...needed.flatMap((field) => doubtsOfNodes(field, evidence)),
+    ...doubtsOfStates(fields.stateFields ?? [], evidence),
+  ];
   return [...new Map(all.map((doubt) => [JSON.stringify(doubt), doubt])).values()];
 }
 
@@ -45,6 +55,22 @@ function doubtsOfStates(followed: readonly string[], { values, fieldsRead, viola
     translatableText('"{0}" held only because a node with one of these values had ended before the other value occurred.', name),
   );
   return [...(absent.length === 0 ? [] : [describeAbsentFields(absent)]), ...ofEnded];
+}
+
+function doubtsOfNodes(field: string, { nodes = [] }: Evidence): readonly TranslatableText[] {
+  const names = namesWithout(field, nodes);
+  if (names.length === 0) return [];
+  return [
+    translatableText(
+      '{0} was not checked in these nodes, which never had it although others with the same program did: {1}.',
+      field,
+      listOf(names),
+    ),
+  ];
+}
+
+function listOf(texts: readonly string[]): string {
+  return [...texts.slice(0, maxListed), ...(texts.length > maxListed ? ['…'] : [])].join(', ');
 }
 
 function doubtsOfNetwork({ events, hits }: Evidence): readonly TranslatableText[] {
@@ -61,12 +87,13 @@ export function unreadFields({ fields }: Pick<Expectation, 'fields'>, values: Ev
     const seen = values.get(keyOfField(name));
     if (seen === undefined)
       return translatableText(
-        'No assignment to {0} was followed. Check its spelling. One in a package, behind an index or by Object.assign needs an annotation.',
+        'No assignment to {0} was followed. Check its spelling. If only a constructor assigns to it, or if its object is local or one of several, name the class or the variable too, as in Node.{1} or me.{1}. A field in a package or behind an index needs an annotation.',
         name,
+        keyOfField(name),
       );
     if (!seen.has('?')) return [];
     return translatableText(
-      '{0} has no single value in a node, because it is an object or several objects have it. Name the class or the variable of its object too, as in Node.{1}, or publish it as an annotation.',
+      '{0} has no single value in a node, because it is an object or several objects have it. Name the class or the variable of its object too, as in Node.{1} or me.{1}, or publish it as an annotation.',
       name,
       keyOfField(name),
     );
@@ -80,7 +107,7 @@ function doubtsOfOne(expectation: Expectation, { failure, values, isEndJudged }:
     return [translatableText('The run was stopped before its end, so "{0}" was not checked.', expectation.name)];
   return expectation.fields.map(keyOfField).flatMap((field) => {
     const seen = [...values.get(field)!];
-    const listed = [...seen.slice(0, maxListed), ...(seen.length > maxListed ? ['…'] : [])].join(', ');
+    const listed = listOf(seen);
     const wanted = expectation.values.filter(([key]) => key === field).map(([, value]) => value);
     if (wanted.length === 0) return seen.length === 1 && failure === null ? [translatableText('{0} was always {1}.', field, listed)] : [];
     return wanted

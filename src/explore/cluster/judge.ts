@@ -6,6 +6,7 @@ import type { Deed, Place } from '../../model/schedule/lockstep.ts';
 import { NotSimulatedError } from '../../model/schedule/machine.ts';
 import { addFieldsRead } from '../../model/trace/fieldsRead.ts';
 import type { Invariant, NodeState } from '../../model/trace/nodes.ts';
+import type { Expectation } from './expectations.ts';
 import type { SimulatedNode, Stage } from './stage.ts';
 
 export interface ClusterFailure {
@@ -27,20 +28,15 @@ export interface NamedState {
   readonly fields: NodeState;
 }
 
-export type CheckedInvariant = Invariant & { readonly isFinal?: boolean; readonly concernsEnded?: boolean };
+export type CheckedInvariant = Invariant & Partial<Pick<Expectation, 'isFinal' | 'concernsEnded' | 'values'>>;
 
 const maxValues = 100;
-
-export function addValue(values: Judge['values'], field: string, value: string): void {
-  const known = entryOf(values, field, () => new Set<string>());
-  if (known.size < maxValues || value === '?') known.add(value);
-}
 
 export class Judge {
   failure: ClusterFailure | null = null;
   /** Whether the invariants of the end have been checked. */
   isEndJudged = false;
-  /** By field of any state: its first values, as texts. `?` is an unknown one. */
+  /** By field of any state: its first values and those that an invariant looks for, as texts. `?` is an unknown one. */
   readonly values: Map<string, Set<string>> = new Map();
   /** The fields that the invariants have asked for. */
   readonly fieldsRead: Set<string> = new Set();
@@ -48,6 +44,7 @@ export class Judge {
   readonly violatedWithEnded: Set<string> = new Set();
   readonly #stage: Stage;
   readonly #invariants: readonly CheckedInvariant[];
+  readonly #wanted: ReadonlySet<string>;
   readonly #failOn: readonly FailureKind[];
   /** By the id of a node, with the name that it acts for, if any. A node that has ended in order counts only in the end. */
   readonly #states = new Map<string, NamedState & { hasEnded?: true }>();
@@ -59,6 +56,7 @@ export class Judge {
     this.#stage = stage;
     this.#invariants = failOn.includes('invariant') ? invariants : [];
     this.#failOn = failOn;
+    this.#wanted = new Set(['?', ...invariants.flatMap(({ values = [] }) => values.map(([, value]) => value))]);
   }
 
   get hasFinalInvariants(): boolean {
@@ -88,7 +86,12 @@ export class Judge {
     if (changes === null) return void this.#states.delete(key);
     const fields = Object.freeze({ ...before, ...changes });
     for (const states of [this.#states, this.#lastStates]) states.set(key, { owner, name, fields });
-    for (const [field, value] of Object.entries(changes)) addValue(this.values, field, String(value));
+    const subject = this.#stage.nodes.find((each) => each.id === id) ?? owner;
+    for (const [field, value] of Object.entries(changes)) {
+      subject.stateFields.add(field);
+      const known = entryOf(this.values, field, () => new Set<string>());
+      if (known.size < maxValues || this.#wanted.has(String(value))) known.add(String(value));
+    }
     const [first, value] = Object.entries(fields)[0] ?? [];
     if (first === undefined || before?.[first] === value) return;
     this.#stage.note(`${id ?? `name ${name}`} changes its ${first}`);

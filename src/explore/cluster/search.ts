@@ -1,12 +1,13 @@
 // Searches for faults that make a simulated cluster fail, and reduces them until each one is needed.
 
+import { entryOf } from '../../model/entryOf.ts';
 import { type FaultKind, failureKinds, messageFaults } from '../../model/kinds/faultKinds.ts';
 import type { Fault, FaultPlan, RunRules } from '../../model/schedule/faults.ts';
 import { NotSimulatedError } from '../../model/schedule/machine.ts';
 import type { ExplorationProgress } from '../../model/schedule/report.ts';
 import { removeUnneeded } from '../removeUnneeded.ts';
 import { checksumsOf, describeEntry, findDifference, signatureOf } from './compareRuns.ts';
-import { addValue } from './judge.ts';
+import { addNodes, type NodeEvidence } from './nodeEvidence.ts';
 import { Knowledge, planFaults } from './planFaults.ts';
 import type { ClusterRun } from './simulation.ts';
 
@@ -44,6 +45,7 @@ export class FaultSearch {
   readonly values: ClusterRun['values'] = new Map();
   readonly fieldsRead: ClusterRun['fieldsRead'] = new Set();
   readonly violatedWithEnded: ClusterRun['violatedWithEnded'] = new Set();
+  readonly nodes: Map<string, NodeEvidence> = new Map();
   readonly orders: Set<number> = new Set();
   /** Those that failed, but not again. */
   readonly unconfirmed: ClusterRun[] = [];
@@ -121,7 +123,8 @@ export class FaultSearch {
   #count(run: ClusterRun): void {
     this.runs++;
     this.hasFailed ||= run.failure !== null;
-    for (const [field, values] of run.values) for (const value of values) addValue(this.values, field, value);
+    for (const [field, values] of run.values) for (const value of values) entryOf(this.values, field, () => new Set<string>()).add(value);
+    addNodes(this.nodes, run.nodes);
     for (const field of run.fieldsRead) this.fieldsRead.add(field);
     for (const name of run.violatedWithEnded) this.violatedWithEnded.add(name);
     this.simulatedMs += run.endMs;

@@ -1,9 +1,12 @@
 // Says whether a command can be a node of a simulated cluster: only Node.js can be kept in lockstep, and away from real addresses.
 
 import { readSync, realpathSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { basename, resolve, sep } from 'node:path';
+import type { Limit } from '../../model/schedule/limits.ts';
+import { unseenProgramsOf } from '../../model/schedule/unseenPrograms.ts';
 import { wordsOf } from '../../model/texts/copyNames.ts';
 import { withDescriptor } from '../files/fileBytes.ts';
+import type { CommandLine } from '../launch/startProgram.ts';
 import { findOnPath, isExecutable } from '../system/commands.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
@@ -18,7 +21,7 @@ export function kindOfProgram(file: string, args: readonly string[], cwd: string
   if (shells.test(basename(path))) return args[0] === '-c' ? kindOfLine(args[1] ?? '', cwd, environment) : 'node';
   if (basename(path) === 'env') return kindOfLine(args.join(' '), cwd, environment);
   if (/^node/.test(basename(realpathSync(path))) || basename(path) === 'node') return 'node';
-  return /^#!.*\b(?:node|(?:ba|da|z)?sh)\b/.test(firstLineOf(path)) ? 'node' : 'other';
+  return /^#!.*\b(?:node|(?:ba|da|z)?sh)\b/.test(startOfFile(path)) ? 'node' : 'other';
 }
 
 /** The shell reports a command that is missing. */
@@ -30,8 +33,20 @@ function kindOfLine(line: string, cwd: string, environment: NodeJS.ProcessEnv): 
   return kinds.includes('other') && !kinds.includes('node') ? 'other' : 'node';
 }
 
-function firstLineOf(path: string): string {
+/** Names the programs of a command of the run whose writes can't be seen. */
+export function limitsOfCommand([file, args, environment]: CommandLine, cwd: string): readonly Limit[] {
+  // On Windows, even npm is a script of cmd.exe, whose lines are not read.
+  if (sep !== '/') return [];
+  const startOf = (program: string): string | undefined => {
+    const path = program.includes('/') ? resolve(cwd, program) : findOnPath(program, environment)[0];
+    return path !== undefined && isExecutable(path) ? startOfFile(path) : undefined;
+  };
+  const lookup = { nodeOptions: environment.NODE_OPTIONS, nodePath: process.execPath, isWindows: false, startOf };
+  return unseenProgramsOf([file, ...args], lookup).map((name) => ['unseenProgram', name]);
+}
+
+function startOfFile(path: string): string {
   const head = Buffer.alloc(128);
   valueOrNull(() => withDescriptor(path, (descriptor) => readSync(descriptor, head)));
-  return head.toString('latin1').split('\n')[0]!;
+  return head.toString('latin1');
 }

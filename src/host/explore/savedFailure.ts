@@ -1,7 +1,7 @@
 // Writes and reads the schedule of a failure, and finds the command that belongs to it.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import {
   type ClusterScheduleFile,
@@ -42,11 +42,19 @@ export function prepareSchedulePath(cwd: string, out: string | undefined, progra
   });
 }
 
+/** The folder may have been deleted during the search. @throws HostError OUTPUT_UNWRITABLE */
+export function restoreFolderOf(path: string): void {
+  const folder = dirname(path);
+  if (!existsSync(folder))
+    reportAsUnwritable(path, () => (basename(folder) === tracesFolderName ? makeTracesFolder(folder) : createFolders(folder)));
+}
+
 /** `failure.command` is not masked yet. @throws HostError OUTPUT_UNWRITABLE */
 export function saveFailure(path: string, failure: Unsaved<ScheduleFile> | Unsaved<ClusterScheduleFile>): void {
   const masked = maskCommand(failure.command);
   const command = failure.isProgram ? masked : outlineCommand(masked);
   const file = { version: 'faults' in failure ? clusterScheduleVersion : scheduleFileVersion, runId: makeRunId(), ...failure, command };
+  restoreFolderOf(path);
   reportAsUnwritable(path, () => writePrivateFile(path, [Buffer.from(`${JSON.stringify(file)}\n`)]));
   const history = openCacheFolder(process.env);
   // A masked command would not work.

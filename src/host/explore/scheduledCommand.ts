@@ -11,6 +11,7 @@ import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../launch/runTraced.ts';
 import { commandLine } from '../launch/startProgram.ts';
 import { readVariable, withVariables } from '../system/environment.ts';
+import { limitsOfCommand } from './findProgram.ts';
 import { killLeftovers } from './leftovers.ts';
 import { runLimited } from './runLimited.ts';
 import { prepareLogs, readLogs } from './runLogs.ts';
@@ -99,6 +100,7 @@ export class ScheduledCommand {
         recorded,
       );
       const request = { ...this.#requestIn(slot, plan !== null), onOutput };
+      if (request.kind === 'command') this.limits.add(limitsOfCommand(commandLine(request), root));
       const ended = await (trace === undefined
         ? runLimited({ ...request, line: commandLine(request), limitMs: this.limitMs })
         : this.#record(request, trace));

@@ -14,6 +14,7 @@ import { createFolders } from '../files/createFolders.ts';
 import { programEnvironment } from '../launch/prepareRun.ts';
 import { type CommandLine, clientOf, commandLine } from '../launch/startProgram.ts';
 import { hasProcessGroups } from '../system/processes.ts';
+import { limitsOfCommand } from './findProgram.ts';
 import { killLeftovers } from './leftovers.ts';
 import { RealMachine } from './realMachine.ts';
 import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
@@ -88,7 +89,11 @@ export class SimulatedCluster {
           },
           isExplained,
         },
-        commandLineOf: (launch, life) => commandLineOf(request, slot, contract, launch, life),
+        commandLineOf: (launch, life) => {
+          const line = commandLineOf(request, slot, contract, launch, life);
+          this.limits.add(limitsOfCommand(line, request.cwd));
+          return line;
+        },
         debugged: debugged?.node ?? null,
         checksProcesses: this.#runs++ === 0 && debugged === undefined,
       });

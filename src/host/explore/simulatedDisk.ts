@@ -19,6 +19,8 @@ interface UnsyncedFile extends UnsyncedWrite {
   synced: Uint8Array | number;
   /** How many of the synced bytes no truncation has removed. */
   untruncated: number;
+  /** Whether truncations are its only unsynced changes. */
+  isOnlyTruncated?: boolean;
   /** The id of the folder in which the write has created the file, until that folder is synced. */
   newIn: string | undefined;
   /** The processes whose unsynced writes count as synced, because another process has written on top of them. */
@@ -39,6 +41,8 @@ export class SimulatedDisk implements Disk {
   readonly #unfollowed = new Set<string>();
   /** By id: who has made unsynced writes that count as synced, because a write with `O_SYNC` has followed them. */
   readonly #presumedSynced = new Map<string, Writer>();
+  /** By id: the files whose synced data was truncated in this turn. */
+  readonly #truncated = new Map<string, { readonly path: string; isRewritten: boolean }>();
   /** The change that was announced last. Its result is examined before anything else is done. */
   #pending: { readonly path: string; readonly creation: UnsyncedWrite | undefined } | undefined;
   #expectsPowerCut = false;
@@ -53,16 +57,35 @@ export class SimulatedDisk implements Disk {
     for (const [id, { stats }] of listFiles(this.#folders)) this.#versions.set(id, versionOf(stats));
   }
 
+  startTurn(): void {
+    this.#truncated.clear();
+  }
+
   beforeChange(change: FileChange, by: Omit<UnsyncedWrite, 'path'>): boolean {
     this.settle();
     const { action, id, truncatesTo = Number.POSITIVE_INFINITY } = change;
     const earlier = this.#unsynced.get(id ?? '');
-    if (action === 'syncedWrite' && earlier && fstatSync(earlier.descriptor).size > 0) this.#presumedSynced.set(id!, earlier.writer);
+    if (action === 'syncedWrite' && earlier && !earlier.isOnlyTruncated && fstatSync(earlier.descriptor).size > 0)
+      this.#presumedSynced.set(id!, earlier.writer);
     this.#noteChange(change, by);
     const file = this.#unsynced.get(id ?? '');
+    const isWrite = change.truncatesTo === undefined && action !== 'touch';
+    if (file !== undefined) file.isOnlyTruncated = !isWrite && (earlier === undefined || earlier.isOnlyTruncated === true);
+    const truncated = this.#truncated.get(id ?? '');
+    if (truncated !== undefined && isWrite) truncated.isRewritten = true;
+    if (action === 'syncedWrite') this.#checkRewrite(id ?? '');
     if (file === undefined || truncatesTo >= file.untruncated) return false;
     file.untruncated = truncatesTo;
+    if (this.#expectsPowerCut) this.#truncated.set(id!, { path: this.#pending?.path ?? change.path, isRewritten: false });
     return true;
+  }
+
+  /** Once a rewrite is synced, no power cut can show the file as its truncation has left it. */
+  #checkRewrite(id: string): void {
+    const truncated = this.#truncated.get(id);
+    if (truncated?.isRewritten !== true) return;
+    this.limits.push(['rewrittenFile', relative(this.#folders[0]!, truncated.path)]);
+    this.#truncated.delete(id);
   }
 
   #noteChange({ action, id, path: given }: FileChange, by: Omit<UnsyncedWrite, 'path'>): void {
@@ -85,6 +108,7 @@ export class SimulatedDisk implements Disk {
   sync(id: string): void {
     this.settle();
     this.#forget(id);
+    this.#checkRewrite(id);
     this.#presumedSynced.delete(id);
     for (const file of this.#unsynced.values()) if (file.newIn === id) file.newIn = undefined;
   }

@@ -6,10 +6,11 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
  * - `realFile`: the program has written to this absolute path, which is not in a scratch folder.
  * - `unsimulatedFile`: a power cut has left this file alone, because it is not known what the file would have lost.
  * - `partlySimulatedFile`: a power cut has kept some writes to this file, although it is not known whether they were synced.
- * - `unseenProgram`: the user's code has started this program, whose writes can't be seen.
+ * - `rewrittenFile`: synced data of this file was truncated, rewritten and synced in one turn, which no power cut interrupts.
+ * - `unseenProgram`: the run has started this program, whose writes can't be seen.
  * - `realClock`: the program has used this API, which does not follow virtual time.
  */
-export type LimitKind = 'realFile' | 'unsimulatedFile' | 'partlySimulatedFile' | 'unseenProgram' | 'realClock';
+export type LimitKind = 'realFile' | 'unsimulatedFile' | 'partlySimulatedFile' | 'rewrittenFile' | 'unseenProgram' | 'realClock';
 export type Limit = readonly [kind: LimitKind, name: string];
 
 /** All threads of a run append to this file in the folder of its logs. Each line is a {@link Limit} as JSON. */
@@ -31,6 +32,11 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
   partlySimulatedFile: (names) =>
     translatableText(
       'Power cuts were simulated only in part for these files: {0}. The writes of another process, and those before a write with O_SYNC or O_DSYNC, were kept although they may not be synced.',
+      names,
+    ),
+  rewrittenFile: (names) =>
+    translatableText(
+      'These files were truncated and rewritten in one step, which no simulated power cut can interrupt: {0}. A real one can lose their synced data. Write a new file and rename it.',
       names,
     ),
   unseenProgram: (names) =>

@@ -61,6 +61,8 @@ export interface Hello {
   readonly threadId: number;
   readonly pid: number;
   readonly realPid: number;
+  /** The main file of its process, without the root of the project. */
+  readonly program: string;
 }
 
 /** The answer to {@link Hello}. */
@@ -103,7 +105,7 @@ export interface FileChange {
   readonly path: string;
   /** The numbers of the device and the inode, as in `64:1234`. Null for a name, and for a file that the call creates. */
   readonly id: string | null;
-  /** Is set if the call first truncates the file to this number of bytes. */
+  /** Is set if the change truncates the file to this number of bytes. A write by the same call is another change. */
   readonly truncatesTo?: number | undefined;
 }
 

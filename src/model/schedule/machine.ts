@@ -53,6 +53,8 @@ export interface UnsyncedWrite {
 export interface Disk {
   /** To be called before the first node starts, if the run may have a power cut. */
   expectPowerCut(): void;
+  /** Notes that a power cut could have come since the last change. */
+  startTurn(): void;
   /** Returns whether the change truncates bytes that were synced. */
   beforeChange(change: FileChange, by: Omit<UnsyncedWrite, 'path'>): boolean;
   /** Notes that the last change is complete, so that a later write of another program is not taken for a part of it. */

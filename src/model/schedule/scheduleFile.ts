@@ -4,6 +4,7 @@ import { type ChosenFields, canChoose } from '../contract/chosenFields.ts';
 import { TraceFormatError } from '../errors.ts';
 import { failureKinds, faultKinds } from '../kinds/faultKinds.ts';
 import { parseCleanJson } from '../texts/cleanText.ts';
+import { describeInvalidJson, withoutByteOrderMark } from '../texts/jsonFile.ts';
 import { type FaultPlan, type RunRules, roles } from './faults.ts';
 import type { Schedule } from './schedule.ts';
 import { stepTraits } from './stepKinds.ts';
@@ -184,10 +185,14 @@ export function parseScheduleFile(json: string, name: string): ScheduleFile | Cl
 
 function parseJson(json: string, name: string): unknown {
   try {
-    return parseCleanJson(json);
+    return parseCleanJson(withoutByteOrderMark(json));
   } catch (error) {
-    throw new TraceFormatError('TRACE_NOT_A_TRACE', `${name}: expected a ${scheduleExtension} file from "explore", found no valid JSON`, {
-      cause: error,
-    });
+    throw new TraceFormatError(
+      'TRACE_NOT_A_TRACE',
+      `${name}: expected a ${scheduleExtension} file from "explore", found ${describeInvalidJson(json)}`,
+      {
+        cause: error,
+      },
+    );
   }
 }

@@ -26,3 +26,12 @@ export type DutyProbe = (typeof dutyProbes)[number];
 
 export type FactProbe = (typeof lockProbes | typeof obstacleProbes)[number] | DutyProbe | 'listenerPassed' | 'stateAssigned';
 export const factProbes: readonly FactProbe[] = [...lockProbes, ...obstacleProbes, ...dutyProbes, 'listenerPassed', 'stateAssigned'];
+
+/**
+ * What the probe `stateAssigned` knows about the object or variable that has the field.
+ * - `holder`: it has the state. `newHolder`: it also takes the place of an earlier one.
+ * - `alias`: it is reached through a parameter or a local variable, and counts only if it is the known holder.
+ * - `onlyAlias`: as `alias`, in a file that assigns in no other way. It has the state unless a `holder` exists.
+ * - `candidate`: it was created with the field, and nothing assigns to that. `nextCandidate`: it replaces the one of the same name.
+ */
+export type StateClaim = 'holder' | 'newHolder' | 'alias' | 'onlyAlias' | 'candidate' | 'nextCandidate';

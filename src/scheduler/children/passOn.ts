@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import type { WorkerOptions } from 'node:worker_threads';
 import { withoutPreload, withPreload } from '../../model/contract/nodeOptions.ts';
 import { startedByUserVariable } from '../../model/schedule/contract.ts';
+import { refusesScheduler } from '../../model/schedule/unseenPrograms.ts';
 import type { Internals, Methods } from '../internals.ts';
 import { type Original, proxyMethod } from '../proxyMethod.ts';
 
@@ -36,6 +37,10 @@ export function beforeSpawn({ binding }: Internals, listener: (spawned: Spawned)
   proxyMethod(binding('spawn_sync'), 'spawn', call);
 }
 
+export function commandOf({ file, args }: Spawned): readonly string[] {
+  return [file, ...args.slice(1)].map(String);
+}
+
 export function environmentOf({ envPairs }: Spawned): NodeJS.ProcessEnv {
   return Object.fromEntries(envPairs.map((pair) => [pair.slice(0, pair.indexOf('=', 1)), pair.slice(pair.indexOf('=', 1) + 1)]));
 }
@@ -45,8 +50,8 @@ export function passToProcess(spawned: Spawned, inheritance: Inheritance, isStar
   if (dirname(String(spawned.args[1])) === dirname(inheritance.scheduler)) return;
   const given = environmentOf(spawned);
   const missing = findMissing(given, inheritance);
-  // The permission model would refuse to load the scheduler.
-  if (spawned.args.includes('--permission')) delete missing.NODE_OPTIONS;
+  const options = given.NODE_OPTIONS ?? '';
+  if (refusesScheduler(commandOf(spawned), options)) missing.NODE_OPTIONS = withoutPreload(options, inheritance.scheduler) ?? options;
   if (isStartedByUser) missing[startedByUserVariable] = '1';
   spawned.envPairs.length = 0;
   for (const [name, value] of Object.entries({ ...given, ...missing })) spawned.envPairs.push(`${name}=${value}`);

@@ -1,34 +1,22 @@
-// Names the programs of a command whose writes the scheduler can't see, because it is not loaded into them.
+// Looks up the programs of a child process, to name those whose writes can't be seen.
 
 import { basename, delimiter, resolve } from 'node:path';
-import { wordsOf } from '../../model/texts/copyNames.ts';
+import { unseenProgramsOf } from '../../model/schedule/unseenPrograms.ts';
 import type { FileLookup } from '../files/fileLookup.ts';
-import { environmentOf, type Spawned } from './passOn.ts';
+import { commandOf, environmentOf, type Spawned } from './passOn.ts';
 
-const shells = /^(?:ba|da|z)?sh$/;
-const commands = /(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|>&|[^;|&\n"'\\])+/gs;
-const quoted = /"(?:\\.|[^"\\])*"|'[^']*'/gs;
-const harmlessRedirections = />&\d|>\s*\/dev\/null/g;
-
-/** Returns only the names of files that exist, because other words of a command may be secret. */
 export function findUnseenPrograms(spawned: Spawned, lookup: FileLookup): readonly string[] {
-  const { file, args, cwd } = spawned;
-  const folders = (environmentOf(spawned).PATH ?? '/usr/bin:/bin').split(delimiter);
-  const namesOf = ([program = '', ...rest]: readonly string[], ifNotFound: readonly string[]): readonly string[] => {
-    const paths = (program === basename(program) ? folders : ['']).map((folder) => resolve(String(cwd ?? ''), folder, program));
+  const { PATH = '/usr/bin:/bin', NODE_OPTIONS: nodeOptions } = environmentOf(spawned);
+  const startOf = (program: string): string | undefined => {
+    const folders = program === basename(program) ? PATH.split(delimiter) : [''];
+    const paths = folders.map((folder) => resolve(String(spawned.cwd ?? ''), folder, program));
     const path = paths.find((each) => lookup.inodeOf(each)?.type === 'file');
-    const isNode = /^node(?:js|\.exe)?$/.test(basename(program)) || program === process.execPath;
-    if (isNode) return rest.includes('--permission') ? [basename(program)] : [];
-    if (path === undefined) return ifNotFound;
-    return /^#!.*\bnode\b/.test(lookup.startOf(path)) ? [] : [basename(program)];
+    return path && lookup.startOf(path);
   };
-  const own = [basename(file)];
-  // Windows has further rules for finding a program.
-  if (!shells.test(basename(file)) || args[1] !== '-c') return namesOf([file, ...args.slice(1)], process.platform === 'win32' ? own : []);
-  return (String(args[2]).match(commands) ?? []).flatMap((command) => {
-    const words = wordsOf(command).filter((word) => !/^\w+=|^exec$/.test(word));
-    const writesFile = command.replaceAll(quoted, '').replaceAll(harmlessRedirections, '').includes('>');
-    const hidesProgram = /\$\(|`|NODE_OPTIONS=/.test(command);
-    return [...(words.length === 0 || words[0] === 'cd' ? [] : namesOf(words, own)), ...(writesFile || hidesProgram ? own : [])];
+  return unseenProgramsOf(commandOf(spawned), {
+    nodeOptions,
+    nodePath: process.execPath,
+    isWindows: process.platform === 'win32',
+    startOf,
   });
 }

@@ -1,13 +1,15 @@
-// Watches a tool that the user's code has started, such as a package that migrates a database. It is not scheduled, but it can write.
+// Watches a tool, such as npm or a package that migrates a database. It is not scheduled, but it can write and start programs.
 
 import { syncBuiltinESMExports } from 'node:module';
 import { sep } from 'node:path';
 import { startedByUserVariable } from '../../model/schedule/contract.ts';
 import type { WritableFolders } from '../../model/schedule/lockstep.ts';
+import { isShellLine } from '../../model/schedule/unseenPrograms.ts';
+import { FileLookup } from '../files/fileLookup.ts';
 import { watchWrites } from '../files/realWrites.ts';
 import type { Internals } from '../internals.ts';
-import { openLimitLog } from '../limitLog.ts';
-import { beforeSpawn, type Inheritance, passToProcess, passToWorkers } from './passOn.ts';
+import { type LogLimit, openLimitLog } from '../limitLog.ts';
+import { beforeSpawn, commandOf, type Inheritance, passToProcess, passToWorkers } from './passOn.ts';
 import { findUnseenPrograms } from './unseenPrograms.ts';
 
 /** Where npm and test runners keep their own logs and caches. */
@@ -21,16 +23,19 @@ interface WatchedRun extends Inheritance {
 
 /** @param isScheduled - whether the tool has loaded user code, from when on it is watched as any other thread */
 export function watchTool(internals: Internals, run: WatchedRun, isScheduled: () => boolean): void {
-  if (process.env[startedByUserVariable] === undefined) return;
+  const isOfUser = process.env[startedByUserVariable] !== undefined;
   const logLimit = openLimitLog(internals, run.folder);
-  const lookup = watchWrites(internals, run.folders, (kind, path) => {
+  const logWrite: LogLimit = (kind, path) => {
     if (!isScheduled() && !caches.test(path.replaceAll(sep, '/'))) logLimit(kind, path);
-  });
+  };
+  const lookup = isOfUser ? watchWrites(internals, run.folders, logWrite) : new FileLookup(internals);
   beforeSpawn(internals, (spawned) => {
-    if (isScheduled()) return;
+    // A tool gives the user's scripts to a shell, and starts its own helpers, such as esbuild, directly.
+    if (isScheduled() || !(isOfUser || isShellLine(commandOf(spawned)))) return;
     for (const name of findUnseenPrograms(spawned, lookup)) logLimit('unseenProgram', name);
-    passToProcess(spawned, run, true);
+    passToProcess(spawned, run, isOfUser);
   });
+  if (!isOfUser) return;
   passToWorkers(run);
   syncBuiltinESMExports();
 }

@@ -30,14 +30,16 @@ export class FileCalls {
   }
 
   #watchContents(internals: Internals): void {
-    const writeWhole = ([file, flags]: unknown[]): void =>
-      this.#changeFile(file, flags as number, typeof file !== 'number' && (flags as number) & O_TRUNC ? 'overwrite' : undefined);
+    const writeWhole = ([file, flags]: unknown[]): void => {
+      if (typeof file !== 'number' && (flags as number) & O_TRUNC) this.#changeFile(file, flags as number, 'overwrite');
+      this.#changeFile(file, flags as number);
+    };
     this.#before(['writeBuffer', 'writeBuffers', 'writeString'], ([fd]) => this.#changeFile(fd, 0));
     this.#before(['ftruncate'], ([fd, size]) => this.#changeFile(fd, 0, 'overwrite', size as number));
     this.#before(['writeFileUtf8'], ([file, , flags]) => writeWhole([file, flags]));
     beforeWriteJob(internals, writeWhole);
     this.#before(['copyFile'], ([from, to, mode]) => {
-      if (this.#exists(from)) this.#changeFile(to, O_CREAT | ((mode as number) & COPYFILE_EXCL ? O_EXCL : 0), 'overwrite');
+      if (this.#exists(from)) writeWhole([to, O_CREAT | O_TRUNC | ((mode as number) & COPYFILE_EXCL ? O_EXCL : 0)]);
     });
     this.#before(['chmod', 'chown', 'utimes', 'fchmod', 'fchown', 'futimes'], ([file]) => this.#changeFile(file, 0, 'touch'));
   }
@@ -76,13 +78,13 @@ export class FileCalls {
 
   /**
    * `pathFlags` apply if `file` is a path. Without `action`, the call is a write, and the flags say whether it appends. With `overwrite`,
-   * it truncates the file to `size`.
+   * it truncates the file to `size`, which no flag syncs.
    */
   #changeFile(file: unknown, pathFlags: number, action?: FileChange['action'], size = 0): void {
     const found = typeof file === 'number' ? this.#lookup.fileOf(file) : this.#findFile(textOf(file), pathFlags);
     if (found === undefined) return;
     const { path, id, flags } = found;
-    if (action !== 'touch' && flags & (O_DSYNC | O_SYNC)) this.#onChange({ action: 'syncedWrite', path, id });
+    if (action === undefined && flags & (O_DSYNC | O_SYNC)) this.#onChange({ action: 'syncedWrite', path, id });
     else
       this.#onChange({
         action: action ?? (flags & O_APPEND ? 'append' : 'overwrite'),

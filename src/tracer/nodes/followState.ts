@@ -1,6 +1,6 @@
 // Turns the assignments that `--state` follows into the state of the thread's node: see transform/followedState.ts.
 
-import { factProbes } from '../../model/source/factProbes.ts';
+import { factProbes, type StateClaim } from '../../model/source/factProbes.ts';
 import type { NodeState } from '../../model/trace/nodes.ts';
 import { util } from '../patching/nodeUtil.ts';
 import { guarded } from '../patching/patchMethod.ts';
@@ -8,32 +8,38 @@ import { type Path, valueAt } from '../synchronization/lockIds.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
 import { scalarOf } from './readAnnotation.ts';
 
-/**
- * The result of the assignment, the position in `--state`, the object with the field, the value, and whether the holder is new.
- * With 0 for that, the assignment only counts if its object is the known holder. With 2, also as long as no holder is certain.
- * With 3, the object takes the place of a holder that is not certain. With 4, it becomes the holder if its field changes while there is none.
- */
+/** The result of the assignment, the position in `--state`, the object with the field, the value, and the name that is assigned to. */
 type Operands = readonly [
   result: unknown,
   position: number,
   holder: Path | 'result' | 'variable',
   value: Path | 'result' | 'field',
-  isNew?: 0 | 1 | 2 | 3 | 4,
+  claim: StateClaim,
+  target: string,
 ];
+
+/** An object that was created with the field. */
+interface Candidate {
+  readonly name: string;
+  readonly site: number;
+  readonly first: unknown;
+  object: WeakRef<object>;
+}
 
 interface Followed {
   readonly name: string;
   /** The object that has the field, or the declaration of the variable. Undefined before the first value. */
   holder: WeakRef<object> | 'variable' | 'several' | undefined;
-  /** Whether the holder is only presumed, because it was written to through a parameter or a local variable. */
-  isPresumed?: boolean;
+  /** How the holder is known. A direct assignment overrules one through an alias, and both overrule a candidate. */
+  evidence?: 'direct' | 'alias';
   /** Whether the value was last read from a property of the holder, which a private field is not. */
   isProperty?: boolean;
-  /** The objects in variables of files that have such a field, each with its first value. */
-  readonly candidates: { readonly object: WeakRef<object>; readonly first: unknown }[];
+  readonly candidates: Candidate[];
   /** Undefined before the first one. */
   value: NodeState[string] | undefined;
 }
+
+const maxCandidates = 16;
 
 // Captured at startup, because the program may replace them.
 const { create, getOwnPropertyDescriptor, hasOwn } = Object;
@@ -55,45 +61,77 @@ export function withFollowedState(
     (field): Followed => ({ name: field.slice(field.indexOf('.') + 1), holder: undefined, value: undefined, candidates: [] }),
   );
 
-  function assign(site: number, { 0: result, 1: position, 2: holderPath, 3: valuePath, 4: isNew }: Operands): void {
+  function assign(site: number, { 0: result, 1: position, 2: holderPath, 3: valuePath, 4: claim, 5: target }: Operands): void {
     const field = followed[position]!;
     const holder = holderPath === 'variable' ? holderPath : holderPath === 'result' ? result : valueAt(holderPath);
-    if (isNew === 4) {
-      const first = scalarOf(readField(result as object, field.name));
-      field.candidates[field.candidates.length] = { object: new OriginalWeakRef(result as object), first };
-      return;
+    if (holderPath !== 'variable' && Object(holder) !== holder) return;
+    if (claim === 'candidate' || claim === 'nextCandidate') return addCandidate(field, holder as object, target, site, claim);
+    if (claim === 'alias' || (claim === 'onlyAlias' && field.evidence === 'direct')) {
+      if (candidateOf(field, holder)) judgeCandidates(position);
+      if (holderOf(field) !== holder) return;
+    } else {
+      const evidence = claim === 'onlyAlias' ? 'alias' : 'direct';
+      if (field.evidence !== evidence) field.holder = undefined;
+      field.evidence = evidence;
     }
-    if (isNew === 3 && field.holder !== undefined && !field.isPresumed) return;
-    if (field.isPresumed && isNew !== 0 && isNew !== 2) {
-      field.holder = undefined;
-      field.isPresumed = false;
-    }
-    if (field.holder === 'several' || (holder !== 'variable' && (!holder || typeof holder === 'string' || Object(holder) !== holder)))
-      return;
-    const isSame = typeof field.holder === 'object' ? field.holder.deref() === holder : field.holder === holder;
-    field.isPresumed ||= (isNew === 2 || isNew === 3) && field.holder === undefined;
-    if ((isNew === 0 || (isNew === 2 && !field.isPresumed)) && !isSame) return;
+    const isSame = holderOf(field) === holder;
     // A variable that is declared again is another one, but an object can take the place of an earlier one.
-    const isOther = holder === 'variable' ? isNew === 1 || !isSame : isNew !== 1 && !isSame;
-    if (field.holder !== undefined && isOther) {
-      field.holder = 'several';
-      note(
-        `--state ${fields[position]} is unknown, because a thread has several of them. Name the class or object, as in Node.${field.name}.`,
-      );
-    } else if (!isSame) field.holder = holder === 'variable' ? holder : new OriginalWeakRef(holder as object);
+    const isOther = holder === 'variable' ? claim === 'newHolder' || !isSame : claim !== 'newHolder' && !isSame;
+    if (field.holder === 'several' || (field.holder !== undefined && isOther)) return setAmbiguous(position, site);
+    if (!isSame) field.holder = holder === 'variable' ? holder : new OriginalWeakRef(holder as object);
+    const created = field.value === undefined && candidateOf(field, holder);
+    if (created) setValue(field, created.first, created.site);
     const read = valuePath === 'field' ? readField(holder as object, field.name) : valuePath === 'result' ? result : valuePath[0];
     field.isProperty = valuePath === 'field';
+    // The other fields that the holder was created with had their values before this change.
+    for (let at = 0; at < followed.length; at++)
+      if (followed[at]!.value === undefined && candidateOf(followed[at]!, holder)) judgeCandidates(at);
     setValue(field, read, site);
+  }
+
+  /** Several candidates that never change give no state, because they may be constants and the holder may still come. */
+  function judgeCandidates(position: number): void {
+    const field = followed[position]!;
+    const { candidates, evidence } = field;
+    if (evidence === 'direct' || field.holder === 'several' || candidates.length === 0) return;
+    const chosen = evidence === undefined && (candidates.length === 1 ? candidates[0] : findHolderOfOtherField(field));
+    if (chosen) {
+      field.holder = chosen.object;
+      field.isProperty = true;
+      if (field.value === undefined) setValue(field, chosen.first, chosen.site);
+      return;
+    }
+    let hasRival = evidence === undefined && field.holder !== undefined;
+    for (let at = 0; at < candidates.length; at++) {
+      const object = candidates[at]!.object.deref();
+      hasRival ||= !!object && object !== holderOf(field) && scalarOf(readField(object, field.name)) !== scalarOf(candidates[at]!.first);
+    }
+    if (hasRival) setAmbiguous(position, 0);
+  }
+
+  function findHolderOfOtherField(field: Followed): Candidate | undefined {
+    let found: Candidate | undefined;
+    for (let at = 0; at < followed.length; at++) {
+      const candidate = followed[at]!.evidence && candidateOf(field, holderOf(followed[at]!));
+      if (found && candidate && found !== candidate) return undefined;
+      found ??= candidate;
+    }
+    return found;
+  }
+
+  function setAmbiguous(position: number, site: number): void {
+    const field = followed[position]!;
+    if (field.holder === 'several') return;
+    field.holder = 'several';
+    const example = `${field.candidates[0]?.name ?? 'Node'}.${field.name}`;
+    note(`--state ${fields[position]} is unknown, because a thread has several of them. Name the class or object, as in ${example}.`);
+    setValue(field, Number.NaN, site);
   }
 
   function readAgain(): void {
     for (let position = 0; position < followed.length; position++) {
       const field = followed[position]!;
-      for (let at = 0; field.holder === undefined && at < field.candidates.length; at++) {
-        const object = field.candidates[at]!.object.deref();
-        if (object && scalarOf(readField(object, field.name)) !== field.candidates[at]!.first)
-          assign(0, [object, position, 'result', 'field', 3]);
-      }
+      judgeCandidates(position);
       const holder = typeof field.holder === 'object' ? field.holder.deref() : undefined;
       if (holder && (field.isProperty || (!isProxy(holder) && hasOwn(holder, field.name))))
         setValue(field, readField(holder, field.name), 0);
@@ -101,7 +139,7 @@ export function withFollowedState(
   }
 
   function setValue(field: Followed, read: unknown, site: number): void {
-    const scalar = field.holder === 'several' ? undefined : scalarOf(read);
+    const scalar = scalarOf(read);
     const value = scalar === undefined ? '?' : scalar;
     if (value === field.value) return;
     field.value = value;
@@ -116,6 +154,24 @@ export function withFollowedState(
     guarded(() => assign(site, operands as unknown as Operands));
     return operands;
   };
+}
+
+function holderOf({ holder }: Followed): unknown {
+  return typeof holder === 'object' ? holder.deref() : holder;
+}
+
+function candidateOf({ candidates }: Followed, object: unknown): Candidate | undefined {
+  for (let at = 0; object && at < candidates.length; at++) if (candidates[at]!.object.deref() === object) return candidates[at];
+  return undefined;
+}
+
+function addCandidate(field: Followed, created: object, name: string, site: number, claim: StateClaim): void {
+  const { candidates } = field;
+  const object = new OriginalWeakRef(created);
+  let at = claim === 'nextCandidate' ? 0 : candidates.length;
+  while (at < candidates.length && candidates[at]!.name !== name) at++;
+  if (at < candidates.length) candidates[at]!.object = object;
+  else if (at < maxCandidates) candidates[at] = { name, site, object, first: readField(created, field.name) };
 }
 
 /** NaN if only code of the program could tell. */

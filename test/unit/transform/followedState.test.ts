@@ -38,10 +38,17 @@ it.each([
     "const s = { role: 'a' }; function f(n, r) { n.role = r } s.role = 'b'; f({}, 'x'); f(s, 'c')",
     'a b c',
   ],
-  ['no message and no record', "class Entry { constructor() { this.role = 'a' } } const m = { role: 'b' }; new Entry()", ''],
+  [
+    'no message and no record',
+    "class Entry { constructor() { this.role = 'a' } } function f() { const m = { role: 'b' } } f(); new Entry()",
+    '',
+  ],
   ['Object.assign', "const s = { role: 'a' }; s.role = 'b'; Object.assign(s, { role: 'c' })", 'a b c'],
-  ['an object that only Object.assign changes', "const m = { role: 'x' }, s = { role: 'a' }; Object.assign(s, { role: 'b' })", 'a b'],
-  ['an object from its first change without a probe', "const m = { role: 'x' }, s = { role: 'a' }; Reflect.set(s, 'role', 'b')", 'b'],
+  ['the only candidate, which never changes', "const s = { role: 'a' }", 'a'],
+  ['the only candidate from its creation', "const s = { role: 'a' }; ((n) => { n.role = 'b' })(s)", 'a b'],
+  ['the copies of a candidate', "let s = { role: 'a' }; ((p) => { s = { ...s, ...p } })({ role: 'b' })", 'a b'],
+  ['none of several candidates', "const m = { role: 'x' }, s = { role: 'a' }; Object.assign(s, { role: 'b' })", 'note ?'],
+  ['the candidate that is assigned to', "const m = { role: 'x' }, s = { role: 'a' }; ((n) => { n.role = 'b' })(s)", 'a b'],
   ['a computed key', "class N { role = 'a'; f() { this.role = 'x' } } const n = new N(); n['role'] = 'b'", 'a b'],
   ['destructuring', "let role = 'a'; [, role] = [0, 'b']; ({ x: { role = 'c' } } = { x: {} })", 'a b c'],
   ['a changed copy', "let s = { role: 'a' }; s.role = 'b'; s = { ...s, ...{ role: 'c' } }", 'a b c'],
@@ -59,6 +66,12 @@ it('follows the field of one class, and keeps the order of the option', () => {
 
 it('follows a field that is never assigned, if its object has the state', () => {
   expect(statesOf("const m = { term: 9 }, s = { role: 'a', term: 1 }; s.role = 'b'", 'role,term')).toBe('a a/1 b/1');
+});
+
+it.each(['me.role', 'N.role'])('follows %s without an assignment', (option) => {
+  const source = `class N { role = 'a' } const known = { role: 'x' }, me = { role: 'a' };
+    for (const each of [known, me, new N()]) Object.assign(each, { role: 'b' })`;
+  expect(statesOf(source, option)).toBe('a b');
 });
 
 it('leaves a file alone unless it is asked for', () => {

@@ -9,7 +9,7 @@ import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
 import { canceledAfterFailure } from '../../../explore/exploration.ts';
 import { isPortInUse } from '../../../host/explore/isPortInUse.ts';
-import { maySavePassingRun, prepareSchedulePath } from '../../../host/explore/savedFailure.ts';
+import { maySavePassingRun, prepareSchedulePath, restoreFolderOf } from '../../../host/explore/savedFailure.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
 import type { FaultKind } from '../../../model/kinds/faultKinds.ts';
 import type { RunRules } from '../../../model/schedule/faults.ts';
@@ -111,6 +111,7 @@ async function keepFailure(
   const failing = search.failing!;
   const stem = path.endsWith(scheduleExtension) ? path.slice(0, -scheduleExtension.length) : path;
   const trace = recordsTimelines ? `${stem}-failing.ctrace` : undefined;
+  restoreFolderOf(path);
   if (recordsTimelines) onProgress({ phase: 'recording', runs: 0, maxRuns: null });
   const again = await unlessCanceled(session.run(failing.plan, rules, { trace, isExplained: true }), signal);
   const isSame = again !== null && signatureOf(again) === signatureOf(failing);
@@ -152,6 +153,7 @@ function describeSearch(
     rules,
     knowledge,
     values,
+    nodes,
     fieldsRead,
     violatedWithEnded,
     hasFailed,
@@ -168,7 +170,7 @@ function describeSearch(
     doubts: [
       ...(hasFailed && failing === undefined && unconfirmed.length === 0 ? [canceledAfterFailure] : []),
       ...(skipsInvariants ? [translatableText('The invariants were not checked, because --fail-on leaves them out.')] : []),
-      ...(knowledge === undefined ? [] : doubtsOf(request.checks, { ...evidence, events: knowledge.events })),
+      ...(knowledge === undefined ? [] : doubtsOf(request.checks, { ...evidence, nodes: [...nodes.values()], events: knowledge.events })),
       ...cluster.limits.doubts,
     ],
     nodes: baseline?.nodes.map(({ name }) => name) ?? [],
