@@ -44,6 +44,7 @@ it.each(byEffort(nodes, allNodes))(
     expect(limits.doubts).toEqual([
       describeLimit('unseenProgram', ['echo', 'sh']),
       describeLimit('realFile', realFiles),
+      describeLimit('rewrittenFile', ['twoDescriptors/a']),
       describeLimit('unsimulatedFile', ['ofShell', 'realFiles/a', 'sqlite/db']),
     ]);
   },
