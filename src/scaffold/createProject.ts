@@ -56,7 +56,8 @@ function listFolder(folder: string): readonly string[] {
 
 function createFolder(folder: string, undo: Undo): void {
   if (!existsSync(folder) && dirname(folder) !== folder) createFolder(dirname(folder), undo);
-  if (!existsSync(folder) && claimUnused(folder) && createFolders(folder)) undo.push(() => removeOwnEmptyFolder(folder));
+  if (!existsSync(folder)) claimUnused(folder);
+  if (createFolders(folder)) undo.push(() => removeOwnEmptyFolder(folder));
 }
 
 function writeFile(target: string, { path, content, binary }: Template['files'][number], name: string, undo: Undo): void {

@@ -89,12 +89,14 @@ export function withFollowedState(
     setValue(field, read, site);
   }
 
-  /** Several candidates that never change give no state, because they may be constants and the holder may still come. */
+  /** A candidate that never changes may be a constant, such as a message. It gives no state unless the user has named it. */
   function judgeCandidates(position: number): void {
     const field = followed[position]!;
     const { candidates, evidence } = field;
     if (evidence === 'direct' || field.holder === 'several' || candidates.length === 0) return;
-    const chosen = evidence === undefined && (candidates.length === 1 ? candidates[0] : findHolderOfOtherField(field));
+    const isNamed = fields[position] !== field.name;
+    const isState = candidates.length === 1 && (isNamed || field.holder !== undefined || hasChanged(candidates[0]!, field.name));
+    const chosen = evidence === undefined && (isState ? candidates[0] : findHolderOfOtherField(field));
     if (chosen) {
       field.holder = chosen.object;
       field.isProperty = true;
@@ -102,17 +104,15 @@ export function withFollowedState(
       return;
     }
     let hasRival = evidence === undefined && field.holder !== undefined;
-    for (let at = 0; at < candidates.length; at++) {
-      const object = candidates[at]!.object.deref();
-      hasRival ||= !!object && object !== holderOf(field) && scalarOf(readField(object, field.name)) !== scalarOf(candidates[at]!.first);
-    }
+    for (let at = 0; at < candidates.length; at++)
+      hasRival ||= candidates[at]!.object.deref() !== holderOf(field) && hasChanged(candidates[at]!, field.name);
     if (hasRival) setAmbiguous(position, 0);
   }
 
   function findHolderOfOtherField(field: Followed): Candidate | undefined {
     let found: Candidate | undefined;
     for (let at = 0; at < followed.length; at++) {
-      const candidate = followed[at]!.evidence && candidateOf(field, holderOf(followed[at]!));
+      const candidate = followed[at] === field ? undefined : candidateOf(field, holderOf(followed[at]!));
       if (found && candidate && found !== candidate) return undefined;
       found ??= candidate;
     }
@@ -154,6 +154,11 @@ export function withFollowedState(
     guarded(() => assign(site, operands as unknown as Operands));
     return operands;
   };
+}
+
+function hasChanged({ object, first }: Candidate, name: string): boolean {
+  const held = object.deref();
+  return held !== undefined && scalarOf(readField(held, name)) !== scalarOf(first);
 }
 
 function holderOf({ holder }: Followed): unknown {

@@ -44,7 +44,7 @@ it.each([
     '',
   ],
   ['Object.assign', "const s = { role: 'a' }; s.role = 'b'; Object.assign(s, { role: 'c' })", 'a b c'],
-  ['the only candidate, which never changes', "const s = { role: 'a' }", 'a'],
+  ['no constant', "const hello = { role: 'a' }", ''],
   ['the only candidate from its creation', "const s = { role: 'a' }; ((n) => { n.role = 'b' })(s)", 'a b'],
   ['the copies of a candidate', "let s = { role: 'a' }; ((p) => { s = { ...s, ...p } })({ role: 'b' })", 'a b'],
   ['none of several candidates', "const m = { role: 'x' }, s = { role: 'a' }; Object.assign(s, { role: 'b' })", 'note ?'],
