@@ -1,7 +1,7 @@
 // Transforms every source file of the installed packages: the transformer never throws, no analysis fails, and each result parses.
 
 import { hash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { findTransformProblem } from '../support/transformProblem.ts';
 import type { SoakResult } from './soak.ts';
@@ -15,9 +15,9 @@ function sourceFilesIn(folder: string): readonly string[] {
 }
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
-  const projects = [root, ...readdirSync(join(root, 'tools')).map((name) => join(root, 'tools', name))];
+  const installed = globSync(['node_modules', 'tools/*/node_modules', 'tools/runners/*/node_modules'], { cwd: root });
   const seen = new Set<string>();
-  for (const folder of projects.map((project) => join(project, 'node_modules')).filter(existsSync)) {
+  for (const folder of installed.map((path) => join(root, path))) {
     let [files, units] = [0, 0];
     for (const fileName of sourceFilesIn(folder)) {
       const source = readFileSync(fileName, 'utf8');
