@@ -19,6 +19,7 @@ import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { commandLine, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
+import { untilAsleep } from './support/untilAsleep.ts';
 
 const node = process.execPath;
 const secret = 'hunterTwoSecret';
@@ -128,6 +129,7 @@ it.runIf(hasSignals)('"check PID" and a stop take a snapshot each, and the signa
   const checked = await run(node, [commandLine, 'check', '--json', String(pid)], { cwd });
   expectAnnounced(JSON.parse(checked.stdout).left, 'holders.mjs', true);
   expect(checked.stdout).toContain('What can still end the wait');
+  await untilAsleep(pid);
   process.kill(pid, 'SIGINT');
   const lines = (await report).split('\n');
   expect(lines.filter((line) => line.startsWith('left: '))).toHaveLength(4);
@@ -146,6 +148,7 @@ const server = http.createServer(async () => { console.log(process.pid); await n
 server.listen(0, '127.0.0.1', () => http.get('http://127.0.0.1:' + server.address().port, { signal: AbortSignal.timeout(500) }).on('error', () => {}));`;
   const { pid, report, trace } = await start(makeProject({ 'idle.cjs': source }), 'idle.cjs');
   await sleep(2000);
+  await untilAsleep(pid);
   process.kill(pid, 'SIGTERM');
   expect(await report).not.toContain('Unknown code blocked');
   expect(observationsOf(loadTrace(trace).trace, 'stopSignalled')).toHaveLength(1);

@@ -9,6 +9,7 @@ import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { graceMs } from '../../src/host/system/gracePeriod.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { commandLine, makeFolder } from './support/runs.ts';
+import { untilAsleep } from './support/untilAsleep.ts';
 
 // As on a busy machine, the snapshot takes longer than the grace period, and its reader runs all that time.
 const waits = `const { prototype } = require('child_process').ChildProcess;
@@ -18,7 +19,7 @@ prototype.spawn = function (options) {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${graceMs + 300});
 };
 void (async () => await require('events').once(require('net').createServer().listen(0, '127.0.0.1'), 'close'))();
-setTimeout(() => setTimeout(() => console.log('waits'), 100), 1100);`;
+setTimeout(() => console.log(String(process.pid)), 1100);`;
 // It ends only after its child, as npm does.
 const launches = `require('child_process').fork('waits.cjs').on('exit', () => process.exit(143));
 process.on('SIGTERM', () => {});`;
@@ -33,7 +34,7 @@ it.runIf(process.platform !== 'win32').concurrent.for([
   const { child, cut } = startCommandLine(process.execPath, [commandLine, 'run', '--quiet', '--out', 'run.ctrace', ...args], cwd, {});
   onTestFinished(cut);
   child.stderr!.resume();
-  await once(child.stdout!, 'data');
+  await untilAsleep(Number(String((await once(child.stdout!, 'data'))[0])));
   if (signal === null) cut();
   else child.kill(signal);
   await once(child, 'exit');
