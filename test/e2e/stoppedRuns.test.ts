@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { expect, it } from 'vitest';
 import { observationsOf } from '../../src/analysis/observations.ts';
 import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
@@ -34,7 +35,9 @@ it.runIf(process.platform !== 'win32').concurrent.for([
   const { child, cut } = startCommandLine(process.execPath, [commandLine, 'run', '--quiet', '--out', 'run.ctrace', ...args], cwd, {});
   onTestFinished(cut);
   child.stderr!.resume();
-  await untilAsleep(Number(String((await once(child.stdout!, 'data'))[0])));
+  // In a cluster, the line starts with the name of the node.
+  const [line] = await once(createInterface(child.stdout!), 'line');
+  await untilAsleep(Number(/\d+$/.exec(line)));
   if (signal === null) cut();
   else child.kill(signal);
   await once(child, 'exit');
