@@ -6,7 +6,7 @@ import { type TracerLink, tracerLinkGlobal } from '../model/schedule/lockstep.ts
 import { loadCachedBundle } from './loading/codeCache.ts';
 import { moduleScope } from './loading/moduleScope.ts';
 import { loadTracerBundle } from './loading/tracerBundle.ts';
-import { takeLaunch } from './process/takeLaunch.ts';
+import { takeLaunch } from './base/takeLaunch.ts';
 
 export const preload: Preload = { start, loadBundle };
 start();

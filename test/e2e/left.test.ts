@@ -195,7 +195,7 @@ it.runIf(hasSignals)('a process does not wait for the holders when the run folde
   expect(await report).toContain('was deleted while the program ran');
   const withoutWaits = `Atomics.wait = () => { throw new Error('It waits for the reader.'); };
 console.log(require(process.argv[1]).pipeSnapshot(process.argv[2], 'gone.ctrace-run'));`;
-  const paths = [join(root, 'src/tracer/things/pipeSnapshot.ts'), join(root, 'dist')];
+  const paths = [join(root, 'src/tracer/features/retainers/pipeSnapshot.ts'), join(root, 'dist')];
   expect(await run(node, ['-e', withoutWaits, ...paths], { cwd: makeFolder() })).toMatchObject({ code: 0, stdout: 'null\n' });
 });
 

@@ -2,9 +2,9 @@
 
 import { Module } from 'node:module';
 import { basename, dirname } from 'node:path';
-import type { Spelling } from '../../tracer/messages/names/nameTexts.ts';
-import { ProgramSource } from '../../tracer/messages/names/programSource.ts';
-import { SourceWords } from '../../tracer/messages/names/sourceWords.ts';
+import type { Spelling } from '../../tracer/features/messages/names/nameTexts.ts';
+import { ProgramSource } from '../../tracer/features/messages/names/programSource.ts';
+import { SourceWords } from '../../tracer/features/messages/names/sourceWords.ts';
 import type { Internals } from '../internals.ts';
 
 interface EsmLoader {

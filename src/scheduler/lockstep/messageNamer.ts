@@ -1,12 +1,12 @@
 // Names the messages of a simulated thread with the tracer's namer, so that faults can be tied to them in runs without a trace.
 
-import type { MessageRecorder } from '../../tracer/messages/messageRecorder.ts';
-import { MessageNames } from '../../tracer/messages/names/messageNames.ts';
-import { spelledParts } from '../../tracer/messages/names/nameTexts.ts';
-import { nameWrite } from '../../tracer/messages/names/nameWrite.ts';
-import { nameInData } from '../../tracer/messages/names/packetNames.ts';
-import { nameInValue } from '../../tracer/messages/names/valueNames.ts';
-import type { Stream } from '../../tracer/messages/streams.ts';
+import type { MessageRecorder } from '../../tracer/features/messages/messageRecorder.ts';
+import { MessageNames } from '../../tracer/features/messages/names/messageNames.ts';
+import { spelledParts } from '../../tracer/features/messages/names/nameTexts.ts';
+import { nameWrite } from '../../tracer/features/messages/names/nameWrite.ts';
+import { nameInData } from '../../tracer/features/messages/names/packetNames.ts';
+import { nameInValue } from '../../tracer/features/messages/names/valueNames.ts';
+import type { Stream } from '../../tracer/features/messages/streams.ts';
 import { spelling } from './loadedCode.ts';
 
 const maxLineBytes = 200;

@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { inspect } from 'node:util';
 import { isMainThread } from 'node:worker_threads';
 import type { Place } from '../../model/schedule/lockstep.ts';
-import { readAnnotation } from '../../tracer/nodes/readAnnotation.ts';
+import { readAnnotation } from '../../tracer/features/nodes/readAnnotation.ts';
 import type { Methods } from '../internals.ts';
 import { proxyMethod } from '../proxyMethod.ts';
 import type { Workers } from './workers.ts';

@@ -4,8 +4,8 @@ import type { Stats } from 'node:fs';
 import { isWritableOnlyBy } from '../../model/contract/fileModes.ts';
 import { removeOwnFile } from '../../ownFiles/ownFiles.ts';
 import { temporaryPathOf } from '../../ownFiles/ownNames.ts';
-import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
-import { closeSync, renameSync } from '../patching/originalFs.ts';
+import { fstatUnobserved } from '../base/fstatUnobserved.ts';
+import { closeSync, renameSync } from '../base/originalFs.ts';
 import { openUntrusted } from '../recording/openUntrusted.ts';
 
 /** @throws Error if the file belongs to another user or can be written by others; the Node.js system error if it can't be read */

@@ -5,9 +5,9 @@
 // reads it, for each stack, it gets a wrapper around that value.
 
 import { runtimeGlobal } from '../../model/contract/launch.ts';
-import { util } from '../patching/nodeUtil.ts';
-import { guarded, type RegisterPatch } from '../patching/patchMethod.ts';
-import { programLimit } from '../patching/stackTraceLimit.ts';
+import { util } from '../base/nodeUtil.ts';
+import { guarded, type RegisterPatch } from '../base/patchMethod.ts';
+import { programLimit } from '../base/stackTraceLimit.ts';
 import { originalText } from './functionText.ts';
 import type { HookFrames } from './hookFrames.ts';
 import type { LoadedSources } from './loadedSources.ts';

@@ -5,8 +5,8 @@
 
 import { join } from 'node:path';
 import type { CachedBundle } from '../../model/contract/launch.ts';
-import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
-import { closeSync, openSync, readSync, writeSync } from '../patching/originalFs.ts';
+import { fstatUnobserved } from '../base/fstatUnobserved.ts';
+import { closeSync, openSync, readSync, writeSync } from '../base/originalFs.ts';
 import { newCacheFile, readCacheFile, writeCacheFile } from './cacheFiles.ts';
 import { contentKey } from './contentKey.ts';
 import { type BundleBody, runBundle } from './tracerBundle.ts';

@@ -5,8 +5,8 @@
 
 import { extname } from 'node:path';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
-import { Module } from '../patching/nodeModules.ts';
-import { type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
+import { Module } from '../base/nodeModules.ts';
+import { type RegisterPatch, replaceFunction } from '../base/patchMethod.ts';
 import type { ModuleSource } from './prepareSource.ts';
 
 type Handlers = Readonly<Record<string, unknown>>;

@@ -3,7 +3,7 @@
 import { dirname, isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isInPackage } from '../../model/userCode.ts';
-import { util } from '../patching/nodeUtil.ts';
+import { util } from '../base/nodeUtil.ts';
 import type { CallSites } from './callSites.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { readSource } from './sourceFiles.ts';

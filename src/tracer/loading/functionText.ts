@@ -2,7 +2,7 @@
 
 import { runtimeGlobal } from '../../model/contract/launch.ts';
 import { type Edit, textOf } from '../../model/source/edits.ts';
-import { replaceFunction } from '../patching/patchMethod.ts';
+import { replaceFunction } from '../base/patchMethod.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
 
 const probePrefix = `${runtimeGlobal}.`;

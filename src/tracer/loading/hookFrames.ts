@@ -5,8 +5,8 @@
 //   AsyncResource.runInAsyncScope      in Node 22 always
 //   AsyncResource.runMicrotask
 
-import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
-import type { EnableHook } from '../patching/programHooks.ts';
+import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../base/patchMethod.ts';
+import type { EnableHook } from '../tasks/programHooks.ts';
 
 interface Frame {
   readonly file: unknown;

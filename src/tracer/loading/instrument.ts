@@ -10,7 +10,7 @@ import { findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import { needsTransform } from '../../model/source/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../../model/source/probeSyntax.ts';
 import { isTypeScriptFile } from '../../model/source/typeScript.ts';
-import { shiftSourceMap } from '../debugging/shiftSourceMap.ts';
+import { shiftSourceMap } from './shiftSourceMap.ts';
 import { editBundlerFile, isLibrarySource } from './bundles.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { matchSites } from './matchSites.ts';

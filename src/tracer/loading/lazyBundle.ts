@@ -1,6 +1,6 @@
 // A bundle of the tracer that is loaded at its first use, from V8's code cache.
 
-import { statSync } from '../patching/originalFs.ts';
+import { statSync } from '../base/originalFs.ts';
 import { loadCachedBundle } from './codeCache.ts';
 
 export class LazyBundle<Exports> {

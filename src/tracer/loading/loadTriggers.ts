@@ -1,6 +1,6 @@
 // Defers patches until the program loads a module that needs them, so that other programs neither see them nor pay for them.
 
-import { guarded } from '../patching/patchMethod.ts';
+import { guarded } from '../base/patchMethod.ts';
 
 export class LoadTriggers {
   readonly #pending: { readonly pattern: RegExp; readonly install: (url: string) => void }[] = [];

@@ -2,8 +2,8 @@
 // Stacks are mapped in reverse: first the tracer undoes its edits, then Node applies the compiler's inline source map.
 
 import { type RegisterHooksOptions, registerHooks } from 'node:module';
-import { Module } from '../patching/nodeModules.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
+import { Module } from '../base/nodeModules.ts';
+import { guarded, type RegisterPatch, replaceFunction } from '../base/patchMethod.ts';
 
 /** Node's own function: hooks that it registers don't count as the program's. */
 export const registerTracerHooks: typeof registerHooks = registerHooks;

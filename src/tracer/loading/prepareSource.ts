@@ -3,8 +3,8 @@
 import { stripTypeScriptTypes } from 'node:module';
 import type { SourceFormat } from '../../model/source/edits.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
-import { Module } from '../patching/nodeModules.ts';
-import { guarded } from '../patching/patchMethod.ts';
+import { Module } from '../base/nodeModules.ts';
+import { guarded } from '../base/patchMethod.ts';
 import type { InstrumentRequest } from './instrument.ts';
 import type { TypeScriptPlan } from './typescript/typeScriptFiles.ts';
 import { withoutWarnings } from './withoutWarnings.ts';

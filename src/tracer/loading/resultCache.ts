@@ -4,7 +4,7 @@
 
 import { extname, join } from 'node:path';
 import type { Instrumentation, TransformRequest } from '../../model/source/edits.ts';
-import { readFileSync, writeFileSync } from '../patching/originalFs.ts';
+import { readFileSync, writeFileSync } from '../base/originalFs.ts';
 import { newCacheFile, readCacheFile, writeCacheFile } from './cacheFiles.ts';
 import { contentKey } from './contentKey.ts';
 

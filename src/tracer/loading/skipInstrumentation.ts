@@ -1,7 +1,7 @@
 // Disables instrumentation while code coverage is collected.
 
-import { patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
-import { isStartedWith } from '../process/startOptions.ts';
+import { patchMethod, type RegisterPatch } from '../base/patchMethod.ts';
+import { isStartedWith } from '../base/startOptions.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
 import type { Transform } from './resultCache.ts';
 

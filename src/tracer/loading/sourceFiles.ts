@@ -1,7 +1,7 @@
 // The text of the program's source files, from the disk or from a load hook.
 
 import type { LoadFnOutput } from 'node:module';
-import { readFileSync } from '../patching/originalFs.ts';
+import { readFileSync } from '../base/originalFs.ts';
 
 /** Undefined if the file can't be read. */
 export function readSource(path: string): string | undefined {

@@ -4,8 +4,8 @@ import { constants } from 'node:fs';
 import { SourceMap } from 'node:module';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
-import { closeSync, openSync, readFileSync } from '../patching/originalFs.ts';
+import { fstatUnobserved } from '../base/fstatUnobserved.ts';
+import { closeSync, openSync, readFileSync } from '../base/originalFs.ts';
 
 export interface SourceMapLookup {
   /** Maps a position of the compiled file to its source; undefined if the map doesn't cover it. Lines and columns count from 1. */

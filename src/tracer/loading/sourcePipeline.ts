@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Site } from '../../model/facts/sites.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
-import { util } from '../patching/nodeUtil.ts';
+import { util } from '../base/nodeUtil.ts';
 import {
   acceptHandover,
   type Handover,

@@ -2,7 +2,7 @@
 
 import { lineStarts } from '../../model/source/lines.ts';
 import { isInPackage } from '../../model/userCode.ts';
-import { exceedsProgramLimit } from '../patching/stackTraceLimit.ts';
+import { exceedsProgramLimit } from '../base/stackTraceLimit.ts';
 import type { HookFrames } from './hookFrames.ts';
 import type { LoadedFile, LoadedSources, Position } from './loadedSources.ts';
 

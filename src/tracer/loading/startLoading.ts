@@ -4,12 +4,12 @@ import { dirname } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import type { Site } from '../../model/facts/sites.ts';
-import { findEarlierScripts } from '../attach/installAttached.ts';
-import type { StallDetector } from '../eventLoop/stallDetector.ts';
-import { ProgramSource } from '../messages/names/programSource.ts';
-import { Module } from '../patching/nodeModules.ts';
-import type { Traits } from '../process/readVariables.ts';
-import type { Recorder } from '../recorder.ts';
+import { findEarlierScripts } from '../features/attach/installAttached.ts';
+import type { StallDetector } from '../tasks/stallDetector.ts';
+import { ProgramSource } from '../features/messages/names/programSource.ts';
+import { Module } from '../base/nodeModules.ts';
+import type { Traits } from '../features/process/readVariables.ts';
+import type { Recorder } from '../recording/recorder.ts';
 import { installLoading, type Loading } from './installLoading.ts';
 import type { UserCodeFacts } from './userCodeFacts.ts';
 

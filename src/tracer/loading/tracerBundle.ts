@@ -1,7 +1,7 @@
 // Loads the tracer's own bundles without module hooks, diagnostics channels or caches, so that the program can't observe or change them.
 
 import { compileFunction } from 'node:vm';
-import { readFileSync } from '../patching/originalFs.ts';
+import { readFileSync } from '../base/originalFs.ts';
 
 export type BundleBody = (exports: object, require: NodeJS.Require, module: { exports: unknown }) => void;
 

@@ -2,7 +2,7 @@
 
 import { basename, sep } from 'node:path';
 import { isInPackage } from '../../model/userCode.ts';
-import { Module, vm } from '../patching/nodeModules.ts';
+import { Module, vm } from '../base/nodeModules.ts';
 import { readSource } from './sourceFiles.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
 

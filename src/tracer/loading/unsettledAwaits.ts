@@ -6,9 +6,9 @@
 import { pathToFileURL } from 'node:url';
 import { runtimeGlobal, unsettledExitCode } from '../../model/contract/launch.ts';
 import { callSyntax, debugSyntax } from '../../model/source/probeSyntax.ts';
-import { Module } from '../patching/nodeModules.ts';
-import { realpathSync, writeSync } from '../patching/originalFs.ts';
-import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
+import { Module } from '../base/nodeModules.ts';
+import { realpathSync, writeSync } from '../base/originalFs.ts';
+import { guarded, patchMethod, type RegisterPatch } from '../base/patchMethod.ts';
 import { excerptAt } from './fatalExcerpt.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
 import type { ModuleScope } from './moduleScope.ts';

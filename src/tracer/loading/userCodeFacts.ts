@@ -1,6 +1,6 @@
 // Records which code counts as the user's, and whether any of it was instrumented.
 
-import type { Recorder } from '../recorder.ts';
+import type { Recorder } from '../recording/recorder.ts';
 
 export class UserCodeFacts {
   readonly #recorder: Recorder;

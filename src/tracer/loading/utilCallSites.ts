@@ -1,6 +1,6 @@
 // Patches `util.getCallSites` to return the same corrected frames as stacks.
 
-import { type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
+import { type RegisterPatch, replaceFunction } from '../base/patchMethod.ts';
 import type { HookFrames } from './hookFrames.ts';
 import type { LoadedSources } from './loadedSources.ts';
 

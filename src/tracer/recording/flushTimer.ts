@@ -1,8 +1,8 @@
 // The flush timer: writes buffered records regularly, without keeping the program running or being visible to it.
 
 import { setTimeout } from 'node:timers';
-import { guarded } from '../patching/patchMethod.ts';
-import type { Recorder } from '../recorder.ts';
+import { guarded } from '../base/patchMethod.ts';
+import type { Recorder } from './recorder.ts';
 
 /** A rare duration, because Node.js keeps timers of equal duration in one list, which affects the order in which they fire. */
 const delayMs = 14;

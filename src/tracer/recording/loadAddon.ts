@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, toNamespacedPath } from 'node:path';
 import { threadId } from 'node:worker_threads';
-import { closeSync, openSync, readSync } from '../patching/originalFs.ts';
+import { closeSync, openSync, readSync } from '../base/originalFs.ts';
 import type { Addon } from './mapping.ts';
 import { passesSelfTest } from './selfTest.ts';
 

@@ -2,9 +2,9 @@
 // rights (userChange.ts), who could put a hard link or a file of their own under the name of a segment.
 
 import { constants } from 'node:fs';
-import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
-import { closeSync, openSync } from '../patching/originalFs.ts';
-import { removeUnobserved } from '../patching/removeUnobserved.ts';
+import { fstatUnobserved } from '../base/fstatUnobserved.ts';
+import { closeSync, openSync } from '../base/originalFs.ts';
+import { removeUnobserved } from '../base/removeUnobserved.ts';
 
 const { O_CREAT, O_EXCL, O_NOFOLLOW, O_RDWR } = constants;
 const lastStandardDescriptor = 2;

@@ -1,7 +1,7 @@
 // Opens a file for reading in a folder that can belong to another user (userChange.ts), who could put a link or a pipe in its place.
 
 import { constants } from 'node:fs';
-import { openSync } from '../patching/originalFs.ts';
+import { openSync } from '../base/originalFs.ts';
 
 const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
 

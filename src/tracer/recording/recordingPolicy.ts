@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { parseSegmentFileName, pauseFileName, type RecordingLimits } from '../../model/contract/launch.ts';
 import { expiredFiles, fullFileBytes, maxFileBytes, type SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
 import type { GapReason } from '../../model/vocabulary.ts';
-import { preserveStatValues } from '../patching/fstatUnobserved.ts';
-import { removeUnobserved } from '../patching/removeUnobserved.ts';
+import { preserveStatValues } from '../base/fstatUnobserved.ts';
+import { removeUnobserved } from '../base/removeUnobserved.ts';
 
 // Captured at startup, because the program may replace the functions of node:fs.
 const file = { list: readdirSync, stat: statSync };

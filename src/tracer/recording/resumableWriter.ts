@@ -3,7 +3,7 @@
 import type { Site } from '../../model/facts/sites.ts';
 import type { Checkpoint } from '../../model/wire/records.ts';
 import { RecordWriter } from '../../model/wire/recordWriter.ts';
-import { requireStack } from '../patching/stackOverflow.ts';
+import { requireStack } from '../base/stackOverflow.ts';
 
 interface OpenEndpoint {
   readonly transport: number;

@@ -4,8 +4,8 @@ import { ftruncateSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { frameHeaderBytes, segmentHeader, segmentHeaderBytes } from '../../model/stored/segment.ts';
-import { fstatUnobserved, preserveStatValues } from '../patching/fstatUnobserved.ts';
-import { closeSync, readFileSync } from '../patching/originalFs.ts';
+import { fstatUnobserved, preserveStatValues } from '../base/fstatUnobserved.ts';
+import { closeSync, readFileSync } from '../base/originalFs.ts';
 import { createSegment, type Descriptors, type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';
 import { openUntrusted } from './openUntrusted.ts';
 

@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { type RecordingLimits, type SegmentName, segmentFileName } from '../../model/contract/launch.ts';
 import { codeOf, type GapReason, gapReasons } from '../../model/vocabulary.ts';
-import { requireStack } from '../patching/stackOverflow.ts';
+import { requireStack } from '../base/stackOverflow.ts';
 import { BufferedFrameWriter } from './bufferedFrameWriter.ts';
 import { DiscardedFrameWriter } from './discardedFrameWriter.ts';
 import { FileWindow } from './fileWindow.ts';

@@ -1,8 +1,8 @@
 // Checks that the native addon does what recording relies on, before a record is entrusted to it.
 
 import { constants } from 'node:fs';
-import { readSync } from '../patching/originalFs.ts';
-import { removeUnobserved } from '../patching/removeUnobserved.ts';
+import { readSync } from '../base/originalFs.ts';
+import { removeUnobserved } from '../base/removeUnobserved.ts';
 import type { Addon } from './mapping.ts';
 
 const pageBytes = 65536;

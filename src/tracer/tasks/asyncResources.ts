@@ -1,12 +1,12 @@
 // Records the async resources of Node.js. The only file that uses node:async_hooks.
 
 import { type AsyncHook, AsyncLocalStorage, AsyncResource, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
-import { ranSinceReading } from '../clock.ts';
-import type { StallDetector } from '../eventLoop/stallDetector.ts';
-import { util } from '../patching/nodeUtil.ts';
-import { getSymbolProperty, guarded } from '../patching/patchMethod.ts';
-import { failedCalls } from '../patching/stackOverflow.ts';
-import type { Recorder } from '../recorder.ts';
+import { ranSinceReading } from '../base/clock.ts';
+import type { StallDetector } from './stallDetector.ts';
+import { util } from '../base/nodeUtil.ts';
+import { getSymbolProperty, guarded } from '../base/patchMethod.ts';
+import { failedCalls } from '../base/stackOverflow.ts';
+import type { Recorder } from '../recording/recorder.ts';
 import { OwnResources } from './ownResources.ts';
 import { createTickWaiter, keepTickShape, PendingTicks } from './pendingTicks.ts';
 import { withoutPromiseTracking } from './promiseHooks.ts';

@@ -1,6 +1,6 @@
 // Follows the callbacks of `process.nextTick`: which have not run yet, and the shape of their objects.
 
-import { guarded } from '../patching/patchMethod.ts';
+import { guarded } from '../base/patchMethod.ts';
 
 const capacity = 1024;
 

@@ -1,7 +1,7 @@
 // Installs the tracer's promise hooks, and keeps Node.js from installing its own for the tracer's async hook.
 
 import { promiseHooks } from 'node:v8';
-import type { Recorder } from '../recorder.ts';
+import type { Recorder } from '../recording/recorder.ts';
 
 // Captured at startup, because the program may replace them.
 // Not `createHook`: the function that it returns uses the array iterator, which the program may have replaced.

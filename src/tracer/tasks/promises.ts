@@ -1,12 +1,12 @@
 // Records promises: their creation, their settling, and the reactions that are slices of their own.
 
-import { ranSinceReading } from '../clock.ts';
-import type { StallDetector } from '../eventLoop/stallDetector.ts';
-import { util } from '../patching/nodeUtil.ts';
-import { failedCalls } from '../patching/stackOverflow.ts';
-import type { Recorder } from '../recorder.ts';
+import { ranSinceReading } from '../base/clock.ts';
+import type { StallDetector } from './stallDetector.ts';
+import { util } from '../base/nodeUtil.ts';
+import { failedCalls } from '../base/stackOverflow.ts';
+import type { Recorder } from '../recording/recorder.ts';
 import type { PromiseHooks } from './promiseHooks.ts';
-import { PromiseStamp } from './promiseStamp.ts';
+import { PromiseStamp } from '../base/promiseStamp.ts';
 
 const { types } = util;
 

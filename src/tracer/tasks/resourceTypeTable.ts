@@ -1,6 +1,6 @@
 // The types of async resources that a thread has seen: the ids of their names, and the listeners for new resources.
 
-import type { Recorder } from '../recorder.ts';
+import type { Recorder } from '../recording/recorder.ts';
 
 /** Called inside the `init` hook, before user code. Must be fast and must not throw. `site`: of the creating call; 0 if unknown. */
 export type ResourceInit = (asyncId: number, type: string, resource: object, trigger: number, site: number) => void;

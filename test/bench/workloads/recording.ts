@@ -3,8 +3,8 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defaultLimits, manifestFileName, parseSegmentFileName } from '../../../src/model/contract/launch.ts';
-import { Clock } from '../../../src/tracer/clock.ts';
-import { Recorder } from '../../../src/tracer/recorder.ts';
+import { Clock } from '../../../src/tracer/base/clock.ts';
+import { Recorder } from '../../../src/tracer/recording/recorder.ts';
 import { loadAddon } from '../../../src/tracer/recording/loadAddon.ts';
 
 const [, , writeMode, folder = '.', preload = ''] = process.argv;

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { nameSenders } from '../../../src/replay/assemble/senderNames.ts';
-import { readCall } from '../../../src/tracer/messages/names/callText.ts';
+import { readCall } from '../../../src/tracer/features/messages/names/callText.ts';
 
 /** A path is `owner:line` for each call from the innermost one. `!` follows a call that builds something, and then its builder. */
 function namesOf(...texts: string[]): string[] {

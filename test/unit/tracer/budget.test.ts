@@ -1,7 +1,7 @@
 // The budget for costly work of the tracer.
 
 import { expect, it } from 'vitest';
-import { Budget } from '../../../src/tracer/budget.ts';
+import { Budget } from '../../../src/tracer/base/budget.ts';
 
 it('a budget allows its burst and the use of the current interval, and time refills it', () => {
   const budget = new Budget(5000, 1e6);

@@ -4,7 +4,7 @@ import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { descriptorPathsOn } from '../../../src/tracer/synchronization/descriptorPaths.ts';
+import { descriptorPathsOn } from '../../../src/tracer/features/synchronization/descriptorPaths.ts';
 
 it.each([...new Set([process.platform, 'darwin' as const])])('the path of a descriptor is found among others as on %s', (platform) => {
   const folder = mkdtempSync(join(tmpdir(), 'descriptors-'));

@@ -2,7 +2,7 @@
 
 import { createHook } from 'node:async_hooks';
 import { afterAll, expect, it, vi } from 'vitest';
-import type { Recorder } from '../../../src/tracer/recorder.ts';
+import type { Recorder } from '../../../src/tracer/recording/recorder.ts';
 
 // Before the import, which captures it.
 const waitAsync = vi.spyOn(Atomics, 'waitAsync');

@@ -1,7 +1,7 @@
 // The free memory is the least that the machine and any control group around the process have left.
 
 import { expect, it } from 'vitest';
-import { freeMemoryBytes } from '../../../src/tracer/things/freeMemory.ts';
+import { freeMemoryBytes } from '../../../src/tracer/features/retainers/freeMemory.ts';
 
 it.each([
   ['no limit', '0::/a', { 'a/memory.max': 'max\n', 'a/memory.current': '5' }, 10_240],

@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { expect, it } from 'vitest';
-import { stateOf } from '../../../src/tracer/stacks/handleState.ts';
+import { stateOf } from '../../../src/tracer/resources/handleState.ts';
 
 it('a server is not open while it waits for the last phase of its closing', async () => {
   const server = createServer().listen(0, '127.0.0.1');

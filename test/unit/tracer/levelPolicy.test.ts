@@ -1,7 +1,7 @@
 // When a thread changes from `full` to `watch`, and how often it takes a closer look by itself.
 
 import { expect, it } from 'vitest';
-import { type Detail, LevelPolicy } from '../../../src/tracer/watch/levelPolicy.ts';
+import { type Detail, LevelPolicy } from '../../../src/tracer/features/watch/levelPolicy.ts';
 
 const second = 1e9;
 

@@ -1,7 +1,7 @@
 // The identity of locks.
 
 import { expect, it } from 'vitest';
-import { LockIds } from '../../../src/tracer/synchronization/lockIds.ts';
+import { LockIds } from '../../../src/tracer/features/synchronization/lockIds.ts';
 
 it('a lock has the same id in a variable, a property and a map', () => {
   const ids = new LockIds();

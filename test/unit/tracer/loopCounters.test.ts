@@ -7,9 +7,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { noLimits, segmentFileName } from '../../../src/model/contract/launch.ts';
 import { counterKinds } from '../../../src/model/vocabulary.ts';
-import { Clock } from '../../../src/tracer/clock.ts';
-import { LoopCounters } from '../../../src/tracer/eventLoop/loopCounters.ts';
-import { Recorder } from '../../../src/tracer/recorder.ts';
+import { Clock } from '../../../src/tracer/base/clock.ts';
+import { LoopCounters } from '../../../src/tracer/features/eventLoop/loopCounters.ts';
+import { Recorder } from '../../../src/tracer/recording/recorder.ts';
 import { testManifest } from '../../support/recordStream.ts';
 import { readLines, toText } from './recordLines.ts';
 

@@ -5,12 +5,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ChosenFields } from '../../../src/model/contract/chosenFields.ts';
 import { lineStarts } from '../../../src/model/source/lines.ts';
-import type { MessageRecorder } from '../../../src/tracer/messages/messageRecorder.ts';
-import { MessageNames } from '../../../src/tracer/messages/names/messageNames.ts';
-import { nameWrite } from '../../../src/tracer/messages/names/nameWrite.ts';
-import { nameOfPublication } from '../../../src/tracer/messages/names/publicationNames.ts';
-import { nameInValue } from '../../../src/tracer/messages/names/valueNames.ts';
-import type { Stream } from '../../../src/tracer/messages/streams.ts';
+import type { MessageRecorder } from '../../../src/tracer/features/messages/messageRecorder.ts';
+import { MessageNames } from '../../../src/tracer/features/messages/names/messageNames.ts';
+import { nameWrite } from '../../../src/tracer/features/messages/names/nameWrite.ts';
+import { nameOfPublication } from '../../../src/tracer/features/messages/names/publicationNames.ts';
+import { nameInValue } from '../../../src/tracer/features/messages/names/valueNames.ts';
+import type { Stream } from '../../../src/tracer/features/messages/streams.ts';
 
 /** These tests are about where a name is in a message, so the source spells all but a few texts. spelledNames.test.ts has the rule. */
 const spells = (text: string) => !/48213|7f3a/.test(text);

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { textLimit } from '../../../src/model/contract/launch.ts';
-import { OutputLines, visibleStart } from '../../../src/tracer/marks/outputLines.ts';
+import { OutputLines, visibleStart } from '../../../src/tracer/features/marks/outputLines.ts';
 
 it('colors do not count towards the length of a line, also if a write ends within one', () => {
   const sentence = 'All 24 checks passed, server is ready';

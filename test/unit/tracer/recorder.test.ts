@@ -7,10 +7,10 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { noLimits, type RecordingLimits } from '../../../src/model/contract/launch.ts';
 import { readFrameHeader, segmentHeaderBytes } from '../../../src/model/stored/segment.ts';
-import { Clock } from '../../../src/tracer/clock.ts';
-import { Recorder } from '../../../src/tracer/recorder.ts';
+import { Clock } from '../../../src/tracer/base/clock.ts';
+import { Recorder } from '../../../src/tracer/recording/recorder.ts';
 import type { Mapping } from '../../../src/tracer/recording/mapping.ts';
-import { PromiseStamp } from '../../../src/tracer/tasks/promiseStamp.ts';
+import { PromiseStamp } from '../../../src/tracer/base/promiseStamp.ts';
 import { testManifest } from '../../support/recordStream.ts';
 import { readLines, toText } from './recordLines.ts';
 

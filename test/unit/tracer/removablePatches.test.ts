@@ -1,7 +1,7 @@
 // The wrappers that come off at level `watch`.
 
 import { expect, it } from 'vitest';
-import { createPatcher, RemovablePatches } from '../../../src/tracer/emitters/tools.ts';
+import { createPatcher, RemovablePatches } from '../../../src/tracer/features/hangs/tools.ts';
 
 it('removes and restores a wrapper, but leaves a method that the program has replaced', () => {
   const owner = { kept: () => 'original', replaced: () => 'original' };

@@ -1,7 +1,7 @@
 // The limit on recorded requests.
 
 import { expect, it } from 'vitest';
-import { RequestBudget } from '../../../src/tracer/requests/requestBudget.ts';
+import { RequestBudget } from '../../../src/tracer/features/requests/requestBudget.ts';
 
 const countAt = (budget: RequestBudget, nowNs: number, isSparing?: boolean): number =>
   Array.from({ length: 20_000 }).filter(() => budget.take(nowNs, isSparing)).length;

@@ -1,7 +1,7 @@
 // The names of request lanes if no framework knows the route.
 
 import { describe, expect, it } from 'vitest';
-import { createNameLimit, normalizePath, urlPathOf } from '../../../src/tracer/requests/frameworkRoutes.ts';
+import { createNameLimit, normalizePath, urlPathOf } from '../../../src/tracer/features/requests/frameworkRoutes.ts';
 
 describe('route names', () => {
   it.each([

@@ -2,10 +2,10 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Conversation } from '../../../src/tracer/services/decoder.ts';
-import { protocolOf } from '../../../src/tracer/services/protocols.ts';
-import { readStatement } from '../../../src/tracer/services/sqlStatements.ts';
-import { backtick, doubleQuote } from '../../../src/tracer/services/sqlWords.ts';
+import type { Conversation } from '../../../src/tracer/features/services/decoder.ts';
+import { protocolOf } from '../../../src/tracer/features/services/protocols.ts';
+import { readStatement } from '../../../src/tracer/features/services/sqlStatements.ts';
+import { backtick, doubleQuote } from '../../../src/tracer/features/services/sqlWords.ts';
 import { type Exchange, little, mongo, my, pg, resp } from '../../support/serviceBytes.ts';
 
 const nameOf = (text: string, quote = doubleQuote): string => readStatement(Buffer.from(text), 0, Buffer.byteLength(text), quote).name;

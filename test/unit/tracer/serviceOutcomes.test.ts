@@ -1,9 +1,9 @@
 // Tests the outcomes that a connection to a service records: the true one, or `unknown` if its decoder can't be sure.
 
 import { describe, expect, it } from 'vitest';
-import type { SentCommand } from '../../../src/tracer/services/commandRecorder.ts';
-import { protocolOf } from '../../../src/tracer/services/protocols.ts';
-import { type ConnectionDependencies, ServiceConnection } from '../../../src/tracer/services/serviceConnection.ts';
+import type { SentCommand } from '../../../src/tracer/features/services/commandRecorder.ts';
+import { protocolOf } from '../../../src/tracer/features/services/protocols.ts';
+import { type ConnectionDependencies, ServiceConnection } from '../../../src/tracer/features/services/serviceConnection.ts';
 import { bson, type Exchange, little, mongo, my, pg, resp } from '../../support/serviceBytes.ts';
 
 /** Closes the connection after the exchange. `stopped`: the decoding has ended before that. */

@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { serialize } from 'node:v8';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
-import type { MessageRecorder } from '../../../src/tracer/messages/messageRecorder.ts';
-import { MessageNames } from '../../../src/tracer/messages/names/messageNames.ts';
-import { nameWrite } from '../../../src/tracer/messages/names/nameWrite.ts';
-import { ProgramSource } from '../../../src/tracer/messages/names/programSource.ts';
-import { nameOfPublication } from '../../../src/tracer/messages/names/publicationNames.ts';
-import { nameInValue } from '../../../src/tracer/messages/names/valueNames.ts';
-import type { Stream } from '../../../src/tracer/messages/streams.ts';
+import type { MessageRecorder } from '../../../src/tracer/features/messages/messageRecorder.ts';
+import { MessageNames } from '../../../src/tracer/features/messages/names/messageNames.ts';
+import { nameWrite } from '../../../src/tracer/features/messages/names/nameWrite.ts';
+import { ProgramSource } from '../../../src/tracer/features/messages/names/programSource.ts';
+import { nameOfPublication } from '../../../src/tracer/features/messages/names/publicationNames.ts';
+import { nameInValue } from '../../../src/tracer/features/messages/names/valueNames.ts';
+import type { Stream } from '../../../src/tracer/features/messages/streams.ts';
 
 const files = {
   'app.js': `// Log in as commented.

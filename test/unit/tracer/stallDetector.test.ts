@@ -1,8 +1,8 @@
 // When a stall is recorded that no callback follows.
 
 import { expect, it, vi } from 'vitest';
-import { Clock } from '../../../src/tracer/clock.ts';
-import { StallDetector } from '../../../src/tracer/eventLoop/stallDetector.ts';
+import { Clock } from '../../../src/tracer/base/clock.ts';
+import { StallDetector } from '../../../src/tracer/tasks/stallDetector.ts';
 
 it('a stall before an idle time is recorded once, when no callback can count as delayed by it any more', () => {
   let nowMs = 1000;

@@ -2,7 +2,7 @@
 
 import type { IncomingMessage } from 'node:http';
 import { expect, it } from 'vitest';
-import { traceIdOf } from '../../../src/tracer/requests/traceContext.ts';
+import { traceIdOf } from '../../../src/tracer/features/requests/traceContext.ts';
 
 const id = '0123456789abcdef0123456789abcdef';
 const parent = '0123456789abcdef';

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { readRecordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
 import { runtimeGlobal } from '../../../src/model/contract/launch.ts';
-import { withFollowedState } from '../../../src/tracer/nodes/followState.ts';
+import { withFollowedState } from '../../../src/tracer/features/nodes/followState.ts';
 import { instrument } from './instrument.ts';
 
 /** The values of the states, and `note` for each note. */

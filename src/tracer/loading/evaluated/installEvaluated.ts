@@ -6,8 +6,8 @@
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
 import { findVitestMap } from '../../../model/source/vitestSourceMap.ts';
 import { inPackages, testRunners } from '../../../model/testRunners.ts';
-import { vm } from '../../patching/nodeModules.ts';
-import { guarded, patchMethod, type RegisterPatch, replaceFunction } from '../../patching/patchMethod.ts';
+import { vm } from '../../base/nodeModules.ts';
+import { guarded, patchMethod, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
 import type { InstrumentRequest } from '../instrument.ts';
 import type { LoadTriggers } from '../loadTriggers.ts';
 import type { ModuleScope } from '../moduleScope.ts';

@@ -3,8 +3,8 @@
 // Cached data is dropped for instrumented code, because it was compiled from other source.
 
 import type { CompileFunctionOptions, SourceTextModuleOptions } from 'node:vm';
-import { vm } from '../../patching/nodeModules.ts';
-import { guarded, mimicOriginal, type RegisterPatch, replaceFunction } from '../../patching/patchMethod.ts';
+import { vm } from '../../base/nodeModules.ts';
+import { guarded, mimicOriginal, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
 import { type InstrumentEvaluated, instrumentWrapped } from './evaluatedSource.ts';
 
 export interface VmHookDependencies {

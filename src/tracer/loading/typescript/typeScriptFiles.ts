@@ -3,7 +3,7 @@
 import { dirname } from 'node:path';
 import { mayHaveDecorators } from '../../../model/source/needsTransform.ts';
 import { isJsxFile, isTypeScriptFile, type ModuleFacts, type ModuleFormat, type Project } from '../../../model/source/typeScript.ts';
-import { Module } from '../../patching/nodeModules.ts';
+import { Module } from '../../base/nodeModules.ts';
 import { readSource } from '../sourceFiles.ts';
 import { ModuleFormats } from './moduleFormats.ts';
 import type { Compile, FactFinder, Resolver } from './tools.ts';

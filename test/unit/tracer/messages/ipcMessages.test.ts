@@ -2,7 +2,7 @@
 
 import { serialize } from 'node:v8';
 import { describe, expect, it } from 'vitest';
-import { isNodeInternal } from '../../../../src/tracer/messages/ipcMessages.ts';
+import { isNodeInternal } from '../../../../src/tracer/features/messages/ipcMessages.ts';
 
 /** Encodes a message as Node does with `serialization: 'advanced'`: its length, followed by the structured clone. */
 function advanced(message: unknown): Buffer {

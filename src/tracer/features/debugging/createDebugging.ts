@@ -1,0 +1,105 @@
+// Creates the parts of the tracer that exist only under a debugger.
+
+import { performance } from 'node:perf_hooks';
+import { isMainThread, threadId } from 'node:worker_threads';
+import type { DebugQueries } from '../../../model/contract/debugging.ts';
+import type { LaunchContract } from '../../../model/contract/launch.ts';
+import { httpMarks, type Transport, transports } from '../../../model/vocabulary.ts';
+import type { Records } from '../../../model/wire/records.ts';
+import { sequels } from '../../../model/wire/responses.ts';
+import type { StallDetector } from '../../tasks/stallDetector.ts';
+import type { Loading } from '../../loading/installLoading.ts';
+import { subscribeToHeaders } from '../messages/httpNames.ts';
+import type { Probes } from '../probes/probes.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { DebuggedTasks } from './debuggedTasks.ts';
+import { createDebugProbes } from './debugProbes.ts';
+import { Pauses } from './pauses.ts';
+
+interface Dependencies {
+  readonly contract: LaunchContract;
+  readonly recorder: Recorder;
+  readonly stallDetector: StallDetector;
+  readonly probes: Probes;
+  readonly loading: Loading | undefined;
+}
+
+interface Debugging extends Pick<DebuggedTasks, 'extendHooks'> {
+  readonly probes: Probes;
+  /** To be called after the async hooks are installed. */
+  installPauses(): void;
+}
+
+export function createDebugging({ contract, recorder, stallDetector, probes, loading }: Dependencies): Debugging {
+  const { pid } = process;
+  const tasks = new DebuggedTasks(probes, recorder);
+  const pauses = new Pauses(recorder, stallDetector);
+  const { copy } = contract;
+  const inCopy = (file: string): string => (copy === undefined ? file : file.replace(copy.original, () => copy.folder));
+  const debug: DebugQueries = {
+    position: (frameTask) => ({
+      runId: contract.runId,
+      pid,
+      threadId,
+      taskId: frameTask || tasks.current,
+      timeNs: pauses.startNs ?? recorder.clock.time,
+    }),
+    columnEdits: (file) => loading?.columnEditsOf(inCopy(file)) ?? null,
+    isInTask: (taskPid, taskThread, taskId) => taskPid === pid && taskThread === threadId && taskId === tasks.current,
+    isAnotherCallWaiting: () => tasks.isAnotherCallWaiting(),
+    hasReceived: watchMessages(recorder.begin()),
+  };
+  return {
+    probes: Object.freeze({ ...probes, d: createDebugProbes(probes, tasks), debug }),
+    extendHooks: (hooks) => tasks.extendHooks(hooks),
+    installPauses: () => pauses.install(contract.preload),
+  };
+}
+
+/** Loads `node:inspector` only if an option or an earlier preload may have opened it. Workers get the answer from their creator. */
+export function isInspectorOpenAtStart(): boolean {
+  if (!isMainThread || performance.nodeTiming.loopStart >= 0) return false;
+  const { moduleLoadList = [] } = process as { readonly moduleLoadList?: readonly string[] };
+  const mayBeOpen =
+    `${process.execArgv} ${process.env.NODE_OPTIONS}`.includes('--inspect') || moduleLoadList.includes('NativeModule inspector');
+  return mayBeOpen && process.features.inspector && process.getBuiltinModule('node:inspector').url() !== undefined;
+}
+
+/**
+ * Remembers the last message that the thread received, for breakpoint conditions.
+ * Observes the writer, so that runs without a debugger pay nothing for it.
+ */
+function watchMessages(writer: Records): DebugQueries['hasReceived'] {
+  /** By endpoint id. */
+  const transportOf: (Transport | undefined)[] = [undefined];
+  let last: { readonly transport: Transport | undefined; readonly httpName?: string } | undefined;
+  const observe = <Name extends keyof Records>(name: Name, listener: Records[Name]): void => {
+    const write = writer[name];
+    writer[name] = (...values: unknown[]): void => {
+      Reflect.apply(listener, undefined, values);
+      Reflect.apply(write, writer, values);
+    };
+  };
+  const receive = (_time: number, endpoint: number): void => {
+    last = { transport: transportOf[endpoint] };
+  };
+  observe('endpoint', (transport) => transportOf.push(transports[transport]));
+  observe('receive', receive);
+  observe('read', receive);
+  observe('http', (_time, endpoint, mark, _offset, httpName, _status, sequel) => {
+    if (sequels[sequel] === 'websocket') transportOf[endpoint] = 'websocket';
+    // The names of node:http are recorded too late, when the program has already handled the message.
+    const isNew =
+      last !== undefined && last.httpName === undefined && (transportOf[endpoint] === 'http2' || httpMarks[mark] === 'responseReceived');
+    if (isNew && httpMarks[mark]?.endsWith('Received'))
+      last = { transport: transportOf[endpoint] === 'http2' ? 'http2' : 'http', httpName };
+  });
+  subscribeToHeaders((httpName) => {
+    last = { transport: 'http', httpName };
+  });
+  return (transport, name) => {
+    const matches = last?.transport === transport && (last.httpName ?? name) === name;
+    if (matches) last = undefined;
+    return matches;
+  };
+}

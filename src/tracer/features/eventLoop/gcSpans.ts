@@ -1,0 +1,44 @@
+// Records garbage collections as spans.
+
+import { constants, PerformanceObserver, performance } from 'node:perf_hooks';
+import { codeOf, spanKinds } from '../../../model/vocabulary.ts';
+import { guarded } from '../../base/patchMethod.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+
+const elapsedMs: () => number = performance.now.bind(performance);
+const gc: number = codeOf(spanKinds, 'gc');
+
+const names: Readonly<Record<number, string>> = {
+  [constants.NODE_PERFORMANCE_GC_MINOR]: 'minor',
+  [constants.NODE_PERFORMANCE_GC_MAJOR]: 'major',
+  [constants.NODE_PERFORMANCE_GC_INCREMENTAL]: 'incremental',
+  [constants.NODE_PERFORMANCE_GC_WEAKCB]: 'weak callbacks',
+};
+
+interface GcEntry {
+  readonly entryType: string;
+  readonly startTime: number;
+  readonly duration: number;
+  readonly detail?: { readonly kind?: number };
+}
+
+/**
+ * Uses a performance observer, but takes the entries from its internal method `kMaybeBuffer`. The observer's callback would run
+ * in an immediate, which the program could see, and which would keep the process running for another turn of the event loop.
+ * Node.js versions without that method get no spans. Collections are reported in a later turn.
+ */
+export function installGcSpans(recorder: Recorder): void {
+  const bufferMethod = Object.getOwnPropertySymbols(PerformanceObserver.prototype).find(
+    ({ description }) => description === 'kMaybeBuffer',
+  );
+  if (bufferMethod === undefined) return;
+  const observer = new PerformanceObserver(() => {});
+  Object.defineProperty(observer, bufferMethod, { value: (entry: GcEntry) => guarded(() => record(recorder, entry)) });
+  observer.observe({ entryTypes: ['gc'] });
+}
+
+function record(recorder: Recorder, entry: GcEntry): void {
+  if (entry.entryType !== 'gc') return;
+  const startedAgoNs = (elapsedMs() - entry.startTime) * 1e6;
+  recorder.clock.keepingReading(() => recorder.span(gc, startedAgoNs, entry.duration * 1e6, names[entry.detail?.kind ?? 0] ?? ''));
+}

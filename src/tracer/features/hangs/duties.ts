@@ -1,0 +1,135 @@
+// Records the callbacks that a call has skipped or repeated, and the flags that it has left set: see transform/duties.
+
+import { type ExitKind, exitKinds } from '../../../model/kinds/exitKinds.ts';
+import type { FactProbe } from '../../../model/source/factProbes.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { isObject } from '../sharedState/operands.ts';
+import type { UserStacks } from '../../resources/userStacks.ts';
+
+interface LeftFlag {
+  readonly id: number;
+  /** The site of its first statement in the file, which stands for its name. */
+  readonly name: number;
+  readonly owner: WeakRef<object> | undefined;
+  readonly key: unknown;
+  readonly isCounter: boolean;
+  tests: number;
+}
+
+/** A countdown such as `if (--pending) return` leaves without its callback in nearly each call. */
+const maxSkipsPerSite = 500;
+const maxRepeatsPerSite = 20;
+const maxFlags = 50;
+const maxFlagRecords = 10_000;
+/** Further tests are recorded when their number has doubled. */
+const exactTests = 32;
+// Captured at startup, because the program may replace it.
+const Weak = WeakRef;
+
+export class Duties {
+  readonly #recorder: Recorder;
+  readonly #stacks: UserStacks;
+  readonly #skips: Record<number, number> = Object.create(null);
+  readonly #repeats: Record<number, number> = Object.create(null);
+  /** By the name of a flag: the offset of the statement that has last changed it. */
+  readonly #lastChanges: Record<number, unknown> = Object.create(null);
+  readonly #flags: LeftFlag[] = [];
+  #lastId = 0;
+  #flagRecords = 0;
+
+  constructor(recorder: Recorder, stacks: UserStacks) {
+    this.#recorder = recorder;
+    this.#stacks = stacks;
+  }
+
+  probe(site: number, kind: FactProbe, operands: unknown[]): void {
+    if (kind === 'callbackSkipped') this.#skipped(site, operands);
+    else if (kind === 'callbackCalled') this.#recorder.observe(kind, 0, { call: operands[0] as number });
+    else if (kind === 'callbackRepeated') this.#repeated(site, operands[0] as number);
+    else if (kind === 'flagLeft') this.#left(site, operands);
+    else {
+      if (kind === 'flagChanged') this.#lastChanges[operands[0] as number] = operands[3];
+      if (this.#flags.length > 0) this.#used(site, kind === 'flagTested', operands);
+    }
+  }
+
+  /** `[call, exit, error, owner, callback, isExpected]`. Sets `call`, if the call has no id yet. */
+  #skipped(site: number, operands: unknown[]): void {
+    const count = this.#skips[site] ?? 0;
+    if (typeof operands[4] !== 'function' || count === maxSkipsPerSite) return;
+    this.#skips[site] = count + 1;
+    const call = (operands[0] as number) || ++this.#lastId;
+    operands[0] = call;
+    this.#recorder.observe('callbackSkipped', site, { call, ...this.#exitOf(operands), isExpected: operands[5] === 1 });
+  }
+
+  #repeated(site: number, earlier: number): void {
+    this.#repeats[site] = (this.#repeats[site] ?? 0) + 1;
+    if (this.#repeats[site] <= maxRepeatsPerSite)
+      this.#recorder.observe('callbackRepeated', site, { earlierSource: earlier < 0 ? -earlier : earlier, hadError: earlier < 0 });
+  }
+
+  /** `[name, exit, error, set, owner, key, isCounter, offset]`. `offset`: of the statement that has set a word; otherwise −1. */
+  #left(site: number, operands: readonly unknown[]): void {
+    if (this.#flagRecords >= maxFlagRecords) return;
+    const { 0: name, 4: owner, 5: key, 6: isCounter, 7: offset } = operands;
+    // Another function has moved the state on.
+    if (offset !== -1 && (this.#lastChanges[name as number] ?? offset) !== offset) return;
+    const flags = this.#flags;
+    const at = this.#find(name, owner, key);
+    if (at < 0 && flags.length === maxFlags) return;
+    const flag = flags[at] ?? {
+      id: ++this.#lastId,
+      name: name as number,
+      owner: isObject(owner) ? new Weak(owner) : undefined,
+      key: isObject(key) ? new Weak(key) : key,
+      isCounter: isCounter === 1,
+      tests: 0,
+    };
+    if (at < 0) flags[flags.length] = flag;
+    this.#flagRecords++;
+    this.#recorder.observe('flagLeft', site, { flag: flag.id, ...this.#exitOf(operands) });
+  }
+
+  /** `[name, owner, key, offset]` */
+  #used(site: number, isTest: boolean, { 0: name, 1: owner, 2: key }: readonly unknown[]): void {
+    const flags = this.#flags;
+    const at = this.#find(name, owner, key);
+    const flag = flags[at];
+    if (flag === undefined) return;
+    if (isTest) {
+      const count = ++flag.tests;
+      if (count > exactTests && (count & (count - 1)) !== 0) return;
+      this.#flagRecords++;
+      this.#recorder.observe('flagTested', site, { flag: flag.id, count });
+      return;
+    }
+    flag.tests = 0;
+    this.#recorder.observe('flagChanged', site, { flag: flag.id });
+    // Other calls count up and down, but the share of the one that left stays.
+    if (flag.isCounter && this.#flagRecords++ < maxFlagRecords) return;
+    flags[at] = flags[flags.length - 1]!;
+    flags.length--;
+  }
+
+  #find(name: unknown, owner: unknown, key: unknown): number {
+    for (let at = 0; at < this.#flags.length; at++) {
+      const flag = this.#flags[at]!;
+      if (flag.name !== name || flag.owner?.deref() !== (isObject(owner) ? owner : undefined)) continue;
+      if ((flag.key instanceof Weak ? flag.key.deref() : flag.key) === key) return at;
+    }
+    return -1;
+  }
+
+  /** The error is in a list if it was caught, since anything can be thrown. */
+  #exitOf({ 1: code, 2: thrown, 3: owner }: readonly unknown[]): { exit: ExitKind; errorSource: number; ownerSource: number } {
+    const exit = exitKinds[code as number]!;
+    const error = (thrown as readonly unknown[] | undefined)?.[0];
+    const place = this.#recorder.withoutRecording(() => this.#stacks.places.find(error, false, 1)[0]);
+    return {
+      exit: thrown !== undefined && exit !== 'throw' ? 'caught' : exit,
+      errorSource: place === undefined ? 0 : this.#stacks.sites.siteOf(place),
+      ownerSource: owner as number,
+    };
+  }
+}

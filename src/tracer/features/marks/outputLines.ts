@@ -1,0 +1,79 @@
+// Splits the output of the program (stdout, stderr) into lines, and records each line as a mark.
+
+import { textLimit } from '../../../model/contract/launch.ts';
+import { codeOf, markKinds } from '../../../model/vocabulary.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+
+/** Maximum number of lines recorded per write, in case a program writes a whole file to stdout. */
+const maxLinesPerWrite = 50;
+const maxBytesPerWrite = 65_536;
+/** Enough for a line in which each letter has its own color. */
+const maxColoredLength = 32 * textLimit;
+
+/** The output streams, named as in `process` and in {@link markKinds}. */
+export type OutputStream = 'stdout' | 'stderr';
+
+/** Keeps the start of an incomplete line until the rest is written. */
+export class OutputLines {
+  readonly #recorder: Recorder;
+  readonly #kind: number;
+  #incompleteLine = '';
+
+  constructor(recorder: Recorder, kind: OutputStream) {
+    this.#recorder = recorder;
+    this.#kind = codeOf(markKinds, kind);
+  }
+
+  add(chunk: unknown, encoding: unknown): void {
+    const text = textOf(chunk, encoding);
+    const lines = text.split('\n', maxLinesPerWrite);
+    if (!text.includes('\n')) {
+      this.#incompleteLine = (this.#incompleteLine + text).slice(0, maxColoredLength);
+      return;
+    }
+    const rest = text.slice(text.lastIndexOf('\n') + 1);
+    lines[0] = this.#incompleteLine + lines[0];
+    this.#incompleteLine = rest.slice(0, maxColoredLength);
+    if (lines.length === text.split('\n', maxLinesPerWrite + 1).length) lines.pop();
+    for (let index = 0; index < lines.length; index++) this.#recorder.mark(this.#kind, visibleStart(lines[index]!));
+  }
+}
+
+/**
+ * The start of a line that is recorded, without the control sequences of terminals, which would use up its length. Without a regular
+ * expression, whose last match the traced program could read.
+ */
+export function visibleStart(line: string): string {
+  const text = line.slice(0, maxColoredLength);
+  let visible = '';
+  let from = 0;
+  for (let at = text.indexOf('\x1b'); at >= 0 && visible.length < textLimit; at = text.indexOf('\x1b', from)) {
+    visible += text.slice(from, at);
+    from = endOfCode(text, at + 1);
+  }
+  return (visible + text.slice(from, from + textLimit)).slice(0, textLimit);
+}
+
+/** The position after an escape code of ECMA-48. `start` follows its ESC. */
+function endOfCode(text: string, start: number): number {
+  const kind = text[start] ?? '';
+  let at = start;
+  if (']PX^_'.includes(kind)) {
+    // A string, such as the address of a link. It ends with BEL, or with the next code.
+    while (at < text.length && text[at] !== '\x07' && text[at] !== '\x1b') at++;
+    return text[at] === '\x07' ? at + 1 : at;
+  }
+  if (kind === '[') at++;
+  while (text[at]! >= ' ' && text[at]! < (kind === '[' ? '@' : '0')) at++;
+  return at + 1;
+}
+
+function textOf(chunk: unknown, encoding: unknown): string {
+  if (typeof chunk === 'string') {
+    const isText = typeof encoding !== 'string' || /^utf-?8$/i.test(encoding);
+    return isText ? chunk : '';
+  }
+  return ArrayBuffer.isView(chunk)
+    ? Buffer.from(chunk.buffer, chunk.byteOffset, Math.min(chunk.byteLength, maxBytesPerWrite)).toString()
+    : '';
+}

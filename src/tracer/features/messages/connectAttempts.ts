@@ -1,0 +1,102 @@
+// Follows the TCP connections that this thread opens. One that is refused is recorded as a message that did not arrive.
+
+import { guarded, type RegisterPatch, wrapMethod } from '../../base/patchMethod.ts';
+import { lowerLimit, raiseLimit } from '../../base/stackTraceLimit.ts';
+import { recordHttp, subscribe, withoutSecrets } from './httpNames.ts';
+import { defineEndpoint, type MessageRecorder, noPorts } from './messageRecorder.ts';
+import type { MessageNames } from './names/messageNames.ts';
+import { nameInData, nameInHttp } from './names/packetNames.ts';
+import { formatAddress, ownerOf } from './socketIdentity.ts';
+import { dataProperty } from './transferList.ts';
+
+/** Enough for the header of a request and the start of its body. */
+const maxChunks = 8;
+// Captured at startup, because the program may replace it.
+const { apply } = Reflect;
+
+/** Returns the function to call before a TCP handle that is not connected is closed. */
+export function followConnects(
+  recorder: MessageRecorder,
+  registerPatch: RegisterPatch,
+  names: MessageNames | undefined,
+): (handle: object) => void {
+  /** undici reports each request that waited for such a socket. */
+  const ofUndici = new WeakSet<object>();
+  let isUndiciConnecting = false;
+  subscribe('undici:client:beforeConnect', () => {
+    isUndiciConnecting = true;
+  });
+  const onConnect = (socket: object): void => {
+    if (isUndiciConnecting) ofUndici.add(socket);
+    else names?.senders?.remember(socket, true);
+    isUndiciConnecting = false;
+  };
+  wrapMethod(process.getBuiltinModule('node:net').Socket.prototype, 'connect', registerPatch, (original) => {
+    const methods = {
+      connect(this: object, ...args: unknown[]): unknown {
+        guarded(() => onConnect(this));
+        const limit = raiseLimit();
+        try {
+          return apply(original, this, args);
+        } finally {
+          lowerLimit(limit);
+        }
+      },
+    };
+    return methods.connect;
+  });
+  subscribe('undici:request:error', ({ request, error }) => {
+    if (recorder.hasFullDetail) recordRefusal(recorder, error, request);
+  });
+  return (handle) =>
+    guarded(() => {
+      const socket = ownerOf(handle) as object;
+      const error = (dataProperty(socket, '_readableState') as { readonly errored?: unknown } | undefined)?.errored;
+      const request = dataProperty(socket, '_httpMessage');
+      if (!error || ofUndici.has(socket) || !recordRefusal(recorder, error, request) || names === undefined) return;
+      const data = pendingChunks(socket);
+      names.begin();
+      names.record(request ? nameInHttp(data, 1, names) : names.orSender(nameInData(data, names), 0, socket), 0);
+    });
+}
+
+/** The start of what Node.js has kept to write after the connection: a chunk, or a list of objects with one each. */
+function pendingChunks(socket: object): readonly unknown[] {
+  const data = dataProperty(socket, '_pendingData');
+  const chunks: unknown[] = [];
+  for (let at = -1; at < maxChunks; at++) {
+    const chunk = at < 0 ? data : dataProperty(dataProperty(data, at), 'chunk');
+    if (typeof chunk === 'string' || ArrayBuffer.isView(chunk)) chunks[chunks.length] = chunk;
+  }
+  return chunks;
+}
+
+/** `request`: that of node:http or undici, if there is one. Returns false if the error is another one. */
+function recordRefusal(recorder: MessageRecorder, error: unknown, request: unknown): boolean {
+  const address = refusedAddress(error);
+  if (address === '' || !recorder.hasFullDetail) return false;
+  const time = recorder.now();
+  const endpoint = defineEndpoint(recorder, 'tcp', `>${address}`);
+  // `path` is a getter of Node.js in some versions.
+  const { method, path } = (request ?? {}) as { readonly method?: unknown; readonly path?: unknown };
+  if (typeof method === 'string' && typeof path === 'string')
+    recordHttp(recorder, time, endpoint, 'requestSent', 0, `${method} ${withoutSecrets(path)}`);
+  recorder.begin().endpointClosed(time, endpoint);
+  recorder.begin().send(time, endpoint, 0, noPorts);
+  return true;
+}
+
+/** Empty unless a connection was refused. Of the addresses of a host such as `localhost`, that of IPv4 is preferred. 0.0.0.0 is this machine. */
+function refusedAddress(error: unknown): string {
+  const errors = dataProperty(error, 'errors');
+  const count = dataProperty(errors, 'length');
+  let found = '';
+  for (let at = -1; at < (typeof count === 'number' ? count : 0) && (found === '' || found[0] === '['); at++) {
+    const each = at < 0 ? error : dataProperty(errors, at);
+    const address = dataProperty(each, 'address');
+    const port = dataProperty(each, 'port');
+    if (dataProperty(each, 'code') === 'ECONNREFUSED' && typeof address === 'string' && typeof port === 'number')
+      found = formatAddress({ address: address === '0.0.0.0' ? '127.0.0.1' : address, port });
+  }
+  return found;
+}

@@ -1,0 +1,177 @@
+// Records HTTP/2 streams: requests and responses from Node's diagnostics channels, bodies from the bytes of the stream's handle.
+
+import type { HttpMark } from '../../../model/vocabulary.ts';
+import type { ResponseFacts } from '../../../model/wire/responses.ts';
+import { responseTo } from '../../../model/wire/responses.ts';
+import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
+import type { AsyncResources } from '../../tasks/asyncResources.ts';
+import { recordHttp, subscribe, withoutSecrets } from './httpNames.ts';
+import type { FollowedStreams } from './installStreams.ts';
+import type { MessageRecorder } from './messageRecorder.ts';
+import { noPorts } from './messageRecorder.ts';
+import { grpcAnswerOf, grpcMethodOf } from './names/grpcNames.ts';
+import type { MessageNames } from './names/messageNames.ts';
+import { ownerOf, tcpIdentity } from './socketIdentity.ts';
+import type { Stream, StreamHandle, Streams } from './streams.ts';
+import { recordTlsSession } from './tlsSession.ts';
+import { dataProperty } from './transferList.ts';
+
+/** The fields used of Node's Http2Stream. */
+interface Http2Stream {
+  readonly id?: number;
+  readonly session?: object;
+}
+
+export function installHttp2(
+  { streams, patch }: FollowedStreams,
+  recorder: MessageRecorder,
+  resources: AsyncResources,
+  registerPatch: RegisterPatch,
+  names: MessageNames | undefined,
+): void {
+  const headers = new Http2Names(streams, recorder, names);
+  /** The HTTP/2 session takes over the socket. From then on its streams are recorded instead. */
+  const consume = patchOnFirstUse('consume', registerPatch, (_session, args) => {
+    const stream = streams.of(args[0] as object);
+    if (stream !== undefined) streams.unfollow(stream);
+  });
+  const destroy = patchOnFirstUse('destroy', registerPatch, (handle) => {
+    const stream = streams.of(handle);
+    if (stream !== undefined) streams.closing(stream, false);
+  });
+  const trailers = patchOnFirstUse('trailers', registerPatch, (handle) => headers.onTrailers(handle));
+  resources.onInit(['HTTP2SESSION'], (_asyncId, _type, session) => consume(session));
+  resources.onInit(['HTTP2STREAM'], (asyncId, _type, handle) => {
+    patch(handle);
+    destroy(handle);
+    trailers(handle);
+    streams.follow(handle as StreamHandle, asyncId);
+  });
+  headers.listen();
+}
+
+/** Returns a function that patches a method of the prototype when it is called with the first instance. */
+function patchOnFirstUse(
+  name: string,
+  registerPatch: RegisterPatch,
+  onCall: (self: object, args: readonly unknown[]) => void,
+): (first: object) => void {
+  let isReplaced = false;
+  return (first) => {
+    if (isReplaced) return;
+    isReplaced = true;
+    replaceFunction(Object.getPrototypeOf(first) as object, name, registerPatch, () => ({
+      apply(target, self: object, args) {
+        guarded(() => onCall(self, args));
+        return Reflect.apply(target, self, args);
+      },
+    }));
+  };
+}
+
+/** Names the messages of HTTP/2 streams. The side that opens a stream sends the request: the client, or the server for a push. */
+class Http2Names {
+  readonly #streams: Streams;
+  readonly #recorder: MessageRecorder;
+  readonly #requests = new WeakMap<object, string>();
+  readonly #names: MessageNames | undefined;
+  /** By stream of gRPC: the method. */
+  readonly #methods = new WeakMap<object, string>();
+
+  constructor(streams: Streams, recorder: MessageRecorder, names: MessageNames | undefined) {
+    this.#names = names;
+    this.#streams = streams;
+    this.#recorder = recorder;
+  }
+
+  listen(): void {
+    const subscribeTo = (event: string, listener: (stream: Http2Stream, headers: unknown) => void): void =>
+      subscribe(`http2.${event}`, ({ stream, headers }) => listener(stream as Http2Stream, headers));
+    subscribeTo('client.stream.start', (stream, headers) =>
+      this.#request(stream, headers, isPushed(stream) ? 'requestReceived' : 'requestSent'),
+    );
+    subscribeTo('server.stream.start', (stream, headers) =>
+      this.#request(stream, headers, isPushed(stream) ? 'requestSent' : 'requestReceived'),
+    );
+    subscribeTo('client.stream.finish', (stream, headers) => this.#response(stream, headers, 'responseReceived'));
+    subscribeTo('server.stream.finish', (stream, headers) => this.#response(stream, headers, 'responseSent'));
+  }
+
+  #request(stream: Http2Stream, headers: unknown, mark: HttpMark): void {
+    const name = requestName(headers);
+    this.#requests.set(stream, name);
+    const method = grpcMethodOf(headers);
+    if (method !== '') this.#methods.set(stream, method);
+    this.#recordMessage(stream, mark, name, method);
+  }
+
+  #response(stream: Http2Stream, headers: unknown, mark: HttpMark): void {
+    const status = dataProperty(headers, ':status');
+    const response = responseTo(this.#requests.get(stream) ?? '', Number(status));
+    const method = this.#methods.get(stream);
+    this.#recordMessage(stream, mark, response, method === undefined ? '' : grpcAnswerOf(method, headers, `${response.status}`));
+  }
+
+  /** The status of gRPC usually follows the answer, in the trailers. */
+  onTrailers(handle: object): void {
+    const stream = ownerOf(handle) as object;
+    const method = this.#methods.get(stream);
+    const endpoint = this.#streams.of(handle)?.endpoint ?? 0;
+    if (method !== undefined && endpoint !== 0) this.#name(grpcAnswerOf(method, getSymbolProperty(stream, 'sent-trailers'), ''), endpoint);
+  }
+
+  #name(name: string, endpoint: number): void {
+    this.#names?.begin();
+    if (name !== '') this.#names?.record(this.#names.byProtocol(name), 0, endpoint);
+  }
+
+  /** `ownName`: that of gRPC, or empty. */
+  #recordMessage(stream: Http2Stream, mark: HttpMark, message: ResponseFacts | string, ownName: string): void {
+    const followedStream = this.#followedStream(stream);
+    if (followedStream === undefined) return;
+    const time = this.#recorder.now();
+    const { endpoint } = followedStream;
+    if (mark.endsWith('Sent')) this.#recorder.begin().send(time, endpoint, 0, noPorts);
+    else this.#recorder.begin().receive(time, endpoint, 0, noPorts);
+    recordHttp(this.#recorder, time, endpoint, mark, 0, message);
+    if (mark.endsWith('Sent')) this.#name(ownName, 0);
+    // Node.js passes on a body that was written before the connection, and only then reports the request.
+    if (mark === 'requestSent') this.#streams.wroteEarlier(followedStream, time);
+  }
+
+  #followedStream(stream: Http2Stream): Stream | undefined {
+    const handle = getSymbolProperty(stream, 'kHandle');
+    const followedStream = typeof handle === 'object' && handle !== null ? this.#streams.of(handle) : undefined;
+    if (followedStream === undefined) return undefined;
+    const socket = followedStream.identity === null ? socketOf(stream) : undefined;
+    const key = socket === undefined ? null : keyOf(stream, socket);
+    if (key !== null) this.#streams.identify(followedStream, { transport: 'http2', key });
+    if (!this.#streams.ensureIdentified(followedStream)) return undefined;
+    if (socket !== undefined) recordTlsSession(this.#recorder, followedStream.endpoint, socket);
+    // The first stream stands for its connection.
+    if (socket !== undefined && stream.id === 1) this.#streams.recordHandle(followedStream.endpoint, socket);
+    return followedStream;
+  }
+}
+
+function socketOf({ session }: Http2Stream): StreamHandle | undefined {
+  const socket = session && getSymbolProperty(session, 'socket');
+  return (socket as { readonly _handle?: StreamHandle | null } | undefined)?._handle ?? undefined;
+}
+
+/** `<local address>><peer address> <stream id>`; null if the connection's socket has no addresses. */
+function keyOf({ id }: Http2Stream, socket: StreamHandle): string | null {
+  const identity = tcpIdentity(socket, 'tcp');
+  return identity && id !== undefined ? `${identity.key} ${id}` : null;
+}
+
+/** Streams opened by the server have even ids. */
+function isPushed({ id = 1 }: Http2Stream): boolean {
+  return id % 2 === 0;
+}
+
+function requestName(headers: unknown): string {
+  const method = dataProperty(headers, ':method');
+  const path = dataProperty(headers, ':path');
+  return `${typeof method === 'string' ? method : 'GET'} ${withoutSecrets(typeof path === 'string' ? path : '/')}`;
+}

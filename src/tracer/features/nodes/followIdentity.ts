@@ -1,0 +1,58 @@
+// Records what tells that a later thread is the same node: the addresses of its servers, and the title of its process.
+
+import { isMainThread } from 'node:worker_threads';
+import type { FieldsOf } from '../../../model/facts/observations.ts';
+import { maskText } from '../../../model/texts/secrets.ts';
+import { subscribe } from '../messages/httpNames.ts';
+import { type Address, formatAddress } from '../messages/socketIdentity.ts';
+import { dataProperty } from '../messages/transferList.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+
+const maxTitleLength = 40;
+const maxAddresses = 100;
+
+interface ServerHandle {
+  getsockname?(into: Address): number;
+}
+
+/** Returns a function that records a change of the title, and repeats what a reader may lack. */
+export function followIdentity(recorder: Recorder, recordsTitle: boolean): () => void {
+  const addresses: FieldsOf<'listening'>[] = [];
+  const withOwnPort = new WeakSet<object>();
+  subscribe('tracing:net.server.listen:asyncStart', ({ server, options }) => {
+    const port = dataProperty(options, 'port');
+    if (port && port !== '0') withOwnPort.add(server as object);
+    else withOwnPort.delete(server as object);
+  });
+  subscribe('tracing:net.server.listen:asyncEnd', ({ server }) => {
+    if (addresses.length === maxAddresses) return;
+    const path = dataProperty(server, '_pipeName');
+    const handle = dataProperty(server, '_handle') as ServerHandle;
+    const bound: Address = {};
+    if (typeof path !== 'string') handle.getsockname?.(bound);
+    // A cluster gives all its workers the same port, and a handle with its own `close`.
+    const isAssigned = bound.port !== undefined && !Object.hasOwn(handle, 'close') && !withOwnPort.has(server as object);
+    const address = typeof path === 'string' ? path : bound.port === undefined ? '' : formatAddress(bound);
+    if (address === '') return;
+    addresses[addresses.length] = { address, isAssigned };
+    recorder.observe('listening', 0, { address, isAssigned });
+  });
+
+  const initialTitle = readTitle();
+  let title: unknown = initialTitle;
+  let { checkpoints } = recorder;
+  return () => {
+    const isRepeated = checkpoints !== recorder.checkpoints;
+    ({ checkpoints } = recorder);
+    for (let at = 0; isRepeated && at < addresses.length; at++) recorder.observe('listening', 0, addresses[at]!);
+    const before = isRepeated ? initialTitle : title;
+    if (recordsTitle && isMainThread) title = readTitle();
+    if (title !== before && typeof title === 'string' && title.length <= maxTitleLength)
+      recorder.observe('processTitle', 0, { title: maskText(title) });
+  };
+}
+
+/** On Windows, this is the title of the console, and libuv up to 1.51 aborts the process if that is empty. */
+export function readTitle(): unknown {
+  return process.platform === 'win32' ? undefined : dataProperty(process, 'title');
+}

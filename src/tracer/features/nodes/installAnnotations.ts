@@ -1,0 +1,115 @@
+// Records the annotations that the program publishes. See docs/reference/annotations.md.
+
+import type { NodeState } from '../../../model/trace/nodes.ts';
+import { subscribe } from '../messages/httpNames.ts';
+import { dataProperty } from '../messages/transferList.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { malformed, maxStateFields, type Published, readAnnotation } from './readAnnotation.ts';
+
+const { assign, create, keys } = Object;
+const { stringify } = JSON;
+const maxStates = 10_000;
+const maxDepth = 8;
+const maxStateLength = 4000;
+/** With more, the repetition could cause the next gap. Each state is then repeated when it is published again. */
+const maxRepeatedStates = 100;
+
+interface RecordedState {
+  readonly values: NodeState;
+  /** Has all fields, so that a gap loses none. */
+  readonly json: string;
+  readonly site: number;
+  /** Whether `--state` has made its last change. */
+  readonly isFollowed: boolean;
+  /** See `Recorder.checkpoints`. */
+  checkpoints: number;
+}
+
+export interface Annotations {
+  /** Repeats what a reader may lack. */
+  repeat(): void;
+  /** Sets the fields that `--state` follows. They come first in the state of the thread's node. */
+  follow(fields: NodeState, site: number): void;
+}
+
+/** `siteOf`: the line of the running code, at a limited cost for each key. */
+export function installAnnotations(recorder: Recorder, siteOf: (key: string, depth: number) => number): Annotations {
+  let ownName = '';
+  let ownTime = 0;
+  let depth = 0;
+  /** By node. The key of the thread's own one is empty. */
+  const states = new Map<string, RecordedState>();
+
+  function record({ step, node, text, id, to }: Omit<Published, 'state'>, site: number, isFollowed = false): void {
+    const isThread = node === '' || node === ownName;
+    recorder.observe('annotation', site, { step, node: node || ownName, isThread, text, id, to, ownTime, isFollowed });
+    recorder.requestFlush();
+  }
+
+  function recordState(node: string, state: RecordedState): void {
+    state.checkpoints = recorder.checkpoints;
+    record({ step: 'state', node, text: state.json, id: '', to: '' }, state.site, state.isFollowed);
+  }
+
+  /** Returns what is wrong with the changes; empty if nothing is. `site`: only for `--state`. */
+  function update(node: string, changes: NodeState, site?: number): string {
+    const before = states.get(node);
+    if (before === undefined && states.size === maxStates) return `up to ${maxStates} nodes of a thread can have a state`;
+    const values: NodeState = assign(create(null), site === undefined ? undefined : changes, before?.values, changes);
+    if (keys(values).length > maxStateFields) return `a node can have up to ${maxStateFields} fields in its state`;
+    const json = jsonOf(values);
+    if (json.length > maxStateLength) return `a state can have up to ${maxStateLength} characters as JSON`;
+    if (json === before?.json && before.checkpoints === recorder.checkpoints) return '';
+    // The first field is the one that the diagram shows, so its changes get a line also among many others.
+    const state = {
+      values,
+      json,
+      site: site ?? siteOf(`${node} ${json.slice(0, 24)}`, depth),
+      isFollowed: site !== undefined,
+      checkpoints: 0,
+    };
+    states.set(node, state);
+    recordState(node, state);
+    return '';
+  }
+
+  subscribe('trace-concurrency', (value) => {
+    const published = readAnnotation(value);
+    const timeMs = dataProperty(value, 'timeMs');
+    ownTime = typeof timeMs === 'number' && timeMs >= 0 && timeMs < 4e12 ? Math.round(timeMs * 1000) + 1 : 0;
+    const wantedDepth = dataProperty(value, 'depth');
+    depth = typeof wantedDepth === 'number' && wantedDepth > 0 && wantedDepth <= maxDepth ? Math.floor(wantedDepth) : 0;
+    if (published.step === 'name' && ownName !== '' && published.node !== ownName)
+      return record(malformed('a thread has one name; further nodes need "node" in each value'), 0);
+    if (published.step === 'name') ownName = published.node;
+    const key = published.node === ownName ? '' : published.node;
+    if (published.step === 'down') states.delete(key);
+    if (published.state === undefined) return record(published, siteOf(`${published.step} ${published.text}`, depth));
+    const problem = update(key, published.state) || published.text;
+    if (problem !== '') record(malformed(problem), 0);
+  });
+
+  let { checkpoints } = recorder;
+  const repeat = (): void => {
+    if (checkpoints === recorder.checkpoints) return;
+    ({ checkpoints } = recorder);
+    if (ownName !== '') record({ step: 'name', node: ownName, text: '', id: '', to: '' }, 0);
+    if (states.size > maxRepeatedStates) return;
+    states.forEach((state, node) => {
+      if (state.checkpoints !== checkpoints) recordState(node, state);
+    });
+  };
+  return { repeat, follow: (fields, site) => void update('', fields, site) };
+}
+
+/** Keeps infinite numbers, as 1e999. */
+function jsonOf(state: NodeState): string {
+  const names = keys(state);
+  let json = '';
+  for (let at = 0; at < names.length; at++) {
+    const value = state[names[at]!];
+    const text = value === Infinity ? '1e999' : value === -Infinity ? '-1e999' : stringify(value);
+    json += `${at === 0 ? '' : ','}${stringify(names[at])}:${text}`;
+  }
+  return `{${json}}`;
+}

@@ -1,0 +1,31 @@
+// Records the long calls of synchronous functions that were passed to packages: see transform/packageCallbacks.ts.
+
+import { failedCalls } from '../../base/stackOverflow.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { SiteBudgets } from '../../base/siteBudgets.ts';
+
+export interface CallbackProbes {
+  /** Such a function starts. @returns the time; 0 if this call is not measured */
+  M(site: number): number;
+  /** A measured call is over. */
+  O(site: number, startNs: number, name: string): void;
+}
+
+const minCallNs = 1e6;
+/** Further calls of a hot function only count down its budget. */
+const maxMeasuredPerSecond = 1000;
+
+export function createCallbackProbes(recorder: Recorder): CallbackProbes {
+  const budgets = new SiteBudgets(recorder.clock, maxMeasuredPerSecond);
+  return {
+    M: (site) => (recorder.hasFullDetail && budgets.take(site) ? recorder.now() : 0),
+    O(site, startNs, name) {
+      try {
+        if (recorder.now() - startNs < minCallNs || recorder.hasEnded) return;
+        recorder.endActivity(recorder.startActivity('callback', name, startNs), { outcome: 'unknown', site });
+      } catch {
+        failedCalls.count++;
+      }
+    },
+  };
+}

@@ -1,0 +1,75 @@
+// The probes that the program calls: they choose the current level, and catch stack overflows.
+
+import { failedCalls } from '../../base/stackOverflow.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import type { Probes } from './probes.ts';
+
+/** The probes that differ at level `watch`. They need not return the value that they take. */
+export type WatchProbes = Pick<Probes, 'e' | 'b' | 'k'> & {
+  readonly [Name in 'x' | 'c' | 'r' | 'q' | 'y' | 't' | 's' | 'w' | 'f']: (...args: Parameters<Probes[Name]>) => void;
+};
+
+type Binary = (id: number, value: unknown) => void;
+type Ternary = (id: number, site: number, value: unknown) => void;
+
+const doNothing = (): void => {};
+
+/**
+ * Only the start of a coroutine can throw, like any call. Any other probe would drop its value, which may be a rejected promise.
+ * @param watch - `full` if the thread never changes its level
+ */
+export function createLevelProbes(recorder: Recorder, full: Probes, watch: WatchProbes): Probes {
+  const unary =
+    <Value>(atFull: (value: Value) => void, atWatch: (value: Value) => void) =>
+    <T extends Value>(value: T): T => {
+      try {
+        if (recorder.hasFullDetail) atFull(value);
+        else atWatch(value);
+      } catch {
+        failedCalls.count++;
+      }
+      return value;
+    };
+  const binary =
+    (atFull: Binary, atWatch: Binary) =>
+    <T>(id: number, value: T): T => {
+      try {
+        if (recorder.hasFullDetail) atFull(id, value);
+        else atWatch(id, value);
+      } catch {
+        failedCalls.count++;
+      }
+      return value;
+    };
+  const ternary =
+    (atFull: Ternary, atWatch: Ternary) =>
+    <T>(id: number, site: number, value: T): T => {
+      try {
+        if (recorder.hasFullDetail) atFull(id, site, value);
+        else atWatch(id, site, value);
+      } catch {
+        failedCalls.count++;
+      }
+      return value;
+    };
+  return {
+    ...full,
+    e: (site) => (recorder.hasFullDetail ? full.e(site) : watch.e(site)),
+    b: (site) => (recorder.hasFullDetail ? full.b(site) : watch.b(site)),
+    x: unary(full.x, watch.x),
+    c: unary(full.c, watch.c),
+    s: ternary(full.s, watch.s),
+    w: ternary(full.w, watch.w),
+    f: ternary(full.f, watch.f),
+    r: binary(full.r, watch.r),
+    q: binary(full.q, watch.q),
+    y: binary(full.y, watch.y),
+    t: binary(full.t, watch.t),
+    k: binary(full.k, watch.k),
+    j: binary(full.j, doNothing),
+    J: binary(full.J, doNothing),
+    p: ternary(full.p, doNothing),
+    a: unary<unknown>(full.a, doNothing),
+    l: ternary(full.l as Ternary, full.l as Ternary),
+  };
+}

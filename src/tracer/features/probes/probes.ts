@@ -1,0 +1,114 @@
+// The probes that instrumented source calls: their interface, and those that need no promises.
+
+import { runtimeGlobal } from '../../../model/contract/launch.ts';
+import { ranSinceReading } from '../../base/clock.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { createStateProbes, type StateProbes } from '../sharedState/stateProbes.ts';
+import { createLockProbe, type LockProbe } from '../synchronization/lockProbe.ts';
+import { type CallbackProbes, createCallbackProbes } from './callbackProbes.ts';
+
+/** Task id of a thread's top-level code. */
+export const rootTask = 1;
+
+/** Called by instrumented source. The names have one letter to keep that source small. A probe that takes a value returns it. */
+export interface Probes extends StateProbes, CallbackProbes {
+  /** The body of a coroutine starts. @returns its task id */
+  e(site: number): number;
+  /** As {@link e}, if the next probe follows without measurable time. */
+  b(site: number): number;
+  /** The body ends. */
+  x(task: number): void;
+  /** The coroutine is about to end with an exception. */
+  c(task: number): void;
+  /** It is about to suspend at an `await` of `value`. */
+  s<T>(task: number, site: number, value: T): T;
+  /** As {@link s}, if `value` is the promise that a called coroutine has just returned. */
+  w<T>(task: number, site: number, value: T): T;
+  /** It resumes. */
+  r<T>(task: number, value: T): T;
+  /** As {@link r}, if the next probe follows without measurable time. */
+  q<T>(task: number, value: T): T;
+  /** It is about to return `value`. */
+  t<T>(task: number, value: T): T;
+  /** A generator resumes because its caller requested the next value. */
+  y<T>(task: number, value: T): T;
+  /** A `for await` loop is about to iterate over `value`. */
+  f<T>(task: number, site: number, value: T): T;
+  /** A call has returned `value`, which is not awaited. */
+  j<T>(site: number, value: T): T;
+  /** A call starts whose promises no probe can receive. @returns `site` */
+  I(site: number): number;
+  /** That call has returned, and its promises are ignored. */
+  J<T>(site: number, value: T): T;
+  /** The next call may create a promise or an async resource. */
+  k<T>(site: number, value: T): T;
+  /** The next call combines `members` into one promise, as `Promise.all` does. `mode`: code in `aggregateModes`. */
+  p<T>(site: number, mode: number, members: T): T;
+  /** The call announced by {@link p} has returned `promise`. */
+  a<T>(promise: T): T;
+  /** A lock is requested, granted or released. `withObstacles` and `Listeners` add other kinds. */
+  readonly l: LockProbe;
+  /** Task id of the thread's top-level code, which has no variable for it. */
+  readonly m: typeof rootTask;
+}
+
+/** @param topLevelSuspended - called with each site where top-level code suspends */
+export function createSharedProbes(
+  recorder: Recorder,
+  topLevelSuspended: (site: number) => void,
+): Pick<Probes, keyof StateProbes | keyof CallbackProbes | 'e' | 'b' | 'y' | 'f' | 'l' | 'm'> {
+  const clock = recorder.clock;
+  return {
+    ...createStateProbes(recorder),
+    ...createCallbackProbes(recorder),
+    e(site: number): number {
+      clock.now(ranSinceReading.instant);
+      clock.ran = ranSinceReading.program;
+      return recorder.enter(site);
+    },
+    b(site: number): number {
+      clock.now(ranSinceReading.instant);
+      clock.ran = ranSinceReading.instant;
+      return recorder.enter(site);
+    },
+    y<T>(task: number, value: T): T {
+      recorder.begin().resumeYield(clock.read(), task);
+      return value;
+    },
+    f<T>(task: number, site: number, value: T): T {
+      if (task === rootTask) topLevelSuspended(site);
+      recorder.begin().forAwait(clock.read(), task, site);
+      return value;
+    },
+    l: createLockProbe(recorder),
+    m: rootTask,
+  };
+}
+
+/** Defines the global through which instrumented source calls the probes. `v` instruments code for `eval`: see loading/bundles.ts. */
+export function installProbes(probes: Probes, v: ((code: string) => string) | undefined): void {
+  Object.defineProperty(globalThis, runtimeGlobal, { value: Object.freeze({ ...probes, v, D: createDriver(probes) }) });
+}
+
+type StateMachine = Required<Pick<Iterator<unknown, unknown, unknown>, 'next' | 'throw'>>;
+
+/** `D` wraps the state machine of an async function that was compiled to ES5: see transform/functions.ts. */
+function createDriver(probes: Probes): (task: number, machine: StateMachine) => StateMachine {
+  return (task, machine) => {
+    let hasStarted = false;
+    const step = (method: keyof StateMachine, value: unknown): IteratorResult<unknown> => {
+      if (hasStarted) probes.r(task, value);
+      hasStarted = true;
+      let result: IteratorResult<unknown> | undefined;
+      try {
+        result = machine[method](value);
+        if (result.done === true) probes.t(task, result.value);
+        return result;
+      } finally {
+        if (result === undefined) probes.c(task);
+        if (result?.done ?? result === undefined) probes.x(task);
+      }
+    };
+    return { next: (value) => step('next', value), throw: (error) => step('throw', error) };
+  };
+}

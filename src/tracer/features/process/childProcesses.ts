@@ -1,0 +1,193 @@
+// Records the start and exit of child processes, and passes the preload and the launch contract to those that run Node.js.
+
+import { resolve } from 'node:path';
+import { optionsFromEnvFiles } from '../../../model/contract/envFiles.ts';
+import { type LaunchContract, launchVariable } from '../../../model/contract/launch.ts';
+import { withPreload } from '../../../model/contract/nodeOptions.ts';
+import { refusesPreload } from '../../../model/contract/permission.ts';
+import { outlineCommand } from '../../../model/texts/commandOutline.ts';
+import { maskCommand } from '../../../model/texts/secrets.ts';
+import { externalPipesOfChild } from '../messages/pipeIdentity.ts';
+import { bindingWithoutWarning, processHandles } from '../../base/bindingWithoutWarning.ts';
+import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { readNodeOptions } from './ignoredNodeOptions.ts';
+import { isReadable } from './isReadable.ts';
+
+const maxCommandLength = 1000;
+
+interface ProcessHandle {
+  readonly pid?: number;
+  onexit?: (code: number, signal: string) => void;
+}
+
+/** @returns the environment as `name=value` pairs; includes the tracer if the command supports the preload */
+type AddTracer = (options: SpawnOptions) => string[];
+
+/** @returns the command line as it is recorded */
+type Describe = (options: SpawnOptions) => string;
+
+interface SpawnOptions {
+  readonly file?: unknown;
+  readonly args?: unknown;
+  readonly cwd?: unknown;
+  readonly envPairs?: unknown;
+  readonly stdio?: unknown;
+}
+
+/**
+ * Adds the tracer to the environment at the last moment: in the native handle of a child process, and in the native binding of
+ * the synchronous calls. In higher layers the program could see it, in options, `spawnargs` or diagnostics channels.
+ */
+export function installChildProcesses(recorder: Recorder, contract: LaunchContract, registerPatch: RegisterPatch): void {
+  const addTracer: AddTracer = (options) => addTracerToPairs(options, contract);
+  const describe: Describe = (options) => describeCommand(options, contract.recordsArguments === true);
+  guarded(() => patchSpawn(recorder, addTracer, describe, registerPatch));
+  guarded(() => patchSpawnSync(recorder, addTracer, describe, registerPatch));
+  replaceFunction(process, 'execve', registerPatch, (execve) => ({
+    apply(_target, self: unknown, args: unknown[]) {
+      recorder.flush();
+      const environment = args[2] === undefined ? process.env : args[2];
+      return Reflect.apply(
+        execve,
+        self,
+        isValidEnvironment(environment) ? [args[0], args[1], addTracerToObject(environment, contract)] : args,
+      );
+    },
+  }));
+}
+
+function patchSpawn(recorder: Recorder, addTracer: AddTracer, describe: Describe, registerPatch: RegisterPatch): void {
+  replaceFunction(processHandles(), 'spawn', registerPatch, (spawn) => ({
+    apply(_target, handle: ProcessHandle, args: unknown[]) {
+      if (recorder.isSuppressed) return Reflect.apply(spawn, handle, args as never[]) as unknown;
+      // Newer Node.js versions pass separate arguments instead of options: file, args, cwd, environment, …
+      const isOptions = typeof args[0] === 'object' && args[0] !== null;
+      const options: SpawnOptions = isOptions
+        ? (args[0] as SpawnOptions)
+        : { file: args[0], args: args[1], cwd: args[2], envPairs: args[3], stdio: args[4] };
+      const envPairs = addTracer(options);
+      const time = recorder.now();
+      const error: unknown = Reflect.apply(
+        spawn,
+        handle,
+        isOptions ? [withEnvironment(options, envPairs)] : args.slice(0, 3).concat([envPairs], args.slice(4)),
+      );
+      if (error === 0) guarded(() => recordSpawn(recorder, time, handle, describe(options)));
+      return error;
+    },
+  }));
+}
+
+function recordSpawn(recorder: Recorder, time: number, handle: ProcessHandle, command: string): void {
+  const pid = handle.pid ?? 0;
+  recorder.begin(command.length).spawnProcess(time, pid, command);
+  const owner = getSymbolProperty(handle, 'owner_symbol') as { readonly killed?: unknown } | undefined;
+  const exited = handle.onexit;
+  if (exited === undefined) return;
+  handle.onexit = (code, signal) => {
+    guarded(() => recordExit(recorder, pid, code, signal));
+    guarded(() => {
+      if (owner?.killed !== true) noteKilled(recorder, pid, command, signal);
+    });
+    Reflect.apply(exited, handle, [code, signal]);
+  };
+}
+
+function recordExit(recorder: Recorder, pid: number, code: unknown, signal: unknown): void {
+  recorder.begin(20).processExited(recorder.now(), pid, typeof code === 'number' ? code : 0, typeof signal === 'string' ? signal : '');
+}
+
+/** Signals that ask a program to stop, which is no reason to worry. */
+const stopSignals: ReadonlySet<unknown> = new Set(['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT']);
+
+/** Says that a child process was killed, for example because the system ran out of memory. The program may have ignored that. */
+function noteKilled(recorder: Recorder, pid: number, command: string, signal: unknown): void {
+  if (typeof signal !== 'string' || signal === '' || stopSignals.has(signal)) return;
+  recorder.note(`Process ${pid} (${command}) was killed by ${signal} before it had finished.`);
+}
+
+interface SyncResult {
+  readonly pid?: number;
+  readonly status?: number | null;
+  readonly signal?: string | null;
+  /** Set if Node.js has stopped the process, for example after the timeout. */
+  readonly error?: number;
+}
+
+/** Patches the native function that `spawnSync`, `execSync` and `execFileSync` call. Only `process.binding` gives access to it. */
+function patchSpawnSync(recorder: Recorder, addTracer: AddTracer, describe: Describe, registerPatch: RegisterPatch): void {
+  const binding = bindingWithoutWarning('spawn_sync');
+  replaceFunction(binding, 'spawn', registerPatch, (spawn) => ({
+    apply(_target, self: unknown, args: [SpawnOptions]) {
+      if (recorder.isSuppressed) return Reflect.apply(spawn, self, args as never) as SyncResult;
+      const options = args[0];
+      const time = recorder.now();
+      const result = Reflect.apply(spawn, self, [withEnvironment(options, addTracer(options))] as never) as SyncResult;
+      guarded(() => {
+        const { pid = 0, status, signal, error } = result;
+        if (pid === 0) return;
+        const command = describe(options);
+        recorder.begin(command.length).spawnProcess(time, pid, command);
+        recordExit(recorder, pid, status, signal);
+        if (error === undefined) noteKilled(recorder, pid, command, signal);
+      });
+      return result;
+    },
+  }));
+}
+
+/** Keeps the prototype, which is null for options of Node.js: the native call must not find additions to `Object.prototype`. */
+function withEnvironment(options: SpawnOptions, envPairs: readonly string[]): SpawnOptions {
+  return Object.assign(Object.create(Object.getPrototypeOf(options) as object | null), options, { envPairs });
+}
+
+function describeCommand(options: SpawnOptions, recordsArguments: boolean): string {
+  const command = commandOf(options);
+  return (recordsArguments || options.file === process.execPath ? maskCommand(command) : outlineCommand(command))
+    .join(' ')
+    .slice(0, maxCommandLength);
+}
+
+function commandOf({ file, args }: SpawnOptions): readonly string[] {
+  return Array.isArray(args) && args.length > 0 ? args.map(describeArgument) : [describeArgument(file)];
+}
+
+/** Does not convert objects to strings: Node.js does that itself, and `toString` of user code must not run twice. */
+function describeArgument(argument: unknown): string {
+  return typeof argument === 'string' ? argument : typeof argument === 'number' ? String(argument) : `<${typeof argument}>`;
+}
+
+/** Adds the tracer to the environment of a child process. Without `envPairs`, the child inherits the environment of this process. */
+function addTracerToPairs(spawned: SpawnOptions, contract: LaunchContract): string[] {
+  const pairs = spawned.envPairs;
+  const command = commandOf(spawned);
+  const environment = Array.isArray(pairs) ? pairs.map(String) : Object.keys(process.env).map((name) => `${name}=${process.env[name]}`);
+  const prefix = 'NODE_OPTIONS=';
+  // On Windows, the case of a name does not matter.
+  const isOptions = (pair: string): boolean => (process.platform === 'win32' ? pair.toUpperCase() : pair).startsWith(prefix);
+  const ownOptions = environment.find(isOptions)?.slice(prefix.length);
+  const options =
+    ownOptions ??
+    optionsFromEnvFiles(command, (path) => readNodeOptions(resolve(typeof spawned.cwd === 'string' ? spawned.cwd : '', path)));
+  if (refusesPreload(command, options) || !isReadable(contract.preload)) return environment;
+  const others = environment.filter((pair) => !isOptions(pair) && !pair.startsWith(`${launchVariable}=`));
+  const inherited = { ...contract, externalPipes: externalPipesOfChild(contract.externalPipes ?? [], spawned.stdio) };
+  return others.concat(prefix + withPreload(options, contract.preload), `${launchVariable}=${contractFor(options, inherited)}`);
+}
+
+/** Whether Node.js accepts this environment. An invalid one is passed on unchanged, so that the program gets the original error. */
+function isValidEnvironment(environment: unknown): environment is NodeJS.ProcessEnv {
+  if (typeof environment !== 'object' || environment === null) return false;
+  return Object.entries(environment).every((entry) => typeof entry[1] === 'string' && !`${entry[0]}${entry[1]}`.includes('\0'));
+}
+
+function addTracerToObject(environment: NodeJS.ProcessEnv, contract: LaunchContract): object {
+  if (!isReadable(contract.preload)) return environment;
+  const options = environment.NODE_OPTIONS;
+  return { ...environment, NODE_OPTIONS: withPreload(options, contract.preload), [launchVariable]: contractFor(options, contract) };
+}
+
+function contractFor(options: string | undefined, contract: LaunchContract): string {
+  return JSON.stringify({ ...contract, nodeOptions: options ?? null });
+}

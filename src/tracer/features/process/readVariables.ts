@@ -1,0 +1,87 @@
+// Records what tells the copies of one program apart: its short arguments, its npm script, and the ids in its environment.
+
+import { basename } from 'node:path';
+import { isMainThread } from 'node:worker_threads';
+import type { ChosenFields } from '../../../model/contract/chosenFields.ts';
+import type { LaunchContract } from '../../../model/contract/launch.ts';
+import type { FieldsOf } from '../../../model/facts/observations.ts';
+import { maxTraitLength } from '../../../model/texts/copyNames.ts';
+import { isSecret, maskCommand, maskText } from '../../../model/texts/secrets.ts';
+import { dataProperty } from '../messages/transferList.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+
+const maxArguments = 16;
+const maxEntryLength = 100;
+/** Any other value of a variable can be a secret. */
+const id = /^(?:\d{1,3}|[A-Za-z])$/;
+
+export interface Traits {
+  /** To be called with each file of the user. `process.env` stays as it is, so a variable counts as read if such a file names it. */
+  readVariables(source: string): void;
+  /** To be called with the path or URL of each such file. A wrapper such as `ts-node` puts the one that it runs into `process.argv`. */
+  noteEntry(path: string): void;
+  /** Repeats what a reader may lack. */
+  repeat(): void;
+}
+
+/** Call it before the program runs. The functions that it returns use no regular expressions, whose last match the program could read. */
+export function followTraits(recorder: Recorder, contract: LaunchContract): Traits | undefined {
+  if (!isMainThread) return undefined;
+  const { start, restarts, recordsNames } = contract;
+  recordChosenFields(recorder, contract);
+  const known: FieldsOf<'trait'>[] = [];
+  const record = (key: string, value: string | undefined, maxLength = maxTraitLength): void => {
+    if (value === undefined || value.length > maxLength) return;
+    known[known.length] = { key, value };
+    recorder.observe('trait', 0, { key, value });
+  };
+  record('start', start?.toString());
+  record('restarts', restarts?.toString());
+  const { argv, env } = process;
+  const words = recordsNames && argv.length > 2 ? maskCommand(argv.slice(1, 2 + maxArguments)) : [];
+  for (let at = 1; at < words.length; at++) record(`argument ${at}`, words[at]);
+  if (recordsNames) record('script', env.npm_lifecycle_event && maskText(env.npm_lifecycle_event));
+  const unread = (recordsNames ? Object.keys(env) : [])
+    .filter((name) => id.test(env[name]!) && !isSecret(name))
+    .map((name) => ({ name, value: env[name] }));
+  let { checkpoints } = recorder;
+  const main = argv[1];
+  let hasEntry = false;
+  return {
+    noteEntry(path) {
+      const entry = hasEntry ? main : dataProperty(dataProperty(process, 'argv'), '1');
+      if (entry === main || typeof entry !== 'string') return;
+      const name = basename(path);
+      // The wrapper may have been given the file without its extension.
+      if (name !== basename(entry) && !name.startsWith(`${basename(entry)}.`)) return;
+      hasEntry = true;
+      record('entry', name, maxEntryLength);
+    },
+    readVariables(source) {
+      for (let at = source.includes('process.env') ? 0 : unread.length; at < unread.length; at++) {
+        const variable = unread[at]!;
+        if (variable.value === undefined || !hasWord(source, variable.name)) continue;
+        record(`variable ${variable.name}`, variable.value);
+        variable.value = undefined;
+      }
+    },
+    repeat() {
+      for (let at = 0; checkpoints !== recorder.checkpoints && at < known.length; at++) recorder.observe('trait', 0, known[at]!);
+      ({ checkpoints } = recorder);
+    },
+  };
+}
+
+/** So that a reader can say which of them have matched nothing. */
+function recordChosenFields(recorder: Recorder, { nameField, valueFields, stateFields }: ChosenFields): void {
+  if (nameField !== undefined) recorder.observe('chosenField', 0, { option: 'nameField', name: nameField });
+  valueFields?.forEach((name) => void recorder.observe('chosenField', 0, { option: 'valueFields', name }));
+  stateFields?.forEach((name) => void recorder.observe('chosenField', 0, { option: 'stateFields', name }));
+}
+
+function hasWord(text: string, word: string): boolean {
+  const isInName = (sign = ' '): boolean => sign === '_' || (sign >= '0' && sign <= '9') || sign.toLowerCase() !== sign.toUpperCase();
+  for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1))
+    if (!isInName(text[at - 1]) && !isInName(text[at + word.length])) return true;
+  return false;
+}

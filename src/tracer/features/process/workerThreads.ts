@@ -1,0 +1,170 @@
+// Records the start and exit of worker threads, and passes the preload and the launch contract to them.
+
+import { basename } from 'node:path';
+import { setEnvironmentData, threadId, type Worker } from 'node:worker_threads';
+import { type LaunchContract, launchVariable } from '../../../model/contract/launch.ts';
+import { withPreload } from '../../../model/contract/nodeOptions.ts';
+import { maskName, maskText } from '../../../model/texts/secrets.ts';
+import { createReplacementClass } from '../messages/patchClass.ts';
+import { requestedStdio } from '../messages/workerStdio.ts';
+import { getSymbolProperty, guarded, type RegisterPatch } from '../../base/patchMethod.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { createWorkerSegment } from '../../recording/workerSegment.ts';
+import { isReadable } from './isReadable.ts';
+import type { WorkerLaunch } from '../../base/takeLaunch.ts';
+
+/** Instruments the source of an `eval` worker; `handover` describes the result to that worker. @returns undefined if it fails */
+export type InstrumentForThread = (source: string) => { readonly code: string; readonly handover: string } | undefined;
+
+interface WorkerOptions {
+  readonly eval?: unknown;
+  readonly env?: unknown;
+  readonly execArgv?: unknown;
+  readonly name?: unknown;
+  readonly resourceLimits?: { readonly stackSizeMb?: unknown } | null;
+}
+
+/** Node.js reserves 192 KB of a worker's stack, and the tracer needs 56 KB above the frames of the program. It fails at 0.3 MB. */
+const minStackMb = 0.4;
+
+interface WorkerInternals {
+  readonly threadId: number;
+}
+
+/**
+ * Patches the `Worker` class. A worker inherits the options of its parent, including the preload, unless it gets its own
+ * environment or `execArgv`. Node.js then parses NODE_OPTIONS again in the constructor, from the worker's environment or that of
+ * this process. The contract is passed as environment data, which changes neither environment nor `execArgv`.
+ */
+export function installWorkerThreads(
+  recorder: Recorder,
+  contract: LaunchContract,
+  instrument: InstrumentForThread,
+  memoryFlag: SharedArrayBuffer | undefined,
+  registerPatch: RegisterPatch,
+): void {
+  // The options of a process that was attached to don't have the preload, so its workers can't inherit it.
+  if (contract.attached?.program === process.pid) return;
+  const contractText = JSON.stringify(contract);
+  const workerThreads = process.getBuiltinModule('node:worker_threads');
+  const original = workerThreads.Worker;
+  const replacement = createReplacementClass('Worker', original, registerPatch, (args, newTarget) => {
+    if (recorder.isSuppressed) return untracedWorker(() => Reflect.construct(original, args, newTarget) as object);
+    const options = (typeof args[1] === 'object' ? (args[1] ?? {}) : {}) as WorkerOptions;
+    const name = nameOf(args[0], options);
+    if (!isReadable(contract.preload)) {
+      recorder.note(`Worker ${name} was not traced because the tracer's files can't be read any more.`);
+      return constructUntraced(original, args, options, newTarget);
+    }
+    const stackMb = options.resourceLimits?.stackSizeMb;
+    if (typeof stackMb === 'number' && stackMb > 0 && stackMb < minStackMb) {
+      recorder.note(`Worker ${name} was not traced because its stackSizeMb is less than ${minStackMb}.`);
+      return untracedWorker(() => Reflect.construct(original, args, newTarget) as object);
+    }
+    const evaluated = options.eval && typeof args[0] === 'string' ? instrument(args[0]) : undefined;
+    const handover = evaluated === undefined ? {} : { handover: evaluated.handover };
+    const flag = memoryFlag === undefined ? {} : { memoryFlag };
+    const givenStdio = requestedStdio(args[1]);
+    const segment = createWorkerSegment();
+    const shared = segment === undefined ? {} : { segment: segment.memory };
+    const launch: WorkerLaunch = { contract: contractText, parentThreadId: threadId, name, givenStdio, ...handover, ...flag, ...shared };
+    // The constructor copies the environment data.
+    setEnvironmentData(launchVariable, { ...launch });
+    const time = recorder.now();
+    const construct = (): object =>
+      Reflect.construct(original, argumentsFor([evaluated?.code ?? args[0]].concat(args.slice(1)), options, contract), newTarget) as object;
+    const worker = readsProcessOptions(options) ? withNodeOptions(contract, construct) : construct();
+    const complete = (id: number, exitNs: number, code: number): void => {
+      if (segment?.complete(contract.folder, id, exitNs, code) !== false) return;
+      recorder.note(`Worker ${name} was not recorded because it could not write to the folder of the run.`);
+    };
+    guarded(() => recordWorker(recorder, time, worker as WorkerInternals, name, complete));
+    return worker;
+  });
+  Object.defineProperty(workerThreads, 'Worker', { value: replacement });
+}
+
+/** A worker without its own options inherits the preload, and would fail if that can't be read. */
+function constructUntraced(original: typeof Worker, args: unknown[], options: WorkerOptions, newTarget: typeof Worker): object {
+  if (isEnvironment(options.env) || Array.isArray(options.execArgv)) return Reflect.construct(original, args, newTarget) as object;
+  const constructWith = (execArgv: readonly string[]): object => {
+    const extended = Object.create(options, { execArgv: { value: execArgv, enumerable: true } }) as WorkerOptions;
+    return Reflect.construct(original, [args[0], extended].concat(args.slice(2)), newTarget) as object;
+  };
+  try {
+    return constructWith(process.execArgv);
+  } catch (error) {
+    // Some options of the process are not allowed in workers.
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_WORKER_INVALID_EXEC_ARGV') throw error;
+    return constructWith([]);
+  }
+}
+
+/** A worker without a launch contract does not trace itself. The constructor copies the environment data. */
+function untracedWorker(construct: () => object): object {
+  setEnvironmentData(launchVariable, undefined);
+  return construct();
+}
+
+/**
+ * Whether NODE_OPTIONS of this process must contain the preload while the worker is created. True if the worker reads them, and if
+ * its own environment has identical ones: only identical ones may include options that are not allowed in workers.
+ */
+function readsProcessOptions({ env, execArgv }: WorkerOptions): boolean {
+  return isEnvironment(env) ? env.NODE_OPTIONS === process.env.NODE_OPTIONS : Array.isArray(execArgv);
+}
+
+function isEnvironment(env: unknown): env is NodeJS.ProcessEnv {
+  return typeof env === 'object' && env !== null;
+}
+
+function argumentsFor(args: unknown[], options: WorkerOptions, contract: LaunchContract): unknown[] {
+  if (!isEnvironment(options.env)) return args;
+  const env = { ...options.env, NODE_OPTIONS: withPreload(options.env.NODE_OPTIONS, contract.preload) };
+  // Not a copy, because the program's object may inherit some options.
+  const extended = Object.create(options, { env: { value: env, enumerable: true } }) as WorkerOptions;
+  return [args[0], extended].concat(args.slice(2));
+}
+
+/** Adds the preload to NODE_OPTIONS during `construct`, which must not run user code. */
+function withNodeOptions<T>(contract: LaunchContract, construct: () => T): T {
+  const before = process.env.NODE_OPTIONS;
+  process.env.NODE_OPTIONS = withPreload(before, contract.preload);
+  try {
+    return construct();
+  } finally {
+    if (before === undefined) delete process.env.NODE_OPTIONS;
+    else process.env.NODE_OPTIONS = before;
+  }
+}
+
+function nameOf(file: unknown, options: WorkerOptions): string {
+  if (typeof options.name === 'string' && options.name !== '') return maskText(options.name);
+  // A data URL is source code.
+  return options.eval || String(file).startsWith('data:') ? 'eval' : basename(maskName(String(file))).slice(0, 200);
+}
+
+/** `complete` completes the segment of the worker, if it was terminated. */
+function recordWorker(
+  recorder: Recorder,
+  time: number,
+  worker: WorkerInternals,
+  name: string,
+  complete: (id: number, exitNs: number, code: number) => void,
+): void {
+  const id = worker.threadId;
+  recorder.begin(name.length).spawnThread(time, id, name);
+  // Patches the callback of the native handle, because the program could count an additional `exit` listener.
+  const handle = getSymbolProperty(worker, 'kHandle') as { onexit?: (...args: unknown[]) => void } | undefined;
+  const exited = handle?.onexit;
+  if (handle === undefined || exited === undefined) return;
+  handle.onexit = (...args) => {
+    const exitNs = recorder.now();
+    const code = Number(args[0]) || 0;
+    guarded(() => complete(id, exitNs, code));
+    guarded(() => recorder.begin().threadExited(exitNs, id, code));
+    // Node.js passes a reason if it has ended the thread itself.
+    if (typeof args[1] === 'string') guarded(() => recorder.note(`Worker ${id} (${name}) was ended by Node.js: ${args[1]}.`));
+    Reflect.apply(exited, handle, args);
+  };
+}

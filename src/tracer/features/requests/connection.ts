@@ -1,0 +1,97 @@
+// Stores the open requests of a connection in private fields of its handle, which is faster than a `WeakMap`.
+
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Activity } from '../../recording/activity.ts';
+import { dataProperty } from '../messages/transferList.ts';
+import { getSymbolProperty } from '../../base/patchMethod.ts';
+import { ReturnsItsArgument } from '../../base/promiseStamp.ts';
+
+/** The message of Node's diagnostics channels. */
+export interface Exchange {
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+  readonly socket: { readonly _handle?: object | null };
+  readonly server: object;
+}
+
+export interface OpenRequest {
+  /** Of its activity. Its calls are recorded with it, also while it has no record itself. */
+  readonly id: number;
+  readonly exchange: Exchange;
+  /** As received: routers change `url`. */
+  readonly url: string;
+  readonly startNs: number;
+  /** Undefined while the request has no record, because it was over the budget. */
+  activity: Activity | undefined;
+  /** Whether it needs no more checks: it was a trigger, or the start of its response is recorded. */
+  isExplained: boolean;
+  /** The request behind it on the same connection. */
+  next: OpenRequest | undefined;
+}
+
+/** In the order of their responses. A linked list, because an array that becomes empty allocates again for each request. */
+export class Connection extends ReturnsItsArgument {
+  #first: OpenRequest | undefined;
+  /** Only set for pipelined requests, because each reference from a handle to a new object is work for the garbage collector. */
+  #last: OpenRequest | undefined;
+  #isListed = false;
+
+  /** The connections that had an open request since the last call of {@link forEachOldest}. */
+  static readonly #listed = new Set<Connection>();
+
+  static get listedCount(): number {
+    return Connection.#listed.size;
+  }
+
+  static append(handle: object, open: OpenRequest): void {
+    const connection = #first in handle ? handle : new Connection(handle);
+    if (connection.#first === undefined) connection.#first = open;
+    else {
+      (connection.#last ?? connection.#first).next = open;
+      connection.#last = open;
+    }
+    if (connection.#isListed) return;
+    connection.#isListed = true;
+    Connection.#listed.add(connection);
+  }
+
+  /** Removes the oldest request, if it is `request`. */
+  static take(handle: object, request: IncomingMessage): OpenRequest | undefined {
+    if (!(#first in handle)) return undefined;
+    const first = handle.#first;
+    if (first?.exchange.request !== request) return undefined;
+    handle.#first = first.next;
+    if (first.next === undefined) handle.#last = undefined;
+    return first;
+  }
+
+  /** When the request of a response arrived; 0 unless it is the oldest one of its connection. */
+  static arrivalOf(response: object): number {
+    const socket = dataProperty(dataProperty(response, 'req'), 'socket');
+    const handle = typeof socket === 'object' && socket !== null ? getSymbolProperty(socket, 'kHandle') : null;
+    const first = typeof handle === 'object' && handle !== null && #first in handle ? handle.#first : undefined;
+    return first?.exchange.response === response ? first.startNs : 0;
+  }
+
+  /** Removes all requests. @returns the oldest one */
+  static close(handle: object): OpenRequest | undefined {
+    if (!(#first in handle)) return undefined;
+    const first = handle.#first;
+    handle.#first = handle.#last = undefined;
+    Connection.#unlist(handle);
+    return first;
+  }
+
+  /** Calls `visit` with the oldest request of each connection of the thread. O(listed connections). */
+  static forEachOldest(visit: (open: OpenRequest, handle: object) => void): void {
+    Connection.#listed.forEach((connection) => {
+      if (connection.#first === undefined) Connection.#unlist(connection);
+      else visit(connection.#first, connection);
+    });
+  }
+
+  static #unlist(connection: Connection): void {
+    connection.#isListed = false;
+    Connection.#listed.delete(connection);
+  }
+}

@@ -1,0 +1,176 @@
+// Records each request to an HTTP/1 server as an activity, from its headers until its response is sent or its connection closes.
+
+import { statusOf } from '../../../model/wire/responses.ts';
+import type { Activity, ActivityResult } from '../../recording/activity.ts';
+import { claim } from '../../recording/claim.ts';
+import { subscribe } from '../messages/httpNames.ts';
+import { ownerOf } from '../messages/socketIdentity.ts';
+import { dataProperty } from '../messages/transferList.ts';
+import type { Obstacles } from '../hangs/obstacles.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { Connection, type Exchange, type OpenRequest } from './connection.ts';
+import { createNameLimit, FrameworkRoutes, normalizePath, urlPathOf } from './frameworkRoutes.ts';
+import { OmittedRequests, RequestBudget } from './requestBudget.ts';
+import { traceIdOf } from './traceContext.ts';
+
+/** A request over the budget is recorded after all if it takes longer than this, or fails. */
+const slowNs = 100e6;
+/** A request that took longer than this causes a closer look. */
+const verySlowNs = 500e6;
+/** Limits the checks of open requests to about 0.2% of the time. */
+const intervalPerConnectionNs = 50_000;
+
+export class Requests {
+  readonly #recorder: Recorder;
+  readonly #obstacles: Obstacles;
+  readonly #routes = new FrameworkRoutes();
+  readonly #budget = new RequestBudget(() =>
+    this.#recorder.note('Under load, the lanes of routes show only slow or failed requests, and samples of the others.'),
+  );
+  readonly #lateBudget = new RequestBudget(() => this.#recorder.note('Some slow or failed requests are missing from the lanes of routes.'));
+  /** The route is known only at the end. Separate limits keep paths, which any client can invent, from using up the names for routes. */
+  readonly #provisionalName = createNameLimit();
+  readonly #pathName = createNameLimit();
+  readonly #routeName = createNameLimit();
+
+  readonly #omitted: OmittedRequests;
+  readonly #onStart: (handle: object, request: Exchange['request']) => void;
+  readonly #siteOfWrite: (response: object) => number;
+  #nextCheckNs = 0;
+
+  /** @param onStart - called for each request with the handle of its socket, after a reading of the clock. Cheaper than more subscribers */
+  constructor(
+    recorder: Recorder,
+    obstacles: Obstacles,
+    onStart: (handle: object, request: Exchange['request']) => void,
+    siteOfWrite: (response: object) => number,
+  ) {
+    this.#siteOfWrite = siteOfWrite;
+    this.#onStart = onStart;
+    this.#recorder = recorder;
+    this.#obstacles = obstacles;
+    this.#omitted = new OmittedRequests(recorder);
+    subscribe('http.server.request.start', (message) => this.#start(message as unknown as Exchange));
+    subscribe('http.server.response.finish', (message) => this.#finish(message as unknown as Exchange));
+  }
+
+  /** To be called before the last record of the thread. */
+  end(): void {
+    this.#omitted.record();
+    // On a busy machine, no check may have run since they arrived.
+    Connection.forEachOldest((open) => this.#recordIfSlow(open, this.#recorder.clock.time - open.startNs));
+  }
+
+  /** To be called when the handle of a socket or a server is closed. */
+  closing(handle: object): void {
+    for (let open = Connection.close(handle); open !== undefined; open = open.next) this.#end(open, false);
+    if (dataProperty(handle, 'onconnection') === undefined) return;
+    Connection.forEachOldest(({ exchange, activity, startNs }) => {
+      if (activity === undefined || exchange.server !== ownerOf(handle)) return;
+      this.#recorder.observe('serverClosing', this.#obstacles.siteOf(exchange.response), {
+        requestNs: startNs,
+        writeSource: this.#siteOfWrite(exchange.response),
+      });
+    });
+  }
+
+  /**
+   * To be called shortly after the program has run. Records and reports the requests that take long, because they may never end.
+   * @returns whether to call it again even if the program is idle
+   */
+  checkOpen(): boolean {
+    this.#omitted.record();
+    if (Connection.listedCount === 0) return false;
+    const { clock } = this.#recorder;
+    return clock.keepingReading(() => this.#checkAll(clock.read()));
+  }
+
+  /** @returns whether a request may still need to be recorded or reported */
+  #checkAll(nowNs: number): boolean {
+    if (nowNs < this.#nextCheckNs) return true;
+    this.#nextCheckNs = nowNs + Connection.listedCount * intervalPerConnectionNs;
+    const { savesSlowRequests } = this.#recorder.triggers;
+    let isAnyWaiting = false;
+    Connection.forEachOldest((open, handle) => {
+      // The socket was closed in a way that no patch has seen.
+      if (!open.exchange.socket._handle) return this.closing(handle);
+      if (!open.isExplained) this.#checkAge(open, nowNs - open.startNs);
+      isAnyWaiting ||= open.activity === undefined || (savesSlowRequests && !open.isExplained);
+    });
+    return isAnyWaiting;
+  }
+
+  #checkAge(open: OpenRequest, ageNs: number): void {
+    const recorder = this.#recorder;
+    this.#recordIfSlow(open, ageNs);
+    const { response } = open.exchange;
+    if (dataProperty(response, '_header')) {
+      // A stream of events or a download.
+      if (open.activity === undefined) return;
+      recorder.begin().activityStatus(open.activity.id, statusOf(response.statusCode));
+      open.isExplained = true;
+    } else if (recorder.triggers.isOverdueRequest(ageNs)) {
+      open.activity ??= this.#startLate(open);
+      recorder.triggers.onOpenRequest(ageNs, this.#nameOf(open));
+      open.isExplained = true;
+    }
+  }
+
+  #recordIfSlow(open: OpenRequest, ageNs: number): void {
+    if (open.activity === undefined && ageNs > slowNs && this.#lateBudget.take(this.#recorder.clock.time))
+      open.activity = this.#startLate(open);
+  }
+
+  #startLate(open: OpenRequest, name: string = this.#nameOf(open)): Activity {
+    return this.#recorder.startActivity('request', name, open.startNs, open.id);
+  }
+
+  #start(exchange: Exchange): void {
+    const { request, socket } = exchange;
+    const handle = socket._handle;
+    if (!handle) return;
+    const recorder = this.#recorder;
+    const startNs = recorder.now();
+    this.#onStart(handle, request);
+    const activity = this.#budget.take(startNs, !recorder.hasFullDetail) ? this.#startNow(request) : undefined;
+    const id = activity?.id ?? ++recorder.lastActivity;
+    claim(recorder, id, activity !== undefined);
+    Connection.append(handle, { id, exchange, url: request.url!, startNs, activity, isExplained: false, next: undefined });
+  }
+
+  #startNow({ method, url }: Exchange['request']): Activity {
+    return this.#recorder.startActivity('request', this.#provisionalName(method!, normalizePath(urlPathOf(url!))));
+  }
+
+  #finish({ request, socket }: Exchange): void {
+    const open = socket._handle && Connection.take(socket._handle, request);
+    if (open) this.#end(open, true);
+  }
+
+  #end(open: OpenRequest, isSent: boolean): void {
+    const recorder = this.#recorder;
+    const hasFailed = open.exchange.response.statusCode >= 500;
+    const endNs = recorder.now();
+    const durationNs = endNs - open.startNs;
+    const isTrigger = recorder.triggers.isSlowRequest(durationNs);
+    if (hasFailed || durationNs > verySlowNs) recorder.lookCloser(hasFailed ? 'error' : 'slow request');
+    const isKept = open.activity !== undefined || isTrigger || ((hasFailed || durationNs > slowNs) && this.#lateBudget.take(endNs));
+    if (!isKept && isSent) this.#omitted.add(hasFailed);
+    if (!isKept) return;
+    const name = this.#nameOf(open);
+    recorder.endActivity(open.activity ?? this.#startLate(open, name), resultOf(open.exchange, name, isSent));
+    if (isTrigger) recorder.triggers.onSlowRequest(durationNs, name);
+  }
+
+  #nameOf({ exchange: { request, response, server }, url }: OpenRequest): string {
+    const path = urlPathOf(url);
+    const route = this.#routes.find(request, path, server) ?? (response.statusCode === 404 ? '(not found)' : undefined);
+    return route === undefined ? this.#pathName(request.method!, normalizePath(path)) : this.#routeName(request.method!, route);
+  }
+}
+
+function resultOf({ request, response: { statusCode } }: Exchange, name: string, isSent: boolean): ActivityResult {
+  const traceId = traceIdOf(request);
+  if (!isSent) return { name, outcome: 'unfinished', traceId };
+  return { name, outcome: statusCode < 500 ? 'succeeded' : 'failed', status: statusOf(statusCode), traceId };
+}

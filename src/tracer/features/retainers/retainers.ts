@@ -1,0 +1,158 @@
+// Records who holds the pending promises: when the process ends or is stopped while calls wait, and on request.
+
+import { readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { getHeapStatistics } from 'node:v8';
+import type { Worker } from 'node:worker_threads';
+import {
+  type HolderReport,
+  maxAutomaticHeapBytes,
+  maxHeapBytes,
+  snapshotMemoryRatio,
+  snapshotRequestName,
+  stoppingSuffix,
+  takenSuffix,
+} from '../../../model/contract/holders.ts';
+import type { LaunchContract } from '../../../model/contract/launch.ts';
+import type { StallDetector } from '../../tasks/stallDetector.ts';
+import type { ErrorSites } from '../marks/failureMarks.ts';
+import { subscribe } from '../messages/httpNames.ts';
+import { renameSync, writeFileSync } from '../../base/originalFs.ts';
+import { guarded } from '../../base/patchMethod.ts';
+import { removeUnobserved } from '../../base/removeUnobserved.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import type { StopWatcher } from '../../recording/mapping.ts';
+import { freeMemoryBytes } from './freeMemory.ts';
+import { pipeSnapshot } from './pipeSnapshot.ts';
+
+interface Dependencies {
+  readonly contract: LaunchContract;
+  readonly recorder: Recorder;
+  readonly stallDetector: StallDetector;
+  readonly sites: ErrorSites;
+  readonly addon: StopWatcher | undefined;
+  /** Whether every promise so far has its id. */
+  hasAllPromises(): boolean;
+  /** Whether the program has async hooks, which a snapshot would call. */
+  hasProgramHooks(): boolean;
+  /** Records the states that are otherwise read a little later. */
+  recordStates(): void;
+}
+
+/** No wait of a younger process has lasted long. */
+const minAgeNs = 1e9;
+// Captured at startup, because the program may replace them.
+const [listFolder, heapStatistics] = [readdirSync, getHeapStatistics];
+const { hrtime, pid } = process;
+const readNs = hrtime.bigint;
+
+/** Only for the main thread. */
+export class Holders {
+  readonly #parts: Dependencies;
+  readonly #startNs = readNs();
+  readonly #catchSignals: ReturnType<StopWatcher['watchStops']>;
+  #catchesStops = false;
+  #catchesRequests = false;
+  /** A worker would run on during the snapshot of a stop, so there is none while one exists. The thread of module hooks is one too. */
+  #workers: Worker[] = [];
+
+  constructor(parts: Dependencies) {
+    this.#parts = parts;
+    const onSignal = (isStop: boolean, sender: number): void => (isStop ? this.#onStop(sender) : this.#onRequest());
+    const parent = parts.contract.takesHeapSnapshot === true && this.#isTraced(process.ppid) ? process.ppid : 0;
+    this.#catchSignals = parts.addon?.watchStops(onSignal, parent);
+    if (parts.contract.takesHeapSnapshot !== true) return;
+    subscribe('worker_threads', ({ worker }) => {
+      this.#workers.push(worker as Worker);
+      this.update();
+    });
+  }
+
+  get #hasWaits(): boolean {
+    return this.#parts.hasAllPromises() && this.#parts.recorder.hasOpenCalls;
+  }
+
+  /** To be called shortly after the program has run. Signals are caught only while a call waits. */
+  update(): void {
+    if (this.#workers.length > 0) this.#workers = this.#workers.filter(({ threadId }) => threadId !== -1);
+    const requests = this.#hasWaits;
+    const stops = requests && this.#parts.contract.takesHeapSnapshot === true && this.#workers.length === 0;
+    if (requests === this.#catchesRequests && stops === this.#catchesStops) return;
+    [this.#catchesStops, this.#catchesRequests] = [stops, requests];
+    this.#catchSignals?.(stops, requests);
+  }
+
+  /** To be called when the thread has run out of work, before its last record. */
+  onFinished(): void {
+    if (this.#parts.contract.takesHeapSnapshot === true && this.#hasWaits) this.#record(maxAutomaticHeapBytes);
+  }
+
+  /** A part of the program that ends this process must not have to wait for it. */
+  #onStop(sender: number): void {
+    if (readNs() - this.#startNs < minAgeNs || this.#parts.hasProgramHooks() || this.#isTraced(sender)) return;
+    const { recorder, contract } = this.#parts;
+    recorder.clock.keepingReading(() => recorder.observe('stopSignalled', 0, {}));
+    // The launcher holds back SIGKILL for as long as this file exists.
+    const file = join(contract.folder, pid + stoppingSuffix);
+    guarded(() => writeFileSync(file, '', { flag: 'wx' }));
+    this.#between(maxAutomaticHeapBytes);
+    removeUnobserved(file);
+  }
+
+  #onRequest(): void {
+    const file = join(this.#parts.contract.folder, snapshotRequestName(pid));
+    // Throws if something else has sent the signal.
+    renameSync(file, file + takenSuffix);
+    guarded(() => this.#between(maxHeapBytes));
+    removeUnobserved(file + takenSuffix);
+  }
+
+  /** The time of the snapshot is no stall of the program. */
+  #between(maxBytes: number): void {
+    const { recorder, stallDetector, recordStates } = this.#parts;
+    // The turn has ended with its last event. The event loop doesn't count the wait since then as idle, because a signal has ended it.
+    stallDetector.startTurn(recorder.clock.time, recorder.clock.read(), 0);
+    recordStates();
+    // The process may be killed during the snapshot.
+    recorder.flush();
+    recorder.now();
+    this.#record(maxBytes);
+    recorder.flush();
+    stallDetector.restart(recorder.now());
+  }
+
+  #isTraced(other: number): boolean {
+    return other !== 0 && listFolder(this.#parts.contract.folder).some((name) => name.startsWith(`${other}-`));
+  }
+
+  /** At the clock's last reading. */
+  #record(maxBytes: number): void {
+    const { recorder, contract, sites } = this.#parts;
+    const heapBytes = heapStatistics().used_heap_size;
+    const startNs = readNs();
+    const found: { report: HolderReport | null } = { report: null };
+    const take = (): void => {
+      found.report = recorder.withoutRecording(() => pipeSnapshot(dirname(contract.preload), contract.folder, contract.includedPaths));
+    };
+    const lackingBytes =
+      heapBytes > maxBytes ? 0 : Math.max(0, heapBytes * snapshotMemoryRatio - recorder.withoutRecording(freeMemoryBytes));
+    const fits = heapBytes <= maxBytes && lackingBytes === 0;
+    if (fits) recorder.clock.keepingReading(() => guarded(take));
+    const { report } = found;
+    const outcome = report !== null ? 'taken' : fits ? 'failed' : 'too large';
+    const lastPromise = report?.isCut ? report.promises[report.promises.length - 1]!.id : recorder.promises;
+    const count = report?.promises.reduce((sum, { holders }) => sum + holders.length, 0) ?? 0;
+    recorder.observe(
+      'heapSnapshot',
+      0,
+      { outcome, lastPromise, holders: count, heapBytes, ns: Number(readNs() - startNs), lackingBytes },
+      true,
+    );
+    report?.promises.forEach(({ id, holders }) => {
+      holders.forEach((holder) => {
+        const site = holder.declared === null ? 0 : sites.siteOf({ ...holder.declared, column: 1, name: holder.variable });
+        recorder.observe('holder', site, { ...holder, promise: id }, true);
+      });
+    });
+  }
+}

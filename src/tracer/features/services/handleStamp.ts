@@ -1,0 +1,23 @@
+// Remembers which sockets lead to a service.
+
+import { ReturnsItsArgument } from '../../base/promiseStamp.ts';
+import type { ServiceConnection } from './serviceConnection.ts';
+
+/** Stores on a handle what it is connected to; null for anything but a service. */
+export class HandleStamp extends ReturnsItsArgument {
+  readonly #connection: ServiceConnection | null;
+
+  constructor(handle: object, connection: ServiceConnection | null) {
+    super(handle);
+    this.#connection = connection;
+  }
+
+  static of(handle: object | null | undefined): ServiceConnection | null | undefined {
+    return handle && #connection in handle ? (handle as HandleStamp).#connection : undefined;
+  }
+}
+
+/** Whether the handle is connected to a database or a broker whose commands are recorded. */
+export function isService(handle: object): boolean {
+  return Boolean(HandleStamp.of(handle));
+}

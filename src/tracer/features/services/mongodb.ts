@@ -1,0 +1,108 @@
+// Decodes the protocol of MongoDB. A command is named by the first field of its document, and by its collection.
+
+import type { CommandRole } from '../../../model/kinds/serviceKinds.ts';
+import { type Conversation, connect, type Decoder, endOfText, expect, Queue, type Statement, textOf, unnamed } from './decoder.ts';
+import { Frames, littleEndian32 } from './frames.ts';
+import { bson, readOutcome } from './mongoOutcome.ts';
+
+const opcode = { reply: 1, query: 2004, compressed: 2012, message: 2013 };
+const moreToCome = 2;
+const maxNameBytes = 64;
+const maxNames = 1000;
+
+const commands = new Map<string, Statement & { readonly hasCollection: boolean }>();
+function addCommands(names: string, role: CommandRole, hasCollection: boolean): void {
+  for (const name of names.split(' ')) commands.set(name, { name, role, hasCollection });
+}
+addCommands('find aggregate count distinct', 'read', true);
+addCommands('insert update delete findAndModify', 'write', true);
+addCommands('bulkWrite', 'write', false);
+addCommands('create createIndexes collMod drop dropIndexes listIndexes killCursors mapReduce', 'other', true);
+addCommands('getMore commitTransaction abortTransaction listCollections listDatabases dropDatabase', 'other', false);
+addCommands('ping explain buildInfo serverStatus renameCollection endSessions', 'other', false);
+/** A driver also sends the first three to watch its servers, and those wait for seconds. */
+const handshakes: ReadonlySet<string> = new Set(['hello', 'isMaster', 'ismaster']);
+const logins: ReadonlySet<string> = new Set(['saslStart', 'saslContinue', 'authenticate']);
+const statements = new Map<string, Statement>();
+
+export function isMongoHandshake(bytes: Buffer, length: number): boolean {
+  if (length < 26 || littleEndian32(bytes, 0) !== length || littleEndian32(bytes, 8) !== 0) return false;
+  const document = documentOf(bytes, 0, length);
+  return handshakes.has(textOf(bytes, document + 5, endOfText(bytes, document + 5, length)));
+}
+
+export class MongoDecoder implements Decoder {
+  readonly #conversation: Conversation;
+  readonly #requests = new Queue<number>();
+  /** Whether any of those requests may be a write. */
+  #mayWrite = false;
+  /** Of the last request. Compression also hides the flag with which it asks for no answer. */
+  #isCompressed = false;
+  #hasStarted = false;
+  readonly #out = new Frames({ headerBytes: 21, lengthAt: littleEndian32, onMessage: (bytes, at, end) => this.#onRequest(bytes, at, end) });
+  readonly #in = new Frames({ headerBytes: 21, lengthAt: littleEndian32, onMessage: (bytes, at, end) => this.#onReply(bytes, at, end) });
+
+  constructor(conversation: Conversation) {
+    this.#conversation = conversation;
+  }
+
+  get isBetweenAnswers(): boolean {
+    return !this.#isCompressed && this.#in.isBetweenMessages;
+  }
+
+  written(bytes: Buffer, length: number): void {
+    this.#out.push(bytes, length);
+  }
+
+  read(bytes: Buffer, length: number): void {
+    this.#in.push(bytes, length);
+  }
+
+  #onRequest(bytes: Buffer, at: number, end: number): void {
+    const kind = littleEndian32(bytes, at + 12);
+    expect(kind === opcode.message || kind === opcode.query || kind === opcode.compressed);
+    // A driver waits for an answer before it goes on. If that answer does come, it fits no request.
+    if (this.#isCompressed && this.#requests.take() !== undefined) {
+      expect(this.#requests.first === undefined);
+      this.#conversation.abandoned();
+    }
+    if (kind === opcode.message && (bytes[at + 16]! & moreToCome) !== 0) return;
+    const statement = this.#hasStarted ? readCommand(bytes, documentOf(bytes, at, end), end) : connect;
+    this.#mayWrite = statement === unnamed || statement?.role === 'write' || (this.#mayWrite && this.#requests.first !== undefined);
+    this.#requests.add(littleEndian32(bytes, at + 4));
+    this.#isCompressed = kind === opcode.compressed;
+    this.#hasStarted = true;
+    this.#conversation.sent(statement);
+  }
+
+  #onReply(bytes: Buffer, at: number, end: number): void {
+    const kind = littleEndian32(bytes, at + 12);
+    expect(kind === opcode.message || kind === opcode.reply || kind === opcode.compressed);
+    // A server can stream further replies to one request.
+    if (this.#requests.first === undefined) return;
+    expect(littleEndian32(bytes, at + 8) === this.#requests.take());
+    this.#conversation.answered(readOutcome(bytes, documentOf(bytes, at, end), end, this.#mayWrite), false, 0);
+  }
+}
+
+/** The position of the main document of a message; `end` if it is unknown. */
+function documentOf(bytes: Buffer, at: number, end: number): number {
+  const kind = littleEndian32(bytes, at + 12);
+  if (kind === opcode.query) return endOfText(bytes, at + 20, end) + 9;
+  if (kind === opcode.reply) return at + 36;
+  return kind === opcode.message && bytes[at + 20] === 0 ? at + 21 : end;
+}
+
+function readCommand(bytes: Buffer, document: number, end: number): Statement | null {
+  const nameEnd = endOfText(bytes, document + 5, end);
+  const name = textOf(bytes, document + 5, nameEnd);
+  const command = commands.get(name);
+  if (command === undefined) return handshakes.has(name) ? null : logins.has(name) ? connect : unnamed;
+  if (!command.hasCollection || bytes[document + 4] !== bson.text) return command;
+  const collectionEnd = endOfText(bytes, nameEnd + 5, end);
+  for (let at = nameEnd + 5; at < collectionEnd; at++) if (bytes[at]! <= 32 || bytes[at]! > 126) return command;
+  if (collectionEnd >= end || collectionEnd - nameEnd - 5 > maxNameBytes) return command;
+  const full = `${name} ${textOf(bytes, nameEnd + 5, collectionEnd)}`;
+  if (!statements.has(full) && statements.size < maxNames) statements.set(full, { name: full, role: command.role });
+  return statements.get(full) ?? command;
+}

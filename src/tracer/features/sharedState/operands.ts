@@ -1,0 +1,43 @@
+// Evaluates the operands of probes without running code of the program, and names values without keeping them alive.
+
+import { util } from '../../base/nodeUtil.ts';
+
+/** A value, followed by the operands of the keys that lead from it to the result. */
+export type Operand = readonly unknown[];
+
+// Captured at startup, because the program may replace them.
+const { apply, getOwnPropertyDescriptor } = Reflect;
+const { hasOwn } = Object;
+const getEntry = Map.prototype.get;
+const { get: getId, set: setId } = WeakMap.prototype;
+
+/** Undefined if a getter, a proxy or a prototype is in the way. */
+export function evaluate(operand: Operand): unknown {
+  let value = operand.length === 0 ? undefined : operand[0];
+  for (let index = 1; index < operand.length; index++) value = peek(value, evaluate(operand[index] as Operand));
+  return value;
+}
+
+export function peek(owner: unknown, key: unknown): unknown {
+  if (!isObject(owner) || util.types.isProxy(owner)) return undefined;
+  if (util.types.isMap(owner)) return apply(getEntry, owner, [key]);
+  // V8 formats the stack of an error when it is first read.
+  const property = isObject(key) || key === 'stack' ? undefined : getOwnPropertyDescriptor(owner, key as PropertyKey);
+  return property !== undefined && hasOwn(property, 'value') ? property.value : undefined;
+}
+
+export function isObject(value: unknown): value is object {
+  return typeof value === 'function' || (typeof value === 'object' && value !== null);
+}
+
+const ids = new WeakMap<object, string>();
+let idCount = 0;
+const maxNameLength = 1024;
+
+/** Equal values have equal names. Empty for unknown values, symbols and long strings. Names are never recorded. */
+export function nameValue(value: unknown): string {
+  if (value === undefined || value === null || typeof value === 'symbol') return '';
+  if (!isObject(value)) return typeof value === 'string' && value.length > maxNameLength ? '' : `=${value}`;
+  if (apply(getId, ids, [value]) === undefined) apply(setId, ids, [value, `#${++idCount}`]);
+  return apply(getId, ids, [value]);
+}

@@ -1,0 +1,41 @@
+// The probes of shared state and of async context.
+
+import { contextSteps } from '../../../model/kinds/accessKinds.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { type AccessReport, Conflicts } from './conflicts.ts';
+import { type ContextReport, Contexts } from './contexts.ts';
+import { SiteBudgets } from '../../base/siteBudgets.ts';
+
+export interface StateProbes {
+  /** Shared state is accessed. @returns a time before that of every later {@link W}; 0 if this access is not to be reported */
+  N(site: number): number;
+  /** Shared state has been written, or is read back. */
+  W(site: number, report: AccessReport): AccessReport;
+  /** Work that reads an `AsyncLocalStorage` is handed over, or starts. */
+  C(site: number, report: ContextReport): ContextReport;
+}
+
+const maxReportsPerSecond = 500;
+const queueStep = contextSteps.indexOf('queue');
+
+export function createStateProbes(recorder: Recorder): StateProbes {
+  const budgets = new SiteBudgets(recorder.clock, maxReportsPerSecond);
+  const reportingTo =
+    <Report>(receiver: { report(site: number, report: Report): void }) =>
+    (site: number, report: Report): Report => {
+      try {
+        receiver.report(site, report);
+      } catch {
+        // A stack overflow, or an export of a module that is not initialized yet.
+      }
+      return report;
+    };
+  const reportContext = reportingTo(new Contexts(recorder));
+  return {
+    N: (site) => (budgets.take(site) ? recorder.clock.time : 0),
+    W: reportingTo(new Conflicts(recorder)),
+    // Without all pushes, a job could be taken for an earlier one with the same value.
+    C: (site, report) =>
+      report[0] === queueStep || budgets.take(site * contextSteps.length + report[0]) ? reportContext(site, report) : report,
+  };
+}

@@ -1,0 +1,65 @@
+// Finds out which of the paths that the program has opened a descriptor refers to. Only Linux has /proc, which tells it.
+
+import { readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
+import { fstatUnobserved, preserveStatValues } from '../../base/fstatUnobserved.ts';
+import { guarded } from '../../base/patchMethod.ts';
+
+// Captured at startup, because the program may replace them.
+const [readFile, readLink, realPath, stat] = [readFileSync, readlinkSync, realpathSync.native, statSync];
+
+/** The maximum number of paths that are looked up in the file system for one descriptor. */
+const maxComparedPaths = 8;
+const accessModes = 3;
+
+/** All methods throw if the descriptor is not open. */
+export interface DescriptorPaths {
+  /** Returns one of the keys, or undefined. If there are many, not all are found. */
+  find(descriptor: number, paths: ReadonlyMap<string, unknown>): string | undefined;
+  /** Undefined if it is unknown. */
+  isReadOnly(descriptor: number): boolean | undefined;
+}
+
+const fromProc: DescriptorPaths = {
+  find(descriptor, paths) {
+    const real = readLink(`/proc/self/fd/${descriptor}`);
+    if (paths.has(real)) return real;
+    return paths.size > maxComparedPaths ? undefined : findAmongFirst(paths, (path) => realPath(path) === real);
+  },
+  isReadOnly(descriptor) {
+    const flags = /^flags:\s*([0-7]+)/m.exec(readFile(`/proc/self/fdinfo/${descriptor}`, 'latin1'))?.[1] ?? '';
+    return opensForReading(Number.parseInt(flags, 8));
+  },
+};
+
+const byInode: DescriptorPaths = {
+  find(descriptor, paths) {
+    const { ino, size, birthtimeMs } = fstatUnobserved(descriptor);
+    return findAmongFirst(paths, (path) => {
+      const other = preserveStatValues(() => stat(path, { throwIfNoEntry: false }));
+      // Not the device, which Windows can report differently for a path. Its inode numbers lose their last bits in JavaScript.
+      return other?.ino === ino && other.size === size && other.birthtimeMs === birthtimeMs;
+    });
+  },
+  isReadOnly: () => undefined,
+};
+
+export function descriptorPathsOn(platform: NodeJS.Platform): DescriptorPaths {
+  return platform === 'linux' ? fromProc : byInode;
+}
+
+/** `flags`: as for `open`. */
+export function opensForReading(flags: number): boolean {
+  return (flags & accessModes) === 0;
+}
+
+function findAmongFirst(paths: ReadonlyMap<string, unknown>, matches: (path: string) => boolean): string | undefined {
+  let found: string | undefined;
+  let compared = 0;
+  paths.forEach((_, path) => {
+    if (found !== undefined || compared++ >= maxComparedPaths) return;
+    guarded(() => {
+      if (matches(path)) found = path;
+    });
+  });
+  return found;
+}

@@ -1,0 +1,54 @@
+// Knows at level `watch` for which request or test the running code works. Level `full` needs none of this: it records each task's creator.
+
+import { createContext, currentAsyncId, isInOwnContext } from '../../tasks/asyncResources.ts';
+
+export class CurrentActivity {
+  /** Undefined if the async context needs hooks, as in Node.js 22. Only the callback in which a request arrives is then known. */
+  readonly #context = createContext();
+  /** The last activity that has started. */
+  #lastId = 0;
+  /** The callback in which it has, or a later one that is known to keep its context. */
+  #ownCallback = 0;
+
+  get followsContext(): boolean {
+    return this.#context !== undefined;
+  }
+
+  /** Node.js restores the earlier context when the running callback ends, so the next request of a connection does not inherit this one. */
+  enter(id: number): void {
+    this.#lastId = id;
+    this.#ownCallback = currentAsyncId();
+    this.#context?.enter(id);
+  }
+
+  /** What the async context says. 0 or less if there is none, or it is unknown. */
+  get contextId(): number {
+    if (this.#lastId === 0) return 0;
+    if (this.#context !== undefined) return this.#context.read() ?? 0;
+    // All microtasks have the async id 0.
+    return this.#ownCallback !== 0 && this.#ownCallback === currentAsyncId() ? this.#lastId : 0;
+  }
+
+  /**
+   * For a call that starts. A socket or port has the context of the request that opened it, and so do its ticks, but it may serve other
+   * requests too. The id is negative in such a callback, and in all that follows from the call.
+   * @param callback - the current async id
+   */
+  idOfCall(callback: number): number {
+    const id = this.contextId;
+    if (id <= 0) return id;
+    if (callback === 0 || callback === this.#ownCallback) return id;
+    if (isInOwnContext()) {
+      this.#ownCallback = callback;
+      return id;
+    }
+    this.markShared();
+    return -id;
+  }
+
+  /** The running callback may serve other requests too. Without this, a timer or promise that it starts would look like the opener's own. */
+  markShared(): void {
+    const id = this.contextId;
+    if (id > 0) this.#context?.enter(-id);
+  }
+}
