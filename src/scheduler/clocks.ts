@@ -4,10 +4,10 @@ import os from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { virtualUptimeKey } from '../model/schedule/lockstep.ts';
 import type { Random } from '../model/schedule/random.ts';
+import { intercept } from '../tracer/base/patch.ts';
 import type { Internals } from './internals.ts';
 import { replaceCalendars } from './otherClocks/calendars.ts';
 import { replaceUserTiming } from './otherClocks/userTiming.ts';
-import { proxyMethod } from './proxyMethod.ts';
 import type { VirtualTime } from './virtualTime.ts';
 import type { WallClock } from './wallClock.ts';
 
@@ -27,7 +27,7 @@ export class Clocks {
     this.#replaceMonotonicClocks();
     const vm = process.getBuiltinModule('node:vm');
     const seen = new WeakSet<object>();
-    proxyMethod(vm, 'createContext', (createContext, self, args) => {
+    intercept(vm, 'createContext', (createContext, self, args) => {
       const context = Reflect.apply(createContext, self, args) as object;
       if (!seen.has(context)) this.#replaceGlobals(vm.runInContext('globalThis', context));
       seen.add(context);
@@ -58,24 +58,24 @@ export class Clocks {
 
   #replaceGlobals(globals: Pick<typeof globalThis, 'Date' | 'Math'>): void {
     const RealDate = globals.Date;
-    proxyMethod(RealDate, 'now', () => this.#now());
+    intercept(RealDate, 'now', () => this.#now());
     globals.Date = new Proxy(RealDate, {
       construct: (target, args, newTarget) => Reflect.construct(target, args.length > 0 ? args : [this.#now()], newTarget),
       apply: () => new RealDate(this.#now()).toString(),
     });
     RealDate.prototype.constructor = globals.Date;
     replaceCalendars(globals, () => this.#now());
-    proxyMethod(globals.Math, 'random', (random) => this.#started?.random() ?? random());
+    intercept(globals.Math, 'random', (random) => this.#started?.random() ?? random());
   }
 
   #replaceMonotonicClocks(): void {
     const nowNs = (): bigint => this.#originNs + BigInt(Math.round(this.#uptimeMs() * 1e6));
-    proxyMethod(Object.getPrototypeOf(performance), 'now', () => this.#uptimeMs());
-    proxyMethod(process, 'uptime', () => this.#uptimeMs() / 1000);
-    proxyMethod(os, 'uptime', (uptime) => (this.#started === undefined ? uptime() : Number(nowNs()) / 1e9));
+    intercept(Object.getPrototypeOf(performance), 'now', () => this.#uptimeMs());
+    intercept(process, 'uptime', () => this.#uptimeMs() / 1000);
+    intercept(os, 'uptime', (uptime) => (this.#started === undefined ? uptime() : Number(nowNs()) / 1e9));
     replaceUserTiming(() => this.#uptimeMs());
-    proxyMethod(process.hrtime, 'bigint', nowNs);
-    proxyMethod(process, 'hrtime', (hrtime, _self, [since]) => {
+    intercept(process.hrtime, 'bigint', nowNs);
+    intercept(process, 'hrtime', (hrtime, _self, [since]) => {
       // For its errors.
       hrtime(since);
       const [seconds, nanoseconds] = (since ?? [0, 0]) as [number, number];

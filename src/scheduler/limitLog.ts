@@ -3,8 +3,8 @@
 import { constants } from 'node:fs';
 import { join } from 'node:path';
 import { type Limit, limitsFileName } from '../model/schedule/limits.ts';
+import type { Method } from '../tracer/base/patch.ts';
 import type { Internals } from './internals.ts';
-import type { Original } from './proxyMethod.ts';
 
 /** Writes at once, so that a killed process loses nothing, and logs each limit only once. */
 export type LogLimit = (...limit: Limit) => void;
@@ -15,7 +15,7 @@ const { stringify } = JSON;
 /** Call it before the functions for files are replaced. */
 export function openLimitLog({ binding }: Internals, folder: string): LogLimit {
   const files = binding('fs');
-  const writeFile = (files.writeFileUtf8 as Original).bind(files);
+  const writeFile = (files.writeFileUtf8 as Method).bind(files);
   const logged = new Set<string>();
   return (...limit) => {
     const line = `${stringify(limit)}\n`;

@@ -2,8 +2,8 @@
 
 import { isAbsolute, join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { intercept, type Method } from '../tracer/base/patch.ts';
 import type { Internals } from './internals.ts';
-import { type Original, proxyMethod } from './proxyMethod.ts';
 
 /** Takes the source of a script and its path or URL, and returns the source to compile. */
 type Rename = (source: unknown, name: unknown) => unknown;
@@ -43,16 +43,16 @@ function moveSources(base64: string, copy: string, original: string): string {
 
 /** Node.js appends its own `sourceURL` when it strips types, and the last one counts. So the types are stripped first. */
 function renameRequired({ module }: Internals, rename: Rename): void {
-  proxyMethod(process.getBuiltinModule('node:module').prototype, '_compile', (compile, self, [source, file, format]) => {
+  intercept(process.getBuiltinModule('node:module').prototype, '_compile', (compile, self, [source, file, format]) => {
     if (typeof format !== 'string' || !format.endsWith('typescript')) return compile.call(self, rename(source, file), file, format);
-    const strip = module('internal/modules/typescript').stripTypeScriptModuleTypes as Original;
+    const strip = module('internal/modules/typescript').stripTypeScriptModuleTypes as Method;
     return compile.call(self, rename(strip(source, file), file), file, format.replace(/-?typescript$/, '') || undefined);
   });
 }
 
 /** The translators for TypeScript call these. Node.js 22 passes the source itself, and later versions an object that has it. */
 function renameImported({ module }: Internals, rename: Rename): void {
-  const translators = module('internal/modules/esm/translators').translators as Map<string, Original>;
+  const translators = module('internal/modules/esm/translators').translators as Map<string, Method>;
   for (const format of ['module', 'commonjs', 'commonjs-sync', 'require-commonjs']) {
     const translate = translators.get(format);
     if (translate === undefined) continue;
@@ -81,7 +81,7 @@ function renameInVm(rename: Rename): void {
       'SourceTextModule',
       renaming(vm.SourceTextModule, (options) => Object(options).identifier),
     );
-  proxyMethod(vm, 'compileFunction', (compile, self, [source, ...rest]) =>
+  intercept(vm, 'compileFunction', (compile, self, [source, ...rest]) =>
     compile.call(self, rename(source, Object(rest[1]).filename), ...rest),
   );
 }

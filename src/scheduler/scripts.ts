@@ -8,9 +8,9 @@ import { fileURLToPath } from 'node:url';
 import { findVitestMap } from '../model/source/vitestSourceMap.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import { isInPackage } from '../model/userCode.ts';
+import { intercept } from '../tracer/base/patch.ts';
 import { openSession, request } from './inspect.ts';
 import type { Project } from './project.ts';
-import { proxyMethod } from './proxyMethod.ts';
 
 interface MappedScript {
   readonly url: string;
@@ -40,7 +40,7 @@ export class Scripts {
     this.#session.on('Debugger.scriptParsed', ({ params }) =>
       this.#add({ ...params, url: this.#realNames.get(params.url) ?? params.url }, onScript),
     );
-    proxyMethod(process.getBuiltinModule('node:vm'), 'createContext', (createContext, self, args) => {
+    intercept(process.getBuiltinModule('node:vm'), 'createContext', (createContext, self, args) => {
       this.#newestContext = new WeakRef(Reflect.apply(createContext, self, args) as object);
       return this.#newestContext.deref();
     });

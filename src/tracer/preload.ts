@@ -3,10 +3,10 @@
 import { join } from 'node:path';
 import type { CachedBundle, Preload } from '../model/contract/launch.ts';
 import { type TracerLink, tracerLinkGlobal } from '../model/schedule/lockstep.ts';
+import { takeLaunch } from './base/takeLaunch.ts';
 import { loadCachedBundle } from './loading/codeCache.ts';
 import { moduleScope } from './loading/moduleScope.ts';
 import { loadTracerBundle } from './loading/tracerBundle.ts';
-import { takeLaunch } from './base/takeLaunch.ts';
 
 export const preload: Preload = { start, loadBundle };
 start();

@@ -81,9 +81,9 @@ describe('contents of the bundles', () => {
     expect(findForbidden(inputsOf(bundle), /^(src\/tracer\/|src\/ownFiles\/|src\/model\/|node:)/)).toEqual([]);
   });
 
-  it('the scheduler bundle contains only scheduler, model, node:*, and how the tracer reads names and annotations', () => {
+  it('the scheduler bundle contains only scheduler, model, node:*, the base of the tracer, and how it reads names and annotations', () => {
     const ofTracer =
-      'messages/(names/|socketIdentity|transferList)|nodes/readAnnotation|budget|patching/(nodeUtil|originalFs)|services/handleStamp|tasks/promiseStamp';
+      'base/|features/(messages/(names/|handleStamp)|nodes/readAnnotation)';
     expect(findForbidden(inputsOf('scheduler'), new RegExp(`^(src/scheduler/|src/model/|node:|src/tracer/(${ofTracer}))`))).toEqual([]);
   });
 

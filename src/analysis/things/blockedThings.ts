@@ -15,6 +15,8 @@ import { stateAt, type Thing } from './thing.ts';
 export interface Blocked {
   readonly kind: ObstacleKind;
   readonly thread: ThreadIndex;
+  /** See `Thing.id`. It is 0 for requests and responses, and in the traces of releases up to 7. */
+  readonly id: number;
   /** See the observation of that kind. */
   readonly source: SourceIndex;
   readonly fromNs: Nanoseconds;
@@ -34,7 +36,16 @@ export const blockedThingsOf: (trace: Trace) => readonly Blocked[] = oncePerTrac
     const known = found.get(key);
     if (row.kind !== 'obstacleCleared') {
       const { receivedNs, requestNs } = row.kind === 'unansweredRequest' ? row : { receivedNs: 0, requestNs: 0 };
-      found.set(key, { kind: row.kind, thread, source: row.source, fromNs: row.timeNs, abandonedNs: null, receivedNs, requestNs });
+      found.set(key, {
+        kind: row.kind,
+        id: 'thing' in row ? row.thing : 0,
+        thread,
+        source: row.source,
+        fromNs: row.timeNs,
+        abandonedNs: null,
+        receivedNs,
+        requestNs,
+      });
     } else if (row.isAbandoned && known !== undefined) found.set(key, { ...known, abandonedNs: row.timeNs });
     else found.delete(key);
   }
@@ -44,13 +55,13 @@ export const blockedThingsOf: (trace: Trace) => readonly Blocked[] = oncePerTrac
 const emittersOf = oncePerTrace((trace) => recordedThingsOf(trace).filter(({ emitted }) => emitted !== undefined));
 
 /** For a write that is stuck: the listener that has got a stream from the same stream, and has not read it. 0 if there is none. */
-export function listenerOfUnreadPart(trace: Trace, { thread, source }: Blocked, atNs: Nanoseconds): SourceIndex {
+export function listenerOfUnreadPart(trace: Trace, { thread, source, id }: Blocked, atNs: Nanoseconds): SourceIndex {
   const own = sourceLocation(trace, source);
   const isThere = (other: SourceLocation | null): boolean => other !== null && other.file === own?.file && other.line === own.line;
+  const hasSameLine = (thing: Thing): boolean =>
+    isThere(thing.location) || thing.steps.some((each) => each.step === 'pipe' && isThere(sourceLocation(trace, each.source)));
   const isStuck = (thing: Thing): boolean =>
-    thing.thread === thread &&
-    stateAt(thing, atNs)?.step === 'writing' &&
-    (isThere(thing.location) || thing.steps.some((each) => each.step === 'pipe' && isThere(sourceLocation(trace, each.source))));
+    thing.thread === thread && stateAt(thing, atNs)?.step === 'writing' && (id === 0 ? hasSameLine(thing) : thing.id === id);
   const unread = emittersOf(trace)
     .filter(isStuck)
     .flatMap(({ emitted = [] }) => emitted)

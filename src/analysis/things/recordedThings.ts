@@ -22,8 +22,14 @@ export const recordedThingsOf: (trace: Trace) => readonly Thing[] = oncePerTrace
     for (const row of rows) {
       const { task, timeNs, source } = row;
       if (row.kind === 'thing') {
-        const fields = { kind: row.thingKind, name: row.name, detail: row.event, caller: row.callerSource, createdNs: timeNs };
-        things.set(row.thing, { ...fields, thread, task, location: sourceLocation(trace, source), steps: [] });
+        const fields = {
+          kind: row.thingKind,
+          name: row.name,
+          detail: row.event,
+          caller: row.callerSource,
+          createdNs: row.createdNs || timeNs,
+        };
+        things.set(row.thing, { ...fields, id: row.thing, thread, task, location: sourceLocation(trace, source), steps: [] });
       } else if (row.kind === 'thingStep') {
         const { step, amount, detail } = row;
         things.get(row.thing)?.steps.push({ step, timeNs, task: isState(step) ? -1 : task, source, amount, detail });

@@ -18,6 +18,8 @@ export interface Thing {
   readonly location: SourceLocation | null;
   /** Set if no line of the user was on the stack, so that `location` is the first one that has used it or waited for it. */
   readonly isMadeByLibrary?: true;
+  /** The id of its resource within the thread; absent for a thing that the analysis derives. */
+  readonly id?: number;
   /** The things that it has passed to its listeners; absent if there are none. */
   readonly emitted?: readonly Thing[];
   /** The call of the function that contains that line; 0 if unknown. */

@@ -12,12 +12,13 @@ import { linkKinds, linkRoles } from '../kinds/linkKinds.ts';
 import { recordedOrigins } from '../kinds/nameOrigins.ts';
 import { commandRoles, commandSteps, services } from '../kinds/serviceKinds.ts';
 import { fileModes, holderKinds, snapshotOutcomes, thingKinds, thingSteps } from '../kinds/thingKinds.ts';
+import { tracerLimits } from '../kinds/tracerLimits.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
 import { annotationSteps } from '../trace/nodes.ts';
 import type { Nanoseconds } from '../units.ts';
 import { Fields, type Values } from './fields.ts';
 
-/** `lock`, `obstacle` and `group` identify an object, or the handles from one place, within the thread; 0 if unknown. */
+/** `lock`, `obstacle`, `thing` and `group` identify an object, or the handles from one place, within the thread; 0 if unknown. */
 const rows = {
   /** The call at the site returned a promise that its caller ignores. `newer` promises followed it; `alternatives` of them can be the result instead. */
   ignoredPromise: { newer: 'number', alternatives: 'number' },
@@ -70,9 +71,9 @@ const rows = {
   /** The `Atomics.wait` that follows has a timeout of at least a second. */
   timedSleep: {},
   /** The child process from the site has a full output buffer, and no reader. */
-  unreadOutput: { obstacle: 'number' },
+  unreadOutput: { obstacle: 'number', thing: 'number' },
   /** The stdin of the child process from the site was written to, and is still open. */
-  openInput: { obstacle: 'number' },
+  openInput: { obstacle: 'number', thing: 'number' },
   /** Nothing reads the response to the request from the site, while other requests wait for a socket of its `http.Agent`. */
   unreadResponse: { obstacle: 'number' },
   /** undici has paused a connection until the response to the request from the site is read, and waits for no server. */
@@ -80,7 +81,7 @@ const rows = {
   /** The `write` or `transform` function at the site has not called its callback. Only in older traces: see `stuckWrite`. */
   unfinishedWrite: { obstacle: 'number' },
   /** The transform stream that the site creates or pipes into is full, and has no reader. */
-  unreadTransform: { obstacle: 'number' },
+  unreadTransform: { obstacle: 'number', thing: 'number' },
   /** The handler at the site was the last to receive a request that has no response. The first one did at `receivedNs`, and the request arrived at `requestNs`. */
   unansweredRequest: { obstacle: 'number', receivedNs: 'time', requestNs: 'time' },
   /** The obstacle no longer exists. `isAbandoned`: because its victim gave up. */
@@ -160,9 +161,9 @@ const rows = {
   /** A connection to a service was closed during a transaction, or else its decoding has ended. */
   serviceEnded: { connection: 'number', isClosed: 'flag' },
   /** The stream that the site creates or pipes into has not completed a write. */
-  stuckWrite: { obstacle: 'number' },
+  stuckWrite: { obstacle: 'number', thing: 'number' },
   /** The site listens for the end of a stream that has something to read, but never had a reader. */
-  unreadStream: { obstacle: 'number' },
+  unreadStream: { obstacle: 'number', thing: 'number' },
   /** The site has written to a stream whose buffer is far above its high-water mark, and keeps growing. */
   bufferOverfilled: { size: 'number', mark: 'number', isObjects: 'flag', isReadable: 'flag', streamSource: 'site' },
   /** A call of the function at `ownerSource` has left at the site without calling its callback. `isExpected`: see transform/duties. */
@@ -212,8 +213,15 @@ const rows = {
   claim: { activity: 'number', claim: claimKinds as typeof claimKinds },
   /** At level `watch`: the callback that has read the last answer of a service is over. Replay gives that answer to its wait. */
   answerHandled: {},
-  /** The site has made a thing, which has this id within its thread. `name`: its class. `event`: that of listeners. */
-  thing: { thing: 'number', thingKind: thingKinds as typeof thingKinds, name: 'text', event: 'text', callerSource: 'site' },
+  /** The site has made a thing, which has this id within its thread. `name`: its class. `event`: that of listeners. `createdNs`: 0 if that was now. */
+  thing: {
+    thing: 'number',
+    thingKind: thingKinds as typeof thingKinds,
+    name: 'text',
+    event: 'text',
+    callerSource: 'site',
+    createdNs: 'time',
+  },
   /** The site has done something to a thing, or the thing has another state. `amount`: its bytes, objects or listeners. */
   thingStep: { thing: 'number', step: thingSteps as typeof thingSteps, amount: 'number', detail: 'text' },
   /** Some things of this class have no records, because there were too many. */
@@ -295,6 +303,8 @@ const rows = {
   fileLoaded: { isInstrumented: 'flag' },
   /** The version of Trace Concurrency that records the thread. Replay lists it with the process. */
   tracerVersion: { version: 'text' },
+  /** So much has a limit of the tracer left out in the thread until now. Replay lists the last count under what is missing. */
+  limitReached: { limit: tracerLimits as typeof tracerLimits, count: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -8,6 +8,7 @@ import { tooManyRows } from '../rows/rowBudget.ts';
 import type { SilentEnd } from '../stalls/silentEnds.ts';
 import { type GapSummary, gapDescriptions } from '../thread/threadGaps.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
+import { describeLimits } from './describeLimits.ts';
 
 /** Maximum number of notes from the tracer to include. Further notes are only counted. */
 const maxNotes = 20;
@@ -106,6 +107,7 @@ export function describeGaps(
     gaps.push(
       `Process ${pid} (${name}) was not traced: the tracer could not be loaded into it, or could not write to the folder of the run.`,
     );
+  gaps.push(...describeLimits(threads.map(({ replay }) => replay.node.refusals)));
   const notes = [...new Set(threads.flatMap(({ replay }) => [...replay.notes]))];
   gaps.push(...notes.slice(0, maxNotes));
   if (notes.length > maxNotes) gaps.push(`${notes.length - maxNotes} more notes from the tracer are in the trace as marks.`);

@@ -5,6 +5,7 @@ import { eventCode, markCode } from '../../model/codes.ts';
 import type { ChosenFields } from '../../model/contract/chosenFields.ts';
 import type { StoredValue } from '../../model/facts/fields.ts';
 import { type FieldsOf, type Observation, observationTypes } from '../../model/facts/observations.ts';
+import type { TracerLimit } from '../../model/kinds/tracerLimits.ts';
 import { parseValues } from '../../model/trace/messageLabels.ts';
 import { type Annotation, annotationSteps, maxNameLength, maxSeenFields, maxValueFields } from '../../model/trace/nodes.ts';
 import { partitionGroups } from '../../model/trace/partitionGroups.ts';
@@ -59,6 +60,8 @@ export class NodeFacts {
 
   /** Whether a signal has ended it, and it has lived on only for its heap snapshot. */
   hasStopSignal = false;
+  /** How much each limit of the tracer has left out. */
+  readonly refusals: Partial<Record<TracerLimit, number>> = {};
 
   /** The first two nodes for which the thread has acted. Its own one is empty. */
   readonly #actors = new Set<string>();
@@ -97,6 +100,7 @@ export class NodeFacts {
     }
     if (observation.kind === 'fileLoaded') this.hasInstrumentedFile ||= observation.isInstrumented;
     else if (observation.kind === 'tracerVersion') this.tracerVersion = this.#clean(observation.version.slice(0, maxNameLength));
+    else if (observation.kind === 'limitReached') this.refusals[observation.limit] = observation.count;
     else if (observation.kind === 'processTitle') this.title = this.#clean(observation.title);
     else if (observation.kind === 'simulatedNode') this.simulated = this.#clean(observation.node);
     else if (observation.kind === 'chosenField' && Object.hasOwn(this.chosen, observation.option))

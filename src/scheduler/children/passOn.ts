@@ -5,8 +5,8 @@ import type { WorkerOptions } from 'node:worker_threads';
 import { withoutPreload, withPreload } from '../../model/contract/nodeOptions.ts';
 import { startedByUserVariable } from '../../model/schedule/contract.ts';
 import { refusesScheduler } from '../../model/schedule/unseenPrograms.ts';
+import { intercept, type Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
-import { type Original, proxyMethod } from '../proxyMethod.ts';
 
 /** The options of the native calls that start a process. */
 export interface Spawned {
@@ -26,15 +26,15 @@ export interface Inheritance {
 
 /** `listener` may change `envPairs`. */
 export function beforeSpawn({ binding }: Internals, listener: (spawned: Spawned) => void): void {
-  const call = (spawn: Original, self: object, given: unknown[]): unknown => {
+  const call = (spawn: Method, self: object, given: unknown[]): unknown => {
     // Newer Node.js versions pass separate arguments instead of options.
     const [file, args, cwd, envPairs] = given;
     const spawned = (typeof file === 'object' ? file : { file, args, cwd, envPairs }) as Spawned;
     if (Array.isArray(spawned.envPairs) && Array.isArray(spawned.args)) listener(spawned);
     return Reflect.apply(spawn, self, given);
   };
-  proxyMethod((binding('process_wrap').Process as Methods).prototype as object, 'spawn', call);
-  proxyMethod(binding('spawn_sync'), 'spawn', call);
+  intercept((binding('process_wrap').Process as Methods).prototype as object, 'spawn', call);
+  intercept(binding('spawn_sync'), 'spawn', call);
 }
 
 export function commandOf({ file, args }: Spawned): readonly string[] {

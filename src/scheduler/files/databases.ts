@@ -2,8 +2,8 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { fileURLToPath } from 'node:url';
+import { intercept } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 
 interface DatabaseListener {
   /** This listener is not called for the databases that it creates with `Database`. */
@@ -30,11 +30,11 @@ export function watchDatabases({ binding }: Internals, { onOpen, onWritable }: D
       return database;
     },
   });
-  proxyMethod(Database.prototype, 'open', (open, database, args) => {
+  intercept(Database.prototype, 'open', (open, database, args) => {
     Reflect.apply(open, database, args);
     noteOpen(database as DatabaseSync);
   });
-  proxyMethod(sqlite, 'backup', (backup, self, args) => {
+  intercept(sqlite, 'backup', (backup, self, args) => {
     const result = Reflect.apply(backup, self, args);
     onWritable?.(args[1] instanceof URL ? fileURLToPath(args[1]) : String(args[1]));
     return result;

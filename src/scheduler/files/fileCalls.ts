@@ -3,8 +3,8 @@
 import { constants } from 'node:fs';
 import { dirname } from 'node:path';
 import type { FileChange } from '../../model/schedule/lockstep.ts';
+import { intercept, type Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
-import { type Original, proxyMethod } from '../proxyMethod.ts';
 import { watchDatabases } from './databases.ts';
 import { beforeJob, beforeWriteJob } from './fileJobs.ts';
 import type { FileLookup } from './fileLookup.ts';
@@ -25,7 +25,7 @@ export class FileCalls {
     this.#onChange = onChange;
     this.#watchContents(internals);
     this.#watchNames();
-    for (const name of ['open', 'openFileHandle']) proxyMethod(this.#files, name, (open, self, args) => this.#open(open, self, args));
+    for (const name of ['open', 'openFileHandle']) intercept(this.#files, name, (open, self, args) => this.#open(open, self, args));
     watchDatabases(internals, { onWritable: (path) => this.#changeFile(path, O_CREAT, 'native') });
   }
 
@@ -58,7 +58,7 @@ export class FileCalls {
     beforeJob(this.#files, 'CpDirJob', copyTo);
   }
 
-  #open(open: Original, self: object, args: unknown[]): unknown {
+  #open(open: Method, self: object, args: unknown[]): unknown {
     const [file, flags, , request] = args as [unknown, number, unknown, unknown];
     if ((flags & (O_WRONLY | O_RDWR | O_CREAT)) === 0) return Reflect.apply(open, self, args);
     const path = this.#lookup.realPathOf(textOf(file));
@@ -66,7 +66,7 @@ export class FileCalls {
     // A descriptor that can only write counts at once, because it may be meant for another program.
     else if (flags & O_WRONLY || !this.#exists(path)) this.#changeFile(file, flags, 'touch');
     const note = (fd: unknown): unknown => typeof fd === 'number' && this.#lookup.noteOpened(fd, path, flags);
-    proxyMethod(Object(request), 'oncomplete', (complete, owner, results) => {
+    intercept(Object(request), 'oncomplete', (complete, owner, results) => {
       note(results[1]);
       return Reflect.apply(complete, owner, results);
     });
@@ -108,7 +108,7 @@ export class FileCalls {
 
   #before(names: readonly string[], note: (args: unknown[]) => unknown): void {
     for (const name of names)
-      proxyMethod(this.#files, name, (call, self, args) => {
+      intercept(this.#files, name, (call, self, args) => {
         note(args);
         return Reflect.apply(call, self, args);
       });

@@ -1,8 +1,8 @@
 // Observes the native jobs in which newer versions of Node.js write a whole file or copy a whole folder.
 
 import fs from 'node:fs';
+import { intercept, type Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
-import { type Original, proxyMethod } from '../proxyMethod.ts';
 
 /** `note` gets the arguments of the constructor when a job starts, or those of `run` if the constructor was out of reach. */
 export function beforeJob(files: Methods, name: string, note: (args: unknown[]) => void): void {
@@ -16,7 +16,7 @@ export function beforeJob(files: Methods, name: string, note: (args: unknown[]) 
       return job;
     },
   });
-  proxyMethod(Job.prototype, 'run', (run, job, args) => {
+  intercept(Job.prototype, 'run', (run, job, args) => {
     const known = argumentsOf.get(job) ?? args;
     if (known.length > 0) note(known);
     return Reflect.apply(run, job, args);
@@ -26,10 +26,10 @@ export function beforeJob(files: Methods, name: string, note: (args: unknown[]) 
 /** `fs.writeFile` has kept the original constructor, so the flags of its job are taken from its last call for that path. */
 export function beforeWriteJob({ binding, module }: Internals, note: (args: [path: unknown, flags: unknown]) => void): void {
   if (binding('fs').WriteFileJob === undefined) return;
-  const toFlags = module('internal/fs/utils').stringToFlags as Original;
-  const toPath = module('internal/url').toPathIfFileURL as Original;
+  const toFlags = module('internal/fs/utils').stringToFlags as Method;
+  const toPath = module('internal/url').toPathIfFileURL as Method;
   const lastFlags = new Map<string, unknown>();
-  proxyMethod(fs, 'writeFile', (writeFile, self, args) => {
+  intercept(fs, 'writeFile', (writeFile, self, args) => {
     const result = Reflect.apply(writeFile, self, args);
     lastFlags.set(String(toPath(args[0])), (args[2] as Methods | undefined)?.flag);
     return result;

@@ -2,8 +2,8 @@
 
 import { constants } from 'node:fs';
 import { basename, dirname, isAbsolute, join, sep } from 'node:path';
+import type { Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
-import type { Original } from '../proxyMethod.ts';
 
 export interface Inode {
   /** The numbers of the device and the inode, as in `64:1234`. */
@@ -98,7 +98,7 @@ export class FileLookup {
 
   #call<Result>(name: string, ...args: unknown[]): Result | undefined {
     try {
-      return Reflect.apply(this.#native[name] as Original, this.#binding, args) as Result | undefined;
+      return Reflect.apply(this.#native[name] as Method, this.#binding, args) as Result | undefined;
     } catch {
       // If that matters to the program, its own call fails too.
       return undefined;

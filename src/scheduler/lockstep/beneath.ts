@@ -1,37 +1,22 @@
 // Lets the methods of sockets be replaced beneath the tracer, which wraps them before the simulation starts.
 
+import { intercept, type Method, type Wrapped, wrap } from '../../tracer/base/patch.ts';
+import { dataProperty } from '../../tracer/base/properties.ts';
+import { findOwner } from '../findOwner.ts';
 import type { Internals, Methods } from '../internals.ts';
-import { findOwner, proxyMethod } from '../proxyMethod.ts';
 
-type Replacement = Parameters<typeof proxyMethod>[2];
+type Replacement = (original: Method, self: object, args: unknown[]) => unknown;
 
-/** As `proxyMethod`, for a method of a handle or of one of its prototypes. */
+/** As `intercept`, for a method of a handle or of one of its prototypes. */
 export type ReplaceBeneath = (prototype: object, name: string, call: Replacement) => void;
 
-/** Those that the tracer wraps. */
-const wrapped = /^(?:write.*|send6?|bind6?|connect|open|close|reset|shutdown|recvStart)$/;
-
-/** To be called before the tracer starts. */
+/** To be called before the tracer starts. Each method gets a wrapper, whose original can be replaced later. */
 export function reserveBeneath({ binding }: Internals): ReplaceBeneath {
-  const replacements = new Map<object, Record<string, Replacement | undefined>>();
+  const reserved = new Map<object | null, Record<string, Wrapped | undefined>>();
   for (const type of [binding('tcp_wrap').TCP, binding('pipe_wrap').Pipe, binding('udp_wrap').UDP])
     for (let owner = (type as Methods).prototype as object; owner !== Object.prototype; owner = Object.getPrototypeOf(owner)) {
-      if (replacements.has(owner)) continue;
-      const own: Record<string, Replacement | undefined> = {};
-      replacements.set(owner, own);
-      for (const name of Object.getOwnPropertyNames(owner).filter((each) => wrapped.test(each) && each !== 'writeQueueSize'))
-        proxyMethod(owner, name, (original, self, args) => (own[name] ?? Reflect.apply)(original, self, args));
+      const names = Object.keys(owner).filter((name) => typeof dataProperty(owner, name) === 'function');
+      reserved.set(owner, Object.fromEntries(names.map((name) => [name, wrap(owner, name)])));
     }
-  return (prototype, name, call) => {
-    const owner = findOwner(prototype, name);
-    if (owner === null || !wrapped.test(name)) return proxyMethod(owner ?? {}, name, call);
-    const own = replacements.get(owner)!;
-    const before = own[name] ?? Reflect.apply;
-    // All kinds of handles share `close`.
-    const inner = (original: Parameters<Replacement>[0]) =>
-      function (this: unknown, ...args: unknown[]): unknown {
-        return before(original, this as object, args);
-      };
-    own[name] = own[name] === undefined ? call : (original, self, args) => call(inner(original), self, args);
-  };
+  return (prototype, name, call) => void intercept(reserved.get(findOwner(prototype, name))?.[name] ?? {}, 'original', call);
 }

@@ -1,9 +1,9 @@
 // Replaces the methods of UDP handles, so that all datagrams go through the coordinator.
 
 import type { Address, Input } from '../../model/schedule/lockstep.ts';
+import { intercept } from '../../tracer/base/patch.ts';
 import type { Methods } from '../internals.ts';
 import type { Operation } from '../operations.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 import type { Site } from '../sites.ts';
 import { nameDatagram } from './messageNamer.ts';
 import { addressInfo } from './streamHandles.ts';
@@ -44,7 +44,7 @@ class Socket implements Endpoint {
     this.#inScope = world.scopeOf(handle);
     world.add(this.id, this);
     // Above the tracer, which records a datagram when it has left.
-    proxyMethod(handle, 'send', (send, self, args) => {
+    intercept(handle, 'send', (send, self, args) => {
       const result = Reflect.apply(send, self, args);
       world.afterSend();
       return result;
@@ -94,7 +94,7 @@ export function simulateDatagrams(world: World): void {
   const replace = (name: string, call: (socket: Socket, args: unknown[]) => unknown): void =>
     world.member.replaceBeneath(prototype, name, (_original, handle, args) => call(socketOf(handle), args) ?? 0);
   const { kStateSymbol } = world.internals.module('internal/dgram');
-  proxyMethod(process.getBuiltinModule('node:dgram').Socket.prototype, 'send', (send, socket, args) => {
+  intercept(process.getBuiltinModule('node:dgram').Socket.prototype, 'send', (send, socket, args) => {
     const [{ handle }, site] = [Reflect.get(socket, kStateSymbol as symbol) as { readonly handle: object | null }, world.findSite()];
     // Node.js calls it again when the socket is bound, and then no other code is on the stack.
     if (handle !== null && site.key === site.origin && site.call !== null) socketOf(handle).callers.push(site);

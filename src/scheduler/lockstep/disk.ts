@@ -1,17 +1,17 @@
 // Tells the coordinator how files are about to change and when they are synced, so that a power cut can undo the rest.
 
 import { sep } from 'node:path';
+import { intercept, type Method } from '../../tracer/base/patch.ts';
 import type { FileLookup } from '../files/fileLookup.ts';
 import { watchWrites } from '../files/realWrites.ts';
 import type { LogLimit } from '../limitLog.ts';
-import { type Original, proxyMethod } from '../proxyMethod.ts';
 import type { World } from './world.ts';
 
 /** Call it before file operations are held, so that it sees them when they take place. */
 export function simulateDisk(world: World, logLimit: LogLimit): FileLookup {
   const { internals, line, member } = world;
   const files = internals.binding('fs');
-  const access = (files.access as Original).bind(files);
+  const access = (files.access as Method).bind(files);
   let last = { key: '', sentLines: 0 };
   const lookup = watchWrites(internals, member.membership.folders, logLimit, (change) => {
     const key = `${change.action} ${change.id} ${change.truncatesTo}`;
@@ -22,7 +22,7 @@ export function simulateDisk(world: World, logLimit: LogLimit): FileLookup {
     last = { key, sentLines: line.sentLines };
   });
   for (const name of ['fsync', 'fdatasync'])
-    proxyMethod(files, name, (sync, self, args) => {
+    intercept(files, name, (sync, self, args) => {
       const inode = typeof args[0] === 'number' ? lookup.inodeOf(args[0]) : undefined;
       if (inode === undefined || inode.type === 'other') return Reflect.apply(sync, self, args);
       line.tell({ kind: 'synced', id: inode.id });

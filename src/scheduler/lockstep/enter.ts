@@ -3,8 +3,8 @@
 import { getEnvironmentData, isMainThread } from 'node:worker_threads';
 import { type Membership, membershipVariable } from '../../model/schedule/lockstep.ts';
 import type { Random } from '../../model/schedule/random.ts';
+import { intercept, type Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
-import { type Original, proxyMethod } from '../proxyMethod.ts';
 import { type ReplaceBeneath, reserveBeneath } from './beneath.ts';
 
 /** What the thread does in place of these native functions, once its user code has started. */
@@ -57,7 +57,7 @@ export function enter(membership: Membership, internals: Internals): Member {
   const { pid, parentPid, traceMs } = membership;
   const realPid = process.pid;
   const replacements: Replacements = {};
-  const nativeKill = (Reflect.get(process, '_kill') as Original).bind(process);
+  const nativeKill = (Reflect.get(process, '_kill') as Method).bind(process);
   for (const [name, value] of Object.entries({ pid, ppid: parentPid })) {
     // In Node.js 22, `ppid` stays a native getter unless it is deleted.
     Reflect.deleteProperty(process, name);
@@ -65,13 +65,13 @@ export function enter(membership: Membership, internals: Internals): Member {
   }
   // For the processes that a tool such as npm starts.
   if (isMainThread) process.env[membershipVariable] = JSON.stringify({ ...membership, pid: pid + 1, parentPid: pid });
-  proxyMethod(process, '_kill', (_kill, _self, [target, signal]) =>
+  intercept(process, '_kill', (_kill, _self, [target, signal]) =>
     replacements.kill ? replacements.kill(Number(target), signal as number) : nativeKill(target === pid ? realPid : target, signal),
   );
-  proxyMethod((binding('process_wrap').Process as Methods).prototype as object, 'spawn', (spawn, handle, args) =>
+  intercept((binding('process_wrap').Process as Methods).prototype as object, 'spawn', (spawn, handle, args) =>
     replacements.spawn ? replacements.spawn(handle, args) : Reflect.apply(spawn, handle, args),
   );
-  proxyMethod(binding('spawn_sync'), 'spawn', (spawn, self, args) =>
+  intercept(binding('spawn_sync'), 'spawn', (spawn, self, args) =>
     replacements.spawnSync ? replacements.spawnSync(args[0] as Methods) : Reflect.apply(spawn, self, args),
   );
   seedRandomBytes(binding('crypto'), replacements);

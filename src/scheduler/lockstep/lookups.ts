@@ -2,8 +2,8 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import { hostname } from 'node:os';
+import { intercept } from '../../tracer/base/patch.ts';
 import type { Methods } from '../internals.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 import type { World } from './world.ts';
 
 interface Request {
@@ -25,7 +25,7 @@ export function simulateLookups(world: World): void {
   // gRPC asks for the TXT record of each host.
   const channel = (names.ChannelWrap as Methods).prototype as object;
   for (const name of Object.getOwnPropertyNames(channel).filter((each) => /^(?:query|getHostByAddr)/.test(each)))
-    proxyMethod(channel, name, (_query, _channel, [request, host]) =>
+    intercept(channel, name, (_query, _channel, [request, host]) =>
       answer(request as Request, host as string, name === 'queryA' ? [0, ['127.0.0.1'], [0]] : ['ENODATA']),
     );
 }

@@ -1,7 +1,7 @@
 // TLS and HTTP/2 read and write their sockets in native code. For a simulated socket, they get a native stream that calls JavaScript.
 
+import { intercept } from '../../tracer/base/patch.ts';
 import type { Methods } from '../internals.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 import type { Stream, StreamHandle } from './stream.ts';
 import type { StreamHandles } from './streamHandles.ts';
 import type { NativeHandle, World } from './world.ts';
@@ -21,7 +21,7 @@ export function bridgeNativeReaders(world: World, handles: StreamHandles): void 
   const { Pipe } = binding('pipe_wrap') as Record<'Pipe', Class<object>>;
   const streamOf = (handle: unknown): Stream | undefined =>
     handle instanceof TCP || handle instanceof Pipe ? handles.adopt(handle) : undefined;
-  proxyMethod(binding('tls_wrap'), 'wrap', (wrap, self, [handle, ...rest]) => {
+  intercept(binding('tls_wrap'), 'wrap', (wrap, self, [handle, ...rest]) => {
     const stream = streamOf(handle);
     let wrapped: StreamHandle | undefined;
     wrapped = wrap.call(self, stream ? bridge(world, stream, () => wrapped!) : handle, ...rest) as StreamHandle;
@@ -29,14 +29,14 @@ export function bridgeNativeReaders(world: World, handles: StreamHandles): void 
   });
   const sessions = (binding('http2').Http2Session as Methods).prototype as object;
   const streams = new WeakMap<object, Stream | undefined>();
-  proxyMethod(sessions, 'consume', (consume, session, [handle]) => {
+  intercept(sessions, 'consume', (consume, session, [handle]) => {
     const stream = streamOf(handle);
     streams.set(session, stream ?? streamOf((handle as Methods)._parent));
     streams.get(session)?.namer?.announce('');
     return consume.call(session, stream ? bridge(world, stream, () => stream.handle) : handle);
   });
   // The headers are one text, with a null character after each name and value.
-  proxyMethod(sessions, 'request', (request, session, args) => {
+  intercept(sessions, 'request', (request, session, args) => {
     const parts = String((args[0] as readonly unknown[])[0]).split('\0');
     const isGrpc = parts.some((part) => part.startsWith('application/grpc'));
     streams.get(session)?.namer?.announce(parts[parts.indexOf(':path') + 1] ?? '', isGrpc);

@@ -5,9 +5,9 @@ import { basename } from 'node:path';
 import { inspect } from 'node:util';
 import { isMainThread } from 'node:worker_threads';
 import type { Place } from '../../model/schedule/lockstep.ts';
+import { intercept } from '../../tracer/base/patch.ts';
 import { readAnnotation } from '../../tracer/features/nodes/readAnnotation.ts';
 import type { Methods } from '../internals.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 import type { Workers } from './workers.ts';
 import type { World } from './world.ts';
 
@@ -27,7 +27,7 @@ export function observeProgram(world: World): void {
   });
   // The parent of a worker gets its error.
   if (!isMainThread) return;
-  proxyMethod(process, '_fatalException', (handle, self, args) => {
+  intercept(process, '_fatalException', (handle, self, args) => {
     const isHandled = Reflect.apply(handle, self, args);
     if (!isHandled) line.tell({ kind: 'uncaught', error: describe(args[0]), place: placeOf(world, args[0]) });
     line.flush();
@@ -56,12 +56,12 @@ function placeOf({ member, parts }: World, error: unknown): Place {
 export function refuseOutsideWork(world: World, workers: Workers): void {
   const { binding } = world.internals;
   const prototypeOf = (type: unknown): object => (type as Methods).prototype as object;
-  proxyMethod(process, 'dlopen', (_open, _self, [, path]) => world.refuse(`loads the native addon ${basename(String(path))}`));
-  proxyMethod(process, 'execve', () => world.refuse('calls process.execve'));
+  intercept(process, 'dlopen', (_open, _self, [, path]) => world.refuse(`loads the native addon ${basename(String(path))}`));
+  intercept(process, 'execve', () => world.refuse('calls process.execve'));
   for (const type of [binding('fs_event_wrap').FSEvent, binding('fs').StatWatcher])
-    proxyMethod(prototypeOf(type), 'start', () => world.refuse('watches a file'));
-  proxyMethod(Atomics, 'waitAsync', () => world.refuse('calls Atomics.waitAsync'));
-  proxyMethod(Atomics, 'wait', (wait, self, [array, index, value, ms]) => {
+    intercept(prototypeOf(type), 'start', () => world.refuse('watches a file'));
+  intercept(Atomics, 'waitAsync', () => world.refuse('calls Atomics.waitAsync'));
+  intercept(Atomics, 'wait', (wait, self, [array, index, value, ms]) => {
     if (workers.hasOthers) world.refuse('calls Atomics.wait while it has other threads');
     // Only the worker of a loader can end a wait that has no limit.
     if (!Number.isFinite(ms)) return wait.call(self, array, index, value, ms);

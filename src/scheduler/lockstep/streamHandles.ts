@@ -2,8 +2,8 @@
 
 import { resolve } from 'node:path';
 import type { Address, KeepAliveTimes, Protocol } from '../../model/schedule/lockstep.ts';
+import type { Method } from '../../tracer/base/patch.ts';
 import type { Methods } from '../internals.ts';
-import type { Original } from '../proxyMethod.ts';
 import { Stream, type StreamHandle } from './stream.ts';
 import type { World } from './world.ts';
 
@@ -52,7 +52,7 @@ export class StreamHandles {
   }
 
   /** The handles that a tool has opened stay real. */
-  #replace(prototype: object, name: string, call: (stream: Stream, args: unknown[], original: Original) => unknown): void {
+  #replace(prototype: object, name: string, call: (stream: Stream, args: unknown[], original: Method) => unknown): void {
     this.#world.member.replaceBeneath(prototype, name, (original, handle, args) => {
       const stream = this.#streams.get(handle);
       return stream === undefined ? Reflect.apply(original, handle, args) : (call(stream, args, original) ?? 0);
@@ -82,7 +82,7 @@ export class StreamHandles {
       });
     }
     this.#replace(prototype, 'listen', (server) => {
-      const { defaultTriggerAsyncIdScope } = world.internals.module('internal/async_hooks') as Record<string, Original>;
+      const { defaultTriggerAsyncIdScope } = world.internals.module('internal/async_hooks') as Record<string, Method>;
       const create = (): StreamHandle => new Handle(type);
       server.isListening = true;
       server.accept = (id) => this.adopt(defaultTriggerAsyncIdScope!(server.handle.getAsyncId(), create) as object, 'socket', id);
@@ -106,7 +106,7 @@ export class StreamHandles {
   }
 
   /** `reset` needs a descriptor, so the handle is closed instead. */
-  #close(stream: Stream, args: unknown[], close: Original, isReset: boolean): void {
+  #close(stream: Stream, args: unknown[], close: Method, isReset: boolean): void {
     stream.close(isReset);
     Reflect.apply(isReset ? Reflect.get(stream.handle, 'close') : close, stream.handle, args);
   }

@@ -2,10 +2,10 @@
 
 import { flushCompileCache } from 'node:module';
 import type { Input } from '../../model/schedule/lockstep.ts';
+import { intercept } from '../../tracer/base/patch.ts';
 import type { Methods } from '../internals.ts';
 import type { Decision } from '../loop/decision.ts';
 import type { Pace } from '../loop/phases.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 import { receiveSignal } from './children.ts';
 import type { Workers } from './workers.ts';
 import type { World } from './world.ts';
@@ -92,7 +92,7 @@ export class Turns implements Pace {
       notify();
     };
     for (const type of Object.values(this.#world.internals.module('internal/modules/esm/hooks')))
-      proxyMethod((type as Methods | undefined)?.prototype ?? {}, 'makeAsyncRequest', (request, self, args) => {
+      intercept((type as Methods | undefined)?.prototype ?? {}, 'makeAsyncRequest', (request, self, args) => {
         const answer = Reflect.apply(request, self, args) as Promise<unknown>;
         this.#loaderRequests++;
         answer.then(end, end);

@@ -3,9 +3,9 @@
 import { basename } from 'node:path';
 import { isMainThread, MessagePort, parentPort, setEnvironmentData, type Worker, type WorkerOptions } from 'node:worker_threads';
 import { type Membership, membershipVariable } from '../../model/schedule/lockstep.ts';
+import { intercept } from '../../tracer/base/patch.ts';
 import { withScheduler } from '../children/passOn.ts';
 import type { Operation } from '../operations.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 import { nameValue } from './messageNamer.ts';
 import type { NativeHandle, World } from './world.ts';
 
@@ -29,7 +29,7 @@ export class Workers {
     const threads = process.getBuiltinModule('node:worker_threads') as unknown as { Worker: WorkerClass };
     threads.Worker = new Proxy(threads.Worker, { construct: (Class, args, newTarget) => this.#construct(Class, args, newTarget) });
     for (const name of ['postMessage', 'close'])
-      proxyMethod(MessagePort.prototype, name, (call, port, args) => {
+      intercept(MessagePort.prototype, name, (call, port, args) => {
         if (this.hasOthers) world.line.tell({ kind: 'posted' });
         return Reflect.apply(call, port, args);
       });

@@ -1,6 +1,6 @@
 // Gives `Intl.DateTimeFormat` and `Temporal.Now` the virtual date. Neither of them reads it from `Date`.
 
-import { type Original, proxyMethod } from '../proxyMethod.ts';
+import { intercept, type Method } from '../../tracer/base/patch.ts';
 
 interface Temporal {
   readonly Now: { timeZoneId(): string };
@@ -13,20 +13,20 @@ export function replaceCalendars(globals: object, now: () => number): void {
   if (temporal === undefined) return;
   const { Now, Instant } = temporal;
   const inZone = (zone: unknown = Now.timeZoneId()) => Instant.fromEpochMilliseconds(now()).toZonedDateTimeISO(zone);
-  proxyMethod(Now, 'instant', () => Instant.fromEpochMilliseconds(now()));
-  proxyMethod(Now, 'zonedDateTimeISO', (_read, _self, [zone]) => inZone(zone));
+  intercept(Now, 'instant', () => Instant.fromEpochMilliseconds(now()));
+  intercept(Now, 'zonedDateTimeISO', (_read, _self, [zone]) => inZone(zone));
   for (const part of ['DateTime', 'Date', 'Time'])
-    proxyMethod(Now, `plain${part}ISO`, (_read, _self, [zone]) => inZone(zone)[`toPlain${part}`]!());
+    intercept(Now, `plain${part}ISO`, (_read, _self, [zone]) => inZone(zone)[`toPlain${part}`]!());
 }
 
 function replaceFormats(prototype: object, now: () => number): void {
-  const apply = (format: Original, self: object, [date = now()]: unknown[]): unknown => format.call(self, date);
-  proxyMethod(prototype, 'formatToParts', apply);
+  const apply = (format: Method, self: object, [date = now()]: unknown[]): unknown => format.call(self, date);
+  intercept(prototype, 'formatToParts', apply);
   // `format` is a getter, which returns the same bound function each time.
-  const formats = new WeakMap<object, Original>();
+  const formats = new WeakMap<object, Method>();
   const property = Object.getOwnPropertyDescriptor(prototype, 'format')!;
-  proxyMethod(property, 'get', (get, self) => {
-    const format = get.call(self) as Original;
+  intercept(property, 'get', (get, self) => {
+    const format = get.call(self) as Method;
     if (!formats.has(format)) formats.set(format, new Proxy(format, { apply }));
     return formats.get(format);
   });

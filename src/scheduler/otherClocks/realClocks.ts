@@ -1,9 +1,10 @@
 // Logs the use of the clocks that can't follow virtual time, so that the report can name them.
 
 import hooks from 'node:perf_hooks';
+import { intercept } from '../../tracer/base/patch.ts';
+import { findOwner } from '../findOwner.ts';
 import type { Internals } from '../internals.ts';
 import type { LogLimit } from '../limitLog.ts';
-import { findOwner, proxyMethod } from '../proxyMethod.ts';
 
 /** The tracer has kept the originals by now, so its own readings don't count. */
 export function watchRealClocks({ module }: Internals, logLimit: LogLimit): void {
@@ -12,7 +13,7 @@ export function watchRealClocks({ module }: Internals, logLimit: LogLimit): void
       const owner = findOwner(instance, name);
       if (owner === null) continue;
       const property = Object.getOwnPropertyDescriptor(owner, name)!;
-      proxyMethod(property, property.get ? 'get' : 'value', (read, self, args) => {
+      intercept(property, property.get ? 'get' : 'value', (read, self, args) => {
         logLimit('realClock', `${label}.${name}`);
         return Reflect.apply(read, self, args);
       });

@@ -1,7 +1,7 @@
 // Lets `headersTimeout` and `requestTimeout` of an HTTP server expire in virtual time. Its native parser measures real time.
 
+import { intercept } from '../../tracer/base/patch.ts';
 import type { Internals } from '../internals.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 
 interface Parser {
   /** The last request whose headers have arrived. */
@@ -17,7 +17,7 @@ interface ParserBinding {
 export function replaceRequestTimeouts({ binding }: Internals, nowMs: () => number): void {
   const { HTTPParser, ConnectionsList } = binding('http_parser') as unknown as ParserBinding;
   const startsMs = new WeakMap<object, number>();
-  proxyMethod(HTTPParser.prototype, 'initialize', (initialize, parser, args) => {
+  intercept(HTTPParser.prototype, 'initialize', (initialize, parser, args) => {
     const noteStart = (): void => void startsMs.set(parser, nowMs());
     // Only the parser of a server gets a list of connections.
     if (args[4]) {
@@ -26,7 +26,7 @@ export function replaceRequestTimeouts({ binding }: Internals, nowMs: () => numb
     }
     return Reflect.apply(initialize, parser, args);
   });
-  proxyMethod(ConnectionsList.prototype, 'expired', (_expired, list, limitsMs) => {
+  intercept(ConnectionsList.prototype, 'expired', (_expired, list, limitsMs) => {
     const [first, second] = limitsMs as [number, number];
     // Node.js swaps the limits if the one for the headers is longer.
     const [headersMs, requestMs] = second > 0 && first > second ? [second, first] : [first, second];

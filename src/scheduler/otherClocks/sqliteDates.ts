@@ -2,9 +2,9 @@
 
 import type { DatabaseSync, SQLInputValue, StatementSync } from 'node:sqlite';
 import { entryOf } from '../../model/entryOf.ts';
+import { intercept } from '../../tracer/base/patch.ts';
 import { watchDatabases } from '../files/databases.ts';
 import type { Internals } from '../internals.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 
 /** The positions of the times among the arguments of each function. */
 const timesAt = { date: [0], time: [0], datetime: [0], julianday: [0], unixepoch: [0], strftime: [1], timediff: [0, 1] };
@@ -48,7 +48,7 @@ function withDate(given: readonly SQLInputValue[], positions: readonly number[],
 function keepSchemasTrusted(prototype: object): void {
   const pragma = /((?:^|;)\s*pragma\s+trusted_schema\s*[=(]\s*['"]?)\w+/gim;
   for (const name of ['exec', 'prepare'])
-    proxyMethod(prototype, name, (run, database, [sql, ...rest]) =>
+    intercept(prototype, name, (run, database, [sql, ...rest]) =>
       run.call(database, typeof sql === 'string' ? sql.replace(pragma, '$1on') : sql, ...rest),
     );
 }

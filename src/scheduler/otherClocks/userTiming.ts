@@ -1,8 +1,8 @@
 // Gives `performance.mark` and `performance.measure` the virtual time wherever they would read the real one.
 
 import { performance } from 'node:perf_hooks';
+import { intercept } from '../../tracer/base/patch.ts';
 import type { Methods } from '../internals.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 
 /** Invalid arguments are passed on unchanged, so that Node.js reports them. */
 export function replaceUserTiming(uptimeMs: () => number): void {
@@ -19,6 +19,6 @@ export function replaceUserTiming(uptimeMs: () => number): void {
     if (start === undefined && end === undefined) return [name, from, uptimeMs()];
     return end === undefined && duration === undefined ? [name, { start, detail, end: uptimeMs() }] : args;
   };
-  proxyMethod(prototype, 'mark', (mark, self, args) => Reflect.apply(mark, self, withStart(args)));
-  proxyMethod(prototype, 'measure', (measure, self, args) => Reflect.apply(measure, self, withEnd(args)));
+  intercept(prototype, 'mark', (mark, self, args) => Reflect.apply(mark, self, withStart(args)));
+  intercept(prototype, 'measure', (measure, self, args) => Reflect.apply(measure, self, withEnd(args)));
 }

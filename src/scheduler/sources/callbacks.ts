@@ -3,10 +3,10 @@
 import { createHook } from 'node:async_hooks';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import { stepTraits } from '../../model/schedule/stepKinds.ts';
+import { intercept } from '../../tracer/base/patch.ts';
 import type { Internals, Method } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Arrival } from '../operations.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 import type { Ports } from './ports.ts';
 import type { Resource, Resources } from './resources.ts';
 import type { Sockets } from './sockets.ts';
@@ -157,7 +157,7 @@ class DestroyHooks {
 
   constructor({ hooks: { symbols } }: Internals) {
     const wrapped = new WeakSet<Hook>();
-    proxyMethod(Object.getPrototypeOf(createHook({})), 'enable', (enable, self) => {
+    intercept(Object.getPrototypeOf(createHook({})), 'enable', (enable, self) => {
       const hook = self as Hook;
       const destroy = hook[symbols.destroy_symbol];
       if (destroy !== undefined && !wrapped.has(hook)) {

@@ -1,7 +1,7 @@
 // Reports the times of files that this thread has changed in virtual time. Otherwise a new lock file or cache entry would look stale.
 
+import { intercept, type Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
-import { type Original, proxyMethod } from '../proxyMethod.ts';
 
 type Stats = Float64Array | BigInt64Array;
 
@@ -27,8 +27,8 @@ const realDateNow = Date.now;
 const { then } = Promise.prototype;
 
 export class FileTimes {
-  readonly #stat: Original;
-  readonly #fstat: Original;
+  readonly #stat: Method;
+  readonly #fstat: Method;
   /** Virtual times, by inode and real time. */
   readonly #times = new Map<string, number>();
   /** It is examined before the next call, because it may still be running. File operations never overlap. */
@@ -37,9 +37,9 @@ export class FileTimes {
   /** Create this before operations are held, so that it sees them when they take place. */
   constructor({ binding }: Internals, now: () => number) {
     const files = binding('fs');
-    [this.#stat, this.#fstat] = [(files.stat as Original).bind(files), (files.fstat as Original).bind(files)];
+    [this.#stat, this.#fstat] = [(files.stat as Method).bind(files), (files.fstat as Method).bind(files)];
     const watch = (owner: object, name: string, fileAt?: number): void =>
-      proxyMethod(owner, name, (call, self, args) => {
+      void intercept(owner, name, (call, self, args) => {
         const file = fileAt === undefined ? undefined : args[fileAt];
         if (file !== this.#lastWrite?.file) this.#examineLastWrite();
         // `open` has flags, and none are set for reading.
@@ -52,7 +52,7 @@ export class FileTimes {
     for (const name of others) watch(files, name);
     watch(prototypeOf('FileHandle'), 'close');
     watch(prototypeOf('WriteFileJob'), 'run', 0);
-    for (const name of ['stat', 'lstat', 'fstat']) proxyMethod(files, name, (stat, self, args) => this.#callStat(stat, self, args));
+    for (const name of ['stat', 'lstat', 'fstat']) intercept(files, name, (stat, self, args) => this.#callStat(stat, self, args));
   }
 
   #examineLastWrite(): void {
@@ -70,11 +70,11 @@ export class FileTimes {
     }
   }
 
-  #callStat(stat: Original, self: object, args: unknown[]): unknown {
+  #callStat(stat: Method, self: object, args: unknown[]): unknown {
     this.#examineLastWrite();
-    const request = args[2] as { oncomplete?: Original } | undefined;
+    const request = args[2] as { oncomplete?: Method } | undefined;
     if (request?.oncomplete !== undefined) {
-      proxyMethod(request, 'oncomplete', (complete, _request, [error, stats]) => complete.call(request, error, this.#translate(stats)));
+      intercept(request, 'oncomplete', (complete, _request, [error, stats]) => complete.call(request, error, this.#translate(stats)));
     }
     const result = Reflect.apply(stat, self, args);
     return result instanceof Promise ? Reflect.apply(then, result, [(stats: unknown) => this.#translate(stats)]) : this.#translate(result);

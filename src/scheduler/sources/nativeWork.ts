@@ -1,6 +1,6 @@
 // Notices native code that works or reads the clock without a callback that the scheduler could see.
 
-import { proxyMethod } from '../proxyMethod.ts';
+import { intercept } from '../../tracer/base/patch.ts';
 import type { WallClock } from '../wallClock.ts';
 
 /** Returns a function to call before time passes, which checks the modules of Node.js that were loaded. */
@@ -9,7 +9,7 @@ export function watchNativeWork(wallClock: WallClock): () => void {
     [process, 'dlopen'],
     [Atomics, 'waitAsync'],
   ] as const) {
-    proxyMethod(owner, name, (call, self, args) => {
+    intercept(owner, name, (call, self, args) => {
       wallClock.share();
       return Reflect.apply(call, self, args);
     });

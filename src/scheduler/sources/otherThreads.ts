@@ -1,9 +1,9 @@
 // Passes identity and time on to child processes and workers, and counts the time of synchronous waits for them.
 
 import { getEnvironmentData, isMainThread, setEnvironmentData } from 'node:worker_threads';
+import { intercept, type Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
-import { type Original, proxyMethod } from '../proxyMethod.ts';
 import { realMs } from '../virtualTime.ts';
 import type { Resources } from './resources.ts';
 
@@ -28,7 +28,7 @@ export function informChildren({ binding }: Internals, resources: Resources, des
     // The constructor copies the environment data afterwards.
     if (type === 'WORKER') setEnvironmentData(parentVariable, JSON.stringify(describe(operation.id)));
   });
-  proxyMethod((binding('process_wrap').Process as Methods).prototype as object, 'spawn', (spawn, handle, args) => {
+  intercept((binding('process_wrap').Process as Methods).prototype as object, 'spawn', (spawn, handle, args) => {
     // Newer Node.js versions pass separate arguments instead of options: file, args, cwd, environment, …
     const pairs = typeof args[0] === 'object' ? (args[0] as Methods).envPairs : args[3];
     if (Array.isArray(pairs)) pairs.push(`${parentVariable}=${JSON.stringify(describe(resources.get(handle)?.operation.id ?? ''))}`);
@@ -38,13 +38,13 @@ export function informChildren({ binding }: Internals, resources: Resources, des
 
 /** @param recordedMs - in a replay: when the wait has returned */
 export function countSynchronousWaits({ binding }: Internals, { time, steps }: LoopParts, recordedMs: () => number | undefined): void {
-  const measure = (wait: Original, self: object, args: unknown[]): unknown => {
+  const measure = (wait: Method, self: object, args: unknown[]): unknown => {
     const startMs = realMs();
     const result = Reflect.apply(wait, self, args);
     time.advanceTo(recordedMs() ?? time.nowMs + (result === 'timed-out' ? Math.max(0, Number(args[3])) : realMs() - startMs));
     steps.logReturn();
     return result;
   };
-  proxyMethod(binding('spawn_sync'), 'spawn', measure);
-  proxyMethod(Atomics, 'wait', measure);
+  intercept(binding('spawn_sync'), 'spawn', measure);
+  intercept(Atomics, 'wait', measure);
 }

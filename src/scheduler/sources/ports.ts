@@ -3,8 +3,8 @@
 import { subscribe } from 'node:diagnostics_channel';
 import { isMainThread, MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
+import { intercept } from '../../tracer/base/patch.ts';
 import type { Operation, Operations } from '../operations.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 import type { Resources } from './resources.ts';
 
 export class Ports {
@@ -29,10 +29,10 @@ export class Ports {
     subscribe('worker_threads', () => {
       this.#workerPorts = undefined;
     });
-    proxyMethod(process.getBuiltinModule('node:worker_threads'), 'receiveMessageOnPort', (receive, self, args) => {
+    intercept(process.getBuiltinModule('node:worker_threads'), 'receiveMessageOnPort', (receive, self, args) => {
       return this.#takeHeld(args[0]) ?? Reflect.apply(receive, self, args);
     });
-    proxyMethod(MessagePort.prototype, 'postMessage', (post, self, args) => {
+    intercept(MessagePort.prototype, 'postMessage', (post, self, args) => {
       const transferred = Array.isArray(args[1]) ? args[1] : (args[1] as { readonly transfer?: unknown } | undefined)?.transfer;
       if (Array.isArray(transferred)) for (const port of transferred) this.#giveBack(port);
       return Reflect.apply(post, self, args);

@@ -4,9 +4,9 @@ import { createHook, executionAsyncResource } from 'node:async_hooks';
 import files from 'node:fs';
 import { Server } from 'node:net';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
+import { intercept } from '../../tracer/base/patch.ts';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Operation } from '../operations.ts';
-import { proxyMethod } from '../proxyMethod.ts';
 import type { Site, Sites } from '../sites.ts';
 
 export interface Resource {
@@ -104,7 +104,7 @@ export class Resources {
     };
     createHook(hook).enable();
     for (const [owner, name] of deferringCalls) {
-      proxyMethod(owner, name, (call, self, args) => {
+      intercept(owner, name, (call, self, args) => {
         this.#deferring = this.#sites.current(name, this.#parts.steps.running?.site);
         try {
           return Reflect.apply(call, self, args);

@@ -1,8 +1,9 @@
 // Finds out whether the other end of each socket is in this thread, and follows the closing of handles.
 
+import { intercept } from '../../tracer/base/patch.ts';
+import { findOwner } from '../findOwner.ts';
 import type { Internals, Methods } from '../internals.ts';
 import type { Operation, Operations } from '../operations.ts';
-import { findOwner, proxyMethod } from '../proxyMethod.ts';
 import type { Resources } from './resources.ts';
 
 interface Address {
@@ -32,14 +33,14 @@ export class Sockets {
       if (traits.kind === 'data' && traits.source === 'peer') this.#unknown.set(handle, operation);
     });
     // An HTTP server would read its sockets in native code, without a callback. It also reads through JavaScript, as it does for TLS.
-    proxyMethod((binding('http_parser').HTTPParser as Methods).prototype as object, 'consume', () => undefined);
+    intercept((binding('http_parser').HTTPParser as Methods).prototype as object, 'consume', () => undefined);
     const [tcp, pipe] = [binding('tcp_wrap').TCP, binding('pipe_wrap').Pipe].map((type) => (type as Methods).prototype as object);
     for (const [prototype, name] of [
       [tcp, 'connect'],
       [tcp, 'connect6'],
       [pipe, 'connect'],
     ] as const) {
-      proxyMethod(prototype!, name, (connect, handle, args) => {
+      intercept(prototype!, name, (connect, handle, args) => {
         const error = Reflect.apply(connect, handle, args);
         const socket = resources.get(handle)?.operation;
         if (!error && socket !== undefined) this.#connecting.set(args[0] as object, socket);
@@ -50,7 +51,7 @@ export class Sockets {
       [findOwner(tcp!, 'close'), 'close'],
       [tcp, 'reset'],
     ] as const) {
-      proxyMethod(owner!, name, (close, handle, args) => {
+      intercept(owner!, name, (close, handle, args) => {
         const operation = resources.get(handle)?.operation;
         if (operation !== undefined) operations.close(operation);
         this.#unknown.delete(handle);

@@ -4,10 +4,11 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
+import { intercept } from '../../tracer/base/patch.ts';
+import { findOwner } from '../findOwner.ts';
 import type { Internals, Methods } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Operation } from '../operations.ts';
-import { findOwner, proxyMethod } from '../proxyMethod.ts';
 import type { Resource, Resources } from './resources.ts';
 
 // Captured at startup, because the program may replace them.
@@ -41,7 +42,7 @@ export class ThreadPool {
       for (const name of methods) {
         const needsDescriptor = owner === files && takesDescriptor.test(name);
         const effect = owner === files ? name : `${name} of a folder`;
-        proxyMethod(owner, name, (call, self, args) => {
+        intercept(owner, name, (call, self, args) => {
           const start = (): unknown => Reflect.apply(call, self, args);
           // Native code checks descriptors, and its error must reach the caller.
           if (needsDescriptor && !isDescriptor(args[0])) return start();
@@ -49,12 +50,12 @@ export class ThreadPool {
         });
       }
     }
-    proxyMethod(prototypeOf(files.FileHandle), 'close', (close, handle) => this.#promiseEffect('close', () => close.call(handle)));
+    intercept(prototypeOf(files.FileHandle), 'close', (close, handle) => this.#promiseEffect('close', () => close.call(handle)));
     for (const name of ['getaddrinfo', 'getnameinfo']) {
-      proxyMethod(names, name, (lookup, self, args) => this.#startWork(args[0] as object, Reflect.apply(lookup, self, args)));
+      intercept(names, name, (lookup, self, args) => this.#startWork(args[0] as object, Reflect.apply(lookup, self, args)));
     }
     for (const name of ['compile', 'instantiate']) {
-      proxyMethod(Reflect.get(globalThis, 'WebAssembly') ?? {}, name, (compile, self, args) =>
+      intercept(Reflect.get(globalThis, 'WebAssembly') ?? {}, name, (compile, self, args) =>
         this.#holdResult(this.#parts.steps.startOperation('WebAssembly'), 'WebAssembly', Reflect.apply(compile, self, args)),
       );
     }
@@ -131,7 +132,7 @@ export class ThreadPool {
     const owner = traits.source === 'pool' ? findOwner(resource, name) : null;
     if (owner === null || this.#wrapped.has(owner)) return;
     this.#wrapped.add(owner);
-    proxyMethod(owner, name, (run, job, args) => {
+    intercept(owner, name, (run, job, args) => {
       const start = (): unknown => Reflect.apply(run, job, args);
       const known = this.#resources.get(job);
       return known?.type === 'FSREQCALLBACK'

@@ -1,6 +1,8 @@
 // Limits how often the probe of a site does its work.
 
+import type { TracerLimit } from '../../model/kinds/tracerLimits.ts';
 import type { Clock } from './clock.ts';
+import { refuse } from './refusals.ts';
 
 const periodNs = 1e9;
 /** Sites with the same remainder share a budget. */
@@ -8,11 +10,13 @@ const slots = 1024;
 
 export class SiteBudgets {
   readonly #clock: Clock;
+  readonly #limit: TracerLimit;
   readonly #maxPerSecond: number;
   readonly #periodEndNs = new Float64Array(slots);
   readonly #remaining = new Float64Array(slots);
 
-  constructor(clock: Clock, maxPerSecond: number) {
+  constructor(clock: Clock, maxPerSecond: number, limit: TracerLimit = 'repeats') {
+    this.#limit = limit;
     this.#clock = clock;
     this.#maxPerSecond = maxPerSecond;
   }
@@ -23,6 +27,6 @@ export class SiteBudgets {
       this.#periodEndNs[slot] = this.#clock.time + periodNs;
       this.#remaining[slot] = this.#maxPerSecond;
     }
-    return this.#remaining[slot]!-- > 0;
+    return this.#remaining[slot]!-- > 0 || (refuse(this.#limit) ?? false);
   }
 }

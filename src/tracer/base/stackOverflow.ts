@@ -1,10 +1,10 @@
 // Keeps the recording intact when the program's stack overflows inside the tracer. See docs/decisions/0011-gaps-and-checkpoints.md.
 
-/** Calls of the tracer that have failed since the last gap. A plain field, because a `catch` may have no stack left for a call. */
-export const failedCalls = { count: 0 };
+import { apply } from './intrinsics.ts';
 
-// Captured at startup, because the program may replace it.
-const { apply } = Reflect;
+/** Calls of the tracer that have failed since the last gap. They are plain fields, because a `catch` may have no stack left for a call. */
+export const failedCalls: { count: number; lastError: unknown } = { count: 0, lastError: undefined };
+
 /** As arguments, these take 56 KB of the stack. V8 needs 40 KB to compile a function at its first call. */
 const padding: readonly number[] = new Array<number>(7000).fill(0);
 const doNothing = (): void => {};
@@ -16,6 +16,3 @@ const doNothing = (): void => {};
 export function requireStack(): void {
   apply(doNothing, undefined, padding);
 }
-
-/** The class of a stack overflow. Captured at startup, because the program may replace it. */
-export const OriginalRangeError: RangeErrorConstructor = RangeError;

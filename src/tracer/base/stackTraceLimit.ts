@@ -9,35 +9,8 @@ let limitOfProgram = 0;
 let maxRaise = 0;
 
 /**
- * Runs `call` with a limit that is higher by `tracerFrames`.
- * @param runsProgram - whether `call` may run user code. Its stack traces can then be too long, because not all of them include frames of
- *   the tracer: see {@link exceedsProgramLimit}
- * @returns the result of `call`, whose exceptions are passed on
- */
-export function withRaisedStackTraceLimit<Result>(tracerFrames: number, runsProgram: boolean, call: () => Result): Result {
-  const limit = Error.stackTraceLimit;
-  if (typeof limit !== 'number' || !(limit > 0) || !setLimit(limit + tracerFrames)) return call();
-  const raisedBefore = raisedTo;
-  const limitOfProgramBefore = limitOfProgram;
-  limitOfProgram = programLimit(limit);
-  raisedTo = limit + tracerFrames;
-  if (runsProgram) depth++;
-  if (depth > 0) maxRaise = Math.max(maxRaise, raisedTo - limitOfProgram);
-  const raised = raisedTo;
-  try {
-    return call();
-  } finally {
-    if (runsProgram) depth--;
-    raisedTo = raisedBefore;
-    limitOfProgram = limitOfProgramBefore;
-    // Not restored if the program has set another limit.
-    if (Error.stackTraceLimit === raised) Error.stackTraceLimit = limit;
-  }
-}
-
-/**
- * Like {@link withRaisedStackTraceLimit}, for a wrapper of a frequent call that is the only frame of the tracer. It must pass the result to
- * {@link lowerLimit}, also after an exception.
+ * Raises the limit by the one frame of a wrapper, which must pass the result to {@link lowerLimit}, also after an exception. Stacks can
+ * then be too long, because not all of them include that frame: see {@link exceedsProgramLimit}.
  */
 export function raiseLimit(): number {
   const limit = Error.stackTraceLimit;

@@ -5,9 +5,11 @@
 // reads it, for each stack, it gets a wrapper around that value.
 
 import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { guarded } from '../base/guard.ts';
 import { util } from '../base/nodeUtil.ts';
-import { guarded, type RegisterPatch } from '../base/patchMethod.ts';
+import { printAs } from '../base/patch.ts';
 import { programLimit } from '../base/stackTraceLimit.ts';
+import { currentEvent } from '../base/topic.ts';
 import { originalText } from './functionText.ts';
 import type { HookFrames } from './hookFrames.ts';
 import type { LoadedSources } from './loadedSources.ts';
@@ -31,7 +33,7 @@ export interface CallSites {
   correctContext(contextError: ErrorConstructor): void;
 }
 
-export function installCallSites(files: LoadedSources, hookFrames: HookFrames, registerPatch: RegisterPatch): CallSites | undefined {
+export function installCallSites(files: LoadedSources, hookFrames: HookFrames): CallSites | undefined {
   const property = Object.getOwnPropertyDescriptor(Error, 'prepareStackTrace');
   const nodeInternal: unknown = property?.value;
   const sample = captureCallSite();
@@ -55,7 +57,7 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames, r
     return (error, frames) => {
       let shownFrames = frames;
       // Near a stack overflow any call may throw. That must not replace the error that Node reports.
-      guarded(() => {
+      guarded('functions', () => {
         restoreQuotation(error, files);
         if (Array.isArray(frames)) shownFrames = corrector.correct(frames, programLimit((owner ?? Error).stackTraceLimit), captureStack);
       });
@@ -67,7 +69,7 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames, r
   const defaultFormatter = new Proxy(nodeInternal, {
     apply: (_target, _self, args: [unknown, readonly unknown[]]) => format(args[0], args[1]),
   });
-  registerPatch(defaultFormatter, nodeInternal);
+  printAs(defaultFormatter, nodeInternal);
   let assigned: unknown = defaultFormatter;
   let wrappedFormatter: unknown = defaultFormatter;
   Object.defineProperty(Error, 'prepareStackTrace', {
@@ -94,7 +96,11 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames, r
       capture = undefined;
     }
   };
-  const current = (): readonly object[] => (readWith(returnFrames, captureStack) as readonly object[] | undefined) ?? [];
+  const current = (): readonly object[] => {
+    const stack = currentEvent.stack ?? (readWith(returnFrames, captureStack) as readonly object[] | undefined) ?? [];
+    if (currentEvent.stack === null) currentEvent.stack = stack;
+    return stack;
+  };
   return {
     corrector,
     readWith,

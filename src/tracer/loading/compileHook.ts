@@ -5,8 +5,9 @@
 
 import { extname } from 'node:path';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { apply } from '../base/intrinsics.ts';
 import { Module } from '../base/nodeModules.ts';
-import { type RegisterPatch, replaceFunction } from '../base/patchMethod.ts';
+import { intercept } from '../base/patch.ts';
 import type { ModuleSource } from './prepareSource.ts';
 
 type Handlers = Readonly<Record<string, unknown>>;
@@ -15,12 +16,10 @@ type Handlers = Readonly<Record<string, unknown>>;
 type Prepare = (loaded: ModuleSource, path: string) => ModuleSource | undefined;
 
 export class CompileHook {
-  readonly #registerPatch: RegisterPatch;
   readonly #prepare: Prepare;
   #isInstalled = false;
 
-  constructor(registerPatch: RegisterPatch, prepare: Prepare) {
-    this.#registerPatch = registerPatch;
+  constructor(prepare: Prepare) {
     this.#prepare = prepare;
   }
 
@@ -39,9 +38,7 @@ export class CompileHook {
   install(): void {
     if (this.#isInstalled) return;
     this.#isInstalled = true;
-    replaceFunction(Module.prototype, '_compile', this.#registerPatch, (original) => ({
-      apply: (_target, self: unknown, args: unknown[]) => Reflect.apply(original, self, this.#prepareArguments(args)),
-    }));
+    intercept(Module.prototype, '_compile', (original, self, args) => apply(original, self, this.#prepareArguments(args)));
   }
 
   #prepareArguments(args: readonly unknown[]): readonly unknown[] {

@@ -3,7 +3,7 @@
 import { dirname, isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isInPackage } from '../../model/userCode.ts';
-import { util } from '../base/nodeUtil.ts';
+import { isProxy } from '../base/intrinsics.ts';
 import type { CallSites } from './callSites.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { readSource } from './sourceFiles.ts';
@@ -21,7 +21,6 @@ export interface ErrorPlace {
   readonly name: string;
 }
 
-const { isProxy } = util.types;
 /** V8's getter. The stack of an error from another realm has a different one, which would call that realm's formatter. */
 const getStack = Object.getOwnPropertyDescriptor(new Error(), 'stack')?.get;
 /** Maximum length of the script and function name of a place, in UTF-16 units. Places stay in memory. */

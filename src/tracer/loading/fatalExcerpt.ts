@@ -8,9 +8,10 @@ import { stripTypeScriptTypes } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { Script } from 'node:vm';
 import { isMainThread } from 'node:worker_threads';
+import { attempt } from '../../model/attempt.ts';
 import { lineAt } from '../../model/source/lines.ts';
 import { util } from '../base/nodeUtil.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../base/patchMethod.ts';
+import { observe } from '../base/patch.ts';
 import type { LoadedFile, LoadedSources, Position } from './loadedSources.ts';
 import { readRegularFile } from './sourceMap.ts';
 import { findMessageEnd, framesTextOf, parseFrames } from './stackText.ts';
@@ -24,16 +25,12 @@ const isNode22 = process.versions.node.startsWith('22.');
 /** Errors that were passed to the program's `unhandledRejection` listeners. If one arrives as an exception, a listener has thrown it. */
 export type ReportedRejections = WeakSet<object>;
 
-export function installFatalExcerpt(files: LoadedSources, reportedRejections: ReportedRejections, registerPatch: RegisterPatch): void {
+export function installFatalExcerpt(files: LoadedSources, reportedRejections: ReportedRejections): void {
   // Node prints excerpts only in the main thread.
   if (!isMainThread) return;
-  replaceFunction(process, '_fatalException', registerPatch, (original) => ({
-    apply(_target, self: unknown, args: unknown[]) {
-      const isHandled: unknown = Reflect.apply(original, self, args);
-      if (isHandled === false) guarded(() => printOriginalExcerpt(args[0], args[1] === true, files, reportedRejections));
-      return isHandled;
-    },
-  }));
+  observe('functions', process, '_fatalException', {
+    after: (_self, args, isHandled) => isHandled === false && printOriginalExcerpt(args[0], args[1] === true, files, reportedRejections),
+  });
 }
 
 function printOriginalExcerpt(error: unknown, isRejection: boolean, files: LoadedSources, reportedRejections: ReportedRejections): void {
@@ -56,7 +53,7 @@ function printOriginalExcerpt(error: unknown, isRejection: boolean, files: Loade
 
 /** When an error leaves a `vm` script, Node marks it as having an excerpt in its stack. */
 function markDecorated(error: Error): void {
-  guarded(() => new Script('throw error').runInNewContext({ error }, { displayErrors: true }));
+  attempt(() => new Script('throw error').runInNewContext({ error }, { displayErrors: true }));
 }
 
 /**

@@ -2,28 +2,23 @@
 
 import { runtimeGlobal } from '../../model/contract/launch.ts';
 import { type Edit, textOf } from '../../model/source/edits.ts';
-import { replaceFunction } from '../base/patchMethod.ts';
+import { fail } from '../base/guard.ts';
+import { intercept, originals } from '../base/patch.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
 
 const probePrefix = `${runtimeGlobal}.`;
 const probeSite = /__tc\$\.(?:\w\((?:__tc\$c,)?|d\.[CNWebklp]\[|d\.[sf]\[__tc\$c\]\[)(\d+)/;
 
-/** For each replacement, the original function. Weak, because some patched objects are short-lived. */
-export type Originals = WeakMap<object, object>;
-
-export function installFunctionText(files: LoadedSources, originals: Originals, prototype: object = Function.prototype): void {
-  const registerPatch = (replacement: object, original: object): void => void originals.set(replacement, original);
+export function installFunctionText(files: LoadedSources, prototype: object = Function.prototype): void {
   /** Restoring a text takes time in proportion to its whole file. At most one entry for each instrumented function. */
   const restored = new Map<string, string>();
-  replaceFunction(prototype, 'toString', registerPatch, (native) => ({
-    apply(_target, self: unknown, args: unknown[]) {
-      const shown = typeof self === 'function' ? (originals.get(self) ?? self) : self;
-      const text: unknown = Reflect.apply(native, shown, args);
-      if (typeof text !== 'string' || !text.includes(probePrefix)) return text;
-      if (!restored.has(text)) restored.set(text, originalText(text, files));
-      return restored.get(text);
-    },
-  }));
+  intercept(prototype, 'toString', (native, self, args) => {
+    const shown = typeof self === 'function' ? (originals.get(self) ?? self) : self;
+    const text: unknown = Reflect.apply(native, shown, args);
+    if (typeof text !== 'string' || !text.includes(probePrefix)) return text;
+    if (!restored.has(text)) restored.set(text, originalText(text, files));
+    return restored.get(text);
+  });
 }
 
 /** Returns the original source of an instrumented function or expression; `text` itself if that can't be determined. */
@@ -35,7 +30,8 @@ export function originalText(text: string, files: LoadedSources): string {
     const { source, edits, firstSite } = file.loaded;
     const start = findStart(text, probe, file);
     return start === undefined ? text : undoEdits(text, start, source, edits, firstSite);
-  } catch {
+  } catch (error) {
+    fail('functions', error);
     return text;
   }
 }

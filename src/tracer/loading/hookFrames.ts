@@ -5,7 +5,9 @@
 //   AsyncResource.runInAsyncScope      in Node 22 always
 //   AsyncResource.runMicrotask
 
-import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../base/patchMethod.ts';
+import { guarded } from '../base/guard.ts';
+import { intercept } from '../base/patch.ts';
+import { getSymbolProperty } from '../base/properties.ts';
 import type { EnableHook } from '../tasks/programHooks.ts';
 
 interface Frame {
@@ -25,17 +27,15 @@ export class HookFrames {
   }
 
   /** Starts to keep track of the hooks that the program enables and disables. */
-  watch(registerPatch: RegisterPatch, enable: EnableHook): void {
+  watch(enable: EnableHook): void {
     const prototype = Object.getPrototypeOf(process.getBuiltinModule('node:async_hooks').createHook({})) as object;
     for (const name of ['enable', 'disable'] as const) {
-      replaceFunction(prototype, name, registerPatch, (original) => ({
-        apply: (_target, self: object, args: unknown[]) => {
-          const proceed = (): unknown => Reflect.apply(original, self, args);
-          const result = name === 'enable' ? enable(self, proceed) : proceed();
-          guarded(() => void (name === 'enable' ? this.#programHooks.add(self) : this.#programHooks.delete(self)));
-          return result;
-        },
-      }));
+      intercept(prototype, name, (original, self, args) => {
+        const proceed = (): unknown => Reflect.apply(original, self, args);
+        const result = name === 'enable' ? enable(self, proceed) : proceed();
+        guarded('functions', () => void (name === 'enable' ? this.#programHooks.add(self) : this.#programHooks.delete(self)));
+        return result;
+      });
     }
   }
 

@@ -5,8 +5,8 @@ import { dirname } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import type { ColumnEdits } from '../../model/source/columnEdits.ts';
 import { isInPackage } from '../../model/userCode.ts';
+import { guarded } from '../base/guard.ts';
 import { Module } from '../base/nodeModules.ts';
-import { guarded, type RegisterPatch } from '../base/patchMethod.ts';
 import type { EnableHook } from '../tasks/programHooks.ts';
 import { findUserScriptName } from './bundles.ts';
 import { installCallSites } from './callSites.ts';
@@ -14,7 +14,7 @@ import { CompileHook } from './compileHook.ts';
 import { type ErrorPlace, ErrorPlaces } from './errorPlaces.ts';
 import { installEvaluated } from './evaluated/installEvaluated.ts';
 import { installFatalExcerpt, type ReportedRejections } from './fatalExcerpt.ts';
-import { installFunctionText, type Originals } from './functionText.ts';
+import { installFunctionText } from './functionText.ts';
 import { HookFrames } from './hookFrames.ts';
 import type { Handover, InstrumentRequest, SelectEdits } from './instrument.ts';
 import { LoadedSources } from './loadedSources.ts';
@@ -43,8 +43,6 @@ export interface LoadingDependencies extends SourceDependencies {
 }
 
 export interface Loading {
-  /** Makes a replacement print as its original. */
-  readonly registerPatch: RegisterPatch;
   readonly triggers: LoadTriggers;
   readonly unsettled: UnsettledAwaits;
   /** To be called before an unhandled rejection is passed to the program's listeners. */
@@ -75,22 +73,20 @@ export interface Loading {
 export function installLoading(dependencies: LoadingDependencies): Loading {
   const files = new LoadedSources();
   const triggers = new LoadTriggers();
-  const originals: Originals = new WeakMap();
-  const registerPatch: RegisterPatch = (replacement, original) => void originals.set(replacement, originals.get(original) ?? original);
   const hasOwnLoader = (): boolean => compileHook.hasLoaderFor('file.ts');
-  const pipeline = new SourcePipeline({ ...dependencies, hasOwnLoader }, files, triggers, watchCoverage(triggers, registerPatch));
-  if (dependencies.isAttached !== true) guarded(() => noteEarlierCode(dependencies.bundles, pipeline.noteUninstrumented));
+  const pipeline = new SourcePipeline({ ...dependencies, hasOwnLoader }, files, triggers, watchCoverage(triggers));
+  if (dependencies.isAttached !== true) guarded('functions', () => noteEarlierCode(dependencies.bundles, pipeline.noteUninstrumented));
   const unsettled = new UnsettledAwaits(files, dependencies.suppressRecording, dependencies.scope);
-  unsettled.watchHooks(registerPatch);
+  unsettled.watchHooks();
   const noteModule = (name: string): void =>
-    guarded(() => {
+    guarded('functions', () => {
       dependencies.onModule?.(name);
       if (isInPackage(name) && dirname(name) !== dependencies.bundles) dependencies.onFile?.(false);
     });
-  const compileHook: CompileHook = new CompileHook(registerPatch, (loaded, path) => {
+  const compileHook: CompileHook = new CompileHook((loaded, path) => {
     noteModule(path);
     if (isInPackage(path)) return undefined;
-    guarded(() => dependencies.onSource?.(loaded.source, path));
+    guarded('functions', () => dependencies.onSource?.(loaded.source, path));
     return prepareSource({ ...loaded, path, url: path, isCompiled: true, isImported: false }, pipeline);
   });
   const load = createLoadHook({
@@ -98,7 +94,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     replacesOldNode: dependencies.replacesOldNode === true,
     compileHook,
     prepare: (file) => {
-      guarded(() => dependencies.onSource?.(file.source, file.path));
+      guarded('functions', () => dependencies.onSource?.(file.source, file.path));
       return prepareSource(file, pipeline);
     },
     beforeLoad: (url) => {
@@ -111,34 +107,32 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     formatOf: (path) => pipeline.formatOf(path),
     hasCustomizationHooks: () => unsettled.hasCustomizationHooks,
   });
-  registerOutermostHooks({ load }, registerPatch, () => unsettled.customizationHooksRegistered());
-  installRequireResolution(pipeline.resolveAsTypeScript, (path) => compileHook.prepareFor(path), registerPatch);
-  installFunctionText(files, originals);
+  registerOutermostHooks({ load }, () => unsettled.customizationHooksRegistered());
+  installRequireResolution(pipeline.resolveAsTypeScript, (path) => compileHook.prepareFor(path));
+  installFunctionText(files);
   const hookFrames = new HookFrames();
-  const callSites = installCallSites(files, hookFrames, registerPatch);
+  const callSites = installCallSites(files, hookFrames);
   const tracerFile = callSites?.corrector.tracerFile;
   if (typeof tracerFile === 'string') {
     hideModule(tracerFile);
-    installUtilCallSites(files, hookFrames, tracerFile, registerPatch);
+    installUtilCallSites(files, hookFrames, tracerFile);
   }
   installEvaluated({
     scope: dependencies.scope,
     noteModule,
     triggers,
-    registerPatch,
     instrument: (request) => pipeline.instrument(request),
     // The tracer's own bundles are scripts of `node:vm` too.
     noteUninstrumented: (what, reason) => (dirname(what) === dependencies.bundles ? undefined : pipeline.noteUninstrumented(what, reason)),
     hideInstrumentation: (realm) => {
       callSites?.correctContext(realm.Error);
-      installFunctionText(files, originals, realm.Function.prototype);
+      installFunctionText(files, realm.Function.prototype);
     },
   });
   const errorPlaces = callSites === undefined ? undefined : new ErrorPlaces(files, callSites);
   const reportedRejections: ReportedRejections = new WeakSet();
-  installFatalExcerpt(files, reportedRejections, registerPatch);
+  installFatalExcerpt(files, reportedRejections);
   return {
-    registerPatch,
     triggers,
     unsettled,
     rejectionReported: (reason) => {
@@ -159,7 +153,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
       return pipeline.instrument({ source, path: url, url, format: 'commonjs', typescript: false }) ?? source;
     },
     hasProgramHooks: () => hookFrames.hasProgramHooks,
-    watchHooks: (enable) => hookFrames.watch(registerPatch, enable),
+    watchHooks: (enable) => hookFrames.watch(enable),
     acceptHandover: (handover) => pipeline.acceptHandover(handover),
   };
 }

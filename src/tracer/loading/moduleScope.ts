@@ -3,7 +3,7 @@
 export interface ModuleScope {
   import(url: string): Promise<unknown>;
   /** A function that is created from text inherits the `import()` of the code that constructs it. */
-  construct(target: CallableFunction, args: readonly unknown[], newTarget: CallableFunction): object;
+  construct(target: NewableFunction, args: readonly unknown[], newTarget: NewableFunction): object;
 }
 
 /** Only for the preload, which passes it to the tracer. */

@@ -1,10 +1,10 @@
 // Turns the source of a user file into the code that Node.js runs: compiles it if it needs that, and instruments it.
 
 import { stripTypeScriptTypes } from 'node:module';
+import { attempt } from '../../model/attempt.ts';
 import type { SourceFormat } from '../../model/source/edits.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import { Module } from '../base/nodeModules.ts';
-import { guarded } from '../base/patchMethod.ts';
 import type { InstrumentRequest } from './instrument.ts';
 import type { TypeScriptPlan } from './typescript/typeScriptFiles.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
@@ -126,7 +126,7 @@ let isWarned = false;
 function transformTypes(source: string, url: string): string | undefined {
   try {
     const transformed = withoutWarnings(() => stripTypeScriptTypes(source, { mode: 'transform', sourceMap: true, sourceUrl: url }));
-    if (!isWarned) guarded(emitNodeWarning);
+    if (!isWarned) attempt(emitNodeWarning);
     isWarned = true;
     return transformed;
   } catch {

@@ -11,9 +11,10 @@ import { attempt } from '../../model/attempt.ts';
 import { isJsxFile, isTypeScriptFile } from '../../model/source/typeScript.ts';
 import { parseJsonFile } from '../../model/texts/jsonFile.ts';
 import { isInPackage } from '../../model/userCode.ts';
+import { guarded } from '../base/guard.ts';
 import { Module } from '../base/nodeModules.ts';
 import { realpathSync, statSync } from '../base/originalFs.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../base/patchMethod.ts';
+import { intercept } from '../base/patch.ts';
 import { registerTracerHooks } from './outermostHooks.ts';
 import { readSource } from './sourceFiles.ts';
 import type { Resolver } from './typescript/tools.ts';
@@ -21,23 +22,17 @@ import type { Resolver } from './typescript/tools.ts';
 type ResolveAsTypeScript = Resolver['resolveAsTypeScript'];
 
 /** @param onFound - called with each file that `require` finds, before it is loaded */
-export function installRequireResolution(
-  resolveAsTypeScript: ResolveAsTypeScript,
-  onFound: (path: string) => void,
-  registerPatch: RegisterPatch,
-): void {
-  replaceFunction(Module, '_findPath', registerPatch, (original) => ({
-    apply(_target, self: unknown, args: unknown[]) {
-      const byNode: unknown = Reflect.apply(original, self, args);
-      const request = args[0];
-      const paths = args[1];
-      const folder = byNode === false && Array.isArray(paths) ? folderOf(paths[0]) : undefined;
-      const isUsers = typeof request === 'string' && folder !== undefined && !isInPackage(folder);
-      const found = isUsers ? (attempt(() => realpathSync(resolveAsTypeScript(request, folder, 'require')!)) ?? byNode) : byNode;
-      if (typeof found === 'string') guarded(() => onFound(found));
-      return found;
-    },
-  }));
+export function installRequireResolution(resolveAsTypeScript: ResolveAsTypeScript, onFound: (path: string) => void): void {
+  intercept(Module, '_findPath', (original, self, args) => {
+    const byNode: unknown = Reflect.apply(original, self, args);
+    const request = args[0];
+    const paths = args[1];
+    const folder = byNode === false && Array.isArray(paths) ? folderOf(paths[0]) : undefined;
+    const isUsers = typeof request === 'string' && folder !== undefined && !isInPackage(folder);
+    const found = isUsers ? (attempt(() => realpathSync(resolveAsTypeScript(request, folder, 'require')!)) ?? byNode) : byNode;
+    if (typeof found === 'string') guarded('functions', () => onFound(found));
+    return found;
+  });
 }
 
 /**

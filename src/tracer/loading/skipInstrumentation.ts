@@ -1,17 +1,18 @@
 // Disables instrumentation while code coverage is collected.
 
-import { patchMethod, type RegisterPatch } from '../base/patchMethod.ts';
+import { observe } from '../base/patch.ts';
 import { isStartedWith } from '../base/startOptions.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
 import type { Transform } from './resultCache.ts';
 
 /** Returns a function that reports whether V8 collects coverage. Test runners start that through the inspector. */
-export function watchCoverage(triggers: LoadTriggers, registerPatch: RegisterPatch): () => boolean {
+export function watchCoverage(triggers: LoadTriggers): () => boolean {
   let isCollected = Boolean(process.env['NODE_V8_COVERAGE']) || isStartedWith('--experimental-test-coverage');
-  triggers.add(/^node:inspector/, () => {
-    patchMethod(process.getBuiltinModule('node:inspector').Session.prototype, 'post', registerPatch, (_session, args, proceed) => {
-      isCollected ||= args[0] === 'Profiler.startPreciseCoverage';
-      return proceed();
+  triggers.add('functions', /^node:inspector/, () => {
+    observe('functions', process.getBuiltinModule('node:inspector').Session.prototype, 'post', {
+      before(_session, args) {
+        isCollected ||= args[0] === 'Profiler.startPreciseCoverage';
+      },
     });
   });
   return () => isCollected;

@@ -4,11 +4,13 @@
 // prints the warning first, and sets the exit code that Node would set.
 
 import { pathToFileURL } from 'node:url';
+import { attempt } from '../../model/attempt.ts';
 import { runtimeGlobal, unsettledExitCode } from '../../model/contract/launch.ts';
 import { callSyntax, debugSyntax } from '../../model/source/probeSyntax.ts';
+import { guarded } from '../base/guard.ts';
 import { Module } from '../base/nodeModules.ts';
 import { realpathSync, writeSync } from '../base/originalFs.ts';
-import { guarded, patchMethod, type RegisterPatch } from '../base/patchMethod.ts';
+import { observe } from '../base/patch.ts';
 import { excerptAt } from './fatalExcerpt.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
 import type { ModuleScope } from './moduleScope.ts';
@@ -58,11 +60,8 @@ export class UnsettledAwaits {
   }
 
   /** Detects asynchronous module hooks, which are registered by `module.register`. */
-  watchHooks(registerPatch: RegisterPatch): void {
-    patchMethod(Module, 'register', registerPatch, (_self, _args, proceed) => {
-      this.customizationHooksRegistered();
-      return proceed();
-    });
+  watchHooks(): void {
+    observe('functions', Module, 'register', { before: () => this.customizationHooksRegistered() });
   }
 
   /** To be called when top-level code suspends at this site. */
@@ -88,7 +87,7 @@ export class UnsettledAwaits {
   print(): void {
     // `process.mainModule` is set if the entry point is CommonJS, which has no top-level await.
     if (process.exitCode !== undefined || process.mainModule !== undefined || this.#areHooksRegistered || !areWarningsOn) return;
-    guarded(() => {
+    attempt(() => {
       const entry = pathToFileURL(realpathSync(process.argv[1] ?? '')).href;
       if (!this.#urls.has(entry)) return;
       const latest = this.#latestSites();
@@ -98,7 +97,7 @@ export class UnsettledAwaits {
         this.#scope,
       );
       afterMicrotasks(() => {
-        guarded(() => this.#printWarning(findUnsettled(entry, latest, settled)));
+        guarded('functions', () => this.#printWarning(findUnsettled(entry, latest, settled)));
         resumeRecording();
       });
     });

@@ -1,6 +1,6 @@
 // Patches `util.getCallSites` to return the same corrected frames as stacks.
 
-import { type RegisterPatch, replaceFunction } from '../base/patchMethod.ts';
+import { intercept } from '../base/patch.ts';
 import type { HookFrames } from './hookFrames.ts';
 import type { LoadedSources } from './loadedSources.ts';
 
@@ -11,30 +11,28 @@ const defaultCount = 10;
 const maxFrames = 200;
 
 /** @param tracerFile - the file name in the tracer's own frames */
-export function installUtilCallSites(files: LoadedSources, hookFrames: HookFrames, tracerFile: string, registerPatch: RegisterPatch): void {
+export function installUtilCallSites(files: LoadedSources, hookFrames: HookFrames, tracerFile: string): void {
   const util = process.getBuiltinModule('node:util');
   const patch = (name: string): unknown =>
-    replaceFunction(util, name, registerPatch, (original) => ({
-      apply(_target, self: unknown, args: unknown[]) {
-        const first = args[0];
-        const second = args[1];
-        const isOptions = typeof first === 'object' && second === undefined;
-        const count = first === undefined || isOptions ? defaultCount : first;
-        const isValid = typeof count === 'number' && Number.isInteger(count) && count >= 1 && count <= maxFrames;
-        if (!isValid) return Reflect.apply(original, self, args as never);
-        const options = isOptions ? first : second;
-        const callArguments = options === undefined ? [maxFrames] : [maxFrames, options];
-        const sites = Reflect.apply(original, self, callArguments as never) as readonly CallSite[];
-        const isHidden = hookFrames.findHidden(
-          sites.map(({ scriptName, functionName }) => ({ file: scriptName, name: functionName })),
-          tracerFile,
-        );
-        return sites
-          .filter((_site, index) => !isHidden[index])
-          .slice(0, count)
-          .map((site) => correctCallSite(site, files));
-      },
-    }));
+    intercept(util, name, (original, self, args) => {
+      const first = args[0];
+      const second = args[1];
+      const isOptions = typeof first === 'object' && second === undefined;
+      const count = first === undefined || isOptions ? defaultCount : first;
+      const isValid = typeof count === 'number' && Number.isInteger(count) && count >= 1 && count <= maxFrames;
+      if (!isValid) return Reflect.apply(original, self, args);
+      const options = isOptions ? first : second;
+      const callArguments = options === undefined ? [maxFrames] : [maxFrames, options];
+      const sites = Reflect.apply(original, self, callArguments) as readonly CallSite[];
+      const isHidden = hookFrames.findHidden(
+        sites.map(({ scriptName, functionName }) => ({ file: scriptName, name: functionName })),
+        tracerFile,
+      );
+      return sites
+        .filter((_site, index) => !isHidden[index])
+        .slice(0, count)
+        .map((site) => correctCallSite(site, files));
+    });
   const getCallSites = patch('getCallSites');
   // Node 22 also has the deprecated `getCallSite`, a wrapper whose prototype is `getCallSites`.
   const deprecatedFunction: unknown = Reflect.get(util, 'getCallSite');

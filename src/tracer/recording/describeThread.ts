@@ -1,13 +1,13 @@
 // Collects the header of a thread's records.
 
+import { dataProperty } from '../base/properties.ts';
 import { readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 import { threadId } from 'node:worker_threads';
 import type { ThreadHeader } from '../../model/contract/threadHeader.ts';
 import { maskText } from '../../model/texts/secrets.ts';
-import { readHeapLimitBytes } from '../features/eventLoop/loopCounters.ts';
-import { readTitle } from '../features/nodes/followIdentity.ts';
 import type { Launch } from '../base/takeLaunch.ts';
+import { getHeapStatistics } from 'node:v8';
 import type { Recorder } from './recorder.ts';
 
 /**
@@ -53,3 +53,20 @@ function readThreadPoolSize(): Pick<ThreadHeader, 'threadPoolSize'> {
   // Only the number, because the value may be any text, and the environment must not be recorded.
   return size === undefined ? {} : { threadPoolSize: String(Number.parseInt(size, 10)) };
 }
+
+/** On Windows, this is the title of the console, and libuv up to 1.51 aborts the process if that is empty. */
+export function readTitle(): unknown {
+  return process.platform === 'win32' ? undefined : dataProperty(process, 'title');
+}
+
+/**
+ * Finds the size of the heap at which V8 aborts the process.
+ * Of the main thread. V8's own figure includes the young generation, which can be several times as large as a limit that was set.
+ */
+function readHeapLimitBytes(): number {
+  const limit = getHeapStatistics().heap_size_limit;
+  const options = `${process.env.NODE_OPTIONS ?? ''} ${process.execArgv.join(' ')}`;
+  const mebibytes = /.*--max[-_]old[-_]space[-_]size[= ](\d+)/s.exec(options)?.[1];
+  return Math.min(limit, Number(mebibytes) * 2 ** 20 || limit);
+}
+

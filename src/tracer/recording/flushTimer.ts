@@ -1,7 +1,7 @@
 // The flush timer: writes buffered records regularly, without keeping the program running or being visible to it.
 
 import { setTimeout } from 'node:timers';
-import { guarded } from '../base/patchMethod.ts';
+import { guarded } from '../base/guard.ts';
 import type { Recorder } from './recorder.ts';
 
 /** A rare duration, because Node.js keeps timers of equal duration in one list, which affects the order in which they fire. */
@@ -53,14 +53,14 @@ export function startFlushTimer(recorder: Recorder, parts: FlushDependencies): N
     pollWaitMs = 0;
     // Guarded, because they call Node.js functions that depend on what the program may have replaced.
     if (isArmed) flush(hasTurned);
-    else guarded(() => parts.notePoll(hasTurned));
+    else guarded('the recording', () => parts.notePoll(hasTurned));
     // More records are likely to follow.
     if (isArmed) wait(flushDelayMs());
-    else guarded(waitForPoll);
+    else guarded('the recording', waitForPoll);
   };
   const flush = (hasTurned: boolean): void => {
     let isNeeded = false;
-    guarded(() => {
+    guarded('the recording', () => {
       isNeeded = parts.afterActivity(hasTurned);
     });
     isArmed = isNeeded || recorder.hasUnwritten;

@@ -10,14 +10,14 @@ import { siteFields } from '../../model/facts/sites.ts';
 import { maskUrls } from '../../model/texts/secrets.ts';
 import { activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
 import type { RecordWriter } from '../../model/wire/recordWriter.ts';
-import type { Activity, ActivityResult } from './activity.ts';
 import type { Clock } from '../base/clock.ts';
 import { requireStack } from '../base/stackOverflow.ts';
+import type { Activity, ActivityResult } from './activity.ts';
 import type { Mapping } from './mapping.ts';
 import { type SegmentLocation, SegmentWriter } from './segmentWriter.ts';
-import type { WorkerSegment } from './workerSegment.ts';
 import { TaskRecorder } from './taskRecorder.ts';
 import { Triggers } from './triggers.ts';
+import type { WorkerSegment } from './workerSegment.ts';
 
 /** Maximum age of a buffered record while the event loop is running. */
 const maxBufferedNs = 20e6;
@@ -87,6 +87,11 @@ export class Recorder extends TaskRecorder {
   /** Changes after each gap and with each new file, because a reader may lack the records before. */
   get checkpoints(): number {
     return this.#segments.checkpoints;
+  }
+
+  /** Whether the objects that are created or used now are followed. */
+  get isFollowing(): boolean {
+    return this.hasFullDetail && !this.isSuppressed;
   }
 
   get hasEnded(): boolean {

@@ -2,8 +2,8 @@
 
 import type { RecordWriter } from '../../model/wire/recordWriter.ts';
 import type { Clock } from '../base/clock.ts';
-import { failedCalls } from '../base/stackOverflow.ts';
 import { PromiseStamp } from '../base/promiseStamp.ts';
+import { failedCalls } from '../base/stackOverflow.ts';
 
 /**
  * The last event, while its record is pending. The next event either merges with it into one record, or causes it to be

@@ -1,11 +1,11 @@
 // Reads from Node's handles and timers whether they keep the event loop running.
 
 import type { HandleKind } from '../../model/kinds/handleKinds.ts';
+import { dataProperty, symbolOf } from '../base/properties.ts';
 
-/** By the type of the async resource, without servers and timers. */
+/** By the type of the async resource, without servers, timers and child processes. */
 export const kindsOfHandles: Readonly<Record<string, HandleKind>> = {
   WORKER: 'worker',
-  PROCESSWRAP: 'child',
   FSEVENTWRAP: 'watcher',
   STATWATCHER: 'watcher',
   TCPWRAP: 'socket',
@@ -22,6 +22,7 @@ export interface Handle {
   readonly recvStart?: unknown;
   /** Undefined once the handle is closed. */
   hasRef?(): boolean | undefined;
+  getAsyncId?(): number;
   getsockname?(into: object): number;
   getpeername?(into: { port?: number }): number;
 }
@@ -39,7 +40,7 @@ export function stateOf(kind: HandleKind, resource: object | undefined): 'open' 
     if ((resource as Timer)._destroyed) return 'closed';
     return isReferenced(resource) ? 'open' : 'passive';
   }
-  const handle = resource as Handle;
+  const handle = (kind === 'child' ? (dataProperty(resource, '_handle') ?? {}) : resource) as Handle;
   const hasRef = handle.hasRef?.();
   if (hasRef === undefined) return 'closed';
   if (kind === 'server' && !hasSocket(handle)) return 'passive';
@@ -66,6 +67,6 @@ let refSymbol: symbol | undefined;
 
 /** Does not call `hasRef`, which the program may have replaced. */
 export function isReferenced(timer: object): boolean {
-  refSymbol ??= Object.getOwnPropertySymbols(timer).find(({ description }) => description === 'refed');
+  refSymbol ??= symbolOf(timer, 'refed');
   return refSymbol !== undefined && (timer as Record<symbol, unknown>)[refSymbol] === true;
 }

@@ -1,13 +1,18 @@
 // Reads the state of three families of streams: those of Node.js and its copies (readable-stream, through2), streamx and minipass.
 
-import { dataProperty } from '../features/messages/transferList.ts';
-import { isFullAndUnread, streamState } from '../features/hangs/obstacleStates.ts';
-import type { ObstacleState } from '../features/hangs/obstacles.ts';
-import { getSymbolProperty } from '../base/patchMethod.ts';
-import { countOfEmitter } from '../features/history/listenerCounts.ts';
-import { closed, idle, type ReadState, type Thing, type ThingState } from '../features/history/history.ts';
-import { type Fill, minExcess } from '../features/hangs/growingBuffers.ts';
-import { ownerOf } from '../features/hangs/tools.ts';
+import { dataProperty, definerOf, getSymbolProperty } from '../base/properties.ts';
+import {
+  closed,
+  countOfEmitter,
+  type Fill,
+  idle,
+  isFullAndUnread,
+  minExcess,
+  type ObstacleState,
+  type ReadState,
+  type ResourceState,
+  streamState,
+} from './states.ts';
 
 export type Side = '_readableState' | '_writableState';
 
@@ -16,17 +21,17 @@ export interface Family {
   excessOf(stream: object, side: Side): Fill | undefined;
   /** What is waiting to be written. */
   backlogOf(stream: object): number;
-  stateOf(stream: object): ObstacleState;
-  readonly thingStateOf: ReadState;
+  obstacleOf(stream: object): ObstacleState;
+  readonly stateOf: ReadState;
 }
 
 type Sides<State> = Readonly<Record<Side, State>>;
 
 /** Undefined if the instances are no streams. */
 export function familyOf(prototype: object): Family | undefined {
-  if (ownerOf(prototype, 'bufferLength') !== undefined && ownerOf(prototype, 'emittedEnd') !== undefined) return minipass;
-  if (ownerOf(prototype, '_write') === undefined && ownerOf(prototype, '_read') === undefined) return undefined;
-  return ownerOf(prototype, '_predestroy') === undefined ? node : streamx;
+  if (definerOf(prototype, 'bufferLength') !== undefined && definerOf(prototype, 'emittedEnd') !== undefined) return minipass;
+  if (definerOf(prototype, '_write') === undefined && definerOf(prototype, '_read') === undefined) return undefined;
+  return definerOf(prototype, '_predestroy') === undefined ? node : streamx;
 }
 
 function hasListener(emitter: object, event: string): boolean {
@@ -34,14 +39,15 @@ function hasListener(emitter: object, event: string): boolean {
 }
 
 const node: Family = {
-  thingStateOf: stateOfNodeStream,
+  stateOf: stateOfNodeStream,
   excessOf(stream, side) {
-    const { length, highWaterMark, objectMode } = (stream as Sides<{ length: number; highWaterMark: number; objectMode: boolean }>)[side];
+    const { length, highWaterMark, objectMode } =
+      (stream as Sides<{ length: number; highWaterMark: number; objectMode: boolean }>)[side] ?? {};
     if (!(length > minExcess * highWaterMark)) return undefined;
     return { size: length, mark: highWaterMark, isObjects: objectMode, isReadable: side === '_readableState' };
   },
   backlogOf: (stream) => streamState(stream, '_writableState')?.length ?? 0,
-  stateOf(stream) {
+  obstacleOf(stream) {
     const state = streamState(stream, '_writableState');
     const output = streamState(stream, '_readableState');
     if (state === undefined || state.finished || state.destroyed || output?.destroyed) return 'done';
@@ -62,7 +68,7 @@ const node: Family = {
 };
 
 /** The amount is in bytes; 0 for objects. */
-function stateOfNodeStream(stream: object, { writes }: Thing): ThingState {
+function stateOfNodeStream(stream: object, writes: number): ResourceState {
   const output = streamState(stream, '_readableState');
   const input = streamState(stream, '_writableState');
   if (output?.destroyed || input?.destroyed || ((output?.endEmitted ?? true) && (input?.finished ?? true))) return closed;
@@ -88,7 +94,7 @@ interface StreamxState {
 }
 
 const streamx: Family = {
-  thingStateOf(stream) {
+  stateOf(stream) {
     const output = (stream as Sides<StreamxState | null>)._readableState;
     if ((stream as { destroyed: boolean }).destroyed) return closed;
     const hasReader = output?.pipeTo || hasListener(stream, 'data') || hasListener(stream, 'readable');
@@ -102,7 +108,7 @@ const streamx: Family = {
     return { size: buffered / unit, mark: Math.ceil(highWaterMark / unit), isObjects: unit > 1, isReadable: side === '_readableState' };
   },
   backlogOf: (stream) => (stream as Sides<StreamxState | null>)._writableState?.buffered ?? 0,
-  stateOf(stream) {
+  obstacleOf(stream) {
     const transform = dataProperty(stream, '_transformState');
     if (transform === undefined || (stream as { destroyed: boolean }).destroyed) return 'done';
     const hasReader =
@@ -124,7 +130,7 @@ interface Minipass {
 
 /** It has no mark: every write returns false unless the stream flows. */
 const minipass: Family = {
-  thingStateOf(stream) {
+  stateOf(stream) {
     const { bufferLength, objectMode, flowing, destroyed, emittedEnd } = stream as Minipass;
     if (destroyed || emittedEnd) return closed;
     return bufferLength > 0 && !flowing && !hasListener(stream, 'readable')
@@ -137,7 +143,7 @@ const minipass: Family = {
     return paused && bufferLength > minExcess ? { size: bufferLength, mark: 0, isObjects: objectMode, isReadable: false } : undefined;
   },
   backlogOf: (stream) => (stream as Minipass).bufferLength,
-  stateOf(stream) {
+  obstacleOf(stream) {
     const { bufferLength, flowing, paused, destroyed } = stream as Minipass;
     if (flowing || paused || destroyed) return 'done';
     return bufferLength > 0 && hasListener(stream, 'drain') && !hasListener(stream, 'readable') ? 'unreadTransform' : 'none';

@@ -1,35 +1,51 @@
 // Finds the user code that is on the stack, at a limited cost.
 
-import { Budget } from '../base/budget.ts';
+import { refuse } from '../base/refusals.ts';
+import { currentEvent } from '../base/topic.ts';
 import type { ErrorPlaces } from '../loading/errorPlaces.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
-import { ErrorSites } from '../features/marks/failureMarks.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import { ErrorSites } from './errorSites.ts';
+import { type Share, Shares, StackBudget } from './stackBudget.ts';
 
-/** Returns the `count` innermost frames in user code, two by default; undefined if the budget is used up. */
-export type CaptureStack = (count?: number) => readonly Frame[] | undefined;
+/** The innermost frames in user code. They are undefined if the budget has refused the stack, and empty if it has no user code. */
+export type UserFrames = readonly Frame[] | undefined;
+
+/** Most stacks without user code come from the routine of a server, so they use up their share sooner. */
+const costWithoutUserCode = 4;
 
 export class UserStacks {
   readonly #recorder: Recorder;
-  readonly places: ErrorPlaces;
+  readonly #budget = new StackBudget();
+  readonly #byKey = new Shares('small', 200);
+  /** Undefined if stacks can't be read. */
+  readonly places: ErrorPlaces | undefined;
   readonly sites: ErrorSites;
 
-  constructor(recorder: Recorder, places: ErrorPlaces) {
+  constructor(recorder: Recorder, places: ErrorPlaces | undefined) {
     this.#recorder = recorder;
     this.places = places;
     this.sites = new ErrorSites(recorder);
   }
 
-  /** Each result has its own budget, so that frequent calls don't take the stacks of rare ones: a burst, and then one per interval. */
-  createCapture(burst = 50, intervalNs = 50e6): CaptureStack {
-    const { clock } = this.#recorder;
-    const budget = new Budget(burst, intervalNs);
-    return (count = 2) => (budget.take(clock.time) ? this.places.callers(count) : undefined);
+  /** It costs nothing if another listener of the same event has read the stack. */
+  capture(share: Share, count = 1): UserFrames {
+    if (currentEvent.stack) return this.places?.callers(count);
+    if (!this.#budget.hasRoom(share, this.#recorder.clock.time)) return refuse('stacks');
+    const frames = this.places?.callers(count);
+    this.#budget.use(share, frames?.length === 0 ? costWithoutUserCode : 1);
+    return frames;
   }
+
+  /** The line of the user's code that is running, or that is `depth` calls further out; 0 if unknown. Each key has a small share. */
+  readonly currentSite = (share: Share | string, depth = 0): number => {
+    const frames = this.capture(typeof share === 'string' ? this.#byKey.of(share) : share, depth + 1);
+    return this.siteOf(frames?.[frames.length - 1]);
+  };
 
   /** 0 if unknown. May read a source map. */
   siteOf(frame: Frame | undefined): number {
-    const place = frame && this.#recorder.withoutRecording(() => this.places.placeOfFrame(frame, false));
+    const place = frame && this.#recorder.withoutRecording(() => this.places?.placeOfFrame(frame, false));
     return place === undefined ? 0 : this.sites.siteOf(place);
   }
 }

@@ -1,7 +1,8 @@
 // Reports when Node creates a message port, hands it a message, and has closed it. Needs no async hooks.
 
 import { MessagePort } from 'node:worker_threads';
-import { guarded, type RegisterPatch, replaceFunction } from '../base/patchMethod.ts';
+import { getPrototypeOf, hasOwn } from '../base/intrinsics.ts';
+import { observe } from '../base/patch.ts';
 
 export interface PortListener {
   created(port: object): void;
@@ -16,31 +17,23 @@ const receivingPorts = Symbol.for('nodejs.internal.kCurrentlyReceivingPorts');
 
 // Captured at startup, because the program may replace them.
 const { hasRef, ref, unref } = MessagePort.prototype as unknown as Record<'hasRef' | 'ref' | 'unref', (this: object) => boolean>;
-const { apply, defineProperty } = Reflect;
-const { hasOwn } = Object;
 
 const noPorts: readonly object[] = [];
 
-export function observePorts(listener: PortListener, registerPatch: RegisterPatch): void {
+export function observePorts(listener: PortListener): void {
   const { prototype } = MessagePort;
-  replaceFunction(Object.getPrototypeOf(prototype) as object, 'on', registerPatch, () => ({
-    apply(target, port: object, args: unknown[]) {
-      // The constructor adds this listener before it adds that property.
-      if (args[0] === 'newListener') guarded(() => port instanceof MessagePort && !hasOwn(port, receivingPorts) && listener.created(port));
-      return apply(target, port, args);
+  observe('ports', getPrototypeOf(prototype), 'on', {
+    // The constructor adds this listener before it adds that property.
+    before: (port, args) =>
+      args[0] === 'newListener' && port instanceof MessagePort && !hasOwn(port, receivingPorts) && listener.created(port),
+  });
+  observe<{ readonly [receivingPorts]?: readonly object[] }>('ports', prototype, dispatch, {
+    before(port, args) {
+      // The program can dispatch events too: `emit` passes two arguments, and `dispatchEvent` an event as the third.
+      if (args.length === 3 && args[2] === undefined) listener.receiving(port, port[receivingPorts] ?? noPorts);
+      else if (args[1] === 'close' && !isOpen(port)) listener.closed(port);
     },
-  }));
-  defineProperty(prototype, dispatch, { configurable: true, writable: true, value: Reflect.get(prototype, dispatch) });
-  replaceFunction(prototype, dispatch, registerPatch, () => ({
-    apply(target, port: { readonly [receivingPorts]?: readonly object[] }, args: unknown[]) {
-      guarded(() => {
-        // The program can dispatch events too: `emit` passes two arguments, and `dispatchEvent` an event as the third.
-        if (args.length === 3 && args[2] === undefined) listener.receiving(port, port[receivingPorts] ?? noPorts);
-        else if (args[1] === 'close' && !isOpen(port)) listener.closed(port);
-      });
-      return apply(target, port, args);
-    },
-  }));
+  });
 }
 
 /** Detects a closed port by the fact that `ref` has no effect on it. Restores the state of an open one. */

@@ -1,8 +1,7 @@
 // Observes the exit of a thread, its unhandled rejections and its signals through process.emit, without adding listeners.
 
 import { util } from '../base/nodeUtil.ts';
-import { observeCalls } from '../base/observedCalls.ts';
-import type { RegisterPatch } from '../base/patchMethod.ts';
+import { observe } from '../base/patch.ts';
 
 type Emit = (this: unknown, ...args: unknown[]) => unknown;
 
@@ -53,8 +52,8 @@ export interface ProcessEvents {
  * C++ code, which reads `emit` when the event loop is empty, gets a wrapper; it is recognized by the otherwise empty stack.
  * If the program listens for unhandled rejections, every reader gets a wrapper. So does Node.js when it starts to listen for a signal.
  */
-export function installProcessEmit(events: ProcessEvents, registerPatch: RegisterPatch): void {
-  const isReadForSignal = watchSignalListening(events, registerPatch);
+export function installProcessEmit(events: ProcessEvents): void {
+  const isReadForSignal = watchSignalListening(events);
   const inherited = Object.getPrototypeOf(Object.getPrototypeOf(process)) as { readonly emit: Emit };
   let assigned: Emit | undefined;
   let wasExiting = false;
@@ -84,7 +83,7 @@ export function installProcessEmit(events: ProcessEvents, registerPatch: Registe
  * For the first listener of a signal, a `newListener` listener of Node.js binds `process.emit` to a new handle.
  * @returns a function that says whether this is that read of `emit`
  */
-function watchSignalListening(events: ProcessEvents, registerPatch: RegisterPatch): () => boolean {
+function watchSignalListening(events: ProcessEvents): () => boolean {
   let isAboutToRead = false;
   const listeners = internals._events.newListener;
   // A single listener is stored without an array.
@@ -96,13 +95,15 @@ function watchSignalListening(events: ProcessEvents, registerPatch: RegisterPatc
     isAboutToRead = false;
     return was;
   };
-  const setFlag = (_self: object, args: readonly unknown[]): (() => void) => {
-    events.onListener(args[0]);
-    isAboutToRead = true;
+  observe('failures', owner, String(key), {
+    raisesLimit: true,
+    before(_self, args) {
+      events.onListener(args[0]);
+      isAboutToRead = true;
+    },
     // The event may not be a signal, or have a handle already.
-    return takeFlag;
-  };
-  observeCalls(owner, String(key), registerPatch, setFlag, () => true);
+    after: takeFlag,
+  });
   return takeFlag;
 }
 

@@ -1,10 +1,8 @@
 // Reports when node:http has parsed the last byte of a response, for which it has no diagnostics channel.
 
 import type { IncomingMessage } from 'node:http';
-import { guarded } from '../base/patchMethod.ts';
-
-// Captured at startup, because the program may replace it.
-const { apply } = Reflect;
+import { guarded } from '../base/guard.ts';
+import { apply } from '../base/intrinsics.ts';
 
 /** Node's internal parser, which has its callbacks at numbered properties. */
 interface Parser {
@@ -22,7 +20,7 @@ export function onResponseEnd(request: object, response: IncomingMessage, listen
     parser[key] = original;
     const result = apply(original, this, args);
     // After a broken connection, the parser is used again for another message.
-    if (response.complete) guarded(listener);
+    if (response.complete) guarded('outgoing calls', listener);
     return result;
   };
 }

@@ -2,15 +2,17 @@
 
 import { type AsyncHook, AsyncLocalStorage, AsyncResource, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
 import { ranSinceReading } from '../base/clock.ts';
-import type { StallDetector } from './stallDetector.ts';
+import { guarded, type Part } from '../base/guard.ts';
+import { apply, getPrototypeOf } from '../base/intrinsics.ts';
 import { util } from '../base/nodeUtil.ts';
-import { getSymbolProperty, guarded } from '../base/patchMethod.ts';
+import { getSymbolProperty } from '../base/properties.ts';
 import { failedCalls } from '../base/stackOverflow.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import { OwnResources } from './ownResources.ts';
 import { createTickWaiter, keepTickShape, PendingTicks } from './pendingTicks.ts';
 import { withoutPromiseTracking } from './promiseHooks.ts';
 import { type ResourceInit, ResourceTypeTable } from './resourceTypeTable.ts';
+import type { StallDetector } from './stallDetector.ts';
 
 const { types } = util;
 
@@ -28,7 +30,7 @@ export interface AsyncResources {
   /** The resource whose callback is running. */
   current(): object;
   /** Calls `listener` for every new resource of these types. */
-  onInit(types: readonly string[], listener: ResourceInit): void;
+  onInit(part: Part, types: readonly string[], listener: ResourceInit): void;
   /** Calls `listener` at the first callback of each resource of Node.js that may have been in use while the hook was disabled. */
   onEarlier(listener: EarlierResource): void;
   /** Calls `before` at the start of every callback of this resource, with the time of the `asyncBefore` record, until {@link unwatch}. */
@@ -49,6 +51,8 @@ export class RecordedResources implements AsyncResources {
   /** Is called at the end of each callback, and before each one for the sake of the promise reactions that have run in between. */
   betweenCallbacks: (() => void) | undefined;
   lastAsyncId = 0;
+  /** How many callbacks the event loop has started while the hook was enabled. */
+  callbacks = 0;
   isEnabled = false;
   readonly #hook = this.#createHook();
   interruptions = 0;
@@ -101,22 +105,25 @@ export class RecordedResources implements AsyncResources {
       init: (asyncId: number, type: string, trigger: number, resource: object) => {
         try {
           this.#init(asyncId, type, trigger, resource);
-        } catch {
+        } catch (error) {
           failedCalls.count++;
+          failedCalls.lastError = error;
         }
       },
       before: (asyncId: number) => {
         try {
           this.#before(asyncId);
-        } catch {
+        } catch (error) {
           failedCalls.count++;
+          failedCalls.lastError = error;
         }
       },
       after: (asyncId: number) => {
         try {
           this.#after(asyncId);
-        } catch {
+        } catch (error) {
           failedCalls.count++;
+          failedCalls.lastError = error;
         }
       },
     };
@@ -135,8 +142,8 @@ export class RecordedResources implements AsyncResources {
   }
 
   /** Must be called before {@link enable}. */
-  onInit(types: readonly string[], listener: ResourceInit): void {
-    for (const type of types) this.#types.listen(type, listener);
+  onInit(part: Part, types: readonly string[], listener: ResourceInit): void {
+    for (const type of types) this.#types.listen(part, type, listener);
   }
 
   onEarlier(listener: EarlierResource): void {
@@ -168,8 +175,7 @@ export class RecordedResources implements AsyncResources {
       this.#ticks.add(asyncId);
       keepTickShape(resource);
     }
-    // No `for…of`, because the program may have replaced the array iterator.
-    for (let i = 0; i < listeners.length; i++) listeners[i]!(asyncId, type, resource, trigger, creationSite);
+    listeners?.publish(asyncId, type, resource, trigger, creationSite);
   }
 
   #isHidden(asyncId: number): boolean {
@@ -200,6 +206,7 @@ export class RecordedResources implements AsyncResources {
   #startTurn(lastActive: number, isKnownTick: boolean): void {
     const recorder = this.#recorder;
     const { time } = recorder.clock;
+    this.callbacks++;
     this.#stallDetector.startTurn(lastActive, time);
     recorder.requestFlush();
     if (time - this.#checkedAt < checkIntervalNs) return;
@@ -234,7 +241,7 @@ export function createCallbackHook(listener: () => void): (isEnabled: boolean, h
   let depth = 0;
   const callbacks = {
     trackPromises: false,
-    before: () => void (depth++ === 0 && guarded(listener)),
+    before: () => void (depth++ === 0 && guarded('callbacks', listener)),
     after: () => void (depth > 0 && depth--),
   };
   const hook = createHook(callbacks);
@@ -255,7 +262,6 @@ function enableHook(hook: AsyncHook, ignoresPromises: boolean): void {
 
 // Captured at startup, because the program may replace them.
 const { enterWith, getStore } = AsyncLocalStorage.prototype;
-const { apply, getPrototypeOf } = Reflect;
 
 export const currentAsyncId: () => number = executionAsyncId;
 

@@ -1,6 +1,6 @@
 // The async resources of the tracer itself, which neither the trace nor the program's async hooks may see.
 
-import { getSymbolProperty } from '../base/patchMethod.ts';
+import { getSymbolProperty } from '../base/properties.ts';
 
 export class OwnResources {
   /** Async ids of resources that the tracer created while recording was suppressed. */

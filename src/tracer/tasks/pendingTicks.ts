@@ -1,6 +1,6 @@
 // Follows the callbacks of `process.nextTick`: which have not run yet, and the shape of their objects.
 
-import { guarded } from '../base/patchMethod.ts';
+import { guarded } from '../base/guard.ts';
 
 const capacity = 1024;
 
@@ -59,7 +59,7 @@ export function keepTickShape(tick: object): void {
 export function createTickWaiter(stop: () => void): (asyncId: number, type: string, trigger: number, resource: object) => void {
   let remaining = maxResourcesBeforeTick;
   return (_asyncId, type, _trigger, resource) =>
-    guarded(() => {
+    guarded('callbacks', () => {
       if (type === 'TickObject') keepTickShape(resource);
       if (copy !== undefined || --remaining === 0) stop();
     });

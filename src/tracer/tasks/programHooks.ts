@@ -1,9 +1,9 @@
 // Hides events from the program's own async hooks that occur only because of the tracer.
 
+import { guarded } from '../base/guard.ts';
+import { util } from '../base/nodeUtil.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import type { RecordedResources } from './asyncResources.ts';
-import { util } from '../base/nodeUtil.ts';
-import { guarded } from '../base/patchMethod.ts';
 
 // Captured at startup, because the program or the tracer may replace it.
 const { getCallSites } = util;
@@ -17,7 +17,7 @@ export function createHookEnabler(recorder: Recorder, resources: RecordedResourc
   // Once a first hook was enabled, V8 may track the running continuation from its start. Later hooks must then see its end.
   let isFirst = true;
   return (hook, proceed) => {
-    guarded(() => resources.own.hideTimerFrom(hook));
+    guarded('callbacks', () => resources.own.hideTimerFrom(hook));
     const { reaction } = recorder;
     const hidesEnd = isFirst && reaction !== undefined && (recorder.isContinuation || isCalledByNode());
     isFirst = false;

@@ -1,12 +1,12 @@
 // Records promises: their creation, their settling, and the reactions that are slices of their own.
 
 import { ranSinceReading } from '../base/clock.ts';
-import type { StallDetector } from './stallDetector.ts';
 import { util } from '../base/nodeUtil.ts';
+import { PromiseStamp } from '../base/promiseStamp.ts';
 import { failedCalls } from '../base/stackOverflow.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import type { PromiseHooks } from './promiseHooks.ts';
-import { PromiseStamp } from '../base/promiseStamp.ts';
+import type { StallDetector } from './stallDetector.ts';
 
 const { types } = util;
 
@@ -43,8 +43,9 @@ export class Promises {
         let id = 0;
         try {
           id = this.#init(parent);
-        } catch {
+        } catch (error) {
           failedCalls.count++;
+          failedCalls.lastError = error;
         }
         // V8 doesn't inline `super()` inside `try`. This needs less of the stack than `#init` has just had.
         if (id !== 0) new PromiseStamp(promise, id);
@@ -59,8 +60,9 @@ export class Promises {
           // reading the clock, then rethrows it. Catching it clears it.
           try {
             this.#settled(promise);
-          } catch {
+          } catch (error) {
             failedCalls.count++;
+            failedCalls.lastError = error;
           }
         }
       },

@@ -4,8 +4,8 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defaultLimits, manifestFileName, parseSegmentFileName } from '../../../src/model/contract/launch.ts';
 import { Clock } from '../../../src/tracer/base/clock.ts';
-import { Recorder } from '../../../src/tracer/recording/recorder.ts';
 import { loadAddon } from '../../../src/tracer/recording/loadAddon.ts';
+import { Recorder } from '../../../src/tracer/recording/recorder.ts';
 
 const [, , writeMode, folder = '.', preload = ''] = process.argv;
 const calls = 2_000_000;

@@ -80,7 +80,7 @@ describe.runIf(process.platform !== 'win32')('if no byte can be written to a fil
 
   it('a thread still reports its trigger', () => {
     const folder = runWithoutSpace(
-      'tracer/triggers.ts',
+      'tracer/recording/triggers.ts',
       `new own.Triggers('.', { time: 1 }, { saveOn: { error: 0 } }).onError('no space')`,
     );
     expect(readTrigger(folder, 'error')).toMatchObject({ detail: 'no space' });

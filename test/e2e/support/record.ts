@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { parseOptions } from '../../../src/cli/arguments/options.ts';
 import { readRecordingOptions, recordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
 import { type RunRequest, runTraced } from '../../../src/host/launch/runTraced.ts';
-import { makeFolder, programs, root, type TracedEnding } from './runs.ts';
+import { makeFolder, programs, rejectTracerFailures, root, type TracedEnding } from './runs.ts';
 
 interface RecordOptions extends Pick<RunRequest, 'thresholds'> {
   readonly node: string;
@@ -46,5 +46,6 @@ export async function record(
     },
   });
   if (failure !== null) throw new Error(failure);
+  rejectTracerFailures(trace);
   return { ...output, ...ended, trace };
 }

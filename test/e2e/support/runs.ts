@@ -2,7 +2,7 @@
 
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
@@ -54,7 +54,14 @@ export async function runTraced(
   const trace = join(makeFolder(), 'run.ctrace');
   const { node, ...rest } = options;
   const ending = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, '--node', node, ...cliArguments], rest);
+  rejectTracerFailures(trace);
   return { ...ending, trace };
+}
+
+/** An error within the tracer fails the test, although it has not harmed the program. */
+export function rejectTracerFailures(trace) {
+  const bytes = existsSync(trace) ? readFileSync(trace) : Buffer.alloc(0);
+  if (bytes.includes(' failed in this thread: ')) throw new Error(loadTrace(trace).trace.header.gaps.join('\n'));
 }
 
 /** A line of the NDJSON export. */

@@ -8,9 +8,9 @@ import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { noLimits, type RecordingLimits } from '../../../src/model/contract/launch.ts';
 import { readFrameHeader, segmentHeaderBytes } from '../../../src/model/stored/segment.ts';
 import { Clock } from '../../../src/tracer/base/clock.ts';
-import { Recorder } from '../../../src/tracer/recording/recorder.ts';
-import type { Mapping } from '../../../src/tracer/recording/mapping.ts';
 import { PromiseStamp } from '../../../src/tracer/base/promiseStamp.ts';
+import type { Mapping } from '../../../src/tracer/recording/mapping.ts';
+import { Recorder } from '../../../src/tracer/recording/recorder.ts';
 import { testManifest } from '../../support/recordStream.ts';
 import { readLines, toText } from './recordLines.ts';
 

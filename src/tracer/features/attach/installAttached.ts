@@ -5,13 +5,14 @@ import type { Debugger, Session } from 'node:inspector';
 import { basename, dirname, join } from 'node:path';
 import { clearInterval, setInterval } from 'node:timers';
 import { fileURLToPath } from 'node:url';
-import { detachFileName, type LaunchContract, runtimeGlobal } from '../../../model/contract/launch.ts';
+import { detachFileName, runtimeGlobal } from '../../../model/contract/launch.ts';
 import type { Edit, Instrumentation } from '../../../model/source/edits.ts';
 import { applyEdits } from '../../../model/source/edits.ts';
 import { isInPackage } from '../../../model/userCode.ts';
+import { guarded } from '../../base/guard.ts';
 import type { Loading } from '../../loading/installLoading.ts';
-import { guarded } from '../../base/patchMethod.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
 import type { RecordedResources } from '../../tasks/asyncResources.ts';
 
 // Captured at startup, because the program may replace it.
@@ -31,8 +32,14 @@ interface LiveEditing {
   hasTime(): boolean;
 }
 
+export const attachedProcess: Feature = {
+  name: 'an attached process',
+  level: 'watch',
+  start: (tracer) => ({ ready: () => installAttached(tracer) }),
+};
+
 /** Does nothing unless the run was started by attaching. */
-export function installAttached(contract: LaunchContract, recorder: Recorder, resources: RecordedResources, loading?: Loading): void {
+function installAttached({ contract, recorder, resources, loading }: Tracer): void {
   const { attached, folder, preload } = contract;
   if (attached === undefined) return;
   const isDetached = (): boolean => exists(join(folder, detachFileName)) || !exists(folder) || !exists(`/proc/${attached.launcher}`);
@@ -59,7 +66,7 @@ function detachWhen(isDetached: () => boolean, recorder: Recorder, resources: Re
     // Keeps the tracer out of new processes and workers.
     recorder.suppressRecording();
   };
-  const timer = recorder.withoutRecording(() => setInterval(() => guarded(check), checkIntervalMs).unref());
+  const timer = recorder.withoutRecording(() => setInterval(() => guarded('an attached process', check), checkIntervalMs).unref());
 }
 
 /**

@@ -1,5 +1,6 @@
 // Records when many outgoing calls wait for a connection of an agent or pool.
 
+import { SafeWeakRef } from '../../base/intrinsics.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { RecentValues } from '../sharedState/recentValues.ts';
 import type { ReadSize } from './queueSizes.ts';
@@ -17,8 +18,6 @@ interface Queue {
 /** Shorter queues have no records. */
 const minLength = 100;
 const maxQueues = 16;
-// Captured at startup, because the program may replace it.
-const Weak = WeakRef;
 
 export class CallQueues {
   readonly #recorder: Recorder;
@@ -32,7 +31,7 @@ export class CallQueues {
   }
 
   add(owner: object, host: string, read: ReadSize): void {
-    const queue = this.#byOwner.get(owner) ?? { owner: new Weak(owner), read, host, callNs: 0, peak: 0, recordedPeak: 0 };
+    const queue = this.#byOwner.get(owner) ?? { owner: new SafeWeakRef(owner), read, host, callNs: 0, peak: 0, recordedPeak: 0 };
     queue.host = host;
     if (this.#queues.includes(queue)) return;
     queue.callNs = this.#lastCallNs.get(host) ?? 0;

@@ -1,11 +1,11 @@
 // Follows the clients of node:http and undici, which implements `fetch`, through their diagnostics channels.
 
 import type { IncomingMessage } from 'node:http';
-import { subscribe } from '../messages/httpNames.ts';
-import { onResponseEnd } from '../../sources/responseEnd.ts';
-import { dataProperty } from '../messages/transferList.ts';
-import { getSymbolProperty } from '../../base/patchMethod.ts';
+import { subscribe } from '../../base/guard.ts';
+import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
+import { onResponseEnd } from '../../sources/responseEnd.ts';
 import { CallQueues } from './callQueues.ts';
 import { OutgoingCalls } from './outgoingCalls.ts';
 import { followUndiciPools, queuedInAgent } from './queueSizes.ts';
@@ -33,23 +33,25 @@ interface UndiciRequest {
 /** Keeps the time for each check of open requests small. */
 const intervalPerRequestNs = 50_000;
 
-/** Returns the function to call shortly after the program has run. `onStart`: for each call that level `full` records. */
-export function installCalls(recorder: Recorder, onStart: () => void): () => void {
-  const calls = new OutgoingCalls(recorder, onStart);
+export const outgoingCalls: Feature = { name: 'outgoing calls', level: 'watch', start: installCalls };
+
+function installCalls({ recorder }: Tracer): Listening {
+  const calls = new OutgoingCalls(recorder);
   const queues = new CallQueues(recorder);
   const checkOpen = followHttp(recorder, calls, queues);
   followUndici(calls, queues);
-  return () => {
+  const check = (): void => {
     checkOpen();
     queues.recordChanges();
   };
+  return { afterActivity: check, beforeEnd: check };
 }
 
 /** No channel reports an upgrade, or a connection that breaks during the body. The function finds these. */
 function followHttp(recorder: Recorder, calls: OutgoingCalls, queues: CallQueues): () => void {
   const open = new Set<ClientRequest>();
   const end = (request: ClientRequest, error?: unknown): void => void (open.delete(request) && calls.end(request, error));
-  subscribe('http.client.request.created', (message) => {
+  subscribe('outgoing calls', 'http.client.request.created', (message) => {
     const request = message.request as ClientRequest;
     const host = hostOf(request);
     const startNs = calls.start(request, { method: request.method, host, path: request.path }, Number(headerOf(request, 'content-length')));
@@ -59,14 +61,14 @@ function followHttp(recorder: Recorder, calls: OutgoingCalls, queues: CallQueues
       queues.add(agent, host, queuedInAgent);
     queues.onCall(host, startNs);
   });
-  subscribe('http.client.request.start', ({ request }) => calls.send(request as object));
-  subscribe('http.client.response.finish', (message) => {
+  subscribe('outgoing calls', 'http.client.request.start', ({ request }) => calls.send(request as object));
+  subscribe('outgoing calls', 'http.client.response.finish', (message) => {
     const request = message.request as ClientRequest;
     const response = message.response as IncomingMessage;
     calls.respond(request, response.statusCode!);
     onResponseEnd(request, response, () => end(request));
   });
-  subscribe('http.client.request.error', ({ request, error }) => end(request as ClientRequest, error));
+  subscribe('outgoing calls', 'http.client.request.error', ({ request, error }) => end(request as ClientRequest, error));
   let nextCheckNs = 0;
   return () => {
     if (open.size === 0 || recorder.clock.time < nextCheckNs) return;
@@ -90,20 +92,20 @@ function headerOf(request: ClientRequest, name: string): unknown {
 }
 
 function followUndici(calls: OutgoingCalls, queues: CallQueues): void {
-  subscribe('undici:request:create', (message) => {
+  subscribe('outgoing calls', 'undici:request:create', (message) => {
     const request = message.request as UndiciRequest;
     // No channel reports the response to an upgrade.
     if (request.upgrade || request.method === 'CONNECT') return;
     const host = hostOfOrigin(request.origin);
     queues.onCall(host, calls.start(request, { method: request.method, host, path: request.path }, request.contentLength));
   });
-  subscribe('undici:client:sendHeaders', ({ request }) => calls.send(request as object));
-  subscribe('undici:request:headers', ({ request, response }) => {
+  subscribe('outgoing calls', 'undici:client:sendHeaders', ({ request }) => calls.send(request as object));
+  subscribe('outgoing calls', 'undici:request:headers', ({ request, response }) => {
     const { statusCode } = response as { readonly statusCode: number };
     if (statusCode >= 200) calls.respond(request as object, statusCode);
   });
-  subscribe('undici:request:trailers', ({ request }) => calls.end(request as object));
-  subscribe('undici:request:error', ({ request, error }) => calls.end(request as object, error ?? null));
+  subscribe('outgoing calls', 'undici:request:trailers', ({ request }) => calls.end(request as object));
+  subscribe('outgoing calls', 'undici:request:error', ({ request, error }) => calls.end(request as object, error ?? null));
   followUndiciPools((pool, host, read) => queues.add(pool, host, read));
 }
 

@@ -1,9 +1,10 @@
 // Records each HTTP request of a client as an activity, from its creation until the end of its response.
 
 import { statusOf } from '../../../model/wire/responses.ts';
+import { dataProperty } from '../../base/properties.ts';
 import type { Activity, ActivityResult } from '../../recording/activity.ts';
-import { dataProperty } from '../messages/transferList.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import { topicOf } from '../../sources/topics.ts';
 import { createNameLimit, normalizePath, urlPathOf } from '../requests/frameworkRoutes.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
 import { CallTargets, type Target } from './callTargets.ts';
@@ -32,7 +33,6 @@ const rateLimitStatus = 429;
 /** `request`: the object that stands for a call in its client. */
 export class OutgoingCalls {
   readonly #recorder: Recorder;
-  readonly #onStart: () => void;
   readonly #calls = new WeakMap<object, Call>();
   readonly #targets: CallTargets;
   readonly #name = createNameLimit();
@@ -41,8 +41,7 @@ export class OutgoingCalls {
   );
   readonly #lateBudget = new RequestBudget(() => this.#recorder.note('Some slow or failed outgoing calls are missing from their lanes.'));
 
-  constructor(recorder: Recorder, onStart: () => void) {
-    this.#onStart = onStart;
+  constructor(recorder: Recorder) {
     this.#recorder = recorder;
     this.#targets = new CallTargets(recorder);
   }
@@ -53,7 +52,7 @@ export class OutgoingCalls {
     const isRecorded = this.#budget.take(recorder.now(), !recorder.hasFullDetail);
     const activity = isRecorded ? recorder.startActivity('outgoing', this.#nameOf({ method, host, path })) : undefined;
     const startNs = recorder.clock.time;
-    if (isRecorded && recorder.hasFullDetail) this.#onStart();
+    if (isRecorded && recorder.hasFullDetail) topicOf('callStarted').publish();
     // Only level `full` has the causes that show whether a call is a retry.
     const key = isRecorded && recorder.hasFullDetail && `${method} ${host} ${path} ${typeof length === 'number' ? length : ''}`;
     this.#calls.set(request, {

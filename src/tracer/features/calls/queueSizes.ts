@@ -1,9 +1,9 @@
 // Reads how many calls wait for a connection in an `http.Agent`, or in a pool or client of undici.
 
 import { EventEmitter } from 'node:events';
-import { subscribe } from '../messages/httpNames.ts';
-import { dataProperty } from '../messages/transferList.ts';
-import { getSymbolProperty, guarded } from '../../base/patchMethod.ts';
+import { guarded, subscribe } from '../../base/guard.ts';
+import { apply, defineProperty, getPrototypeOf } from '../../base/intrinsics.ts';
+import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
 
 export type ReadSize = (owner: object) => number;
 
@@ -22,12 +22,12 @@ const queuedInClient: ReadSize = (client) =>
 const maxSearchesPerHost = 20;
 const maxHosts = 100;
 // Captured at startup, because the program may replace them.
-const { apply, defineProperty, deleteProperty, get, getPrototypeOf } = Reflect;
+const { deleteProperty, get } = Reflect;
 
 /** The calls in the queue of a pool are on no channel, and a client does not refer to its pool. But the pool repeats its event `connect`. */
 export function followUndiciPools(add: (owner: object, host: string, read: ReadSize) => void): void {
   const searches = new Map<string, number>();
-  subscribe('undici:client:connected', ({ connectParams, socket }) => {
+  subscribe('outgoing calls', 'undici:client:connected', ({ connectParams, socket }) => {
     const host = String(dataProperty(connectParams, 'host'));
     const count = searches.get(host) ?? (searches.size < maxHosts ? 0 : maxSearchesPerHost);
     const client = getSymbolProperty(socket as object, 'client');
@@ -52,7 +52,7 @@ function findEmitters(client: object, found: (emitters: readonly object[]) => vo
     try {
       return apply(get(EventEmitter.prototype, 'emit'), this, args);
     } finally {
-      if (isOutermost && deleteProperty(base!, 'emit')) guarded(() => found(emitters));
+      if (isOutermost && deleteProperty(base!, 'emit')) guarded('outgoing calls', () => found(emitters));
     }
   }
   defineProperty(base, 'emit', { value: emit, configurable: true, writable: true });

@@ -1,9 +1,9 @@
 // Follows the coroutines of code that was instrumented for a debugger, to find out when and how they end.
 
 import { util } from '../../base/nodeUtil.ts';
-import type { Probes } from '../probes/probes.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { PromiseHooks } from '../../tasks/promiseHooks.ts';
+import type { Probes } from '../probes/probes.ts';
 
 interface Task {
   readonly site: number;

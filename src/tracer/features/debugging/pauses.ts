@@ -2,9 +2,9 @@
 
 import type { Debugger } from 'node:inspector';
 import { pathToFileURL } from 'node:url';
-import type { StallDetector } from '../../tasks/stallDetector.ts';
-import { guarded } from '../../base/patchMethod.ts';
+import { guarded } from '../../base/guard.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { StallDetector } from '../../tasks/stallDetector.ts';
 
 export class Pauses {
   readonly #recorder: Recorder;
@@ -32,8 +32,8 @@ export class Pauses {
       if (url.startsWith('node:')) this.#nodeScripts.add(scriptId);
       else if (url === preloadUrl) this.#tracerScript = scriptId;
     });
-    session.on('Debugger.paused', ({ params }) => guarded(() => this.#begin(params)));
-    session.on('Debugger.resumed', () => guarded(() => this.#end()));
+    session.on('Debugger.paused', ({ params }) => guarded('a debugged program', () => this.#begin(params)));
+    session.on('Debugger.resumed', () => guarded('a debugged program', () => this.#end()));
     session.post('Debugger.enable', { maxScriptsCacheSize: 0 });
     // V8 skips a file or ignores breakpoints only if all sessions want that. This leaves the decision to the debugger.
     session.post('Debugger.setBlackboxPatterns', { patterns: ['.'], skipAnonymous: true });

@@ -2,8 +2,10 @@
 
 import { constants, PerformanceObserver, performance } from 'node:perf_hooks';
 import { codeOf, spanKinds } from '../../../model/vocabulary.ts';
-import { guarded } from '../../base/patchMethod.ts';
+import { guarded } from '../../base/guard.ts';
+import { symbolOf } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
 
 const elapsedMs: () => number = performance.now.bind(performance);
 const gc: number = codeOf(spanKinds, 'gc');
@@ -22,18 +24,20 @@ interface GcEntry {
   readonly detail?: { readonly kind?: number };
 }
 
+export const garbageCollections: Feature = { name: 'garbage collections', level: 'watch', start: installGcSpans };
+
 /**
  * Uses a performance observer, but takes the entries from its internal method `kMaybeBuffer`. The observer's callback would run
  * in an immediate, which the program could see, and which would keep the process running for another turn of the event loop.
  * Node.js versions without that method get no spans. Collections are reported in a later turn.
  */
-export function installGcSpans(recorder: Recorder): void {
-  const bufferMethod = Object.getOwnPropertySymbols(PerformanceObserver.prototype).find(
-    ({ description }) => description === 'kMaybeBuffer',
-  );
+function installGcSpans({ recorder, contract, isSimulated }: Tracer): void {
+  // Each step causes garbage collections, so a debugger that steps through their observer would never get to its end.
+  if (contract.isDebugged || isSimulated) return;
+  const bufferMethod = symbolOf(PerformanceObserver.prototype, 'kMaybeBuffer');
   if (bufferMethod === undefined) return;
   const observer = new PerformanceObserver(() => {});
-  Object.defineProperty(observer, bufferMethod, { value: (entry: GcEntry) => guarded(() => record(recorder, entry)) });
+  Object.defineProperty(observer, bufferMethod, { value: (entry: GcEntry) => guarded('the event loop', () => record(recorder, entry)) });
   observer.observe({ entryTypes: ['gc'] });
 }
 

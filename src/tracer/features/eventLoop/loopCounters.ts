@@ -5,10 +5,13 @@ import { getHeapStatistics } from 'node:v8';
 import { isMainThread } from 'node:worker_threads';
 import { counterScale } from '../../../model/trace/counters.ts';
 import { type CounterKind, codeOf, counterKinds } from '../../../model/vocabulary.ts';
+import { guarded } from '../../base/guard.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Feature } from '../../sources/feature.ts';
 
 // Captured at startup, because the program may replace them.
-const utilization: () => { readonly idle: number; readonly active: number } = performance.eventLoopUtilization.bind(performance);
+const elapsedMs: () => number = performance.now.bind(performance);
+const { nodeTiming } = performance;
 const cpuUsage: typeof process.cpuUsage = process.cpuUsage.bind(process);
 const residentMemory: () => number = process.memoryUsage.rss.bind(process.memoryUsage);
 
@@ -75,7 +78,9 @@ export class LoopCounters {
   }
 
   #eventLoopUtilization(): number {
-    const { idle, active } = utilization();
+    // `performance.eventLoopUtilization` would call `process.hrtime`, which fake timers replace.
+    const { loopStart, idleTime: idle } = nodeTiming;
+    const active = loopStart > 0 ? elapsedMs() - loopStart - idle : 0;
     const busy = active - this.#activeMs;
     const total = busy + idle - this.#idleMs;
     this.#activeMs = active;
@@ -91,13 +96,19 @@ export class LoopCounters {
   }
 }
 
-/**
- * Finds the size of the heap at which V8 aborts the process.
- * Of the main thread. V8's own figure includes the young generation, which can be several times as large as a limit that was set.
- */
-export function readHeapLimitBytes(): number {
-  const limit = getHeapStatistics().heap_size_limit;
-  const options = `${process.env.NODE_OPTIONS ?? ''} ${process.execArgv.join(' ')}`;
-  const mebibytes = /.*--max[-_]old[-_]space[-_]size[= ](\d+)/s.exec(options)?.[1];
-  return Math.min(limit, Number(mebibytes) * 2 ** 20 || limit);
-}
+export const loopCounters: Feature = {
+  name: 'counters',
+  level: 'watch',
+  start({ recorder, isSimulated }) {
+    if (isSimulated) return;
+    const counters = new LoopCounters(recorder, process.platform);
+    return {
+      ready() {
+        recorder.beforeBuffering = () => guarded('counters', () => counters.sampleAtLastReading());
+      },
+      afterActivity: () => counters.sample(),
+      // At level `watch`, only this sample shows the work of the last callbacks. Outside of Linux, nothing else shows their CPU time.
+      beforeEnd: () => (!recorder.hasFullDetail || process.platform !== 'linux') && counters.sample(),
+    };
+  },
+};

@@ -3,15 +3,12 @@
 import { dirname, join, sep, toNamespacedPath } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
-import type { LaunchContract } from '../../../model/contract/launch.ts';
 import { busiestPackage, busiestStack, parseSamples, type StackSample, samplesFileSuffix } from '../../../model/contract/stackSamples.ts';
-import type { StallListener } from '../../tasks/stallDetector.ts';
+import { guarded } from '../../base/guard.ts';
 import type { ErrorPlace } from '../../loading/errorPlaces.ts';
-import { readFileSync } from '../../base/originalFs.ts';
-import { guarded } from '../../base/patchMethod.ts';
-import type { Recorder } from '../../recording/recorder.ts';
-import type { Watchdog } from '../../recording/mapping.ts';
+import { readSource } from '../../loading/sourceFiles.ts';
 import type { UserStacks } from '../../resources/userStacks.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
 
 /** The addon calls V8, whose binary interface can change with each major version of Node.js. */
 const testedNodes: readonly number[] = [22, 24, 26];
@@ -20,20 +17,16 @@ const wakeAfterIdleNs = 8e6;
 /** More than two ticks of the watchdog, also on a busy machine. */
 const minLateNs = 45e6;
 
-/** Undefined if the thread can't be sampled. */
-export function sampleStalls(
-  watchdog: Watchdog,
-  contract: LaunchContract,
-  recorder: Recorder,
-  stacks: UserStacks,
-): StallListener | undefined {
+export const stallStacks: Feature = { name: 'stalls', level: 'watch', start: sampleStalls };
+
+function sampleStalls({ addon: watchdog, contract, recorder, stacks, stallDetector, isSimulated }: Tracer): void {
   const isTested = testedNodes.includes(Number.parseInt(process.versions.node, 10)) && process.versions.electron === undefined;
-  if (!isMainThread || !isTested || contract.isDebugged) return undefined;
+  if (!isMainThread || !isTested || contract.isDebugged || isSimulated || watchdog === undefined) return;
   const file = toNamespacedPath(join(contract.folder, process.pid + samplesFileSuffix));
   const included = (contract.includedPaths ?? []).map((path) => `${path}\n${pathToFileURL(path).href}\n`).join('');
   watchdog.startWatchdog(file, dirname(contract.preload) + sep, BigInt(contract.origin), included);
   let wokenAtIdleNs = 0;
-  return {
+  stallDetector.listener = {
     onTurn(idleNs) {
       if (idleNs - wokenAtIdleNs < wakeAfterIdleNs) return;
       wokenAtIdleNs = idleNs;
@@ -41,7 +34,7 @@ export function sampleStalls(
     },
     onStall(startNs, endNs) {
       const record = (site: number, callee: string): void => recorder.observe('stallFrame', site, { stallNs: startNs, callee });
-      guarded(() => {
+      guarded('the event loop', () => {
         const samples = parseSamples(watchdog.takeSamples());
         const library = busiestPackage(samples, startNs, endNs);
         if (library !== null) recorder.observe('stallPackage', 0, { stallNs: startNs, name: library.name, ns: Math.round(library.ns) });
@@ -57,7 +50,7 @@ export function sampleStalls(
 function findBusiest(samples: readonly StackSample[], startNs: number, endNs: number, stacks: UserStacks): readonly SampledPlace[] {
   const busiest = busiestStack(samples, startNs, endNs);
   const places = busiest.flatMap((frame) => {
-    const place = stacks.places.placeOfFrame(frame, true);
+    const place = stacks.places?.placeOfFrame(frame, true);
     return place === undefined ? [] : [{ ...place, callee: frame.callee }];
   });
   const isLate = samples.some(
@@ -75,14 +68,14 @@ const maxLinesBack = 4;
 
 /**
  * Corrects a sample that V8 delayed until after a long native call, so that it shows the next call of a JavaScript function.
- * `stack`: innermost first. @throws the Node.js system error if the source can't be read
+ * `stack`: innermost first.
  */
 function correctLateSample(stack: readonly SampledPlace[]): readonly SampledPlace[] {
   // A function that calls nothing has only just been entered.
   const callers = stack[0]?.callee === '' && stack.length > 1 ? stack.slice(1) : stack;
   const top = callers[0];
   if (top === undefined || top.callee.endsWith('Sync')) return callers;
-  const lines = readFileSync(top.file, 'utf8').split('\n', top.line);
+  const lines = (readSource(top.file) ?? '').split('\n', top.line);
   for (let line = lines.length; line >= Math.max(1, top.line - maxLinesBack); line--) {
     const text = lines[line - 1]!;
     // The preceding lines belong to another function.

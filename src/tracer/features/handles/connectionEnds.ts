@@ -1,133 +1,42 @@
-// Installs the records that take their source location from the stack: stalls, handles, closed connections and second answers.
+// Records which code closes a TCP connection first, and the clients that fail because of it.
 
-import type { LaunchContract } from '../../../model/contract/launch.ts';
-import { installEmitters } from '../../sources/emitters.ts';
-import type { StallDetector } from '../../tasks/stallDetector.ts';
-import type { Loading } from '../../loading/installLoading.ts';
-import type { ErrorSites } from '../marks/failureMarks.ts';
-import type { Spelling } from '../messages/names/nameTexts.ts';
-import { ownerOf } from '../messages/socketIdentity.ts';
-import { dataProperty } from '../messages/transferList.ts';
-import { Duties } from '../hangs/duties.ts';
-import { stateOfChild } from '../hangs/obstacleStates.ts';
-import type { Obstacles } from '../hangs/obstacles.ts';
-import { watchResponses } from '../hangs/watchResponses.ts';
-import { getSymbolProperty } from '../../base/patchMethod.ts';
-import type { Recorder } from '../../recording/recorder.ts';
-import type { Watchdog } from '../../recording/mapping.ts';
-import type { AsyncResources } from '../../tasks/asyncResources.ts';
-import { Things } from '../history/history.ts';
-import { followDatagramServers } from './datagramServers.ts';
-import type { HandleOrigins } from './handleOrigins.ts';
-import { followHandles } from './handleOrigins.ts';
-import { OpenHandles } from './openHandles.ts';
-import { type WatchedAnswers, watchAnswers } from '../requests/secondResponses.ts';
-import { sampleStalls } from '../eventLoop/stallStacks.ts';
-import { UserStacks } from '../../resources/userStacks.ts';
-import { WorkOrigins } from '../calls/workOrigins.ts';
-
-interface StackDependencies {
-  readonly contract: LaunchContract;
-  readonly recorder: Recorder;
-  readonly resources: AsyncResources;
-  readonly stallDetector: StallDetector;
-  readonly loading: Loading | undefined;
-  readonly obstacles: Obstacles;
-  /** Undefined if no names are recorded. */
-  readonly spelling: Spelling | undefined;
-  readonly watchdog: Watchdog | undefined;
-}
-
-export interface StackRecords extends WatchedAnswers {
-  readonly handles: OpenHandles;
-  readonly things: Things;
-  readonly workOrigins: WorkOrigins;
-  readonly sites: ErrorSites;
-  readonly onConnectionEnd: OnConnectionEnd;
-  /** See `installEmitters`. */
-  setWrappers(isInPlace: boolean): void;
-  /** The line of the user's code that is running, or that is `depth` calls further out; 0 if it is unknown, or if too many were requested with this key. */
-  currentSite(key: string, depth: number): number;
-  /** The same, with a larger budget. */
-  siteOfFileAccess(): number;
-}
-
-/** `key`: see `tcpIdentity`. */
-type OnConnectionEnd = (handle: object, key: string) => void;
+import { dataProperty, getSymbolProperty, ownerOf } from '../../base/properties.ts';
+import { Share } from '../../resources/stackBudget.ts';
+import type { Feature } from '../../sources/feature.ts';
 
 interface ReadableState {
   readonly ended: boolean;
   readonly errored: unknown;
 }
 
-/** Undefined if stacks can't be read. */
-export function installStacks(dependencies: StackDependencies): StackRecords | undefined {
-  const { contract, recorder, resources, stallDetector, loading, obstacles, spelling, watchdog } = dependencies;
-  if (loading?.places === undefined) return undefined;
-  const stacks = new UserStacks(recorder, loading.places);
-  const handles = new OpenHandles(recorder, stacks, followDatagramServers(loading.registerPatch));
-  const origins = followHandles(resources, stacks, handles);
-  resources.onInit(['PROCESSWRAP'], (_asyncId, _type, handle) => {
-    const frame = origins.get(handle)?.[0];
-    obstacles.watch(handle, () => stacks.siteOf(frame), stateOfChild);
-  });
-  watchResponses(obstacles, stacks);
-  obstacles.duties = new Duties(recorder, stacks);
-  const things = new Things(recorder, stacks);
-  const workOrigins = new WorkOrigins(recorder, stacks, resources);
-  const setWrappers = installEmitters({ contract, recorder, stacks, obstacles, things, workOrigins, loading, spelling });
-  const answers = watchAnswers(recorder, stacks, loading.registerPatch);
-  stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
-  const captureAccess = stacks.createCapture(200, 20e6);
-  return {
-    handles,
-    things,
-    workOrigins,
-    sites: stacks.sites,
-    ...answers,
-    setWrappers,
-    currentSite: followCallers(stacks),
-    siteOfFileAccess: () => stacks.siteOf(captureAccess(1)?.[0]),
-    onConnectionEnd: recordConnectionEnds(recorder, stacks, origins),
-  };
-}
+const share = new Share();
 
-/** Further keys share one budget. */
-const maxBudgets = 200;
-/** Further budgets are smaller, because many keys usually contain ids. */
-const maxLargeBudgets = 30;
-
-function followCallers(stacks: UserStacks): StackRecords['currentSite'] {
-  const captures = new Map([['', stacks.createCapture()]]);
-  return (key, depth) => {
-    if (!captures.has(key) && captures.size < maxBudgets)
-      captures.set(key, captures.size <= maxLargeBudgets ? stacks.createCapture(10, 250e6) : stacks.createCapture(2, 2e9));
-    return stacks.siteOf((captures.get(key) ?? captures.get('')!)(depth + 1)?.at(-1));
-  };
-}
-
-/** Records which code closes a TCP connection first, and the clients that fail because of it. */
-function recordConnectionEnds(recorder: Recorder, stacks: UserStacks, origins: HandleOrigins): OnConnectionEnd {
-  const capture = stacks.createCapture();
-  return (handle, key) => {
-    const socket = ownerOf(handle);
-    const state = dataProperty(socket, '_readableState') as ReadableState;
-    const local = portBefore(key, key.indexOf('>'));
-    const remote = portBefore(key, key.length);
-    const code = failureOf(socket, state);
-    // Only this direction, because it is normal for a server that clients go away.
-    if (dataProperty(socket, 'server')) {
-      if (code === undefined && !state.ended)
-        recorder.observe('connectionClosed', stacks.siteOf(capture()?.[0]), { serverPort: local, clientPort: remote });
-    } else if (code !== undefined) {
-      recorder.observe('connectionFailed', stacks.siteOf(origins.get(handle)?.[0]), {
-        serverPort: remote,
-        clientPort: local,
-        errorCode: code,
-      });
-    }
-  };
-}
+export const connectionEnds: Feature = {
+  name: 'closed connections',
+  level: 'watch',
+  start: ({ recorder, registry, stacks }) => ({
+    connectionEnding(handle, key) {
+      const socket = ownerOf(handle);
+      const state = dataProperty(socket, '_readableState') as ReadableState | undefined;
+      // A handle that is passed to another process has no socket.
+      if (state === undefined) return;
+      const local = portBefore(key, key.indexOf('>'));
+      const remote = portBefore(key, key.length);
+      const code = failureOf(socket, state);
+      // Only this direction, because it is normal for a server that clients go away.
+      if (dataProperty(socket, 'server')) {
+        if (code === undefined && !state.ended)
+          recorder.observe('connectionClosed', stacks.currentSite(share), { serverPort: local, clientPort: remote });
+      } else if (code !== undefined) {
+        recorder.observe('connectionFailed', stacks.siteOf(registry.of(handle)?.origin?.[0]), {
+          serverPort: remote,
+          clientPort: local,
+          errorCode: code,
+        });
+      }
+    },
+  }),
+};
 
 function portBefore(key: string, end: number): number {
   return Number(key.slice(key.lastIndexOf(':', end) + 1, end));

@@ -1,75 +1,117 @@
 // Records which handles keep the thread running, grouped by the code that created them.
-//
-// A signal can end the process at any time, so changes are recorded shortly after each turn of the event loop.
 
 import type { HandleKind } from '../../../model/kinds/handleKinds.ts';
+import type { Part } from '../../base/guard.ts';
+import { countLackingLine } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
-import type { Recorder } from '../../recording/recorder.ts';
 import { type Handle, remotePortOf, stateOf } from '../../resources/handleState.ts';
-import type { UserStacks } from '../../resources/userStacks.ts';
+import { type Moment, Resource, type Watch } from '../../resources/resource.ts';
+import type { Tracer } from '../../sources/feature.ts';
+import { followDatagramServers } from './datagramServers.ts';
 
 /** The site of a probe, or frames in user code. */
-export type Origin = number | readonly Frame[];
+type Origin = number | readonly Frame[];
 
 interface Group {
   readonly id: number;
   readonly kind: HandleKind;
   readonly origin: Origin;
-  readonly members: WeakRef<object>[];
-  isOpen: boolean;
+  /** How many of its handles are watched, and how many of them were open when they were last read. */
+  members: number;
+  open: number;
+  isRecordedOpen: boolean;
 }
 
-/** Further handles are ignored until others have been closed. */
-const maxGroups = 200;
-const maxMembers = 16;
-// Captured at startup, because the program may replace it.
-const Weak = WeakRef;
+/** Short timeouts end by themselves, so this many show that their line keeps the thread running. */
+const maxShortTimeouts = 16;
+
+class Member implements Watch {
+  readonly part: Part = 'handles';
+  readonly #handles: OpenHandles;
+  readonly #kind: HandleKind;
+  /** Undefined if the budget for stacks has refused its origin. */
+  readonly #group: Group | undefined;
+  #isOpen = false;
+
+  constructor(handles: OpenHandles, kind: HandleKind, group: Group | undefined) {
+    this.#handles = handles;
+    this.#kind = kind;
+    this.#group = group;
+  }
+
+  update(handle: object | undefined, moment: Moment): boolean {
+    const group = this.#group;
+    // Nothing keeps a thread running that is about to end.
+    const state = moment === 'turn' ? stateOf(this.#kind, handle) : 'closed';
+    const isOpen = state === 'open';
+    if (group === undefined) countLackingLine(this.#isOpen, isOpen);
+    else {
+      group.open += Number(isOpen) - Number(this.#isOpen);
+      if (isOpen && !group.isRecordedOpen) this.#handles.recordOpen(group, handle!);
+      if (state === 'closed') group.members--;
+    }
+    this.#isOpen = isOpen;
+    return state !== 'closed';
+  }
+
+  canDrop(handle: object | undefined): boolean {
+    // A native handle looks closed while it is constructed.
+    const isTimer = this.#kind === 'timeout' || this.#kind === 'interval';
+    return isTimer && stateOf(this.#kind, handle) === 'closed' && !this.update(handle, 'turn');
+  }
+}
 
 export class OpenHandles {
-  readonly #recorder: Recorder;
-  readonly #stacks: UserStacks;
-  readonly #isDatagramServer: (handle: object) => boolean;
+  readonly #tracer: Tracer;
+  readonly #isDatagramServer = followDatagramServers();
   readonly #groups = new Map<number | string, Group>();
   #lastId = 0;
 
-  constructor(recorder: Recorder, stacks: UserStacks, isDatagramServer: (handle: object) => boolean) {
-    this.#recorder = recorder;
-    this.#stacks = stacks;
-    this.#isDatagramServer = isDatagramServer;
+  constructor(tracer: Tracer) {
+    this.#tracer = tracer;
   }
 
-  add(kind: HandleKind, origin: Origin, handle: object): void {
+  add(kind: HandleKind, origin: Origin | undefined, handle: object, isShortTimeout = false): void {
+    const { registry } = this.#tracer;
+    const group = origin === undefined ? undefined : this.#groupOf(kind, origin);
+    if (isShortTimeout && group!.members >= maxShortTimeouts) return;
+    // No other feature asks for a timer, so it need not be found again.
+    const resource = kind === 'timeout' || kind === 'interval' ? new Resource() : registry.add(handle);
+    if (typeof origin !== 'number') resource.origin = origin;
+    if (registry.watch(resource, handle, new Member(this, kind, group)) && group !== undefined) group.members++;
+  }
+
+  #groupOf(kind: HandleKind, origin: Origin): Group {
     const key = typeof origin === 'number' ? origin : `${kind} ${keyOf(origin[0])} ${keyOf(origin[1])}`;
-    let group = this.#groups.get(key);
-    if (group === undefined) {
-      if (this.#groups.size === maxGroups) return;
-      group = { id: ++this.#lastId, kind, origin, members: [], isOpen: false };
-      // Without frames, nothing shows that two handles have the same origin.
-      const isUnknown = typeof origin !== 'number' && origin.length === 0 && kind !== 'connection';
-      this.#groups.set(isUnknown ? -group.id : key, group);
-      if (isUnknown) this.#recorder.observe('handleCreated', 0, { group: group.id, handle: kind }, true);
-    }
-    if (group.members.length < maxMembers) group.members[group.members.length] = new Weak(handle);
+    const known = this.#groups.get(key);
+    if (known !== undefined) return known;
+    const group: Group = { id: ++this.#lastId, kind, origin, members: 0, open: 0, isRecordedOpen: false };
+    // Without frames, nothing shows that two handles have the same origin.
+    const isUnknown = typeof origin !== 'number' && origin.length === 0 && kind !== 'connection';
+    this.#groups.set(isUnknown ? -group.id : key, group);
+    if (isUnknown) this.#tracer.recorder.observe('handleCreated', 0, { group: group.id, handle: kind }, true);
+    return group;
   }
 
-  /** O(handles). */
-  recordChanges(): void {
+  /** To be called when all members have been read, because one may have taken over from another. O(groups). */
+  recordReleased(): void {
     this.#groups.forEach((group, key) => {
-      const open = pruneAndFindOpen(group);
-      if (open !== undefined && !group.isOpen) this.#recordOpen(group, open);
-      if (open === undefined && group.isOpen) this.#recorder.observe('handlesReleased', 0, { group: group.id, handle: group.kind }, true);
-      group.isOpen = open !== undefined;
-      if (group.members.length === 0) this.#groups.delete(key);
+      if (group.open > 0) return;
+      if (group.isRecordedOpen) this.#tracer.recorder.observe('handlesReleased', 0, { group: group.id, handle: group.kind }, true);
+      group.isRecordedOpen = false;
+      if (group.members === 0) this.#groups.delete(key);
     });
   }
 
-  #recordOpen(group: Group, handle: Handle): void {
+  recordOpen(group: Group, handle: Handle): void {
+    const { recorder, stacks } = this.#tracer;
     const { origin } = group;
+    group.isRecordedOpen = true;
     const kind = group.kind === 'socket' ? this.#kindOfSocket(handle) : group.kind;
     const record = (site: number, remotePort: string, isCaller: boolean): void =>
-      this.#recorder.observe('handlesOpen', site, { group: group.id, handle: kind, remotePort, isCaller }, true);
-    record(typeof origin === 'number' ? origin : this.#stacks.siteOf(origin[0]), kind === 'socket' ? remotePortOf(handle) : '', false);
-    if (typeof origin !== 'number' && origin.length > 1) record(this.#stacks.siteOf(origin[1]), '', true);
+      recorder.observe('handlesOpen', site, { group: group.id, handle: kind, remotePort, isCaller }, true);
+    record(typeof origin === 'number' ? origin : stacks.siteOf(origin[0]), kind === 'socket' ? remotePortOf(handle) : '', false);
+    if (typeof origin !== 'number' && origin.length > 1) record(stacks.siteOf(origin[1]), '', true);
   }
 
   #kindOfSocket(handle: Handle): HandleKind {
@@ -80,17 +122,4 @@ export class OpenHandles {
 
 function keyOf(frame: Frame | undefined): string {
   return frame === undefined ? '' : `${frame.script}:${frame.line}:${frame.column}`;
-}
-
-function pruneAndFindOpen({ kind, members }: Group): object | undefined {
-  let open: object | undefined;
-  let kept = 0;
-  for (let index = 0; index < members.length; index++) {
-    const handle = members[index]!.deref();
-    const state = stateOf(kind, handle);
-    if (state === 'open') open = handle;
-    if (state !== 'closed') members[kept++] = members[index]!;
-  }
-  members.length = kept;
-  return open;
 }

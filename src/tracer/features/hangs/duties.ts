@@ -2,8 +2,10 @@
 
 import { type ExitKind, exitKinds } from '../../../model/kinds/exitKinds.ts';
 import type { FactProbe } from '../../../model/source/factProbes.ts';
+import { SafeWeakRef } from '../../base/intrinsics.ts';
+import { isObject } from '../../base/properties.ts';
+import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import { isObject } from '../sharedState/operands.ts';
 import type { UserStacks } from '../../resources/userStacks.ts';
 
 interface LeftFlag {
@@ -23,8 +25,6 @@ const maxFlags = 50;
 const maxFlagRecords = 10_000;
 /** Further tests are recorded when their number has doubled. */
 const exactTests = 32;
-// Captured at startup, because the program may replace it.
-const Weak = WeakRef;
 
 export class Duties {
   readonly #recorder: Recorder;
@@ -56,7 +56,8 @@ export class Duties {
   /** `[call, exit, error, owner, callback, isExpected]`. Sets `call`, if the call has no id yet. */
   #skipped(site: number, operands: unknown[]): void {
     const count = this.#skips[site] ?? 0;
-    if (typeof operands[4] !== 'function' || count === maxSkipsPerSite) return;
+    if (typeof operands[4] !== 'function') return;
+    if (count === maxSkipsPerSite) return refuse('callbacks');
     this.#skips[site] = count + 1;
     const call = (operands[0] as number) || ++this.#lastId;
     operands[0] = call;
@@ -71,18 +72,18 @@ export class Duties {
 
   /** `[name, exit, error, set, owner, key, isCounter, offset]`. `offset`: of the statement that has set a word; otherwise −1. */
   #left(site: number, operands: readonly unknown[]): void {
-    if (this.#flagRecords >= maxFlagRecords) return;
+    if (this.#flagRecords >= maxFlagRecords) return refuse('callbacks');
     const { 0: name, 4: owner, 5: key, 6: isCounter, 7: offset } = operands;
     // Another function has moved the state on.
     if (offset !== -1 && (this.#lastChanges[name as number] ?? offset) !== offset) return;
     const flags = this.#flags;
     const at = this.#find(name, owner, key);
-    if (at < 0 && flags.length === maxFlags) return;
+    if (at < 0 && flags.length === maxFlags) return refuse('callbacks');
     const flag = flags[at] ?? {
       id: ++this.#lastId,
       name: name as number,
-      owner: isObject(owner) ? new Weak(owner) : undefined,
-      key: isObject(key) ? new Weak(key) : key,
+      owner: isObject(owner) ? new SafeWeakRef(owner) : undefined,
+      key: isObject(key) ? new SafeWeakRef(key) : key,
       isCounter: isCounter === 1,
       tests: 0,
     };
@@ -116,7 +117,7 @@ export class Duties {
     for (let at = 0; at < this.#flags.length; at++) {
       const flag = this.#flags[at]!;
       if (flag.name !== name || flag.owner?.deref() !== (isObject(owner) ? owner : undefined)) continue;
-      if ((flag.key instanceof Weak ? flag.key.deref() : flag.key) === key) return at;
+      if ((flag.key instanceof SafeWeakRef ? flag.key.deref() : flag.key) === key) return at;
     }
     return -1;
   }
@@ -125,7 +126,7 @@ export class Duties {
   #exitOf({ 1: code, 2: thrown, 3: owner }: readonly unknown[]): { exit: ExitKind; errorSource: number; ownerSource: number } {
     const exit = exitKinds[code as number]!;
     const error = (thrown as readonly unknown[] | undefined)?.[0];
-    const place = this.#recorder.withoutRecording(() => this.#stacks.places.find(error, false, 1)[0]);
+    const place = this.#recorder.withoutRecording(() => this.#stacks.places?.find(error, false, 1)[0]);
     return {
       exit: thrown !== undefined && exit !== 'throw' ? 'caught' : exit,
       errorSource: place === undefined ? 0 : this.#stacks.sites.siteOf(place),

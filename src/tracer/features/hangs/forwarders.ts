@@ -1,15 +1,13 @@
 // Recognizes a method of a subclass of `EventEmitter` that only passes a listener on. Any other may replay the events that it has missed.
 
-import { dataProperty } from '../messages/transferList.ts';
-import { util } from '../../base/nodeUtil.ts';
+import { apply, getPrototypeOf, isProxy } from '../../base/intrinsics.ts';
+import { dataProperty } from '../../base/properties.ts';
 
 const listens = /(?:^|\.)(on|once|addListener|prependListener|prependOnceListener)$/;
 const forwards = /^(\w+)\((\w+),\s*(\w+)\)\s*\{\s*(?:return super\.\1\(\2,\s*\3\)|super\.\1\(\2,\s*\3\)[;\s]+return this)[;\s]*\}$/;
 // Captured at startup, because the program may replace them.
-const { apply, getPrototypeOf } = Reflect;
 const { exec } = RegExp.prototype;
 const { toString: textOf } = Function.prototype;
-const { isProxy } = util.types;
 
 /** `name`: that of a stack frame, such as `Socket.on`. Runs no code of the program. */
 export function onlyForwards(emitter: object, name: string): boolean {

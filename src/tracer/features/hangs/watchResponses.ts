@@ -1,47 +1,57 @@
 // Watches the responses that HTTP clients receive, because an unread one holds its connection.
 
-import type { Frame } from '../../loading/stackCorrector.ts';
-import { subscribe } from '../messages/httpNames.ts';
-import { dataProperty } from '../messages/transferList.ts';
-import type { UserStacks } from '../../resources/userStacks.ts';
+import { subscribe } from '../../base/guard.ts';
+import { dataProperty } from '../../base/properties.ts';
+import { Share } from '../../resources/stackBudget.ts';
+import type { Feature } from '../../sources/feature.ts';
 import { stateOfClientRequest, stateOfUndiciSocket } from './obstacleStates.ts';
-import type { ObstacleState, Obstacles } from './obstacles.ts';
+import { lineOf, obstacleOf, type ReadObstacle, watchObstacle } from './obstacles.ts';
 
-export function watchResponses(obstacles: Obstacles, stacks: UserStacks): void {
-  const capture = stacks.createCapture();
-  const origins = new WeakMap<object, Frame>();
-  const addOrigin = (request: unknown): void => {
-    const frame = capture()?.[0];
-    if (frame !== undefined) origins.set(request as object, frame);
-  };
-  const siteOf = (frame: Frame | undefined) => (frame === undefined ? 0 : () => stacks.siteOf(frame));
-  subscribe('http.client.request.created', ({ request }) => {
-    const agent = dataProperty(request, 'agent');
-    if (dataProperty(agent, 'maxSockets') !== Infinity || dataProperty(agent, 'maxTotalSockets') !== Infinity) addOrigin(request);
-  });
-  subscribe('http.client.response.finish', ({ request }) => {
-    const frame = origins.get(request as object);
-    if (frame !== undefined) obstacles.watch(request as object, siteOf(frame), stateOfClientRequest);
-  });
-  subscribe('undici:request:create', ({ request }) => addOrigin(request));
-  const awaitsServer = followSentRequests();
-  const read = (socket: object): ObstacleState => stateOfUndiciSocket(socket, awaitsServer());
-  subscribe('undici:client:sendHeaders', ({ request, socket }) =>
-    obstacles.watch(socket as object, siteOf(origins.get(request as object)), read),
-  );
+export const unreadResponses: Feature = {
+  name: 'unread responses',
+  level: 'watch',
+  start(tracer) {
+    const { recorder, registry, stacks } = tracer;
+    const share = new Share();
+    const addOrigin = (request: unknown): void => {
+      const frames = stacks.capture(share);
+      if (frames !== undefined) registry.add(request as object).origin = frames;
+    };
+    const watch = (subject: unknown, request: unknown, read: ReadObstacle): void => {
+      const line = lineOf(registry.of(request)?.origin);
+      // A socket must not keep the line of its last request.
+      const isReused = obstacleOf(registry.of(subject), read)?.line !== undefined;
+      watchObstacle(tracer, subject as object, line ?? (isReused || !recorder.hasFullDetail ? 0 : undefined), read);
+    };
+    const awaitsServer = followSentRequests();
+    const stateOfSocket: ReadObstacle = (socket) => stateOfUndiciSocket(socket, awaitsServer());
+    subscribe('obstacles', 'http.client.request.created', ({ request }) => hasLimitedAgent(request) && addOrigin(request));
+    subscribe(
+      'obstacles',
+      'http.client.response.finish',
+      ({ request }) => hasLimitedAgent(request) && watch(request, request, stateOfClientRequest),
+    );
+    subscribe('obstacles', 'undici:request:create', ({ request }) => addOrigin(request));
+    subscribe('obstacles', 'undici:client:sendHeaders', ({ request, socket }) => watch(socket, request, stateOfSocket));
+  },
+};
+
+function hasLimitedAgent(request: unknown): boolean {
+  const agent = dataProperty(request, 'agent');
+  return dataProperty(agent, 'maxSockets') !== Infinity || dataProperty(agent, 'maxTotalSockets') !== Infinity;
 }
 
 /** Returns whether undici has sent a request that has no response yet. If not, each pending request is waiting for a connection. */
 function followSentRequests(): () => boolean {
   const sent = new WeakSet<object>();
   let count = 0;
-  subscribe('undici:client:sendHeaders', ({ request }) => {
+  subscribe('obstacles', 'undici:client:sendHeaders', ({ request }) => {
     if (dataProperty(request, 'upgrade') || sent.has(request as object)) return;
     sent.add(request as object);
     count++;
   });
   for (const channel of ['undici:request:headers', 'undici:request:error'])
-    subscribe(channel, ({ request }) => {
+    subscribe('obstacles', channel, ({ request }) => {
       if (sent.delete(request as object)) count--;
     });
   return () => count > 0;

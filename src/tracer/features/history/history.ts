@@ -1,136 +1,139 @@
-// Records things, such as streams, listeners and child processes: the line that made each, what is done to it, and its state.
-//
-// A signal can end the process at any time, so the states are read shortly after each turn of the event loop.
+// Records the history of a stream, a child process or a list of listeners: the line that made it, what is done to it, and its state.
 
 import type { ThingKind, ThingStep } from '../../../model/kinds/thingKinds.ts';
+import type { Part } from '../../base/guard.ts';
+import { createObject } from '../../base/intrinsics.ts';
+import { classNameOf } from '../../base/properties.ts';
+import { countLackingLine } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
-import { dataProperty } from '../messages/transferList.ts';
-import { util } from '../../base/nodeUtil.ts';
-import type { Recorder } from '../../recording/recorder.ts';
-import type { UserStacks } from '../../resources/userStacks.ts';
+import type { Resource, Watch } from '../../resources/resource.ts';
+import { closed, idle, type ReadState, type ResourceState } from '../../resources/states.ts';
+import type { Tracer } from '../../sources/feature.ts';
+import { nameEvent } from '../messages/names/naming.ts';
 
-/** `close` is the last one. */
-export interface ThingState {
-  readonly step: ThingStep;
-  readonly amount: number;
-}
-
-/** Must not keep the subject alive. */
-export type ReadState = (subject: object, thing: Thing) => ThingState;
-
-export interface Thing {
-  readonly id: number;
-  readonly subject: WeakRef<object>;
-  /** The subject, from each step until its state has been read. The collector would otherwise leave an outdated one. */
-  held: object | undefined;
-  readonly read: ReadState | undefined;
-  state: ThingState;
-  /** How many events have records. */
-  events: number;
-  writes: number;
-  hasBeenRead: boolean;
-}
-
-export const idle: ThingState = { step: 'idle', amount: 0 };
-export const closed: ThingState = { step: 'close', amount: 0 };
-
-/** Reading their states takes about 0.1 ms. Further things have no records until others are closed. */
-const maxOpen = 300;
-/** Of one thing. Its end always has records. */
+/** Of one resource. Its end always has records. */
 const maxEvents = 24;
 /** Further writes to a stream have no records. */
-export const maxWrites = 4;
+const maxWrites = 4;
 const lastEvents: Readonly<Partial<Record<ThingStep, true>>> = { endOfData: true, finish: true, exit: true, close: true };
-// Captured at startup, because the program may replace them.
-const Weak = WeakRef;
-const { getOwnPropertyDescriptor, getPrototypeOf } = Reflect;
+const omittedClasses: Record<string, true> = createObject(null);
 
-export class Things {
-  readonly #recorder: Recorder;
-  readonly #stacks: UserStacks;
-  readonly #open: Thing[] = [];
-  readonly #omitted: Record<string, true> = Object.create(null);
-  #lastId = 0;
+/** A resource whose origin is unknown has no records until the user's code touches it. Most streams of a busy server end before that. */
+export class History implements Watch {
+  readonly part: Part = 'history';
+  readonly #tracer: Tracer;
+  readonly #resource: Resource;
+  readonly #kind: ThingKind;
+  readonly #read: ReadState;
+  /** The subject, from each step until its state has been read. The collector would otherwise leave an outdated one. */
+  #held: object | undefined;
+  #state = idle;
+  #events = 0;
+  #writes = 0;
+  #isDescribed = false;
+  #lacksLine = false;
+  /** Each request is passed to a listener, so that counts as a touch only if the stream lasts. */
+  #recordHandOver: (() => void) | undefined;
+  hasBeenRead = false;
 
-  constructor(recorder: Recorder, stacks: UserStacks) {
-    this.#recorder = recorder;
-    this.#stacks = stacks;
+  constructor(tracer: Tracer, resource: Resource, kind: ThingKind, read: ReadState) {
+    this.#tracer = tracer;
+    this.#resource = resource;
+    this.#kind = kind;
+    this.#read = read;
   }
 
-  /** `frames`: those in user code; undefined if the budget for stacks is used up. The thing then has no records. */
-  add(subject: object, thingKind: ThingKind, frames: readonly Frame[] | undefined, read?: ReadState, event = ''): Thing | undefined {
-    if (frames === undefined || (read !== undefined && this.#open.length === maxOpen)) return void this.omit(classNameOf(subject));
-    const thing: Thing = {
-      id: ++this.#lastId,
-      subject: new Weak(subject),
-      held: read && subject,
-      read,
-      state: idle,
-      events: 0,
-      writes: 0,
-      hasBeenRead: false,
+  /** `event`: the name of the event, for a list of listeners. */
+  start(subject: object, event = ''): History | undefined {
+    if (!this.#tracer.registry.watch(this.#resource, subject, this)) return omit(this.#tracer, subject);
+    this.#resource.history = this;
+    if (this.#resource.origin !== undefined) this.#describe(subject, event, 0);
+    return this;
+  }
+
+  #describe(subject: object, event: string, createdNs: number): void {
+    const { recorder, stacks } = this.#tracer;
+    const { id, origin } = this.#resource;
+    this.#isDescribed = true;
+    this.#held = subject;
+    const fields = {
+      thing: id,
+      thingKind: this.#kind,
+      name: classNameOf(subject),
+      event,
+      callerSource: stacks.siteOf(origin?.[1]),
+      createdNs,
     };
-    if (read !== undefined) this.#open[this.#open.length] = thing;
-    const fields = { thing: thing.id, thingKind, name: classNameOf(subject), event, callerSource: this.#stacks.siteOf(frames[1]) };
-    this.#recorder.observe('thing', this.#stacks.siteOf(frames[0]), fields);
-    return thing;
+    recorder.observe('thing', stacks.siteOf(origin?.[0]), fields);
+    this.#recordHandOver?.();
   }
 
-  /** Records once that things of a class are missing. */
-  omit(name: string): void {
-    if (this.#omitted[name]) return;
-    this.#omitted[name] = true;
-    this.#recorder.observe('thingsOmitted', 0, { name });
+  /** Counts a call, and returns whether it would get a record. */
+  takes(step: ThingStep): boolean {
+    return (step !== 'write' || this.#writes++ < maxWrites) && this.#events < maxEvents && this.#state !== closed;
   }
 
-  /** Whether a further event of a thing would get a record. */
-  hasRoom(thing: Thing): boolean {
-    return thing.events < maxEvents && this.#recorder.hasFullDetail;
+  step(step: ThingStep, frame?: Frame, detail = '', amount = 0): void {
+    const { recorder, stacks } = this.#tracer;
+    const resource = this.#resource;
+    if (step === 'close') this.#state = closed;
+    resource.pass = 0;
+    if (!recorder.hasFullDetail || (this.#events >= maxEvents && !lastEvents[step])) return;
+    if (!this.#isDescribed && frame === undefined) return;
+    const subject = resource.subject!.deref()!;
+    if (!this.#isDescribed) this.#describe(subject, '', resource.createdNs ?? 0);
+    this.#events++;
+    this.#held = this.#state === closed ? undefined : subject;
+    recorder.observe('thingStep', stacks.siteOf(frame), { thing: resource.id, step, amount, detail });
   }
 
-  step(thing: Thing, step: ThingStep, frame?: Frame, detail = '', amount = 0): void {
-    if (!this.hasRoom(thing) && !(lastEvents[step] && this.#recorder.hasFullDetail)) return;
-    thing.events++;
-    if (step === 'close') thing.state = closed;
-    thing.held = thing.read && thing.state !== closed ? thing.subject.deref() : undefined;
-    this.#recorder.observe('thingStep', this.#stacks.siteOf(frame), { thing: thing.id, step, amount, detail });
+  /** `emitter` is about to pass the subject to the listener from `frame`. */
+  handOver(frame: Frame, event: string, emitter: Resource): void {
+    const record = (): void => {
+      this.step('handOver', frame, nameEvent(this.#tracer, event));
+      if (emitter.history !== undefined)
+        this.#tracer.recorder.observe('thingEmitted', 0, { thing: this.#resource.id, emitter: emitter.id }, true);
+    };
+    if (!this.#isDescribed) this.#recordHandOver = record;
+    else if (this.takes('handOver')) record();
   }
 
-  /** At the clock's last reading. O(open things). */
-  recordChanges(): void {
-    const open = this.#open;
-    let kept = 0;
+  /** A stream that the collector has taken keeps its last state: nothing has read it. */
+  update(alive: object | undefined): boolean {
+    const { recorder } = this.#tracer;
+    const subject = this.#held ?? alive;
+    this.#held = undefined;
+    if (subject === undefined && this.#state !== closed && this.#kind !== 'listeners') return false;
     // At level `watch`, states have no records, and readers rely on none after it.
-    for (let at = 0; at < open.length && this.#recorder.hasFullDetail; at++) if (this.#update(open[at]!)) open[kept++] = open[at]!;
-    open.length = kept;
-  }
-
-  /** @returns whether the thing is still open. A stream that the collector has taken keeps its last state: nothing has read it. */
-  #update(thing: Thing): boolean {
-    const subject = thing.subject.deref();
-    thing.held = undefined;
-    if (thing.state === closed || (subject === undefined && thing.state.step !== 'count')) return false;
-    const state = subject === undefined ? closed : readState(thing, subject);
-    if (state.step !== thing.state.step || (state.step === 'count' && state.amount !== thing.state.amount))
-      this.#recorder.observe('thingStep', 0, { thing: thing.id, step: state.step, amount: state.amount, detail: '' }, true);
-    thing.state = state;
+    if (!recorder.hasFullDetail) this.#state = closed;
+    const state = subject === undefined || this.#state === closed ? closed : this.#read(subject, this.#writes);
+    const isLasting = state !== closed && state !== idle;
+    if (isLasting && !this.#isDescribed) {
+      if (this.#recordHandOver === undefined) omit(this.#tracer, subject!);
+      else recorder.clock.keepingReading(() => this.#describe(subject!, '', this.#resource.createdNs ?? 0));
+      this.#held = undefined;
+    }
+    this.#lacksLine = countLackingLine(this.#lacksLine, isLasting && !this.#isDescribed);
+    if (this.#isDescribed) this.#recordState(state);
+    else if (state === closed) this.#state = closed;
     return state !== closed;
   }
-}
 
-function readState(thing: Thing, subject: object): ThingState {
-  try {
-    return thing.read!(subject, thing);
-  } catch {
-    // The subject only resembles an object of Node.js.
-    return closed;
+  #recordState(state: ResourceState): void {
+    const { step, amount } = state;
+    if (step !== this.#state.step || (step === 'count' && amount !== this.#state.amount))
+      this.#tracer.recorder.observe('thingStep', 0, { thing: this.#resource.id, step, amount, detail: '' }, true);
+    this.#state = state;
   }
 }
 
-/** Runs no code of the program. */
-export function classNameOf(subject: object): string {
-  const made = dataProperty(getPrototypeOf(subject), 'constructor');
-  const isFunction = typeof made === 'function' && !util.types.isProxy(made);
-  const name: unknown = isFunction ? getOwnPropertyDescriptor(made, 'name')?.value : '';
-  return typeof name === 'string' ? name : '';
+export function historyOf(resource: Resource | undefined): History | undefined {
+  return resource?.history as History | undefined;
+}
+
+/** Records once that objects of the subject's class are missing, so that readers take their numbers as lower bounds. */
+export function omit({ recorder }: Tracer, subject: object): undefined {
+  const name = classNameOf(subject);
+  if (!omittedClasses[name]) recorder.observe('thingsOmitted', 0, { name }, true);
+  omittedClasses[name] = true;
 }

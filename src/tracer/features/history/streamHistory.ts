@@ -1,16 +1,18 @@
-// Follows the streams and child processes of any library through their events and methods.
+// Gives the streams and child processes of any library their histories.
 
+import { EmitterClass } from '../../resources/emitterClass.ts';
 import { basename } from 'node:path';
 import type { ThingStep } from '../../../model/kinds/thingKinds.ts';
-import type { Family } from '../../resources/streamStates.ts';
-import { type EmitterTools, ownerOf, type Patch } from '../hangs/tools.ts';
-import type { Frame } from '../../loading/stackCorrector.ts';
-import { subscribe } from '../messages/httpNames.ts';
-import { dataProperty } from '../messages/transferList.ts';
-import { lowerLimit, raiseLimit } from '../../base/stackTraceLimit.ts';
-import type { Recorder } from '../../recording/recorder.ts';
-import type { CaptureStack, UserStacks } from '../../resources/userStacks.ts';
-import { classNameOf, maxWrites, type Thing, type Things } from './history.ts';
+import { SafeWeakMap } from '../../base/intrinsics.ts';
+import { dataProperty } from '../../base/properties.ts';
+import { createAdmission } from '../../resources/registry.ts';
+import type { Resource } from '../../resources/resource.ts';
+import { Share } from '../../resources/stackBudget.ts';
+import { idle } from '../../resources/states.ts';
+import { stateOfWebStream } from '../../resources/webStreamStates.ts';
+import { classOf } from '../../sources/emitterClasses.ts';
+import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
+import { History, historyOf, omit } from './history.ts';
 
 const stepsByEvent: Readonly<Record<string, ThingStep | undefined>> = Object.assign(Object.create(null), {
   end: 'endOfData',
@@ -21,144 +23,73 @@ const stepsByEvent: Readonly<Record<string, ThingStep | undefined>> = Object.ass
   spawn: 'start',
   exit: 'exit',
 });
-/** The names of events may be ids. */
-const maxEventsPerClass = 32;
-// Captured at startup, because the program may replace them.
-const { Duplex } = process.getBuiltinModule('node:stream');
-const { apply, getPrototypeOf } = Reflect;
-const { create } = Object;
-const { get, set } = WeakMap.prototype;
 
-export class EmitterThings {
-  readonly #recorder: Recorder;
-  readonly #stacks: UserStacks;
-  readonly #things: Things;
-  readonly #patch: Patch;
-  readonly #nameEvent: (event: string) => string;
-  readonly #byEmitter = new WeakMap<object, Thing>();
-  /** By emitter, then by event: the line that has last added a listener. */
-  readonly #listenerLines = new WeakMap<object, Record<string, Frame | undefined>>();
-  /** By class, then by event. Node.js adds many listeners itself, which must not take the stacks of the others. */
-  readonly #listenCaptures = new WeakMap<object, { readonly byEvent: Record<string, CaptureStack | undefined>; size: number }>();
-  readonly #capture: CaptureStack;
-
-  /** `patch`: for wrappers that level `watch` does without. */
-  constructor({ recorder, stacks, patch, nameEvent }: EmitterTools, things: Things) {
-    this.#recorder = recorder;
-    this.#stacks = stacks;
-    this.#things = things;
-    this.#patch = patch;
-    this.#nameEvent = nameEvent;
-    this.#capture = stacks.createCapture(200, 20e6);
-    const captureChild = stacks.createCapture(200, 10e6);
-    subscribe('child_process', ({ process: child }) => {
-      if (!recorder.hasFullDetail || recorder.isSuppressed) return;
-      this.#patchMethod(getPrototypeOf(child as object)!, 'kill', 'kill');
-      apply(set, this.#byEmitter, [child, things.add(child as object, 'child', captureChild())]);
-    });
-  }
-
-  /** @returns what to call with each new stream of a class, and the frames of user code that create it */
-  addStreamClass(prototype: object, family: Family): (stream: object, frames: readonly Frame[] | undefined) => void {
-    this.#patchMethod(ownerOf(prototype, 'end'), 'end', 'end');
-    this.#patchMethod(ownerOf(prototype, 'destroy'), 'destroy', 'destroy');
-    // `Duplex` inherits from `Readable`, but has the method of `Writable`, and must stay equal to that.
-    if (prototype === Duplex.prototype) this.#patchMethod(prototype, 'destroy', 'destroy');
-    let hasOmitted = false;
-    return (stream, frames) => {
-      if (frames !== undefined) apply(set, this.#byEmitter, [stream, this.#things.add(stream, 'stream', frames, family.thingStateOf)]);
-      else if (!hasOmitted) this.#things.omit(classNameOf(stream));
-      hasOmitted ||= frames === undefined;
+export const streamHistory: Feature = {
+  name: 'history',
+  level: 'watch',
+  start(tracer) {
+    const { registry, stacks } = tracer;
+    const omitted = new SafeWeakMap<EmitterClass, true>();
+    const recordCall = (resource: Resource | undefined, subject: object, step: ThingStep, detail?: string): void => {
+      const history = historyOf(resource);
+      if (history?.takes(step)) history.step(step, stacks.capture(classOf(subject).called.of(step))?.[0], detail);
     };
-  }
-
-  /** Before the listeners are called. */
-  emitting(emitter: object, event: unknown, first: unknown, second: unknown): void {
-    if (typeof event !== 'string') return;
-    const thing = this.#of(emitter);
-    if (thing !== undefined) this.#recordEvent(thing, emitter, event, second);
-    if (event === 'data' || event === 'pipe' || event === 'unpipe') return;
-    const passed = this.#of(first) ?? this.#of(second);
-    const line = passed && (apply(get, this.#listenerLines, [emitter]) as Record<string, Frame> | undefined)?.[event];
-    if (!line || !this.#things.hasRoom(passed)) return;
-    this.#things.step(passed, 'handOver', line, this.#nameEvent(event));
-    if (thing !== undefined) this.#recorder.observe('thingEmitted', 0, { thing: passed.id, emitter: thing.id }, true);
-  }
-
-  listening(emitter: object, event: string): void {
-    const frame = this.#captureFor(getPrototypeOf(emitter)!, event)?.(1)?.[0];
-    if (frame === undefined) return;
-    const lines: Record<string, Frame> = apply(get, this.#listenerLines, [emitter]) ?? create(null);
-    lines[event] = frame;
-    apply(set, this.#listenerLines, [emitter, lines]);
-    const thing = this.#of(emitter);
-    if (thing !== undefined && (event === 'data' || event === 'readable')) this.#things.step(thing, 'listen', frame, event);
-  }
-
-  writing(stream: object): void {
-    const thing = this.#of(stream);
-    if (thing !== undefined && thing.writes++ < maxWrites) this.#recordCall(thing, 'write');
-  }
-
-  /** @returns the user's line, if a step has needed it */
-  piping(source: object, target: unknown): Frame | undefined {
-    const from = this.#of(source);
-    const to = this.#of(target);
-    const hasRoom = (from !== undefined && this.#things.hasRoom(from)) || (to !== undefined && this.#things.hasRoom(to));
-    if (!hasRoom || this.#recorder.isSuppressed) return undefined;
-    const frame = this.#capture(1)?.[0];
-    if (from !== undefined) this.#things.step(from, 'pipe', frame);
-    if (to !== undefined) this.#things.step(to, 'pipe', frame, 'target');
-    return frame;
-  }
-
-  #of(emitter: unknown): Thing | undefined {
-    return typeof emitter === 'object' ? apply(get, this.#byEmitter, [emitter]) : undefined;
-  }
-
-  #recordEvent(thing: Thing, emitter: object, event: string, signal: unknown): void {
-    const step = event === 'data' && !thing.hasBeenRead ? 'read' : stepsByEvent[event];
-    if (step === undefined) return;
-    thing.hasBeenRead ||= step === 'read';
-    const detail = step === 'start' ? dataProperty(emitter, 'spawnfile') : step === 'exit' ? signal : '';
-    this.#things.step(thing, step, undefined, typeof detail === 'string' ? basename(detail) : '');
-  }
-
-  #recordCall(thing: Thing, step: ThingStep): void {
-    if (this.#things.hasRoom(thing) && !this.#recorder.isSuppressed) this.#things.step(thing, step, this.#capture(1)?.[0]);
-  }
-
-  #captureFor(prototype: object, event: string): CaptureStack | undefined {
-    let captures = apply(get, this.#listenCaptures, [prototype]);
-    if (captures === undefined) {
-      captures = { byEvent: create(null), size: 0 };
-      apply(set, this.#listenCaptures, [prototype, captures]);
-    }
-    if (captures.byEvent[event] === undefined && captures.size++ < maxEventsPerClass)
-      captures.byEvent[event] = this.#stacks.createCapture(8, 1e9);
-    return captures.byEvent[event];
-  }
-
-  #patchMethod(owner: object | undefined, name: string, step: ThingStep): void {
-    const onCall = (emitter: object): void => {
-      const thing = this.#of(emitter);
-      if (thing !== undefined && thing.state.step !== 'close') this.#recordCall(thing, step);
-    };
-    this.#patch(owner, name, (original) => ({
-      method(this: object) {
-        try {
-          onCall(this);
-        } catch {
-          // The stack is full.
-        }
-        const limit = raiseLimit();
-        try {
-          // biome-ignore lint/complexity/noArguments: a rest parameter would be allocated for each call
-          return apply(original, this, arguments);
-        } finally {
-          lowerLimit(limit);
-        }
+    return {
+      ...followWebStreams(tracer),
+      emitterCreated(resource, stream, type) {
+        if (type.family === undefined) return;
+        if (resource !== undefined) return void new History(tracer, resource, 'stream', type.family.stateOf).start(stream);
+        if (omitted.has(type)) return;
+        omitted.set(type, true);
+        omit(tracer, stream);
       },
-    }));
-  }
+      childCreated: (resource, child) => new History(tracer, resource, 'child', () => idle).start(child),
+      calling: recordCall,
+      piping(source, target) {
+        recordCall(registry.of(source), source, 'pipe');
+        recordCall(registry.of(target), target, 'pipe', 'target');
+      },
+      emitting(resource, emitter, event, args) {
+        recordEvent(historyOf(resource), emitter, event, args[2]);
+        const line = event === 'data' || event === 'pipe' || event === 'unpipe' ? undefined : resource.factsOf(event)?.listener;
+        if (line !== undefined) (historyOf(registry.of(args[1])) ?? historyOf(registry.of(args[2])))?.handOver(line, event, resource);
+      },
+      listening(resource, emitter, event) {
+        const frame = stacks.capture(classOf(emitter).listened.of(event))?.[0];
+        const facts = frame && registry.add(emitter).addFacts(event);
+        if (frame === undefined || facts === undefined) return;
+        facts.listener = frame;
+        if (event === 'data' || event === 'readable') historyOf(resource)?.step('listen', frame, event);
+      },
+    };
+  },
+};
+
+function recordEvent(history: History | undefined, emitter: object, event: string, signal: unknown): void {
+  const step = history && (event === 'data' && !history.hasBeenRead ? 'read' : stepsByEvent[event]);
+  if (history === undefined || step === undefined) return;
+  history.hasBeenRead ||= step === 'read';
+  const detail = step === 'start' ? dataProperty(emitter, 'spawnfile') : step === 'exit' ? signal : undefined;
+  history.step(step, undefined, typeof detail === 'string' ? basename(detail) : '');
+}
+
+/** A web stream is followed from its first use. */
+function followWebStreams(tracer: Tracer): Listening {
+  const { recorder, registry, stacks } = tracer;
+  const [admission, share] = [createAdmission(), new Share()];
+  const follow = (stream: object, isNew: boolean): History | undefined => {
+    const resource = recorder.isFollowing ? (registry.admit(stream, admission) ?? omit(tracer, stream)) : undefined;
+    if (resource === undefined || resource.createdNs !== undefined) return historyOf(resource);
+    const frames = stacks.capture(share, 2);
+    resource.createdNs = recorder.clock.time;
+    resource.origin = isNew ? frames : frames && [];
+    return new History(tracer, resource, 'stream', stateOfWebStream).start(stream);
+  };
+  return {
+    webStreamCreated: (stream) => follow(stream, true),
+    webStreamUsed(stream, step, detail) {
+      const history = follow(stream, false);
+      if (history?.takes(step)) history.step(step, stacks.capture(share)?.[0], detail);
+    },
+  };
 }

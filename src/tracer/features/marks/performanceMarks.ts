@@ -4,8 +4,8 @@ import { performance } from 'node:perf_hooks';
 import { virtualUptimeKey } from '../../../model/schedule/lockstep.ts';
 import { maskName } from '../../../model/texts/secrets.ts';
 import { codeOf, markKinds, spanKinds } from '../../../model/vocabulary.ts';
-import { guarded, patchMethod, type RegisterPatch } from '../../base/patchMethod.ts';
-import type { Recorder } from '../../recording/recorder.ts';
+import { observe } from '../../base/patch.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
 
 const elapsedMs: () => number = performance.now.bind(performance);
 
@@ -16,28 +16,22 @@ interface Entry {
   readonly detail: unknown;
 }
 
+export const performanceMarks: Feature = { name: 'performance marks', level: 'watch', start: installPerformanceMarks };
+
 /** Patches the functions instead of using an observer, which would get its entries in an immediate that the program could see. */
-export function installPerformanceMarks(
-  recorder: Recorder,
-  registerPatch: RegisterPatch,
-  recordsDetails: boolean,
-  siteOf: (key: string) => number,
-): void {
-  const describe = recordsDetails ? describeEntry : nameEntry;
+function installPerformanceMarks({ recorder, contract, stacks }: Tracer): void {
+  const describe = contract.recordsOutput ? describeEntry : nameEntry;
   const prototype = Object.getPrototypeOf(performance) as object;
-  patchMethod(prototype, 'mark', registerPatch, (_self, _args, proceed) => {
-    const entry = proceed();
-    guarded(() => recorder.mark(codeOf(markKinds, 'performance.mark'), describe(entry as Entry), siteOf((entry as Entry).name)));
-    return entry;
+  observe('performance marks', prototype, 'mark', {
+    after: (_self, _args, entry) =>
+      recorder.mark(codeOf(markKinds, 'performance.mark'), describe(entry as Entry), stacks.currentSite((entry as Entry).name)),
   });
-  patchMethod(prototype, 'measure', registerPatch, (_self, _args, proceed) => {
-    const entry = proceed();
-    guarded(() => {
+  observe('performance marks', prototype, 'measure', {
+    after(_self, _args, entry) {
       const { startTime, duration } = entry as Entry;
       const nowMs = (performance as unknown as Record<symbol, typeof elapsedMs | undefined>)[virtualUptimeKey] ?? elapsedMs;
       recorder.span(codeOf(spanKinds, 'performance.measure'), (nowMs() - startTime) * 1e6, duration * 1e6, describe(entry as Entry));
-    });
-    return entry;
+    },
   });
 }
 

@@ -1,29 +1,23 @@
 // Follows the TCP connections that this thread opens. One that is refused is recorded as a message that did not arrive.
 
-import { guarded, type RegisterPatch, wrapMethod } from '../../base/patchMethod.ts';
-import { lowerLimit, raiseLimit } from '../../base/stackTraceLimit.ts';
-import { recordHttp, subscribe, withoutSecrets } from './httpNames.ts';
+import { guarded, subscribe } from '../../base/guard.ts';
+import { observe } from '../../base/patch.ts';
+import { dataProperty, ownerOf } from '../../base/properties.ts';
+import { recordHttp, withoutSecrets } from './httpNames.ts';
 import { defineEndpoint, type MessageRecorder, noPorts } from './messageRecorder.ts';
 import type { MessageNames } from './names/messageNames.ts';
 import { nameInData, nameInHttp } from './names/packetNames.ts';
-import { formatAddress, ownerOf } from './socketIdentity.ts';
-import { dataProperty } from './transferList.ts';
+import { formatAddress } from './socketIdentity.ts';
 
 /** Enough for the header of a request and the start of its body. */
 const maxChunks = 8;
-// Captured at startup, because the program may replace it.
-const { apply } = Reflect;
 
 /** Returns the function to call before a TCP handle that is not connected is closed. */
-export function followConnects(
-  recorder: MessageRecorder,
-  registerPatch: RegisterPatch,
-  names: MessageNames | undefined,
-): (handle: object) => void {
+export function followConnects(recorder: MessageRecorder, names: MessageNames | undefined): (handle: object) => void {
   /** undici reports each request that waited for such a socket. */
   const ofUndici = new WeakSet<object>();
   let isUndiciConnecting = false;
-  subscribe('undici:client:beforeConnect', () => {
+  subscribe('messages', 'undici:client:beforeConnect', () => {
     isUndiciConnecting = true;
   });
   const onConnect = (socket: object): void => {
@@ -31,25 +25,12 @@ export function followConnects(
     else names?.senders?.remember(socket, true);
     isUndiciConnecting = false;
   };
-  wrapMethod(process.getBuiltinModule('node:net').Socket.prototype, 'connect', registerPatch, (original) => {
-    const methods = {
-      connect(this: object, ...args: unknown[]): unknown {
-        guarded(() => onConnect(this));
-        const limit = raiseLimit();
-        try {
-          return apply(original, this, args);
-        } finally {
-          lowerLimit(limit);
-        }
-      },
-    };
-    return methods.connect;
-  });
-  subscribe('undici:request:error', ({ request, error }) => {
+  observe('messages', process.getBuiltinModule('node:net').Socket.prototype, 'connect', { before: onConnect, raisesLimit: true });
+  subscribe('messages', 'undici:request:error', ({ request, error }) => {
     if (recorder.hasFullDetail) recordRefusal(recorder, error, request);
   });
   return (handle) =>
-    guarded(() => {
+    guarded('messages', () => {
       const socket = ownerOf(handle) as object;
       const error = (dataProperty(socket, '_readableState') as { readonly errored?: unknown } | undefined)?.errored;
       const request = dataProperty(socket, '_httpMessage');

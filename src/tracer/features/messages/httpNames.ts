@@ -1,14 +1,13 @@
 // Records where HTTP messages start in a socket's stream, and their names: `GET /item/17`, `200 for GET /item/17`, without query strings.
 
-import { channel } from 'node:diagnostics_channel';
 import { maskUrls } from '../../../model/texts/secrets.ts';
 import { codeOf, type HttpMark, httpMarks } from '../../../model/vocabulary.ts';
 import type { ResponseFacts } from '../../../model/wire/responses.ts';
 import { responseTo, sequels } from '../../../model/wire/responses.ts';
+import { subscribe } from '../../base/guard.ts';
+import { dataProperty, ownerOf } from '../../base/properties.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
-import { ownerOf } from './socketIdentity.ts';
 import type { Stream, StreamListener, Streams } from './streams.ts';
-import { dataProperty } from './transferList.ts';
 
 interface IncomingRequest {
   readonly method?: string;
@@ -115,7 +114,7 @@ export class HttpNames implements StreamListener {
     const sockets = new WeakMap<object, Stream>();
     /** WebSocket upgrade requests by local address. */
     const webSocketRequests = new Map<string, { readonly stream: Stream; readonly request: string }>();
-    subscribe('undici:client:sendHeaders', ({ request, socket, headers }) => {
+    subscribe('messages', 'undici:client:sendHeaders', ({ request, socket, headers }) => {
       const { _handle: handle, bytesWritten } = socket as Socket;
       const stream = handle && streams.of(handle);
       if (stream === undefined || !streams.ensureIdentified(stream)) return;
@@ -128,7 +127,7 @@ export class HttpNames implements StreamListener {
       if (upgrade === 'websocket')
         webSocketRequests.set(addressOf((socket as Socket).localAddress, (socket as Socket).localPort), { stream, request: name });
     });
-    subscribe('undici:websocket:open', ({ address }) => {
+    subscribe('messages', 'undici:websocket:open', ({ address }) => {
       const { address: host, port } = address as { readonly address?: string; readonly port?: number };
       const upgradeRequest = webSocketRequests.get(addressOf(host, port));
       if (upgradeRequest === undefined) return;
@@ -136,7 +135,7 @@ export class HttpNames implements StreamListener {
       const { stream, request } = upgradeRequest;
       this.#name(stream, this.#recorder.now(), 'responseReceived', stream.responseStart, responseTo(request, 101, 'websocket'));
     });
-    subscribe('undici:request:headers', ({ request, response }) => {
+    subscribe('messages', 'undici:request:headers', ({ request, response }) => {
       const stream = sockets.get(request as object);
       if (stream === undefined) return;
       const { statusCode, headers } = response as { readonly statusCode: number; readonly headers?: readonly unknown[] };
@@ -146,7 +145,7 @@ export class HttpNames implements StreamListener {
       this.#name(stream, this.#recorder.now(), 'responseReceived', stream.responseStart, message);
       this.#proxies.responseReceived(request as object, statusCode, stream);
     });
-    subscribe('undici:request:trailers', ({ request }) => {
+    subscribe('messages', 'undici:request:trailers', ({ request }) => {
       const stream = sockets.get(request as object);
       if (stream !== undefined) this.#proxies.responseEnded(request as object, stream);
     });
@@ -155,11 +154,11 @@ export class HttpNames implements StreamListener {
 
 /** Calls `listener` with the name of each request and response that node:http receives, before the program sees it. */
 export function subscribeToHeaders(listener: (name: string) => void): void {
-  subscribe('http.server.request.start', ({ response }) => {
+  subscribe('messages', 'http.server.request.start', ({ response }) => {
     const { req } = response as OutgoingMessage;
     listener(`${req?.method} ${withoutSecrets(urlOf(req))}`);
   });
-  subscribe('http.client.response.finish', ({ request }) => {
+  subscribe('messages', 'http.client.response.finish', ({ request }) => {
     const { method, path, res } = request as OutgoingMessage;
     listener(responseTo(`${method} ${withoutSecrets(path)}`, res?.statusCode ?? 0).name);
   });
@@ -190,15 +189,6 @@ function upgradeOf(headers: readonly unknown[] = []): string {
     if (String(headers[index]).toLowerCase() === 'upgrade' && /^[\w./-]+$/.test(value)) return value.toLowerCase();
   }
   return '';
-}
-
-export function subscribe(name: string, listener: (message: Readonly<Record<string, unknown>>) => void): void {
-  channel(name).subscribe((message) => {
-    // Not `guarded`, which costs a closure and a call for each of several listeners of each request.
-    try {
-      listener(message as Readonly<Record<string, unknown>>);
-    } catch {}
-  });
 }
 
 function outgoingMessage(stream: Stream): OutgoingMessage | undefined {

@@ -1,10 +1,12 @@
 // Records the UDP datagrams that this thread sends and receives, with their size and the peer's address.
 
-import { guarded, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
-import type { AsyncResources } from '../../tasks/asyncResources.ts';
+import { guarded } from '../../base/guard.ts';
+import { getPrototypeOf } from '../../base/intrinsics.ts';
+import { intercept, type Observer, observe } from '../../base/patch.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
 import { defineEndpoint, type MessageRecorder, noPorts } from './messageRecorder.ts';
 import { DatagramNames } from './names/datagramNames.ts';
-import type { MessageNames } from './names/messageNames.ts';
+import { namesOf } from './names/naming.ts';
 import { type Address, formatAddress } from './socketIdentity.ts';
 
 interface DatagramHandle {
@@ -15,26 +17,20 @@ interface DatagramHandle {
 /** With more peers per socket, the endpoints are forgotten and defined again when needed. */
 const maxPeers = 65_536;
 
+export const datagrams: Feature = { name: 'datagrams', level: 'watch', start: installDatagrams };
+
 /** Records every UDP socket that is created after this call. */
-export function installDatagrams(
-  recorder: MessageRecorder,
-  resources: AsyncResources,
-  registerPatch: RegisterPatch,
-  messageNames: MessageNames | undefined,
-): void {
+function installDatagrams(tracer: Tracer): void {
+  const [{ recorder, resources }, messageNames] = [tracer, namesOf(tracer)];
   const names = messageNames && new DatagramNames(messageNames);
   const sockets = new WeakMap<object, DatagramSocket>();
   let isPatched = false;
-  resources.onInit(['UDPWRAP'], (_asyncId, _type, handle) => {
+  resources.onInit('datagrams', ['UDPWRAP'], (_asyncId, _type, handle) => {
     sockets.set(handle, new DatagramSocket(handle as DatagramHandle, recorder));
     if (isPatched) return;
     isPatched = true;
-    const prototype = Object.getPrototypeOf(handle) as object;
-    patchSending(prototype, sockets, recorder, registerPatch, names);
-    names?.patch(process.getBuiltinModule('node:dgram').Socket.prototype, registerPatch);
-    patchBinding(prototype, sockets, registerPatch);
-    patchReceiving(prototype, sockets, registerPatch);
-    patchClosing(Object.getPrototypeOf(prototype) as object, sockets, registerPatch);
+    observeHandles(getPrototypeOf(handle), sockets, recorder, names);
+    names?.patch(process.getBuiltinModule('node:dgram').Socket.prototype);
   });
 }
 
@@ -88,45 +84,34 @@ function addressOf(handle: DatagramHandle, which: 'getsockname' | 'getpeername')
 
 type Sockets = WeakMap<object, DatagramSocket>;
 
-function patchBinding(prototype: object, sockets: Sockets, registerPatch: RegisterPatch): void {
-  const patch = (name: string): unknown =>
-    replaceFunction(prototype, name, registerPatch, () => ({
-      apply(target, handle: object, args) {
-        const result: unknown = Reflect.apply(target, handle, args);
-        if (result === 0) guarded(() => sockets.get(handle)?.recordBind());
-        return result;
-      },
-    }));
-  patch('bind');
-  patch('bind6');
-}
-
-/** The arguments of `send`: request, buffers, buffer count, port and address (unless connected), whether there is a callback. */
-function patchSending(
-  prototype: object,
-  sockets: Sockets,
-  recorder: MessageRecorder,
-  registerPatch: RegisterPatch,
-  names: DatagramNames | undefined,
-): void {
-  const patch = (name: string): unknown =>
-    replaceFunction(prototype, name, registerPatch, () => ({
-      apply(target, handle: object, args: unknown[]) {
-        const time = recorder.now();
-        const result: unknown = Reflect.apply(target, handle, args as never[]);
-        guarded(() => {
-          if (typeof result !== 'number' || result < 0) return;
-          const peer = args.length > 4 ? { port: args[3] as number, address: args[4] as string } : undefined;
-          const socket = sockets.get(handle);
-          const bytes = totalByteLength(args[1] as readonly Uint8Array[]);
-          socket?.recordSend(time, bytes, peer);
-          if (socket !== undefined) names?.record(args[1] as readonly Uint8Array[], bytes, peer?.port);
-        });
-        return result;
-      },
-    }));
-  patch('send');
-  patch('send6');
+function observeHandles(prototype: object, sockets: Sockets, recorder: MessageRecorder, names: DatagramNames | undefined): void {
+  let sentNs = 0;
+  const onBind: Observer = { after: (handle, _args, result) => result === 0 && sockets.get(handle)?.recordBind() };
+  /** The arguments of `send`: request, buffers, buffer count, port and address (unless connected), whether there is a callback. */
+  const onSend: Observer = {
+    before() {
+      sentNs = recorder.now();
+    },
+    after(handle, args, result) {
+      const socket = sockets.get(handle);
+      if (socket === undefined || typeof result !== 'number' || result < 0) return;
+      const peer = args.length > 4 ? { port: args[3] as number, address: args[4] as string } : undefined;
+      const bytes = totalByteLength(args[1] as readonly Uint8Array[]);
+      socket.recordSend(sentNs, bytes, peer);
+      names?.record(args[1] as readonly Uint8Array[], bytes, peer?.port);
+    },
+  };
+  observe('datagrams', prototype, 'bind', onBind);
+  observe('datagrams', prototype, 'bind6', onBind);
+  observe('datagrams', prototype, 'send', onSend);
+  observe('datagrams', prototype, 'send6', onSend);
+  observe('datagrams', getPrototypeOf(prototype), 'close', { before: (handle) => sockets.get(handle)?.recordClose() });
+  // Only the handle's `onmessage` callback receives the sender's address. It is replaced before the first datagram can arrive.
+  const replaced = new WeakSet<object>();
+  observe('datagrams', prototype, 'recvStart', {
+    before: (handle) =>
+      sockets.has(handle) && !replaced.has(handle) && replaced.add(handle) && observeDatagrams(handle, sockets.get(handle)!),
+  });
 }
 
 function totalByteLength(buffers: readonly Uint8Array[]): number {
@@ -135,46 +120,19 @@ function totalByteLength(buffers: readonly Uint8Array[]): number {
   return bytes;
 }
 
-/** Only the handle's `onmessage` callback receives the sender's address. It is replaced before the first datagram can arrive. */
-function patchReceiving(prototype: object, sockets: Sockets, registerPatch: RegisterPatch): void {
-  const replaced = new WeakSet<object>();
-  replaceFunction(prototype, 'recvStart', registerPatch, () => ({
-    apply(target, handle: object, args) {
-      const socket = sockets.get(handle);
-      if (socket !== undefined && !replaced.has(handle)) {
-        replaced.add(handle);
-        guarded(() => observeDatagrams(handle, socket, registerPatch));
-      }
-      return Reflect.apply(target, handle, args);
-    },
-  }));
-}
-
 /** While listeners run, `onmessage` is reset to its original value, because V8 uses the property to name the method in stacks. */
-function observeDatagrams(handle: object, socket: DatagramSocket, registerPatch: RegisterPatch): void {
+function observeDatagrams(handle: object, socket: DatagramSocket): void {
   const original: unknown = Reflect.get(handle, 'onmessage');
-  const replacement = replaceFunction(handle, 'onmessage', registerPatch, () => ({
-    apply(target, self, args: unknown[]) {
-      guarded(() => {
-        const bytes = args[0];
-        if (typeof bytes === 'number' && bytes >= 0 && args[2] !== undefined) socket.recordReceive(bytes, args[3] as Address);
-      });
-      Reflect.set(handle, 'onmessage', original);
-      try {
-        return Reflect.apply(target, self, args as never[]);
-      } finally {
-        if (Reflect.get(handle, 'onmessage') === original) Reflect.set(handle, 'onmessage', replacement);
-      }
-    },
-  }));
-}
-
-function patchClosing(prototype: object, sockets: Sockets, registerPatch: RegisterPatch): void {
-  replaceFunction(prototype, 'close', registerPatch, () => ({
-    apply(target, handle: object, args) {
-      const socket = sockets.get(handle);
-      if (socket !== undefined) guarded(() => socket.recordClose());
-      return Reflect.apply(target, handle, args);
-    },
-  }));
+  const replacement = intercept(handle, 'onmessage', (target, self, args) => {
+    guarded('datagrams', () => {
+      const bytes = args[0];
+      if (typeof bytes === 'number' && bytes >= 0 && args[2] !== undefined) socket.recordReceive(bytes, args[3] as Address);
+    });
+    Reflect.set(handle, 'onmessage', original);
+    try {
+      return Reflect.apply(target, self, args);
+    } finally {
+      if (Reflect.get(handle, 'onmessage') === original) Reflect.set(handle, 'onmessage', replacement);
+    }
+  });
 }

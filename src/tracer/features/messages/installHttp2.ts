@@ -3,18 +3,20 @@
 import type { HttpMark } from '../../../model/vocabulary.ts';
 import type { ResponseFacts } from '../../../model/wire/responses.ts';
 import { responseTo } from '../../../model/wire/responses.ts';
-import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
+import { subscribe } from '../../base/guard.ts';
+import { getPrototypeOf } from '../../base/intrinsics.ts';
+import { type Observer, observe } from '../../base/patch.ts';
+import { dataProperty, getSymbolProperty, ownerOf } from '../../base/properties.ts';
 import type { AsyncResources } from '../../tasks/asyncResources.ts';
-import { recordHttp, subscribe, withoutSecrets } from './httpNames.ts';
+import { recordHttp, withoutSecrets } from './httpNames.ts';
 import type { FollowedStreams } from './installStreams.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import { noPorts } from './messageRecorder.ts';
 import { grpcAnswerOf, grpcMethodOf } from './names/grpcNames.ts';
 import type { MessageNames } from './names/messageNames.ts';
-import { ownerOf, tcpIdentity } from './socketIdentity.ts';
+import { tcpIdentity } from './socketIdentity.ts';
 import type { Stream, StreamHandle, Streams } from './streams.ts';
 import { recordTlsSession } from './tlsSession.ts';
-import { dataProperty } from './transferList.ts';
 
 /** The fields used of Node's Http2Stream. */
 interface Http2Stream {
@@ -26,47 +28,27 @@ export function installHttp2(
   { streams, patch }: FollowedStreams,
   recorder: MessageRecorder,
   resources: AsyncResources,
-  registerPatch: RegisterPatch,
   names: MessageNames | undefined,
 ): void {
   const headers = new Http2Names(streams, recorder, names);
   /** The HTTP/2 session takes over the socket. From then on its streams are recorded instead. */
-  const consume = patchOnFirstUse('consume', registerPatch, (_session, args) => {
-    const stream = streams.of(args[0] as object);
-    if (stream !== undefined) streams.unfollow(stream);
-  });
-  const destroy = patchOnFirstUse('destroy', registerPatch, (handle) => {
-    const stream = streams.of(handle);
-    if (stream !== undefined) streams.closing(stream, false);
-  });
-  const trailers = patchOnFirstUse('trailers', registerPatch, (handle) => headers.onTrailers(handle));
-  resources.onInit(['HTTP2SESSION'], (_asyncId, _type, session) => consume(session));
-  resources.onInit(['HTTP2STREAM'], (asyncId, _type, handle) => {
-    patch(handle);
-    destroy(handle);
-    trailers(handle);
+  const onConsume: Observer = { before: (_session, args) => streams.of(args[0]!) && streams.unfollow(streams.of(args[0]!)!) };
+  const onDestroy: Observer = { before: (handle) => streams.of(handle) && streams.closing(streams.of(handle)!, false) };
+  const onTrailers: Observer = { before: (handle) => headers.onTrailers(handle) };
+  let isPatched = false;
+  resources.onInit('messages', ['HTTP2SESSION'], (_asyncId, _type, session) =>
+    observe('messages', getPrototypeOf(session), 'consume', onConsume),
+  );
+  resources.onInit('messages', ['HTTP2STREAM'], (asyncId, _type, handle) => {
+    if (!isPatched) {
+      patch(handle);
+      observe('messages', getPrototypeOf(handle), 'destroy', onDestroy);
+      observe('messages', getPrototypeOf(handle), 'trailers', onTrailers);
+    }
+    isPatched = true;
     streams.follow(handle as StreamHandle, asyncId);
   });
   headers.listen();
-}
-
-/** Returns a function that patches a method of the prototype when it is called with the first instance. */
-function patchOnFirstUse(
-  name: string,
-  registerPatch: RegisterPatch,
-  onCall: (self: object, args: readonly unknown[]) => void,
-): (first: object) => void {
-  let isReplaced = false;
-  return (first) => {
-    if (isReplaced) return;
-    isReplaced = true;
-    replaceFunction(Object.getPrototypeOf(first) as object, name, registerPatch, () => ({
-      apply(target, self: object, args) {
-        guarded(() => onCall(self, args));
-        return Reflect.apply(target, self, args);
-      },
-    }));
-  };
 }
 
 /** Names the messages of HTTP/2 streams. The side that opens a stream sends the request: the client, or the server for a push. */
@@ -86,7 +68,7 @@ class Http2Names {
 
   listen(): void {
     const subscribeTo = (event: string, listener: (stream: Http2Stream, headers: unknown) => void): void =>
-      subscribe(`http2.${event}`, ({ stream, headers }) => listener(stream as Http2Stream, headers));
+      subscribe('messages', `http2.${event}`, ({ stream, headers }) => listener(stream as Http2Stream, headers));
     subscribeTo('client.stream.start', (stream, headers) =>
       this.#request(stream, headers, isPushed(stream) ? 'requestReceived' : 'requestSent'),
     );

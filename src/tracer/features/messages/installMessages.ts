@@ -2,28 +2,26 @@
 
 import type { ChildProcess } from 'node:child_process';
 import type { BroadcastChannel } from 'node:worker_threads';
-import type { StdioStream } from '../../../model/wire/nodePorts.ts';
+import { guarded } from '../../base/guard.ts';
 import { childProcess, workerThreads } from '../../base/nodeModules.ts';
-import { getSymbolProperty, guarded, patchMethod, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
+import { intercept, observe, observeNew } from '../../base/patch.ts';
+import { getSymbolProperty } from '../../base/properties.ts';
+import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import type { AsyncResources } from '../../tasks/asyncResources.ts';
-import { installDatagrams } from './installDatagrams.ts';
+import { sharedBuffersOf } from '../synchronization/installSynchronization.ts';
 import { installHttp2 } from './installHttp2.ts';
 import { installContextMoves, installPorts } from './installPorts.ts';
-import { type FollowedStreams, installStreams, type StreamDependencies } from './installStreams.ts';
-import { followOwnStdio, followParent, installWorkers } from './installWorkers.ts';
+import { type FollowedStreams, installStreams } from './installStreams.ts';
+import { followOwnStdio, followParent, followWorkers } from './installWorkers.ts';
+import { Links } from './links.ts';
+import { Listeners } from './listeners.ts';
 import type { SharedMemoryTracker } from './messageRecorder.ts';
 import { defineEndpoint } from './messageRecorder.ts';
+import { namesOf } from './names/naming.ts';
 import { nameInValue } from './names/valueNames.ts';
-import { patchClass } from './patchClass.ts';
 import { childPipeIdentity } from './pipeIdentity.ts';
 import { Ports } from './ports.ts';
 import type { StreamHandle, Streams } from './streams.ts';
-
-export interface MessageDependencies extends StreamDependencies {
-  readonly memory: SharedMemoryTracker;
-  /** In a worker, the standard streams that its creator requested. */
-  readonly givenStdio: readonly StdioStream[];
-}
 
 interface Channel extends StreamHandle {
   onread(...args: unknown[]): unknown;
@@ -31,62 +29,72 @@ interface Channel extends StreamHandle {
 
 type Hook = Pick<AsyncResources, 'isEnabled'>;
 
-/** To be called before any code of the program and before `syncBuiltinESMExports`. A transport that can't be patched is skipped. */
-export function installMessages(dependencies: MessageDependencies): FollowedStreams | undefined {
-  const { recorder, resources, registerPatch, memory, listeners, givenStdio, names } = dependencies;
-  guarded(() => {
-    const ports = new Ports(recorder, listeners);
-    installPorts(ports, recorder, registerPatch, memory, names);
-    installContextMoves(ports, resources, registerPatch);
-    installBroadcast(ports, dependencies);
-    installWorkers(ports, recorder, registerPatch, memory);
+export const linksOf: (tracer: Tracer) => Links = shared(({ recorder, contract }) => new Links(recorder, contract.linkSecret));
+export const listenersOf: (tracer: Tracer) => Listeners = shared(({ recorder }) => new Listeners(recorder));
+export const socketsOf: (tracer: Tracer) => FollowedStreams = shared((tracer) =>
+  installStreams(tracer, listenersOf(tracer), linksOf(tracer)),
+);
+
+export const portMessages: Feature = {
+  name: 'ports',
+  level: 'watch',
+  start(tracer) {
+    const { recorder, resources, launch } = tracer;
+    const memory: SharedMemoryTracker = sharedBuffersOf(tracer) ?? { sending: () => {}, startingWorker: () => {} };
+    const ports = new Ports(recorder, listenersOf(tracer));
+    installPorts(ports, recorder, memory, namesOf(tracer));
+    installContextMoves(ports, resources);
+    installBroadcast(ports, tracer, memory);
     followParent(ports, recorder);
-    if (givenStdio.length > 0) followOwnStdio(ports, resources.current(), givenStdio, recorder, registerPatch);
-  });
-  let streams: FollowedStreams | undefined;
-  guarded(() => {
-    const followed = installStreams(dependencies);
-    streams = followed;
-    installIpc(followed, resources, registerPatch);
+    if (launch.givenStdio?.length) followOwnStdio(ports, resources.current(), launch.givenStdio, recorder);
+    return { workerCreated: followWorkers(ports, recorder, memory) };
+  },
+};
+
+export const socketMessages: Feature = {
+  name: 'sockets and pipes',
+  level: 'watch',
+  start(tracer) {
+    const { recorder, resources } = tracer;
+    const followed = socketsOf(tracer);
+    installIpc(followed, resources);
     followParentProcess(followed, resources);
-    guarded(() => installHttp2(followed, recorder, resources, registerPatch, names));
-  });
-  guarded(() => installDatagrams(recorder, resources, registerPatch, names));
-  return streams;
-}
+    installHttp2(followed, recorder, resources, namesOf(tracer));
+    return { requestReceived: followed.onRequest };
+  },
+};
 
 /** Records the messages that this thread sends and receives on BroadcastChannels. */
-function installBroadcast(ports: Ports, { recorder, registerPatch, memory, names, links }: MessageDependencies): void {
+function installBroadcast(ports: Ports, tracer: Tracer, memory: SharedMemoryTracker): void {
+  const [{ recorder }, names, links] = [tracer, namesOf(tracer), linksOf(tracer)];
   const endpoints = new WeakMap<object, number>();
-  replaceFunction(workerThreads.BroadcastChannel.prototype, 'postMessage', registerPatch, () => ({
-    apply(target, channel: object, args) {
-      const endpoint = endpoints.get(channel);
-      if (endpoint === undefined) return Reflect.apply(target, channel, args);
-      const time = recorder.now();
-      // As on a port, a worker first announces its message, because the receiver can terminate it before the call returns.
-      const isAnnounced = !workerThreads.isMainThread;
-      if (isAnnounced)
-        guarded(() =>
-          names ? names.announce(names.orSender(nameInValue(args[0], names), endpoint), endpoint) : recorder.announceMessage(endpoint, ''),
-        );
-      let isSent = false;
-      try {
-        const result = Reflect.apply(target, channel, args);
-        isSent = true;
-        // The order of two posts is certain only if the first returned before the second started, so the duration is recorded.
-        guarded(() => {
-          const duration = Math.ceil(recorder.now() - time);
-          memory.sending(args[0]);
-          recorder.begin().send(time, endpoint, duration, []);
-          if (!isAnnounced) names?.record(names.orSender(nameInValue(args[0], names), endpoint), 0);
-        });
-        return result;
-      } finally {
-        if (isAnnounced && !isSent) guarded(() => recorder.announceMessage(0, ''));
-      }
-    },
-  }));
-  patchClass<BroadcastChannel>([workerThreads, globalThis], 'BroadcastChannel', registerPatch, (channel) => {
+  intercept(workerThreads.BroadcastChannel.prototype, 'postMessage', (target, channel, args) => {
+    const endpoint = endpoints.get(channel);
+    if (endpoint === undefined) return Reflect.apply(target, channel, args);
+    const time = recorder.now();
+    // As on a port, a worker first announces its message, because the receiver can terminate it before the call returns.
+    const isAnnounced = !workerThreads.isMainThread;
+    if (isAnnounced)
+      guarded('messages', () =>
+        names ? names.announce(names.orSender(nameInValue(args[0], names), endpoint), endpoint) : recorder.announceMessage(endpoint, ''),
+      );
+    let isSent = false;
+    try {
+      const result = Reflect.apply(target, channel, args);
+      isSent = true;
+      // The order of two posts is certain only if the first returned before the second started, so the duration is recorded.
+      guarded('messages', () => {
+        const duration = Math.ceil(recorder.now() - time);
+        memory.sending(args[0]);
+        recorder.begin().send(time, endpoint, duration, []);
+        if (!isAnnounced) names?.record(names.orSender(nameInValue(args[0], names), endpoint), 0);
+      });
+      return result;
+    } finally {
+      if (isAnnounced && !isSent) guarded('messages', () => recorder.announceMessage(0, ''));
+    }
+  });
+  observeNew<BroadcastChannel>('ports', workerThreads, 'BroadcastChannel', (channel) => {
     ports.takeNewPorts();
     const port = getSymbolProperty(channel, 'kHandle');
     if (typeof port !== 'object' || port === null) return;
@@ -100,17 +108,14 @@ function installBroadcast(ports: Ports, { recorder, registerPatch, memory, names
 }
 
 /** Identifies the stdio pipes and the IPC channel of each child. Their keys contain the child's pid, which is known after `spawn`. */
-function installIpc(followed: FollowedStreams, hook: Hook, registerPatch: RegisterPatch): void {
-  patchMethod(childProcess.ChildProcess.prototype, 'spawn', registerPatch, (self, _args, proceed) => {
-    const result = proceed();
-    guarded(() => {
-      const child = self as ChildProcess;
+function installIpc(followed: FollowedStreams, hook: Hook): void {
+  observe<ChildProcess>('messages', childProcess.ChildProcess.prototype, 'spawn', {
+    after(child) {
       const channel = channelOf(child);
       if (child.pid === undefined) return;
       if (channel !== undefined) followChannel(channel, `${child.pid}p`, followed, hook);
       followStdio(child, child.pid, followed.streams);
-    });
-    return result;
+    },
   });
 }
 
@@ -139,7 +144,7 @@ function followChannel(channel: Channel, key: string, { streams, patch }: Follow
   const { onread } = channel;
   let start = channel.bytesRead;
   channel.onread = function onChannelRead(this: unknown, ...args: unknown[]): unknown {
-    if (!hook.isEnabled) guarded(() => streams.reading(stream, start));
+    if (!hook.isEnabled) guarded('messages', () => streams.reading(stream, start));
     start = channel.bytesRead;
     return Reflect.apply(onread, this, args);
   };

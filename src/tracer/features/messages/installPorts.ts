@@ -1,50 +1,39 @@
 // Patches the MessagePort API to record new channels, sent and received messages, and ports that are transferred within the thread.
 
 import type { MessageChannel } from 'node:worker_threads';
+import { guarded } from '../../base/guard.ts';
 import { workerThreads } from '../../base/nodeModules.ts';
-import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
+import { intercept, observe, observeNew } from '../../base/patch.ts';
+import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
+import { isOpen, observePorts } from '../../sources/portEvents.ts';
 import type { AsyncResources } from '../../tasks/asyncResources.ts';
 import { defineEndpoint, type MessageRecorder, noPorts, type SharedMemoryTracker } from './messageRecorder.ts';
 import type { MessageNames } from './names/messageNames.ts';
 import { nameInValue } from './names/valueNames.ts';
-import { patchClass } from './patchClass.ts';
-import { isOpen, observePorts } from '../../sources/portEvents.ts';
 import { asyncIdOf, type Ports } from './ports.ts';
 import { describeThreadMessage } from './threadMessages.ts';
-import { dataProperty, transferredPorts } from './transferList.ts';
+import { transferredPorts } from './transferList.ts';
 
-export function installPorts(
-  ports: Ports,
-  recorder: MessageRecorder,
-  registerPatch: RegisterPatch,
-  memory: SharedMemoryTracker,
-  names: MessageNames | undefined,
-): void {
-  observePorts(ports, registerPatch);
+export function installPorts(ports: Ports, recorder: MessageRecorder, memory: SharedMemoryTracker, names: MessageNames | undefined): void {
+  observePorts(ports);
   let channels = 0;
-  patchClass<MessageChannel>([workerThreads, globalThis], 'MessageChannel', registerPatch, ({ port1, port2 }) => {
+  observeNew<MessageChannel>('ports', workerThreads, 'MessageChannel', ({ port1, port2 }) => {
     if (recorder.isSuppressed) return;
     ports.takeNewPorts();
     const key = `${workerThreads.threadId}.${++channels}`;
     ports.follow(port1, defineEndpoint(recorder, 'messagePort', `${key}a`));
     ports.follow(port2, defineEndpoint(recorder, 'messagePort', `${key}b`));
   });
-  patchPostMessage(ports, recorder, registerPatch, memory, names);
-  patchReceiveMessageOnPort(ports, registerPatch);
-  patchStructuredClone(ports, registerPatch);
+  patchPostMessage(ports, recorder, memory, names);
+  patchReceiveMessageOnPort(ports);
+  patchStructuredClone(ports);
 }
 
 /**
  * If `postMessage` throws, for example because a value can't be cloned, nothing is sent. The send is therefore recorded afterwards.
  * The receiver can terminate a worker before that, so a worker first announces its message.
  */
-function patchPostMessage(
-  ports: Ports,
-  recorder: MessageRecorder,
-  registerPatch: RegisterPatch,
-  memory: SharedMemoryTracker,
-  names: MessageNames | undefined,
-): void {
+function patchPostMessage(ports: Ports, recorder: MessageRecorder, memory: SharedMemoryTracker, names: MessageNames | undefined): void {
   const recordSend = (endpoint: number, time: number, args: readonly unknown[], isAnnounced: boolean): void => {
     const value = args[0];
     const isThreadChannel = ports.isThreadChannel(endpoint);
@@ -57,45 +46,41 @@ function patchPostMessage(
     if (!isAnnounced) names?.record(names.orSender(nameInValue(message, names), endpoint), 0);
     ports.takeNewPorts(); // Discards the ports that Node creates to transfer a stream.
   };
-  replaceFunction(workerThreads.MessagePort.prototype, 'postMessage', registerPatch, () => ({
-    apply(target, port: object, args) {
-      const endpoint = ports.endpointOf(port) ?? ports.recognize(port);
-      if (endpoint === undefined) return Reflect.apply(target, port, args);
-      const time = recorder.now();
-      const isAnnounced = !workerThreads.isMainThread && !ports.isThreadChannel(endpoint);
-      if (isAnnounced)
-        guarded(() =>
-          names ? names.announce(names.orSender(nameInValue(args[0], names), endpoint), endpoint) : recorder.announceMessage(endpoint, ''),
-        );
-      let isSent = false;
-      try {
-        const result = Reflect.apply(target, port, args);
-        isSent = true;
-        guarded(() => recordSend(endpoint, time, args, isAnnounced));
-        return result;
-      } finally {
-        if (isAnnounced && !isSent) guarded(() => recorder.announceMessage(0, ''));
-      }
-    },
-  }));
+  intercept(workerThreads.MessagePort.prototype, 'postMessage', (target, port, args) => {
+    const endpoint = ports.endpointOf(port) ?? ports.recognize(port);
+    if (endpoint === undefined) return Reflect.apply(target, port, args);
+    const time = recorder.now();
+    const isAnnounced = !workerThreads.isMainThread && !ports.isThreadChannel(endpoint);
+    if (isAnnounced)
+      guarded('messages', () =>
+        names ? names.announce(names.orSender(nameInValue(args[0], names), endpoint), endpoint) : recorder.announceMessage(endpoint, ''),
+      );
+    let isSent = false;
+    try {
+      const result = Reflect.apply(target, port, args);
+      isSent = true;
+      guarded('messages', () => recordSend(endpoint, time, args, isAnnounced));
+      return result;
+    } finally {
+      if (isAnnounced && !isSent) guarded('messages', () => recorder.announceMessage(0, ''));
+    }
+  });
 }
 
-function patchReceiveMessageOnPort(ports: Ports, registerPatch: RegisterPatch): void {
-  replaceFunction(workerThreads, 'receiveMessageOnPort', registerPatch, () => ({
-    apply(target, self, args) {
-      ports.takeNewPorts();
-      const taken = Reflect.apply(target, self, args);
-      if (taken === undefined) return taken;
+function patchReceiveMessageOnPort(ports: Ports): void {
+  observe('ports', workerThreads, 'receiveMessageOnPort', {
+    before: () => ports.takeNewPorts(),
+    after(_self, args, taken) {
+      if (taken === undefined) return;
       // The argument can also be a BroadcastChannel, which has a port inside.
       const endpoint = ports.endpointOf(args[0]!) ?? ports.receiverOf(getSymbolProperty(args[0]!, 'kHandle') as object);
-      if (endpoint !== undefined) guarded(() => ports.received(endpoint, ports.takeNewPorts()));
-      return taken;
+      if (endpoint !== undefined) ports.received(endpoint, ports.takeNewPorts());
     },
-  }));
+  });
 }
 
 /** `structuredClone` replaces ports by new ones, which keep their endpoints. */
-function patchStructuredClone(ports: Ports, registerPatch: RegisterPatch): void {
+function patchStructuredClone(ports: Ports): void {
   const followCopies = (before: readonly object[]): void => {
     const after = ports.takeNewPorts();
     const released = ports.release(before);
@@ -105,18 +90,14 @@ function patchStructuredClone(ports: Ports, registerPatch: RegisterPatch): void 
       if (port !== undefined && endpoint !== 0) ports.follow(port, endpoint);
     }
   };
-  replaceFunction(globalThis, 'structuredClone', registerPatch, () => ({
-    apply(target, self, args) {
-      ports.takeNewPorts();
-      const result = Reflect.apply(target, self, args);
-      guarded(() => followCopies(transferredPorts(args[1])));
-      return result;
-    },
-  }));
+  observe('ports', globalThis, 'structuredClone', {
+    before: () => ports.takeNewPorts(),
+    after: (_self, args) => followCopies(transferredPorts(args[1])),
+  });
 }
 
 /** A port in another context has a prototype of its own, so only the async hook reports its messages. */
-export function installContextMoves(ports: Ports, resources: AsyncResources, registerPatch: RegisterPatch): void {
+export function installContextMoves(ports: Ports, resources: AsyncResources): void {
   const followCopy = (original: object, port: object): void => {
     const endpoint = ports.release([original])[0]!;
     if (endpoint === 0) return;
@@ -127,13 +108,7 @@ export function installContextMoves(ports: Ports, resources: AsyncResources, reg
       resources.unwatch(asyncId);
       ports.closed(port);
     };
-    resources.watch(asyncId, () => guarded(onCallback));
+    resources.watch(asyncId, () => guarded('messages', onCallback));
   };
-  replaceFunction(workerThreads, 'moveMessagePortToContext', registerPatch, () => ({
-    apply(target, self, args) {
-      const result = Reflect.apply(target, self, args);
-      guarded(() => followCopy(args[0]!, result));
-      return result;
-    },
-  }));
+  observe('ports', workerThreads, 'moveMessagePortToContext', { after: (_self, args, port) => followCopy(args[0]!, port as object) });
 }

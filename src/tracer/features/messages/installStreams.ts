@@ -1,8 +1,11 @@
 // Patches Node's stream handles to record the writes, connections and closing of sockets and pipes.
 
 import type { IncomingMessage } from 'node:http';
-import { guarded, type RegisterPatch, replaceFunction, wrapMethod } from '../../base/patchMethod.ts';
-import { failedCalls, OriginalRangeError } from '../../base/stackOverflow.ts';
+import { guarded } from '../../base/guard.ts';
+import { getPrototypeOf, hasOwn } from '../../base/intrinsics.ts';
+import { type Observer, observe } from '../../base/patch.ts';
+import type { Tracer } from '../../sources/feature.ts';
+import { topicOf } from '../../sources/topics.ts';
 import type { AsyncResources } from '../../tasks/asyncResources.ts';
 import { watchBlockingWrites } from './blockingPipes.ts';
 import { followConnects } from './connectAttempts.ts';
@@ -13,6 +16,7 @@ import type { Listeners } from './listeners.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import type { MessageNames } from './names/messageNames.ts';
 import { nameWrite } from './names/nameWrite.ts';
+import { namesOf } from './names/naming.ts';
 import { PipeIdentities } from './pipeIdentity.ts';
 import { ProxyLinks } from './proxyLinks.ts';
 import { tcpIdentity } from './socketIdentity.ts';
@@ -20,7 +24,6 @@ import { type Identity, type Stream, type StreamHandle, Streams } from './stream
 import { WatchedHttp } from './watchedHttp.ts';
 
 // Captured at startup, because the program may replace them.
-const { apply } = Reflect;
 const { byteLength } = Buffer;
 
 /** For each write method, the number of bytes that a call writes, from its second and third argument. */
@@ -32,7 +35,6 @@ const writtenBytes: Readonly<Record<string, (data: unknown, areBuffers: unknown)
   writeLatin1String: (data) => (data as string).length,
   writeUcs2String: (data) => (data as string).length * 2,
 };
-const writeNames = Object.keys(writtenBytes);
 
 /** `chunks`: only buffers, or each chunk followed by its encoding. */
 function chunksByteLength(chunks: readonly unknown[], areBuffers: boolean): number {
@@ -57,36 +59,20 @@ export interface FollowedStreams {
   onRequest(handle: object, request: IncomingMessage): void;
 }
 
-export interface StreamDependencies {
-  readonly recorder: MessageRecorder;
-  readonly resources: AsyncResources;
-  readonly registerPatch: RegisterPatch;
-  readonly listeners: Listeners;
-  readonly links: Links;
-  /** Undefined if names are not recorded. */
-  readonly names: MessageNames | undefined;
-  /** Ids of the stdio pipes that connect the process with others outside the run. */
-  readonly externalPipes: readonly string[];
-  /** Called before the handle of a socket or pipe is closed. */
-  onStreamClose(handle: object): void;
-  /** Called before a TCP connection is closed, reset or shut down. `key`: see `tcpIdentity`. */
-  onConnectionEnd(handle: object, key: string): void;
-}
-
 /** Records all stream handles created after this call. */
-export function installStreams(dependencies: StreamDependencies): FollowedStreams {
-  const { recorder, resources, registerPatch, listeners, externalPipes, onStreamClose: onClose, onConnectionEnd } = dependencies;
+export function installStreams(tracer: Tracer, listeners: Listeners, links: Links): FollowedStreams {
+  const [{ recorder, resources, contract }, names] = [tracer, namesOf(tracer)];
   const kinds = new WeakMap<object, string>();
-  const proxies: ProxyLinks = new ProxyLinks(dependencies.links, (handle) => streams.of(handle));
+  const proxies: ProxyLinks = new ProxyLinks(links, (handle) => streams.of(handle));
   const http = new HttpNames(recorder, proxies);
-  const pipes = new PipeIdentities(externalPipes);
+  const pipes = new PipeIdentities(contract.externalPipes ?? []);
   const streams = new Streams(recorder, resources, (handle) => identifyHandle(handle, kinds.get(handle), pipes), http, listeners);
   const servers: Servers = new WeakMap();
-  const onUnusedEnd = followConnects(recorder, registerPatch, dependencies.names);
+  const onUnusedEnd = followConnects(recorder, names);
   const onEnd = (handle: StreamHandle): void => {
     const kind = kinds.get(handle);
     const identity = kind === 'TCPWRAP' || kind === 'TLSWRAP' ? (streams.of(handle)?.identity ?? tcpIdentity(handle, 'tcp')) : null;
-    if (identity !== null) onConnectionEnd(handle, identity.key);
+    if (identity !== null) topicOf('connectionEnding').publish(handle, identity.key);
     else if (kind === 'TCPWRAP') onUnusedEnd(handle);
   };
   /** The stream of a handle. Creates it for a TCP or TLS socket that was opened while the async hook was disabled. */
@@ -101,26 +87,14 @@ export function installStreams(dependencies: StreamDependencies): FollowedStream
   const isRecording = (handle: object): boolean => resources.isEnabled || watched.isRecording || streams.ofChannel(handle) !== undefined;
   const recordedStream = (handle: object): Stream | undefined =>
     resources.isEnabled ? adopt(handle) : (streams.ofChannel(handle) ?? watched.streamOfWrite(handle));
-  const patch = createPrototypePatcher({
-    names: dependencies.names,
-    streams,
-    isRecording,
-    recordedStream,
-    servers,
-    pipes,
-    recorder,
-    resources,
-    registerPatch,
-    onClose,
-    onEnd,
-  });
-  resources.onInit(['TCPSERVERWRAP', 'PIPESERVERWRAP'], (asyncId, type, resource) => {
+  const patch = createPrototypePatcher({ names, streams, isRecording, recordedStream, servers, pipes, recorder, resources, onEnd });
+  resources.onInit('messages', ['TCPSERVERWRAP', 'PIPESERVERWRAP'], (asyncId, type, resource) => {
     patch(resource);
     servers.set(resource, asyncId);
-    resources.watch(asyncId, () => guarded(() => listeners.beforeConnection(resource)));
+    resources.watch(asyncId, () => guarded('messages', () => listeners.beforeConnection(resource)));
     if (type === 'PIPESERVERWRAP') pipes.listening(asyncId);
   });
-  resources.onInit(['TCPWRAP', 'PIPEWRAP', 'TLSWRAP'], (asyncId, type, resource, trigger) => {
+  resources.onInit('messages', ['TCPWRAP', 'PIPEWRAP', 'TLSWRAP'], (asyncId, type, resource, trigger) => {
     const reused = (resource as { readonly handle?: StreamHandle }).handle;
     if (reused !== undefined) return adopt(reused) && streams.renew(reused, asyncId);
     patch(resource);
@@ -129,7 +103,7 @@ export function installStreams(dependencies: StreamDependencies): FollowedStream
     streams.follow(resource as StreamHandle, asyncId);
   });
   // The parser of an HTTP server reads the socket directly, so received bytes are detected in the parser's callbacks.
-  resources.onInit(['HTTPINCOMINGMESSAGE'], (asyncId, _type, resource) => {
+  resources.onInit('messages', ['HTTPINCOMINGMESSAGE'], (asyncId, _type, resource) => {
     const handle = (resource as { readonly socket?: { readonly _handle?: StreamHandle } }).socket?._handle;
     if (handle && adopt(handle) !== undefined) streams.follow(handle, asyncId);
   });
@@ -155,7 +129,8 @@ function identifyHandle(handle: StreamHandle, kind: string | undefined, pipes: P
 /** The async ids of the handles of servers. */
 type Servers = WeakMap<object, number>;
 
-interface PatchDependencies extends Pick<StreamDependencies, 'names'> {
+interface PatchDependencies {
+  readonly names: MessageNames | undefined;
   readonly streams: Streams;
   /** A cheap check before {@link recordedStream}. */
   isRecording(handle: object): boolean;
@@ -165,8 +140,6 @@ interface PatchDependencies extends Pick<StreamDependencies, 'names'> {
   readonly pipes: PipeIdentities;
   readonly resources: AsyncResources;
   readonly recorder: MessageRecorder;
-  readonly registerPatch: RegisterPatch;
-  onClose(handle: object): void;
   /** Called before a handle is closed, reset or shut down. */
   onEnd(handle: object): void;
 }
@@ -174,109 +147,68 @@ interface PatchDependencies extends Pick<StreamDependencies, 'names'> {
 /** Returns a function that patches all prototypes of a handle, each only once. */
 function createPrototypePatcher(dependencies: PatchDependencies): (handle: object) => void {
   const patched = new WeakSet<object>();
-  return (handle) => {
-    for (let owner = Object.getPrototypeOf(handle); owner !== null && owner !== Object.prototype; owner = Object.getPrototypeOf(owner)) {
-      if (patched.has(owner)) continue;
-      patched.add(owner);
-      for (let index = 0; index < writeNames.length; index++) patchWrite(owner, writeNames[index]!, dependencies);
-      patchClose(owner, 'close', dependencies);
-      patchClose(owner, 'reset', dependencies);
-      patchShutdown(owner, dependencies);
-      patchConnect(owner, dependencies);
-      patchOpen(owner, dependencies);
-    }
-  };
-}
-
-/** Records a write before it happens. `data` and `areBuffers` are the arguments of the write method with this name. */
-function createWriteRecorder(
-  name: string,
-  { streams, recordedStream, recorder, names }: PatchDependencies,
-): (handle: object, data: unknown, areBuffers?: unknown) => void {
-  const measure = writtenBytes[name]!;
-  return (handle, data, areBuffers) => {
-    try {
-      const stream = recordedStream(handle);
-      if (stream === undefined) return;
-      const bytes = measure(data, areBuffers);
-      const isInternal = stream.identity?.transport === 'ipc' && isNodeInternal(data);
-      const start = streams.writing(stream, recorder.now(), bytes, isInternal);
-      if (names !== undefined && start >= 0 && !isInternal && stream.identity?.transport !== 'http2')
-        nameWrite(names, stream, data, areBuffers === true, start, bytes);
-    } catch (error) {
-      if (error instanceof OriginalRangeError) failedCalls.count++;
-    }
-  };
-}
-
-function patchWrite(owner: object, name: string, dependencies: PatchDependencies): void {
-  const { isRecording, registerPatch } = dependencies;
-  const record = createWriteRecorder(name, dependencies);
-  wrapMethod(owner, name, registerPatch, (original) => {
-    const methods = {
-      // No native write method takes more arguments, or counts them.
-      write(this: object, request: unknown, data: unknown, option: unknown): unknown {
-        if (isRecording(this)) record(this, data, option);
-        return apply(original, this, [request, data, option]);
-      },
+  const observers = createObservers(dependencies);
+  for (const name of Object.keys(writtenBytes))
+    observers[name] = {
+      before: (handle, args) => dependencies.isRecording(handle) && recordWrite(dependencies, handle, name, args[1], args[2]),
     };
-    return methods.write;
-  });
+  const names = Object.keys(observers);
+  return (handle) => {
+    for (
+      let owner = getPrototypeOf(handle);
+      owner !== null && owner !== Object.prototype && !patched.has(owner);
+      owner = getPrototypeOf(owner)
+    ) {
+      patched.add(owner);
+      for (let at = 0; at < names.length; at++)
+        if (hasOwn(owner, names[at]!)) observe('messages', owner, names[at]!, observers[names[at]!]!);
+    }
+  };
 }
 
-function patchClose(owner: object, name: string, dependencies: PatchDependencies): void {
-  const { streams, servers, pipes, recorder, resources, registerPatch, onClose, onEnd } = dependencies;
-  replaceFunction(owner, name, registerPatch, () => ({
-    apply(target, handle: object, args) {
+/** Records a write before it happens. `data` and `areBuffers` are the arguments of `method`. */
+function recordWrite(dependencies: PatchDependencies, handle: object, method: string, data: unknown, areBuffers?: unknown): void {
+  const { streams, recordedStream, recorder, names } = dependencies;
+  const stream = recordedStream(handle);
+  if (stream === undefined) return;
+  const bytes = writtenBytes[method]!(data, areBuffers);
+  const isInternal = stream.identity?.transport === 'ipc' && isNodeInternal(data);
+  const start = streams.writing(stream, recorder.now(), bytes, isInternal);
+  if (names !== undefined && start >= 0 && !isInternal && stream.identity?.transport !== 'http2')
+    nameWrite(names, stream, data, areBuffers === true, start, bytes);
+}
+
+function createObservers(dependencies: PatchDependencies): Record<string, Observer> {
+  const { streams, servers, pipes, recorder, resources, isRecording, onEnd } = dependencies;
+  let connectNs = 0;
+  const close: Observer = {
+    before(handle) {
       const stream = streams.of(handle);
-      if (stream !== undefined) guarded(() => streams.closing(stream, pipes.isConnection(handle)));
-      guarded(() => onClose(handle));
-      guarded(() => onEnd(handle));
+      if (stream !== undefined) streams.closing(stream, pipes.isConnection(handle));
+      topicOf('handleClosing').publish(handle);
+      onEnd(handle);
       const server = servers.get(handle);
-      if (server !== undefined) guarded(() => resources.unwatch(server));
-      if (server !== undefined) guarded(() => recorder.begin().asyncCancel(recorder.now(), server));
-      return apply(target, handle, args);
+      if (server === undefined) return;
+      resources.unwatch(server);
+      recorder.begin().asyncCancel(recorder.now(), server);
     },
-  }));
-}
-
-function patchShutdown(owner: object, { registerPatch, onEnd }: PatchDependencies): void {
-  replaceFunction(owner, 'shutdown', registerPatch, () => ({
-    apply(target, handle: object, args) {
-      guarded(() => onEnd(handle));
-      return apply(target, handle, args);
+  };
+  /** For the client of a Unix socket, only this call contains the path. */
+  const hasPath = (handle: object, args: readonly unknown[]): boolean =>
+    typeof args[1] === 'string' && args.length === 2 && streams.of(handle) !== undefined;
+  const connect: Observer = {
+    before(handle, args) {
+      if (hasPath(handle, args)) connectNs = recorder.now();
     },
-  }));
-}
-
-/** For the client of a Unix socket, only this call contains the path. */
-function patchConnect(owner: object, { streams, pipes, recorder, registerPatch }: PatchDependencies): void {
-  replaceFunction(owner, 'connect', registerPatch, () => ({
-    apply(target, handle: object, args) {
-      const path: unknown = args[1];
-      if (typeof path !== 'string' || args.length !== 2 || streams.of(handle) === undefined) return apply(target, handle, args);
-      const start = recorder.now();
-      const result = apply(target, handle, args);
-      guarded(() => pipes.connected(handle, path, start, recorder.now()));
-      return result;
+    after: (handle, args) => hasPath(handle, args) && pipes.connected(handle, args[1] as string, connectNs, recorder.now()),
+  };
+  const open: Observer = {
+    after(handle, { 0: fd }) {
+      if (typeof fd !== 'number' || streams.of(handle) === undefined) return;
+      pipes.opened(handle, fd);
+      if (pipes.identify(handle) !== null)
+        watchBlockingWrites(handle, fd, (bytes) => isRecording(handle) && recordWrite(dependencies, handle, 'writeBuffer', bytes));
     },
-  }));
-}
-
-function patchOpen(owner: object, dependencies: PatchDependencies): void {
-  const { streams, pipes, isRecording, registerPatch } = dependencies;
-  const record = createWriteRecorder('writeBuffer', dependencies);
-  replaceFunction(owner, 'open', registerPatch, () => ({
-    apply(target, handle: object, args) {
-      const result = apply(target, handle, args);
-      const fd: unknown = args[0];
-      if (typeof fd !== 'number' || streams.of(handle) === undefined) return result;
-      guarded(() => {
-        pipes.opened(handle, fd);
-        if (pipes.identify(handle) !== null)
-          watchBlockingWrites(handle, fd, registerPatch, (bytes) => isRecording(handle) && record(handle, bytes));
-      });
-      return result;
-    },
-  }));
+  };
+  return { close, reset: close, shutdown: { before: onEnd }, connect, open };
 }

@@ -2,38 +2,39 @@
 
 import type { Worker } from 'node:worker_threads';
 import type { StdioStream } from '../../../model/wire/nodePorts.ts';
+import { guarded } from '../../base/guard.ts';
 import { workerThreads } from '../../base/nodeModules.ts';
-import { getSymbolProperty, guarded, type RegisterPatch } from '../../base/patchMethod.ts';
+import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
+import type { Listening } from '../../sources/feature.ts';
 import { defineEndpoint, type MessageRecorder, type SharedMemoryTracker } from './messageRecorder.ts';
-import { patchClass } from './patchClass.ts';
 import { asyncIdOf, type Ports } from './ports.ts';
 import { followMainThread, followNewWorker } from './threadMessages.ts';
-import { dataProperty, portsWithin, transferredPorts } from './transferList.ts';
+import { portsWithin, transferredPorts } from './transferList.ts';
 import { followStdio, requestedStdio } from './workerStdio.ts';
 
 /** The creator's side. */
-export function installWorkers(ports: Ports, recorder: MessageRecorder, registerPatch: RegisterPatch, memory: SharedMemoryTracker): void {
+export function followWorkers(ports: Ports, recorder: MessageRecorder, memory: SharedMemoryTracker): Listening['workerCreated'] {
   const followStdioOf = (worker: Worker, options: unknown): void => {
     const port = getSymbolProperty(worker, 'kPort');
     const streams = requestedStdio(options);
     if (streams.length === 0 || typeof port !== 'object' || port === null) return;
-    followStdio(port, defineEndpoint(recorder, 'workerStdio', `${worker.threadId}p`), streams, ports, recorder, registerPatch);
+    followStdio(port, defineEndpoint(recorder, 'workerStdio', `${worker.threadId}p`), streams, ports, recorder);
   };
-  patchClass<Worker>([workerThreads], 'Worker', registerPatch, (worker, args) => {
+  return (worker, options) => {
     const port = getSymbolProperty(worker, 'kPublicPort');
     if (recorder.isSuppressed || typeof port !== 'object' || port === null) return;
     ports.follow(port, defineEndpoint(recorder, 'worker', `${worker.threadId}p`));
     ports.listeners.followWorker(port, worker);
     const newPorts = ports.takeNewPorts();
     if (workerThreads.isMainThread) followNewWorker(worker.threadId, newPorts, port, ports, recorder);
-    followStdioOf(worker, args[1]);
-    memory.startingWorker(worker.threadId, dataProperty(args[1], 'workerData'));
-    const transferred = transferredPorts(dataProperty(args[1], 'transferList'));
+    followStdioOf(worker, options);
+    memory.startingWorker(worker.threadId, dataProperty(options, 'workerData'));
+    const transferred = transferredPorts(dataProperty(options, 'transferList'));
     if (transferred.length === 0) return;
     const moved = ports.release(transferred);
     const startEndpoint = defineEndpoint(recorder, 'worker', `${worker.threadId}sp`);
     recorder.begin(moved.length * 2).send(recorder.now(), startEndpoint, 0, moved);
-  });
+  };
 }
 
 /** The worker's side, where the ports were created before the tracer started. */
@@ -42,7 +43,7 @@ export function followParent(ports: Ports, recorder: MessageRecorder): void {
   if (parentPort === null || asyncIdOf(parentPort) === 0) return;
   followMainThread(threadId, asyncIdOf(parentPort), ports, recorder);
   ports.follow(parentPort, defineEndpoint(recorder, 'worker', `${threadId}c`));
-  guarded(() => {
+  guarded('messages', () => {
     // The order of creation is that of the transfer list.
     const transferred = portsWithin(workerData).toSorted((a, b) => asyncIdOf(a) - asyncIdOf(b));
     if (transferred.length > 0) ports.received(defineEndpoint(recorder, 'worker', `${threadId}sc`), transferred);
@@ -50,12 +51,6 @@ export function followParent(ports: Ports, recorder: MessageRecorder): void {
 }
 
 /** The worker's side of its standard streams. `port`: Node's internal port, which also received the message to load the program. */
-export function followOwnStdio(
-  ports: Ports,
-  port: object,
-  streams: readonly StdioStream[],
-  recorder: MessageRecorder,
-  registerPatch: RegisterPatch,
-): void {
-  followStdio(port, defineEndpoint(recorder, 'workerStdio', `${workerThreads.threadId}c`), streams, ports, recorder, registerPatch);
+export function followOwnStdio(ports: Ports, port: object, streams: readonly StdioStream[], recorder: MessageRecorder): void {
+  followStdio(port, defineEndpoint(recorder, 'workerStdio', `${workerThreads.threadId}c`), streams, ports, recorder);
 }

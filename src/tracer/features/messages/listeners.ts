@@ -1,12 +1,13 @@
 // Records which synchronous function of the user a port, socket or server is about to call: see transform/listeners.ts.
 
 import { factProbes } from '../../../model/source/factProbes.ts';
+import { guarded } from '../../base/guard.ts';
+import { getOwnPropertyDescriptor, isProxy } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
-import { guarded } from '../../base/patchMethod.ts';
+import { ReturnsItsArgument } from '../../base/promiseStamp.ts';
+import { ownerOf, symbolOf } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
-import { ReturnsItsArgument } from '../../base/promiseStamp.ts';
-import { ownerOf } from './socketIdentity.ts';
 
 /** The fields used of Node's `EventEmitter` and `Readable`. */
 interface Emitter {
@@ -20,9 +21,7 @@ interface ListenerList {
   readonly next?: { readonly listener: unknown };
 }
 
-const { isAsyncFunction, isProxy } = util.types;
-// Captured at startup, because the program may replace them.
-const { getOwnPropertyDescriptor, getOwnPropertySymbols } = Object;
+const { isAsyncFunction } = util.types;
 
 /** Has the site at which the function was first passed as a listener. */
 class SiteStamp extends ReturnsItsArgument {
@@ -54,7 +53,7 @@ export class Listeners {
   extendProbe(other: LockProbe): LockProbe {
     return (site, kind, operands) => {
       if (factProbes[kind] !== 'listenerPassed') return other(site, kind, operands);
-      if (this.#recorder.hasFullDetail) guarded(() => this.#stamp(operands[0], site));
+      if (this.#recorder.hasFullDetail) guarded('messages', () => this.#stamp(operands[0], site));
       return operands;
     };
   }
@@ -91,7 +90,7 @@ export class Listeners {
   }
 
   #listenerOfPort(port: object): unknown {
-    this.#eventsSymbol ??= getOwnPropertySymbols(port).find(({ description }) => description === 'kEvents');
+    this.#eventsSymbol ??= symbolOf(port, 'kEvents');
     const list = this.#eventsSymbol && (port as Record<symbol, ReadonlyMap<string, ListenerList>>)[this.#eventsSymbol]?.get('message');
     const listener = list?.size === 1 ? list.next?.listener : undefined;
     if (typeof listener !== 'function' || SiteStamp.of(listener) !== 0 || isProxy(listener)) return listener;

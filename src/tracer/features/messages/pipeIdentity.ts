@@ -2,7 +2,7 @@
 
 import { constants, fstatSync, type Stats, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { ownerOf } from './socketIdentity.ts';
+import { ownerOf } from '../../base/properties.ts';
 import type { Identity, StreamHandle } from './streams.ts';
 
 const isWindows = process.platform === 'win32';

@@ -2,9 +2,9 @@
 
 import { noListener } from '../../../model/wire/nodePorts.ts';
 import { processHandles } from '../../base/bindingWithoutWarning.ts';
+import type { PortListener } from '../../sources/portEvents.ts';
 import type { Listeners } from './listeners.ts';
 import { defineEndpoint, type MessageRecorder, noPorts } from './messageRecorder.ts';
-import type { PortListener } from '../../sources/portEvents.ts';
 
 /** Only ports with an endpoint are recorded; most of Node's internal ports have none. */
 export class Ports implements PortListener {

@@ -2,10 +2,11 @@
 
 import type { IncomingMessage } from 'node:http';
 import type { LinkRole } from '../../../model/kinds/linkKinds.ts';
-import { parentInHeader, parentInRawHeaders } from '../requests/traceContext.ts';
-import { type HttpListener, subscribe } from './httpNames.ts';
-import type { Links } from './links.ts';
+import { subscribe } from '../../base/guard.ts';
 import { onResponseEnd } from '../../sources/responseEnd.ts';
+import { parentInHeader, parentInRawHeaders } from '../requests/traceContext.ts';
+import type { HttpListener } from './httpNames.ts';
+import type { Links } from './links.ts';
 import type { Stream, Streams } from './streams.ts';
 
 interface Exchange {
@@ -74,12 +75,12 @@ export class ProxyLinks implements HttpListener {
 
   /** Those of node:http. */
   #followResponses(): void {
-    subscribe('http.server.response.finish', ({ request }) => {
+    subscribe('messages', 'http.server.response.finish', ({ request }) => {
       const exchange = this.#exchanges?.get(request as object);
       const stream = exchange?.status ? this.#streamOfMessage(request as IncomingMessage) : undefined;
       if (stream !== undefined) this.#record(exchange!, 'put', stream, stream.handle.bytesWritten - 1, endOfResponse);
     });
-    subscribe('http.client.response.finish', ({ request, response }) => {
+    subscribe('messages', 'http.client.response.finish', ({ request, response }) => {
       const stream = this.#exchanges?.has(request as object) ? this.#streamOfMessage(response as IncomingMessage) : undefined;
       if (stream === undefined) return;
       this.responseReceived(request as object, (response as IncomingMessage).statusCode!, stream);

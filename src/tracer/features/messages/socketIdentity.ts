@@ -31,11 +31,3 @@ export function formatAddress({ address = '', port = 0 }: Address): string {
   const plain = address.startsWith('::ffff:') ? address.slice(7) : address;
   return plain.includes(':') ? `[${plain}]:${port}` : `${plain}:${port}`;
 }
-
-let ownerSymbol: symbol | undefined;
-
-/** The `Socket` object to which a handle belongs. */
-export function ownerOf(handle: object): unknown {
-  ownerSymbol ??= Object.getOwnPropertySymbols(handle).find(({ description }) => description === 'owner_symbol');
-  return ownerSymbol === undefined ? undefined : (handle as Record<symbol, unknown>)[ownerSymbol];
-}

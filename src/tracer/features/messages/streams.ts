@@ -1,7 +1,7 @@
 // Records the bytes that sockets and pipes of this thread write and read, by offset in the stream.
 
 import type { Transport } from '../../../model/vocabulary.ts';
-import { failedCalls, OriginalRangeError } from '../../base/stackOverflow.ts';
+import { fail } from '../../base/guard.ts';
 import type { AsyncResources } from '../../tasks/asyncResources.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
 import type { Framing, WriteFormat } from './names/framings.ts';
@@ -210,7 +210,7 @@ export class Streams {
       this.#userListeners.beforeData(stream.handle);
       this.#recorder.begin().read(timeNs, stream.endpoint, start, bytesRead - start);
     } catch (error) {
-      if (error instanceof OriginalRangeError) failedCalls.count++;
+      fail('messages', error);
     }
   }
 

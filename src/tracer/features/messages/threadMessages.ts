@@ -1,9 +1,9 @@
 // Records messages of `postMessageToThread`, which use Node's internal channels between the main thread and each worker.
 
 import { encodePeerThread, nodeInternal } from '../../../model/wire/nodePorts.ts';
+import { dataProperty } from '../../base/properties.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
 import type { Ports } from './ports.ts';
-import { dataProperty } from './transferList.ts';
 
 /** In a worker. Its end of the channel is not accessible, but Node creates it just before `parentPort`, so its async id is known. */
 export function followMainThread(threadId: number, parentPortAsyncId: number, ports: Ports, recorder: MessageRecorder): void {

@@ -2,6 +2,7 @@
 
 import { MessagePort } from 'node:worker_threads';
 import { util } from '../../base/nodeUtil.ts';
+import { dataProperty } from '../../base/properties.ts';
 
 const { types } = util;
 
@@ -12,12 +13,6 @@ export function transferredPorts(list: unknown): readonly object[] {
   if (types.isSet(list)) return [...list].filter(isPort);
   const transfer = dataProperty(list, 'transfer');
   return Array.isArray(transfer) ? transferredPorts(transfer) : noPorts;
-}
-
-/** The value of an own property; undefined if it has a getter. */
-export function dataProperty(owner: unknown, name: PropertyKey): unknown {
-  if (typeof owner !== 'object' || owner === null || types.isProxy(owner)) return undefined;
-  return Object.getOwnPropertyDescriptor(owner, name)?.value;
 }
 
 /** The maximum number of objects searched for ports in `workerData`. */

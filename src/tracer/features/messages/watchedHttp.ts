@@ -1,11 +1,10 @@
 // Records HTTP/1 messages at level `watch`, where no hook reports reads: a message is received when its header has been parsed.
 
+import { subscribe } from '../../base/guard.ts';
+import { dataProperty, ownerOf } from '../../base/properties.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
-import { subscribe } from './httpNames.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
-import { ownerOf } from './socketIdentity.ts';
 import type { Stream, Streams } from './streams.ts';
-import { dataProperty } from './transferList.ts';
 
 /** How long no message is recorded after the budget was used up. Then whole exchanges are recorded again, not single writes. */
 const pauseNs = 1e9;
@@ -41,14 +40,14 @@ export class WatchedHttp {
     this.#parts = parts;
     // A client may do nothing else that reads the clock.
     for (const channel of ['http.client.request.created', 'undici:request:create'])
-      subscribe(channel, () => parts.resources.isEnabled || parts.recorder.now());
+      subscribe('messages', channel, () => parts.resources.isEnabled || parts.recorder.now());
     this.#onHandle('http.client.request.start', parts.patch, 'request');
     this.#onHandle('http.client.response.finish', (handle) => this.#receive(handle), 'response');
     this.#onHandle('undici:client:sendHeaders', (handle, { request }) => {
       this.#undiciHandles.set(request as object, handle).set(handle, handle);
       parts.adopt(handle);
     });
-    subscribe('undici:request:headers', ({ request }) => {
+    subscribe('messages', 'undici:request:headers', ({ request }) => {
       const handle = this.#undiciHandles.get(request as object);
       if (handle !== undefined && this.isRecording) this.#receive(handle);
     });
@@ -85,7 +84,7 @@ export class WatchedHttp {
 
   /** `owner`: the property of the channel's message that has the socket, unless the message itself has it. */
   #onHandle(channel: string, listener: (handle: object, message: Readonly<Record<string, unknown>>) => void, owner?: string): void {
-    subscribe(channel, (message) => {
+    subscribe('messages', channel, (message) => {
       const handle = this.isRecording && ((owner === undefined ? message : message[owner]) as WithSocket).socket?._handle;
       if (handle) listener(handle, message);
     });

@@ -1,11 +1,12 @@
 // Records the standard streams of a worker that its creator requested. Node sends their data on an internal port.
 
 import { encodeStdio, isStdioStream, nodeInternal, type StdioStream } from '../../../model/wire/nodePorts.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
+import { guarded } from '../../base/guard.ts';
+import { intercept } from '../../base/patch.ts';
+import { dataProperty } from '../../base/properties.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import { noPorts } from './messageRecorder.ts';
 import type { Ports } from './ports.ts';
-import { dataProperty } from './transferList.ts';
 
 /** The streams that these worker options pass to the creator. Node forwards the others to the streams of the process. */
 export function requestedStdio(options: unknown): readonly StdioStream[] {
@@ -19,19 +20,14 @@ export function followStdio(
   streams: readonly StdioStream[],
   ports: Ports,
   recorder: MessageRecorder,
-  registerPatch: RegisterPatch,
 ): void {
   ports.watchReceives(port, endpoint);
-  const post: unknown = Reflect.get(port, 'postMessage');
-  Object.defineProperty(port, 'postMessage', { configurable: true, enumerable: false, writable: true, value: post });
-  replaceFunction(port, 'postMessage', registerPatch, () => ({
-    apply(target, self, args) {
-      const time = recorder.now();
-      const result = Reflect.apply(target, self, args);
-      guarded(() => recorder.begin().send(time, endpoint, describePayload(args[0], streams), noPorts));
-      return result;
-    },
-  }));
+  intercept(port, 'postMessage', (target, self, args) => {
+    const time = recorder.now();
+    const result = Reflect.apply(target, self, args);
+    guarded('messages', () => recorder.begin().send(time, endpoint, describePayload(args[0], streams), noPorts));
+    return result;
+  });
 }
 
 interface Payload {

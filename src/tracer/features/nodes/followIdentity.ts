@@ -1,12 +1,13 @@
 // Records what tells that a later thread is the same node: the addresses of its servers, and the title of its process.
 
+import { readTitle } from '../../recording/describeThread.ts';
 import { isMainThread } from 'node:worker_threads';
 import type { FieldsOf } from '../../../model/facts/observations.ts';
 import { maskText } from '../../../model/texts/secrets.ts';
-import { subscribe } from '../messages/httpNames.ts';
+import { subscribe } from '../../base/guard.ts';
+import { dataProperty } from '../../base/properties.ts';
+import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { type Address, formatAddress } from '../messages/socketIdentity.ts';
-import { dataProperty } from '../messages/transferList.ts';
-import type { Recorder } from '../../recording/recorder.ts';
 
 const maxTitleLength = 40;
 const maxAddresses = 100;
@@ -15,16 +16,21 @@ interface ServerHandle {
   getsockname?(into: Address): number;
 }
 
-/** Returns a function that records a change of the title, and repeats what a reader may lack. */
-export function followIdentity(recorder: Recorder, recordsTitle: boolean): () => void {
+export const identity: Feature = {
+  name: 'titles and addresses',
+  level: 'watch',
+  start: followIdentity,
+};
+
+function followIdentity({ recorder, contract }: Tracer): Listening {
   const addresses: FieldsOf<'listening'>[] = [];
   const withOwnPort = new WeakSet<object>();
-  subscribe('tracing:net.server.listen:asyncStart', ({ server, options }) => {
+  subscribe('nodes', 'tracing:net.server.listen:asyncStart', ({ server, options }) => {
     const port = dataProperty(options, 'port');
     if (port && port !== '0') withOwnPort.add(server as object);
     else withOwnPort.delete(server as object);
   });
-  subscribe('tracing:net.server.listen:asyncEnd', ({ server }) => {
+  subscribe('nodes', 'tracing:net.server.listen:asyncEnd', ({ server }) => {
     if (addresses.length === maxAddresses) return;
     const path = dataProperty(server, '_pipeName');
     const handle = dataProperty(server, '_handle') as ServerHandle;
@@ -40,19 +46,13 @@ export function followIdentity(recorder: Recorder, recordsTitle: boolean): () =>
 
   const initialTitle = readTitle();
   let title: unknown = initialTitle;
-  let { checkpoints } = recorder;
-  return () => {
-    const isRepeated = checkpoints !== recorder.checkpoints;
-    ({ checkpoints } = recorder);
+  const record = (isRepeated: boolean): void => {
     for (let at = 0; isRepeated && at < addresses.length; at++) recorder.observe('listening', 0, addresses[at]!);
     const before = isRepeated ? initialTitle : title;
-    if (recordsTitle && isMainThread) title = readTitle();
+    if (contract.recordsNames && isMainThread) title = readTitle();
     if (title !== before && typeof title === 'string' && title.length <= maxTitleLength)
       recorder.observe('processTitle', 0, { title: maskText(title) });
   };
+  return { checkpoint: () => record(true), afterActivity: () => record(false), beforeEnd: () => record(false) };
 }
 
-/** On Windows, this is the title of the console, and libuv up to 1.51 aborts the process if that is empty. */
-export function readTitle(): unknown {
-  return process.platform === 'win32' ? undefined : dataProperty(process, 'title');
-}

@@ -2,8 +2,8 @@
 
 import { factProbes, type StateClaim } from '../../../model/source/factProbes.ts';
 import type { NodeState } from '../../../model/trace/nodes.ts';
-import { util } from '../../base/nodeUtil.ts';
-import { guarded } from '../../base/patchMethod.ts';
+import { guarded } from '../../base/guard.ts';
+import { getOwnPropertyDescriptor, hasOwn, isProxy } from '../../base/intrinsics.ts';
 import { type Path, valueAt } from '../synchronization/lockIds.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
 import { scalarOf } from './readAnnotation.ts';
@@ -42,8 +42,7 @@ interface Followed {
 const maxCandidates = 16;
 
 // Captured at startup, because the program may replace them.
-const { create, getOwnPropertyDescriptor, hasOwn } = Object;
-const { isProxy } = util.types;
+const { create } = Object;
 const OriginalWeakRef = WeakRef;
 
 /**
@@ -148,10 +147,10 @@ export function withFollowedState(
     setState(state, site);
   }
 
-  repeat?.(() => guarded(readAgain));
+  repeat?.(() => guarded('nodes', readAgain));
   return (site, code, operands) => {
     if (factProbes[code] !== 'stateAssigned') return other(site, code, operands);
-    guarded(() => assign(site, operands as unknown as Operands));
+    guarded('nodes', () => assign(site, operands as unknown as Operands));
     return operands;
   };
 }

@@ -1,9 +1,10 @@
 // Records the annotations that the program publishes. See docs/reference/annotations.md.
 
 import type { NodeState } from '../../../model/trace/nodes.ts';
-import { subscribe } from '../messages/httpNames.ts';
-import { dataProperty } from '../messages/transferList.ts';
+import { subscribe } from '../../base/guard.ts';
+import { dataProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { malformed, maxStateFields, type Published, readAnnotation } from './readAnnotation.ts';
 
 const { assign, create, keys } = Object;
@@ -32,8 +33,18 @@ export interface Annotations {
   follow(fields: NodeState, site: number): void;
 }
 
+export const annotationsOf: (tracer: Tracer) => Annotations | undefined = shared(({ recorder, contract, stacks }) =>
+  contract.recordsNames ? installAnnotations(recorder, stacks.currentSite) : undefined,
+);
+
+export const annotations: Feature = {
+  name: 'annotations',
+  level: 'watch',
+  start: (tracer) => ({ checkpoint: annotationsOf(tracer)?.repeat }),
+};
+
 /** `siteOf`: the line of the running code, at a limited cost for each key. */
-export function installAnnotations(recorder: Recorder, siteOf: (key: string, depth: number) => number): Annotations {
+function installAnnotations(recorder: Recorder, siteOf: (key: string, depth: number) => number): Annotations {
   let ownName = '';
   let ownTime = 0;
   let depth = 0;
@@ -73,7 +84,7 @@ export function installAnnotations(recorder: Recorder, siteOf: (key: string, dep
     return '';
   }
 
-  subscribe('trace-concurrency', (value) => {
+  subscribe('nodes', 'trace-concurrency', (value) => {
     const published = readAnnotation(value);
     const timeMs = dataProperty(value, 'timeMs');
     ownTime = typeof timeMs === 'number' && timeMs >= 0 && timeMs < 4e12 ? Math.round(timeMs * 1000) + 1 : 0;
@@ -89,14 +100,11 @@ export function installAnnotations(recorder: Recorder, siteOf: (key: string, dep
     if (problem !== '') record(malformed(problem), 0);
   });
 
-  let { checkpoints } = recorder;
   const repeat = (): void => {
-    if (checkpoints === recorder.checkpoints) return;
-    ({ checkpoints } = recorder);
     if (ownName !== '') record({ step: 'name', node: ownName, text: '', id: '', to: '' }, 0);
     if (states.size > maxRepeatedStates) return;
     states.forEach((state, node) => {
-      if (state.checkpoints !== checkpoints) recordState(node, state);
+      if (state.checkpoints !== recorder.checkpoints) recordState(node, state);
     });
   };
   return { repeat, follow: (fields, site) => void update('', fields, site) };

@@ -2,8 +2,9 @@
 
 import { maskUrls } from '../../../model/texts/secrets.ts';
 import type { AnnotationStep, NodeState } from '../../../model/trace/nodes.ts';
-import { dataProperty } from '../messages/transferList.ts';
+import { getOwnPropertyDescriptor, hasOwn } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
+import { dataProperty } from '../../base/properties.ts';
 
 export interface Published {
   readonly step: AnnotationStep;
@@ -21,7 +22,7 @@ const { types } = util;
 const maxTextLength = 100;
 export const maxStateFields = 16;
 const steps = ['state', 'send', 'receive', 'dropped', 'down', 'partition', 'mark'];
-const { keys, create, getOwnPropertyDescriptor, hasOwn } = Object;
+const { keys, create } = Object;
 const { stringify } = JSON;
 
 export function readAnnotation(value: unknown): Published {

@@ -1,8 +1,8 @@
 // Records the long calls of synchronous functions that were passed to packages: see transform/packageCallbacks.ts.
 
+import { SiteBudgets } from '../../base/siteBudgets.ts';
 import { failedCalls } from '../../base/stackOverflow.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import { SiteBudgets } from '../../base/siteBudgets.ts';
 
 export interface CallbackProbes {
   /** Such a function starts. @returns the time; 0 if this call is not measured */
@@ -23,8 +23,9 @@ export function createCallbackProbes(recorder: Recorder): CallbackProbes {
       try {
         if (recorder.now() - startNs < minCallNs || recorder.hasEnded) return;
         recorder.endActivity(recorder.startActivity('callback', name, startNs), { outcome: 'unknown', site });
-      } catch {
+      } catch (error) {
         failedCalls.count++;
+        failedCalls.lastError = error;
       }
     },
   };

@@ -1,15 +1,15 @@
 // The probes of the full level: record when each coroutine runs, where it waits, and for which promise.
 
 import { ranSinceReading } from '../../base/clock.ts';
-import { util } from '../../base/nodeUtil.ts';
+import { getPrototypeOf, isProxy } from '../../base/intrinsics.ts';
+import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import { Aggregates } from '../synchronization/aggregates.ts';
 import type { Promises } from '../../tasks/promises.ts';
+import { Aggregates } from '../synchronization/aggregates.ts';
 import type { ForeignTimers } from '../timers/foreignTimers.ts';
 import { createSharedProbes, type Probes, rootTask } from './probes.ts';
 
-const { getOwnPropertyNames, getPrototypeOf } = Object;
-const { isProxy } = util.types;
+const { getOwnPropertyNames } = Object;
 /** Bounds the cost in a hot loop. Sites whose ids differ by a multiple of `counters` share the limit. */
 const maxChecksPerSite = 1000;
 const counters = 0x10000;
@@ -112,7 +112,8 @@ function createIgnoredProbes(recorder: Recorder, promises: Promises): Pick<Probe
   const promisesBefore = new Float64Array(startCounters);
   return {
     j(site, value) {
-      if (typeof value !== 'object' || checks[site % counters] === maxChecksPerSite) return value;
+      if (typeof value !== 'object') return value;
+      if (checks[site % counters] === maxChecksPerSite) return refuse('repeats') ?? value;
       checks[site % counters]!++;
       const id = promises.idOf(value);
       if (id !== 0 && isPlain(value)) recorder.observe('ignoredPromise', site, { newer: recorder.promises - id, alternatives: 0 });
@@ -124,7 +125,8 @@ function createIgnoredProbes(recorder: Recorder, promises: Promises): Pick<Probe
     },
     J(site, value) {
       const newer = recorder.promises - promisesBefore[site % startCounters]! - 1;
-      if (newer < 0 || checks[site % counters] === maxChecksPerSite) return value;
+      if (newer < 0) return value;
+      if (checks[site % counters] === maxChecksPerSite) return refuse('repeats') ?? value;
       checks[site % counters]!++;
       recorder.observe('ignoredPromise', site, { newer, alternatives: newer });
       return value;

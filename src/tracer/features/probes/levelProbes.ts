@@ -25,8 +25,9 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
       try {
         if (recorder.hasFullDetail) atFull(value);
         else atWatch(value);
-      } catch {
+      } catch (error) {
         failedCalls.count++;
+        failedCalls.lastError = error;
       }
       return value;
     };
@@ -36,8 +37,9 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
       try {
         if (recorder.hasFullDetail) atFull(id, value);
         else atWatch(id, value);
-      } catch {
+      } catch (error) {
         failedCalls.count++;
+        failedCalls.lastError = error;
       }
       return value;
     };
@@ -47,8 +49,9 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
       try {
         if (recorder.hasFullDetail) atFull(id, site, value);
         else atWatch(id, site, value);
-      } catch {
+      } catch (error) {
         failedCalls.count++;
+        failedCalls.lastError = error;
       }
       return value;
     };

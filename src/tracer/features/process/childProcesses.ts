@@ -7,10 +7,13 @@ import { withPreload } from '../../../model/contract/nodeOptions.ts';
 import { refusesPreload } from '../../../model/contract/permission.ts';
 import { outlineCommand } from '../../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../../model/texts/secrets.ts';
-import { externalPipesOfChild } from '../messages/pipeIdentity.ts';
 import { bindingWithoutWarning, processHandles } from '../../base/bindingWithoutWarning.ts';
-import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
+import { guarded } from '../../base/guard.ts';
+import { intercept } from '../../base/patch.ts';
+import { getSymbolProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
+import { externalPipesOfChild } from '../messages/pipeIdentity.ts';
 import { readNodeOptions } from './ignoredNodeOptions.ts';
 import { isReadable } from './isReadable.ts';
 
@@ -35,48 +38,46 @@ interface SpawnOptions {
   readonly stdio?: unknown;
 }
 
+export const childProcesses: Feature = { name: 'child processes', level: 'watch', start: installChildProcesses };
+
 /**
  * Adds the tracer to the environment at the last moment: in the native handle of a child process, and in the native binding of
  * the synchronous calls. In higher layers the program could see it, in options, `spawnargs` or diagnostics channels.
  */
-export function installChildProcesses(recorder: Recorder, contract: LaunchContract, registerPatch: RegisterPatch): void {
+function installChildProcesses({ recorder, contract }: Tracer): void {
   const addTracer: AddTracer = (options) => addTracerToPairs(options, contract);
   const describe: Describe = (options) => describeCommand(options, contract.recordsArguments === true);
-  guarded(() => patchSpawn(recorder, addTracer, describe, registerPatch));
-  guarded(() => patchSpawnSync(recorder, addTracer, describe, registerPatch));
-  replaceFunction(process, 'execve', registerPatch, (execve) => ({
-    apply(_target, self: unknown, args: unknown[]) {
-      recorder.flush();
-      const environment = args[2] === undefined ? process.env : args[2];
-      return Reflect.apply(
-        execve,
-        self,
-        isValidEnvironment(environment) ? [args[0], args[1], addTracerToObject(environment, contract)] : args,
-      );
-    },
-  }));
+  guarded('child processes', () => patchSpawn(recorder, addTracer, describe));
+  guarded('child processes', () => patchSpawnSync(recorder, addTracer, describe));
+  intercept(process, 'execve', (execve, self, args) => {
+    recorder.flush();
+    const environment = args[2] === undefined ? process.env : args[2];
+    return Reflect.apply(
+      execve,
+      self,
+      isValidEnvironment(environment) ? [args[0], args[1], addTracerToObject(environment, contract)] : args,
+    );
+  });
 }
 
-function patchSpawn(recorder: Recorder, addTracer: AddTracer, describe: Describe, registerPatch: RegisterPatch): void {
-  replaceFunction(processHandles(), 'spawn', registerPatch, (spawn) => ({
-    apply(_target, handle: ProcessHandle, args: unknown[]) {
-      if (recorder.isSuppressed) return Reflect.apply(spawn, handle, args as never[]) as unknown;
-      // Newer Node.js versions pass separate arguments instead of options: file, args, cwd, environment, …
-      const isOptions = typeof args[0] === 'object' && args[0] !== null;
-      const options: SpawnOptions = isOptions
-        ? (args[0] as SpawnOptions)
-        : { file: args[0], args: args[1], cwd: args[2], envPairs: args[3], stdio: args[4] };
-      const envPairs = addTracer(options);
-      const time = recorder.now();
-      const error: unknown = Reflect.apply(
-        spawn,
-        handle,
-        isOptions ? [withEnvironment(options, envPairs)] : args.slice(0, 3).concat([envPairs], args.slice(4)),
-      );
-      if (error === 0) guarded(() => recordSpawn(recorder, time, handle, describe(options)));
-      return error;
-    },
-  }));
+function patchSpawn(recorder: Recorder, addTracer: AddTracer, describe: Describe): void {
+  intercept(processHandles(), 'spawn', (spawn, handle: ProcessHandle, args) => {
+    if (recorder.isSuppressed) return Reflect.apply(spawn, handle, args) as unknown;
+    // Newer Node.js versions pass separate arguments instead of options: file, args, cwd, environment, …
+    const isOptions = typeof args[0] === 'object' && args[0] !== null;
+    const options: SpawnOptions = isOptions
+      ? (args[0] as SpawnOptions)
+      : { file: args[0], args: args[1], cwd: args[2], envPairs: args[3], stdio: args[4] };
+    const envPairs = addTracer(options);
+    const time = recorder.now();
+    const error: unknown = Reflect.apply(
+      spawn,
+      handle,
+      isOptions ? [withEnvironment(options, envPairs)] : args.slice(0, 3).concat([envPairs], args.slice(4)),
+    );
+    if (error === 0) guarded('child processes', () => recordSpawn(recorder, time, handle, describe(options)));
+    return error;
+  });
 }
 
 function recordSpawn(recorder: Recorder, time: number, handle: ProcessHandle, command: string): void {
@@ -86,8 +87,8 @@ function recordSpawn(recorder: Recorder, time: number, handle: ProcessHandle, co
   const exited = handle.onexit;
   if (exited === undefined) return;
   handle.onexit = (code, signal) => {
-    guarded(() => recordExit(recorder, pid, code, signal));
-    guarded(() => {
+    guarded('child processes', () => recordExit(recorder, pid, code, signal));
+    guarded('child processes', () => {
       if (owner?.killed !== true) noteKilled(recorder, pid, command, signal);
     });
     Reflect.apply(exited, handle, [code, signal]);
@@ -116,25 +117,23 @@ interface SyncResult {
 }
 
 /** Patches the native function that `spawnSync`, `execSync` and `execFileSync` call. Only `process.binding` gives access to it. */
-function patchSpawnSync(recorder: Recorder, addTracer: AddTracer, describe: Describe, registerPatch: RegisterPatch): void {
+function patchSpawnSync(recorder: Recorder, addTracer: AddTracer, describe: Describe): void {
   const binding = bindingWithoutWarning('spawn_sync');
-  replaceFunction(binding, 'spawn', registerPatch, (spawn) => ({
-    apply(_target, self: unknown, args: [SpawnOptions]) {
-      if (recorder.isSuppressed) return Reflect.apply(spawn, self, args as never) as SyncResult;
-      const options = args[0];
-      const time = recorder.now();
-      const result = Reflect.apply(spawn, self, [withEnvironment(options, addTracer(options))] as never) as SyncResult;
-      guarded(() => {
-        const { pid = 0, status, signal, error } = result;
-        if (pid === 0) return;
-        const command = describe(options);
-        recorder.begin(command.length).spawnProcess(time, pid, command);
-        recordExit(recorder, pid, status, signal);
-        if (error === undefined) noteKilled(recorder, pid, command, signal);
-      });
-      return result;
-    },
-  }));
+  intercept(binding, 'spawn', (spawn, self, args: [SpawnOptions]) => {
+    if (recorder.isSuppressed) return Reflect.apply(spawn, self, args) as SyncResult;
+    const options = args[0];
+    const time = recorder.now();
+    const result = Reflect.apply(spawn, self, [withEnvironment(options, addTracer(options))]) as SyncResult;
+    guarded('child processes', () => {
+      const { pid = 0, status, signal, error } = result;
+      if (pid === 0) return;
+      const command = describe(options);
+      recorder.begin(command.length).spawnProcess(time, pid, command);
+      recordExit(recorder, pid, status, signal);
+      if (error === undefined) noteKilled(recorder, pid, command, signal);
+    });
+    return result;
+  });
 }
 
 /** Keeps the prototype, which is null for options of Node.js: the native call must not find additions to `Object.prototype`. */

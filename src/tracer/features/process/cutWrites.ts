@@ -2,8 +2,7 @@
 
 import { isMainThread } from 'node:worker_threads';
 import type { CutStream } from '../../../model/kinds/handleKinds.ts';
-import { dataProperty } from '../messages/transferList.ts';
-import { getSymbolProperty } from '../../base/patchMethod.ts';
+import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 
 /** The fields used of Node's internal handles of streams. */

@@ -7,15 +7,16 @@ import type { LaunchContract } from '../../../model/contract/launch.ts';
 import type { FieldsOf } from '../../../model/facts/observations.ts';
 import { maxTraitLength } from '../../../model/texts/copyNames.ts';
 import { isSecret, maskCommand, maskText } from '../../../model/texts/secrets.ts';
-import { dataProperty } from '../messages/transferList.ts';
+import { dataProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Feature } from '../../sources/feature.ts';
 
 const maxArguments = 16;
 const maxEntryLength = 100;
 /** Any other value of a variable can be a secret. */
 const id = /^(?:\d{1,3}|[A-Za-z])$/;
 
-export interface Traits {
+interface Traits {
   /** To be called with each file of the user. `process.env` stays as it is, so a variable counts as read if such a file names it. */
   readVariables(source: string): void;
   /** To be called with the path or URL of each such file. A wrapper such as `ts-node` puts the one that it runs into `process.argv`. */
@@ -25,7 +26,7 @@ export interface Traits {
 }
 
 /** Call it before the program runs. The functions that it returns use no regular expressions, whose last match the program could read. */
-export function followTraits(recorder: Recorder, contract: LaunchContract): Traits | undefined {
+function followTraits(recorder: Recorder, contract: LaunchContract): Traits | undefined {
   if (!isMainThread) return undefined;
   const { start, restarts, recordsNames } = contract;
   recordChosenFields(recorder, contract);
@@ -44,7 +45,6 @@ export function followTraits(recorder: Recorder, contract: LaunchContract): Trai
   const unread = (recordsNames ? Object.keys(env) : [])
     .filter((name) => id.test(env[name]!) && !isSecret(name))
     .map((name) => ({ name, value: env[name] }));
-  let { checkpoints } = recorder;
   const main = argv[1];
   let hasEntry = false;
   return {
@@ -66,8 +66,7 @@ export function followTraits(recorder: Recorder, contract: LaunchContract): Trai
       }
     },
     repeat() {
-      for (let at = 0; checkpoints !== recorder.checkpoints && at < known.length; at++) recorder.observe('trait', 0, known[at]!);
-      ({ checkpoints } = recorder);
+      for (let at = 0; at < known.length; at++) recorder.observe('trait', 0, known[at]!);
     },
   };
 }
@@ -85,3 +84,18 @@ function hasWord(text: string, word: string): boolean {
     if (!isInName(text[at - 1]) && !isInName(text[at + word.length])) return true;
   return false;
 }
+
+export const traits: Feature = {
+  name: 'arguments and variables',
+  level: 'watch',
+  start({ recorder, contract }) {
+    const found = followTraits(recorder, contract);
+    return {
+      checkpoint: found?.repeat,
+      userSourceLoaded(source, path) {
+        found?.readVariables(source);
+        found?.noteEntry(path);
+      },
+    };
+  },
+};

@@ -1,9 +1,9 @@
 // Tells the launcher that the program listens for SIGINT or SIGTERM. Without a listener, the launcher forwards such a signal at once.
 
 import { join } from 'node:path';
+import { attempt } from '../../../model/attempt.ts';
 import { listenerFileName } from '../../../model/contract/launch.ts';
 import { writeFileSync } from '../../base/originalFs.ts';
-import { guarded } from '../../base/patchMethod.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 
 const { pid } = process;
@@ -18,7 +18,7 @@ export function noteSignalListeners(recorder: Recorder, folder: string): (event:
     if ((event !== 'SIGINT' && event !== 'SIGTERM') || isNoted[event]) return;
     isNoted[event] = true;
     const write = (): void => writeFileSync(join(folder, listenerFileName(pid, event)), '', { flag: 'wx', mode: 0o600 });
-    guarded(() => recorder.withoutRecording(write));
+    attempt(() => recorder.withoutRecording(write));
   };
   // Another preload may have run first.
   for (const event of process.eventNames()) note(event);

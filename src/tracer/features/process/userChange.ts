@@ -2,28 +2,29 @@
 
 import { chownSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { attempt } from '../../../model/attempt.ts';
 import { isWritableByOthers } from '../../../model/contract/fileModes.ts';
 import { preserveStatValues } from '../../base/fstatUnobserved.ts';
-import { observeCalls } from '../../base/observedCalls.ts';
 import { writeSync } from '../../base/originalFs.ts';
-import type { RegisterPatch } from '../../base/patchMethod.ts';
+import { observe } from '../../base/patch.ts';
+import type { Feature } from '../../sources/feature.ts';
 
 // Captured at startup, because the program may replace them.
 const file = { chown: chownSync, stat: statSync };
 const { geteuid, seteuid } = process;
 
 /** @param note - records in the trace why the folder was kept */
-export function installUserChange(folder: string, note: (text: string) => void, registerPatch: RegisterPatch): void {
+function installUserChange(folder: string, note: (text: string) => void): void {
   if (geteuid?.() !== 0) return;
   const beforeChange = (_self: object, args: readonly unknown[]): undefined => {
-    const obstacle = preserveStatValues(() => giveFolder(folder, args[0] as number | string));
-    if (obstacle === null) return;
+    const obstacle = geteuid() === 0 && attempt(() => preserveStatValues(() => giveFolder(folder, args[0] as number | string)));
+    if (!obstacle) return;
     const text = `After process.setuid, errors, slow requests and stalls save no trace, and recording is limited: ${obstacle}.`;
     note(text);
     // A note is not enough, because its trace may never be saved.
     writeSync(2, `trace-concurrency: ${text}\n`);
   };
-  observeCalls(process, 'setuid', registerPatch, beforeChange, () => geteuid() === 0);
+  observe('user changes', process, 'setuid', { before: beforeChange, raisesLimit: true });
 }
 
 /** @returns what prevents it; null if the user can now create files in the folder. @throws the error of `setuid` for an invalid user */
@@ -62,3 +63,9 @@ function isReachable(path: string): boolean {
     return false;
   }
 }
+
+export const userChanges: Feature = {
+  name: 'user changes',
+  level: 'watch',
+  start: ({ recorder, contract }) => contract.limits.saveOn && installUserChange(contract.folder, (text) => recorder.note(text)),
+};

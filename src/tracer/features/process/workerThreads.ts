@@ -5,16 +5,19 @@ import { setEnvironmentData, threadId, type Worker } from 'node:worker_threads';
 import { type LaunchContract, launchVariable } from '../../../model/contract/launch.ts';
 import { withPreload } from '../../../model/contract/nodeOptions.ts';
 import { maskName, maskText } from '../../../model/texts/secrets.ts';
-import { createReplacementClass } from '../messages/patchClass.ts';
-import { requestedStdio } from '../messages/workerStdio.ts';
-import { getSymbolProperty, guarded, type RegisterPatch } from '../../base/patchMethod.ts';
+import { guarded } from '../../base/guard.ts';
+import type { Class } from '../../base/namedClasses.ts';
+import { workerThreads } from '../../base/nodeModules.ts';
+import { interceptNew } from '../../base/patch.ts';
+import { getSymbolProperty } from '../../base/properties.ts';
+import type { WorkerLaunch } from '../../base/takeLaunch.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { createWorkerSegment } from '../../recording/workerSegment.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
+import { topicOf } from '../../sources/topics.ts';
+import { requestedStdio } from '../messages/workerStdio.ts';
+import { sharedBuffersOf } from '../synchronization/installSynchronization.ts';
 import { isReadable } from './isReadable.ts';
-import type { WorkerLaunch } from '../../base/takeLaunch.ts';
-
-/** Instruments the source of an `eval` worker; `handover` describes the result to that worker. @returns undefined if it fails */
-export type InstrumentForThread = (source: string) => { readonly code: string; readonly handover: string } | undefined;
 
 interface WorkerOptions {
   readonly eval?: unknown;
@@ -31,24 +34,28 @@ interface WorkerInternals {
   readonly threadId: number;
 }
 
+export const workers: Feature = { name: 'workers', level: 'watch', start: installWorkerThreads };
+
 /**
  * Patches the `Worker` class. A worker inherits the options of its parent, including the preload, unless it gets its own
  * environment or `execArgv`. Node.js then parses NODE_OPTIONS again in the constructor, from the worker's environment or that of
  * this process. The contract is passed as environment data, which changes neither environment nor `execArgv`.
  */
-export function installWorkerThreads(
-  recorder: Recorder,
-  contract: LaunchContract,
-  instrument: InstrumentForThread,
-  memoryFlag: SharedArrayBuffer | undefined,
-  registerPatch: RegisterPatch,
-): void {
-  // The options of a process that was attached to don't have the preload, so its workers can't inherit it.
-  if (contract.attached?.program === process.pid) return;
+function installWorkerThreads(tracer: Tracer): void {
+  const construct = createConstructor(tracer);
+  interceptNew(workerThreads, 'Worker', (original, args, newTarget) => {
+    // The options of a process that was attached to don't have the preload, so its workers can't inherit it.
+    const worker = (tracer.isAttached ? Reflect.construct(original, args, newTarget) : construct(original, args, newTarget)) as Worker;
+    topicOf('workerCreated').publish(worker, args[1]);
+    return worker;
+  });
+}
+
+function createConstructor(tracer: Tracer): (original: Class, args: unknown[], newTarget: Class) => object {
+  const { recorder, contract, loading } = tracer;
+  const memoryFlag = sharedBuffersOf(tracer)?.flag;
   const contractText = JSON.stringify(contract);
-  const workerThreads = process.getBuiltinModule('node:worker_threads');
-  const original = workerThreads.Worker;
-  const replacement = createReplacementClass('Worker', original, registerPatch, (args, newTarget) => {
+  return (original, args, newTarget) => {
     if (recorder.isSuppressed) return untracedWorker(() => Reflect.construct(original, args, newTarget) as object);
     const options = (typeof args[1] === 'object' ? (args[1] ?? {}) : {}) as WorkerOptions;
     const name = nameOf(args[0], options);
@@ -61,7 +68,7 @@ export function installWorkerThreads(
       recorder.note(`Worker ${name} was not traced because its stackSizeMb is less than ${minStackMb}.`);
       return untracedWorker(() => Reflect.construct(original, args, newTarget) as object);
     }
-    const evaluated = options.eval && typeof args[0] === 'string' ? instrument(args[0]) : undefined;
+    const evaluated = options.eval && typeof args[0] === 'string' ? loading?.instrumentForThread(args[0]) : undefined;
     const handover = evaluated === undefined ? {} : { handover: evaluated.handover };
     const flag = memoryFlag === undefined ? {} : { memoryFlag };
     const givenStdio = requestedStdio(args[1]);
@@ -78,14 +85,13 @@ export function installWorkerThreads(
       if (segment?.complete(contract.folder, id, exitNs, code) !== false) return;
       recorder.note(`Worker ${name} was not recorded because it could not write to the folder of the run.`);
     };
-    guarded(() => recordWorker(recorder, time, worker as WorkerInternals, name, complete));
+    guarded('workers', () => recordWorker(recorder, time, worker as WorkerInternals, name, complete));
     return worker;
-  });
-  Object.defineProperty(workerThreads, 'Worker', { value: replacement });
+  };
 }
 
 /** A worker without its own options inherits the preload, and would fail if that can't be read. */
-function constructUntraced(original: typeof Worker, args: unknown[], options: WorkerOptions, newTarget: typeof Worker): object {
+function constructUntraced(original: Class, args: unknown[], options: WorkerOptions, newTarget: Class): object {
   if (isEnvironment(options.env) || Array.isArray(options.execArgv)) return Reflect.construct(original, args, newTarget) as object;
   const constructWith = (execArgv: readonly string[]): object => {
     const extended = Object.create(options, { execArgv: { value: execArgv, enumerable: true } }) as WorkerOptions;
@@ -161,10 +167,12 @@ function recordWorker(
   handle.onexit = (...args) => {
     const exitNs = recorder.now();
     const code = Number(args[0]) || 0;
-    guarded(() => complete(id, exitNs, code));
-    guarded(() => recorder.begin().threadExited(exitNs, id, code));
+    guarded('workers', () => complete(id, exitNs, code));
+    guarded('workers', () => recorder.begin().threadExited(exitNs, id, code));
     // Node.js passes a reason if it has ended the thread itself.
-    if (typeof args[1] === 'string') guarded(() => recorder.note(`Worker ${id} (${name}) was ended by Node.js: ${args[1]}.`));
+    if (typeof args[1] === 'string') guarded('workers', () => recorder.note(`Worker ${id} (${name}) was ended by Node.js: ${args[1]}.`));
+    // The error that Node.js emits for this may be handled, and then leaves no other record.
+    if (args[1] === 'ERR_WORKER_OUT_OF_MEMORY') guarded('workers', () => recorder.observe('workerOutOfMemory', 0, { threadId: id }));
     Reflect.apply(exited, handle, args);
   };
 }

@@ -1,10 +1,9 @@
 // Stores the open requests of a connection in private fields of its handle, which is faster than a `WeakMap`.
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Activity } from '../../recording/activity.ts';
-import { dataProperty } from '../messages/transferList.ts';
-import { getSymbolProperty } from '../../base/patchMethod.ts';
 import { ReturnsItsArgument } from '../../base/promiseStamp.ts';
+import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
+import type { Activity } from '../../recording/activity.ts';
 
 /** The message of Node's diagnostics channels. */
 export interface Exchange {

@@ -2,8 +2,8 @@
 
 import type { IncomingMessage } from 'node:http';
 import { maskUrls } from '../../../model/texts/secrets.ts';
-import { subscribe } from '../messages/httpNames.ts';
-import { dataProperty } from '../messages/transferList.ts';
+import { subscribe } from '../../base/guard.ts';
+import { dataProperty } from '../../base/properties.ts';
 
 interface Fastify {
   /** The request listener of its servers. */
@@ -27,7 +27,7 @@ export class FrameworkRoutes {
 
   constructor() {
     // Fastify's channel for requests has the pattern, but a subscriber would add frames to the stacks of all handlers.
-    subscribe('fastify.initialization', ({ fastify }) => {
+    subscribe('requests', 'fastify.initialization', ({ fastify }) => {
       this.#fastifyByListener ??= new WeakMap();
       this.#fastifyByListener.set((fastify as Fastify).routing, fastify as Fastify);
     });

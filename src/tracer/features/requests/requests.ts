@@ -1,13 +1,13 @@
 // Records each request to an HTTP/1 server as an activity, from its headers until its response is sent or its connection closes.
 
 import { statusOf } from '../../../model/wire/responses.ts';
+import { subscribe } from '../../base/guard.ts';
+import { dataProperty, ownerOf } from '../../base/properties.ts';
 import type { Activity, ActivityResult } from '../../recording/activity.ts';
 import { claim } from '../../recording/claim.ts';
-import { subscribe } from '../messages/httpNames.ts';
-import { ownerOf } from '../messages/socketIdentity.ts';
-import { dataProperty } from '../messages/transferList.ts';
-import type { Obstacles } from '../hangs/obstacles.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
+import { topicOf } from '../../sources/topics.ts';
 import { Connection, type Exchange, type OpenRequest } from './connection.ts';
 import { createNameLimit, FrameworkRoutes, normalizePath, urlPathOf } from './frameworkRoutes.ts';
 import { OmittedRequests, RequestBudget } from './requestBudget.ts';
@@ -20,9 +20,24 @@ const verySlowNs = 500e6;
 /** Limits the checks of open requests to about 0.2% of the time. */
 const intervalPerConnectionNs = 50_000;
 
-export class Requests {
+const requestReceived = topicOf('requestReceived');
+
+export const serverRequests: Feature = {
+  name: 'requests',
+  level: 'watch',
+  start(tracer) {
+    const requests = new Requests(tracer);
+    return {
+      afterActivity: () => requests.checkOpen(),
+      handleClosing: (handle) => requests.closing(handle),
+      beforeEnd: () => requests.end(),
+    };
+  },
+};
+
+class Requests {
   readonly #recorder: Recorder;
-  readonly #obstacles: Obstacles;
+  readonly #tracer: Tracer;
   readonly #routes = new FrameworkRoutes();
   readonly #budget = new RequestBudget(() =>
     this.#recorder.note('Under load, the lanes of routes show only slow or failed requests, and samples of the others.'),
@@ -34,24 +49,14 @@ export class Requests {
   readonly #routeName = createNameLimit();
 
   readonly #omitted: OmittedRequests;
-  readonly #onStart: (handle: object, request: Exchange['request']) => void;
-  readonly #siteOfWrite: (response: object) => number;
   #nextCheckNs = 0;
 
-  /** @param onStart - called for each request with the handle of its socket, after a reading of the clock. Cheaper than more subscribers */
-  constructor(
-    recorder: Recorder,
-    obstacles: Obstacles,
-    onStart: (handle: object, request: Exchange['request']) => void,
-    siteOfWrite: (response: object) => number,
-  ) {
-    this.#siteOfWrite = siteOfWrite;
-    this.#onStart = onStart;
-    this.#recorder = recorder;
-    this.#obstacles = obstacles;
-    this.#omitted = new OmittedRequests(recorder);
-    subscribe('http.server.request.start', (message) => this.#start(message as unknown as Exchange));
-    subscribe('http.server.response.finish', (message) => this.#finish(message as unknown as Exchange));
+  constructor(tracer: Tracer) {
+    this.#tracer = tracer;
+    this.#recorder = tracer.recorder;
+    this.#omitted = new OmittedRequests(tracer.recorder);
+    subscribe('requests', 'http.server.request.start', (message) => this.#start(message as unknown as Exchange));
+    subscribe('requests', 'http.server.response.finish', (message) => this.#finish(message as unknown as Exchange));
   }
 
   /** To be called before the last record of the thread. */
@@ -67,10 +72,9 @@ export class Requests {
     if (dataProperty(handle, 'onconnection') === undefined) return;
     Connection.forEachOldest(({ exchange, activity, startNs }) => {
       if (activity === undefined || exchange.server !== ownerOf(handle)) return;
-      this.#recorder.observe('serverClosing', this.#obstacles.siteOf(exchange.response), {
-        requestNs: startNs,
-        writeSource: this.#siteOfWrite(exchange.response),
-      });
+      const response = this.#tracer.registry.of(exchange.response);
+      const writeSource = this.#tracer.stacks.siteOf(response?.written?.[0]);
+      this.#recorder.observe('serverClosing', response?.handler ?? 0, { requestNs: startNs, writeSource });
     });
   }
 
@@ -131,7 +135,7 @@ export class Requests {
     if (!handle) return;
     const recorder = this.#recorder;
     const startNs = recorder.now();
-    this.#onStart(handle, request);
+    requestReceived.publish(handle, request);
     const activity = this.#budget.take(startNs, !recorder.hasFullDetail) ? this.#startNow(request) : undefined;
     const id = activity?.id ?? ++recorder.lastActivity;
     claim(recorder, id, activity !== undefined);

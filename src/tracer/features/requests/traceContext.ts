@@ -2,7 +2,7 @@
 
 import type { IncomingMessage } from 'node:http';
 import { isTraceId } from '../../../model/contract/traceId.ts';
-import { dataProperty } from '../messages/transferList.ts';
+import { dataProperty } from '../../base/properties.ts';
 
 /** W3C Trace Context, section 3.2. Only later versions than 00 may have further fields. */
 const traceparent = /^(?!ff)[0-9a-f]{2}-([0-9a-f]{32}-(?!0{16})[0-9a-f]{16})-[0-9a-f]{2}(?:$|(?<!^00.{53})-)/;

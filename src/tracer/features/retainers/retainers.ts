@@ -1,9 +1,10 @@
-// Records who holds the pending promises: when the process ends or is stopped while calls wait, and on request.
+// Records what retains the pending promises: when the process ends or is stopped while calls wait, and on request.
 
 import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import type { Worker } from 'node:worker_threads';
+import { attempt } from '../../../model/attempt.ts';
 import {
   type HolderReport,
   maxAutomaticHeapBytes,
@@ -13,31 +14,15 @@ import {
   stoppingSuffix,
   takenSuffix,
 } from '../../../model/contract/holders.ts';
-import type { LaunchContract } from '../../../model/contract/launch.ts';
-import type { StallDetector } from '../../tasks/stallDetector.ts';
-import type { ErrorSites } from '../marks/failureMarks.ts';
-import { subscribe } from '../messages/httpNames.ts';
+import { guarded, subscribe } from '../../base/guard.ts';
+import { workerThreads } from '../../base/nodeModules.ts';
 import { renameSync, writeFileSync } from '../../base/originalFs.ts';
-import { guarded } from '../../base/patchMethod.ts';
 import { removeUnobserved } from '../../base/removeUnobserved.ts';
-import type { Recorder } from '../../recording/recorder.ts';
 import type { StopWatcher } from '../../recording/mapping.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
+import { hasFinished } from '../../sources/processEmit.ts';
 import { freeMemoryBytes } from './freeMemory.ts';
 import { pipeSnapshot } from './pipeSnapshot.ts';
-
-interface Dependencies {
-  readonly contract: LaunchContract;
-  readonly recorder: Recorder;
-  readonly stallDetector: StallDetector;
-  readonly sites: ErrorSites;
-  readonly addon: StopWatcher | undefined;
-  /** Whether every promise so far has its id. */
-  hasAllPromises(): boolean;
-  /** Whether the program has async hooks, which a snapshot would call. */
-  hasProgramHooks(): boolean;
-  /** Records the states that are otherwise read a little later. */
-  recordStates(): void;
-}
 
 /** No wait of a younger process has lasted long. */
 const minAgeNs = 1e9;
@@ -46,9 +31,18 @@ const [listFolder, heapStatistics] = [readdirSync, getHeapStatistics];
 const { hrtime, pid } = process;
 const readNs = hrtime.bigint;
 
-/** Only for the main thread. */
-export class Holders {
-  readonly #parts: Dependencies;
+export const retainers: Feature = {
+  name: 'holders',
+  level: 'full',
+  start(tracer) {
+    if (!workerThreads.isMainThread) return;
+    const snapshots = new Retainers(tracer);
+    return { afterActivity: () => snapshots.update(), beforeEnd: () => hasFinished() && snapshots.onFinished() };
+  },
+};
+
+class Retainers {
+  readonly #parts: Tracer;
   readonly #startNs = readNs();
   readonly #catchSignals: ReturnType<StopWatcher['watchStops']>;
   #catchesStops = false;
@@ -56,20 +50,22 @@ export class Holders {
   /** A worker would run on during the snapshot of a stop, so there is none while one exists. The thread of module hooks is one too. */
   #workers: Worker[] = [];
 
-  constructor(parts: Dependencies) {
+  constructor(parts: Tracer) {
     this.#parts = parts;
     const onSignal = (isStop: boolean, sender: number): void => (isStop ? this.#onStop(sender) : this.#onRequest());
     const parent = parts.contract.takesHeapSnapshot === true && this.#isTraced(process.ppid) ? process.ppid : 0;
     this.#catchSignals = parts.addon?.watchStops(onSignal, parent);
     if (parts.contract.takesHeapSnapshot !== true) return;
-    subscribe('worker_threads', ({ worker }) => {
+    subscribe('holders', 'worker_threads', ({ worker }) => {
       this.#workers.push(worker as Worker);
       this.update();
     });
   }
 
   get #hasWaits(): boolean {
-    return this.#parts.hasAllPromises() && this.#parts.recorder.hasOpenCalls;
+    const { recorder, resources, isAttached } = this.#parts;
+    // Only then does every promise so far have its id.
+    return resources.isEnabled && resources.interruptions === 0 && !isAttached && recorder.hasOpenCalls;
   }
 
   /** To be called shortly after the program has run. Signals are caught only while a call waits. */
@@ -94,7 +90,7 @@ export class Holders {
     recorder.clock.keepingReading(() => recorder.observe('stopSignalled', 0, {}));
     // The launcher holds back SIGKILL for as long as this file exists.
     const file = join(contract.folder, pid + stoppingSuffix);
-    guarded(() => writeFileSync(file, '', { flag: 'wx' }));
+    attempt(() => writeFileSync(file, '', { flag: 'wx' }));
     this.#between(maxAutomaticHeapBytes);
     removeUnobserved(file);
   }
@@ -103,16 +99,16 @@ export class Holders {
     const file = join(this.#parts.contract.folder, snapshotRequestName(pid));
     // Throws if something else has sent the signal.
     renameSync(file, file + takenSuffix);
-    guarded(() => this.#between(maxHeapBytes));
+    guarded('holders', () => this.#between(maxHeapBytes));
     removeUnobserved(file + takenSuffix);
   }
 
   /** The time of the snapshot is no stall of the program. */
   #between(maxBytes: number): void {
-    const { recorder, stallDetector, recordStates } = this.#parts;
+    const { recorder, stallDetector, readStates } = this.#parts;
     // The turn has ended with its last event. The event loop doesn't count the wait since then as idle, because a signal has ended it.
     stallDetector.startTurn(recorder.clock.time, recorder.clock.read(), 0);
-    recordStates();
+    readStates('turn');
     // The process may be killed during the snapshot.
     recorder.flush();
     recorder.now();
@@ -127,7 +123,7 @@ export class Holders {
 
   /** At the clock's last reading. */
   #record(maxBytes: number): void {
-    const { recorder, contract, sites } = this.#parts;
+    const { recorder, contract, stacks } = this.#parts;
     const heapBytes = heapStatistics().used_heap_size;
     const startNs = readNs();
     const found: { report: HolderReport | null } = { report: null };
@@ -137,7 +133,7 @@ export class Holders {
     const lackingBytes =
       heapBytes > maxBytes ? 0 : Math.max(0, heapBytes * snapshotMemoryRatio - recorder.withoutRecording(freeMemoryBytes));
     const fits = heapBytes <= maxBytes && lackingBytes === 0;
-    if (fits) recorder.clock.keepingReading(() => guarded(take));
+    if (fits) recorder.clock.keepingReading(() => attempt(take));
     const { report } = found;
     const outcome = report !== null ? 'taken' : fits ? 'failed' : 'too large';
     const lastPromise = report?.isCut ? report.promises[report.promises.length - 1]!.id : recorder.promises;
@@ -150,7 +146,7 @@ export class Holders {
     );
     report?.promises.forEach(({ id, holders }) => {
       holders.forEach((holder) => {
-        const site = holder.declared === null ? 0 : sites.siteOf({ ...holder.declared, column: 1, name: holder.variable });
+        const site = holder.declared === null ? 0 : stacks.sites.siteOf({ ...holder.declared, column: 1, name: holder.variable });
         recorder.observe('holder', site, { ...holder, promise: id }, true);
       });
     });

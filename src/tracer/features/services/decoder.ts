@@ -2,6 +2,7 @@
 
 import type { LinkKind, LinkRole } from '../../../model/kinds/linkKinds.ts';
 import type { CommandRole } from '../../../model/kinds/serviceKinds.ts';
+import { apply } from '../../base/intrinsics.ts';
 
 export interface Statement {
   /** Such as `UPDATE stock`. Never contains a literal, a key or a value. */
@@ -43,8 +44,6 @@ export function expect(condition: boolean): asserts condition {
 }
 
 const { latin1Slice } = Buffer.prototype as unknown as { latin1Slice(start: number, end: number): string };
-// Captured at startup, because the program may replace it.
-const { apply } = Reflect;
 
 export function textOf(bytes: Buffer, start: number, end: number): string {
   return start < end ? apply(latin1Slice, bytes, [start, end]) : '';

@@ -1,45 +1,42 @@
 // Finds the sockets that are connected to a service, and shows their bytes to its decoder: after TLS, and whichever library uses them.
 
 import type { Socket } from 'node:net';
-import type { Links } from '../messages/links.ts';
-import type { MessageNames } from '../messages/names/messageNames.ts';
+import { apply, createObject, defineProperty, hasOwn } from '../../base/intrinsics.ts';
+import { observe } from '../../base/patch.ts';
+import { dataProperty, symbolOf } from '../../base/properties.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
+import { linksOf, socketsOf } from '../messages/installMessages.ts';
+import { namesOf } from '../messages/names/naming.ts';
 import { nameOfPublication } from '../messages/names/publicationNames.ts';
 import { tcpIdentity } from '../messages/socketIdentity.ts';
 import type { StreamHandle } from '../messages/streams.ts';
-import { type Method, type RegisterPatch, withPropertiesOf, wrapMethod } from '../../base/patchMethod.ts';
-import type { Recorder } from '../../recording/recorder.ts';
 import { AnswerEnd } from './answerEnd.ts';
 import { CommandRecorder } from './commandRecorder.ts';
 import type { Conversation } from './decoder.ts';
-import { HandleStamp } from './handleStamp.ts';
+import { HandleStamp } from '../messages/handleStamp.ts';
 import { Polls } from './polls.ts';
 import { isPostgresNegotiation } from './postgres.ts';
 import { type Protocol, protocolOf } from './protocols.ts';
 import { ServiceConnection } from './serviceConnection.ts';
 import { type BytesListener, visitWrittenBytes } from './writtenBytes.ts';
 
-export interface ServiceDependencies {
-  readonly recorder: Recorder;
-  readonly registerPatch: RegisterPatch;
-  /** Undefined if names are not recorded. */
-  readonly names: MessageNames | undefined;
-  readonly links: Links;
-  /** 0 unless the writes and reads of the handle have records. */
-  endpointOf(handle: object): number;
-  currentSite(key: string, depth: number): number;
-  hasProgramHooks(): boolean;
-}
-
 type NodeSocket = Socket & { readonly _handle?: StreamHandle | null; readonly server?: unknown; readonly _httpMessage?: unknown };
 
-// Captured at startup, because the program may replace them.
-const { apply, defineProperty } = Reflect;
-const { getOwnPropertySymbols } = Object;
 /** Of a request for TLS that a Postgres server has declined. */
 const negotiationBytes = 8;
 
-export class Services {
-  readonly #parts: ServiceDependencies;
+export const serviceCommands: Feature = {
+  name: 'services',
+  level: 'watch',
+  start(tracer) {
+    const services = new Services(tracer);
+    tracer.polling = services;
+    return { afterActivity: (hasTurned) => services.recordSlow(hasTurned), beforeEnd: () => services.recordSlow(false) };
+  },
+};
+
+class Services {
+  readonly #parts: Tracer;
   readonly #commands: CommandRecorder;
   readonly #open = new Set<ServiceConnection>();
   /** A socket can connect again, with another handle. */
@@ -47,31 +44,28 @@ export class Services {
   readonly #polls = new Polls();
   #connections = 0;
 
-  constructor(parts: ServiceDependencies) {
+  constructor(parts: Tracer) {
     this.#parts = parts;
-    const answerEnd = new AnswerEnd(parts.recorder, parts.hasProgramHooks);
-    this.#commands = new CommandRecorder(parts.recorder, this.#polls, answerEnd, parts.names !== undefined, (key) =>
-      parts.currentSite(key, 0),
+    const { recorder, stacks, hasProgramHooks } = parts;
+    const names = namesOf(parts);
+    this.#commands = new CommandRecorder(
+      recorder,
+      this.#polls,
+      new AnswerEnd(recorder, hasProgramHooks),
+      names !== undefined,
+      stacks.currentSite,
     );
-    const { clock } = parts.recorder;
-    const onFirstWrite = this.#onFirstWrite.bind(this);
-    wrapMethod(process.getBuiltinModule('node:net').Socket.prototype, '_writeGeneric', parts.registerPatch, (original) => {
-      const methods = {
-        write(this: NodeSocket, isList: boolean, data: unknown, encoding: unknown, callback: unknown): unknown {
-          try {
-            const known = HandleStamp.of(this._handle);
-            // Node.js repeats the call when the socket has connected.
-            if (known === undefined && !this.connecting) onFirstWrite(this, isList, data, encoding);
-            else if (known === undefined && !this._httpMessage) parts.names?.senders?.remember(this, false);
-            else if (known?.isDecoding) {
-              clock.read();
-              visitWrittenBytes(isList, data, encoding, known);
-            }
-          } catch {}
-          return apply(original, this, [isList, data, encoding, callback]);
-        },
-      };
-      return methods.write as Method;
+    observe<NodeSocket>('services', process.getBuiltinModule('node:net').Socket.prototype, '_writeGeneric', {
+      before: (socket, { 0: isList, 1: data, 2: encoding }) => {
+        const known = HandleStamp.of<ServiceConnection>(socket._handle);
+        // Node.js repeats the call when the socket has connected.
+        if (known === undefined && !socket.connecting) this.#onFirstWrite(socket, isList === true, data, encoding);
+        else if (known === undefined && !socket._httpMessage) names?.senders?.remember(socket, false);
+        else if (known?.isDecoding) {
+          recorder.now();
+          visitWrittenBytes(isList === true, data, encoding, known);
+        }
+      },
     });
   }
 
@@ -115,9 +109,9 @@ export class Services {
     if (socket.server || !(handle.bytesWritten <= negotiationBytes)) return void new HandleStamp(handle, null);
     const first: BytesListener = {
       written: (bytes, length) => {
-        if (HandleStamp.of(handle) === undefined && length > 0 && !isPostgresNegotiation(bytes, length))
+        if (HandleStamp.of<ServiceConnection>(handle) === undefined && length > 0 && !isPostgresNegotiation(bytes, length))
           new HandleStamp(handle, this.#follow(socket, handle, protocolOf(bytes, length)));
-        HandleStamp.of(handle)?.written(bytes, length);
+        HandleStamp.of<ServiceConnection>(handle)?.written(bytes, length);
       },
     };
     visitWrittenBytes(isList, data, encoding, first);
@@ -125,10 +119,12 @@ export class Services {
 
   #follow(socket: NodeSocket, handle: StreamHandle, protocol: Protocol | undefined): ServiceConnection | null {
     if (protocol === undefined) return null;
-    const { recorder, links, names, endpointOf } = this.#parts;
+    const { recorder, resources } = this.#parts;
+    const links = linksOf(this.#parts);
+    const names = namesOf(this.#parts);
     const key = tcpIdentity(handle, 'tcp')?.key ?? '';
     const link: Conversation['link'] = (kind, role, offset, parts) => {
-      const endpoint = endpointOf(handle);
+      const endpoint = resources.isEnabled ? (socketsOf(this.#parts).streams.of(handle)?.endpoint ?? 0) : 0;
       if (endpoint === 0) return;
       const name = kind === 'publication' && names !== undefined ? nameOfPublication(parts[0]!, parts[1]!, names) : '';
       links.record(kind, role, endpoint, offset, apply(links.keyOf, links, parts), name || `${protocol.service} ${kind}`);
@@ -144,11 +140,9 @@ export class Services {
 
   /** Only on this socket, so that others pay nothing. With the option `onread`, Node.js calls its callback instead of `push`. */
   #tap(socket: NodeSocket): void {
-    const connection = (): ServiceConnection | null | undefined => HandleStamp.of(socket._handle);
-    const symbols = getOwnPropertySymbols(socket);
-    for (let at = 0; at < symbols.length; at++)
-      if (symbols[at]!.description === 'kBufferCb')
-        this.#precede(socket, symbols[at]!, (length, bytes) => connection()?.read(bytes as Buffer, length as number));
+    const connection = (): ServiceConnection | null | undefined => HandleStamp.of<ServiceConnection>(socket._handle);
+    const onRead = symbolOf(socket, 'kBufferCb');
+    if (onRead !== undefined) this.#precede(socket, onRead, (length, bytes) => connection()?.read(bytes as Buffer, length as number));
     this.#precede(socket, 'push', (bytes) => bytes && connection()?.read(bytes as Buffer, (bytes as Buffer).length));
     this.#precede(socket, '_destroy', () => {
       const closed = connection();
@@ -157,18 +151,9 @@ export class Services {
   }
 
   #precede(socket: NodeSocket, name: string | symbol, listener: (first: unknown, second: unknown) => unknown): void {
-    const original: unknown = Reflect.get(socket, name);
-    if (typeof original !== 'function') return;
-    const methods = {
-      call(this: unknown, first: unknown, second: unknown): unknown {
-        try {
-          listener(first, second);
-        } catch {}
-        return apply(original, this, [first, second]);
-      },
-    };
-    const value = typeof name === 'string' ? withPropertiesOf(original, methods.call as Method) : methods.call;
-    this.#parts.registerPatch(value, original);
-    defineProperty(socket, name, { value, writable: true, configurable: true });
+    // An heir of the socket inherits even the callback of `onread`, and so gets a wrapper that no other socket shares.
+    const heir: object = createObject(socket);
+    observe('services', heir, name, { before: (_socket, args) => listener(args[0], args[1]) });
+    if (hasOwn(heir, name)) defineProperty(socket, name, { value: dataProperty(heir, name), writable: true, configurable: true });
   }
 }

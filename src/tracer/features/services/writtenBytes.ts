@@ -1,5 +1,7 @@
 // Turns what a program writes to a socket into bytes, without using the pool of buffers that the program would notice.
 
+import { apply } from '../../base/intrinsics.ts';
+
 export interface BytesListener {
   /** The bytes are valid only during the call. */
   written(bytes: Buffer, length: number): void;
@@ -8,7 +10,6 @@ export interface BytesListener {
 // Captured at startup, because the program may replace them.
 const { alloc, byteLength } = Buffer;
 const { write } = Buffer.prototype;
-const { apply } = Reflect;
 
 const scratchBytes = 16_384;
 let scratch: Buffer | undefined;

@@ -1,10 +1,10 @@
 // Remembers the last write of each probed place, and records an access only if it conflicts with that write.
 
 import { type AccessKind, accessKinds } from '../../../model/kinds/accessKinds.ts';
+import { SiteBudgets } from '../../base/siteBudgets.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { evaluate, nameValue, type Operand } from './operands.ts';
 import { RecentValues } from './recentValues.ts';
-import { SiteBudgets } from '../../base/siteBudgets.ts';
 
 export type AccessReport = readonly [kind: number, firstSite: number, sinceNs: number, value: Operand, ...place: Operand[]];
 

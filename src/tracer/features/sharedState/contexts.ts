@@ -1,12 +1,14 @@
 // Records work that runs with another store of an `AsyncLocalStorage` than the code that handed it over.
 
 import { type ContextStep, contextSteps } from '../../../model/kinds/accessKinds.ts';
+import { apply } from '../../base/intrinsics.ts';
+import { isObject } from '../../base/properties.ts';
+import { SiteBudgets } from '../../base/siteBudgets.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { currentAsyncId, storeOf } from '../../tasks/asyncResources.ts';
-import { evaluate, isObject, nameValue, type Operand, peek } from './operands.ts';
+import { evaluate, nameValue, type Operand, peek } from './operands.ts';
 import { QueuedJobs } from './queuedJobs.ts';
 import { RecentValues } from './recentValues.ts';
-import { SiteBudgets } from '../../base/siteBudgets.ts';
 
 /** `subject`: for `pass`, it receives a {@link Caller}; for `call`, the report of `pass`; otherwise the operand of the jobs.
  * For `queue`, `storage` has the site of the worker function. */
@@ -31,7 +33,6 @@ const maxStorages = 4;
 // Captured at startup, because the program may replace them.
 const Reference = WeakRef;
 const { deref } = WeakRef.prototype;
-const { apply } = Reflect;
 
 export class Contexts {
   readonly #recorder: Recorder;

@@ -1,13 +1,13 @@
 // Evaluates the operands of probes without running code of the program, and names values without keeping them alive.
 
+import { apply, getOwnPropertyDescriptor, hasOwn } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
+import { isObject } from '../../base/properties.ts';
 
 /** A value, followed by the operands of the keys that lead from it to the result. */
 export type Operand = readonly unknown[];
 
 // Captured at startup, because the program may replace them.
-const { apply, getOwnPropertyDescriptor } = Reflect;
-const { hasOwn } = Object;
 const getEntry = Map.prototype.get;
 const { get: getId, set: setId } = WeakMap.prototype;
 
@@ -24,10 +24,6 @@ export function peek(owner: unknown, key: unknown): unknown {
   // V8 formats the stack of an error when it is first read.
   const property = isObject(key) || key === 'stack' ? undefined : getOwnPropertyDescriptor(owner, key as PropertyKey);
   return property !== undefined && hasOwn(property, 'value') ? property.value : undefined;
-}
-
-export function isObject(value: unknown): value is object {
-  return typeof value === 'function' || (typeof value === 'object' && value !== null);
 }
 
 const ids = new WeakMap<object, string>();

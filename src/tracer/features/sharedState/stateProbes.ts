@@ -1,10 +1,11 @@
 // The probes of shared state and of async context.
 
 import { contextSteps } from '../../../model/kinds/accessKinds.ts';
+import { fail } from '../../base/guard.ts';
+import { SiteBudgets } from '../../base/siteBudgets.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { type AccessReport, Conflicts } from './conflicts.ts';
 import { type ContextReport, Contexts } from './contexts.ts';
-import { SiteBudgets } from '../../base/siteBudgets.ts';
 
 export interface StateProbes {
   /** Shared state is accessed. @returns a time before that of every later {@link W}; 0 if this access is not to be reported */
@@ -19,14 +20,15 @@ const maxReportsPerSecond = 500;
 const queueStep = contextSteps.indexOf('queue');
 
 export function createStateProbes(recorder: Recorder): StateProbes {
-  const budgets = new SiteBudgets(recorder.clock, maxReportsPerSecond);
+  const budgets = new SiteBudgets(recorder.clock, maxReportsPerSecond, 'accesses');
   const reportingTo =
     <Report>(receiver: { report(site: number, report: Report): void }) =>
     (site: number, report: Report): Report => {
       try {
         receiver.report(site, report);
-      } catch {
-        // A stack overflow, or an export of a module that is not initialized yet.
+      } catch (error) {
+        // An export of a module can't be read before it is initialized.
+        if (!(error instanceof ReferenceError)) fail('shared state', error);
       }
       return report;
     };

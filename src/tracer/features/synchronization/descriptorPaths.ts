@@ -1,8 +1,8 @@
 // Finds out which of the paths that the program has opened a descriptor refers to. Only Linux has /proc, which tells it.
 
 import { readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
+import { attempt } from '../../../model/attempt.ts';
 import { fstatUnobserved, preserveStatValues } from '../../base/fstatUnobserved.ts';
-import { guarded } from '../../base/patchMethod.ts';
 
 // Captured at startup, because the program may replace them.
 const [readFile, readLink, realPath, stat] = [readFileSync, readlinkSync, realpathSync.native, statSync];
@@ -57,7 +57,7 @@ function findAmongFirst(paths: ReadonlyMap<string, unknown>, matches: (path: str
   let compared = 0;
   paths.forEach((_, path) => {
     if (found !== undefined || compared++ >= maxComparedPaths) return;
-    guarded(() => {
+    attempt(() => {
       if (matches(path)) found = path;
     });
   });

@@ -8,6 +8,7 @@ import type { FileMode } from '../../../model/kinds/thingKinds.ts';
 import { maskUrls } from '../../../model/texts/secrets.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
+import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { absolutePath } from './absolutePath.ts';
 import { descriptorPathsOn, opensForReading } from './descriptorPaths.ts';
@@ -66,7 +67,7 @@ export class FileAccessMarks {
 
   /** Whether file accesses are recorded at the moment. If not, no method needs to be called. */
   get isRecording(): boolean {
-    return this.#marks < maxMarks && this.#opens < 2 * maxMarks && !this.#recorder.isSuppressed;
+    return !this.#recorder.isSuppressed && ((this.#marks < maxMarks && this.#opens < 2 * maxMarks) || (refuse('files') ?? false));
   }
 
   /** To be called when a file is opened. `path`: as passed by the program; `descriptor`: a number if the file was opened synchronously. */

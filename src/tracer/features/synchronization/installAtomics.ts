@@ -4,8 +4,10 @@
 // make the program's locks slower by an order of magnitude.
 
 import { codeOf, type WakeResult, wakeResults } from '../../../model/vocabulary.ts';
+import { guarded } from '../../base/guard.ts';
 import { util } from '../../base/nodeUtil.ts';
-import { getterOf, guarded, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
+import { intercept } from '../../base/patch.ts';
+import { getterOf } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { SharedBuffers } from './sharedBuffers.ts';
 
@@ -19,7 +21,6 @@ const load = Atomics.load as (array: Int32Array | BigInt64Array, index: number) 
 export interface AtomicsDependencies {
   readonly recorder: Recorder;
   readonly buffers: SharedBuffers;
-  readonly registerPatch: RegisterPatch;
   /** The id of a promise; 0 if it has none. */
   idOf(promise: unknown): number;
   /** Whether this thread is a worker, which can be terminated at any time. */
@@ -33,7 +34,7 @@ export function installAtomics(dependencies: AtomicsDependencies): void {
 }
 
 /** Buffered records are written before the thread sleeps, because it may be terminated in that state, like the workers of a pool. */
-function installWait({ recorder, buffers, registerPatch }: AtomicsDependencies): void {
+function installWait({ recorder, buffers }: AtomicsDependencies): void {
   const recordSleep = (args: readonly unknown[]): boolean => {
     const location = findSharedLocation(args[0], args[1], buffers);
     if (location === undefined || !willSleep(location, args[2], args[3])) return false;
@@ -46,21 +47,19 @@ function installWait({ recorder, buffers, registerPatch }: AtomicsDependencies):
     recorder.begin().awake(recorder.now(), codeOf(wakeResults, result));
     recorder.resumeBuffering();
   };
-  replaceFunction(Atomics, 'wait', registerPatch, () => ({
-    apply(target, self, args: unknown[]) {
-      if (recorder.isSuppressed) return Reflect.apply(target, self, args as never[]);
-      let sleeps = false;
-      guarded(() => {
-        sleeps = recordSleep(args);
-        recorder.creationSite = 0;
-        if (sleeps) recorder.suspendBuffering();
-        else recorder.flush();
-      });
-      const result: unknown = Reflect.apply(target, self, args as never[]);
-      if (sleeps) guarded(() => recordWaking(result as WakeResult));
-      return result;
-    },
-  }));
+  intercept(Atomics, 'wait', (target, self, args) => {
+    if (recorder.isSuppressed) return Reflect.apply(target, self, args);
+    let sleeps = false;
+    guarded('shared memory', () => {
+      sleeps = recordSleep(args);
+      recorder.creationSite = 0;
+      if (sleeps) recorder.suspendBuffering();
+      else recorder.flush();
+    });
+    const result: unknown = Reflect.apply(target, self, args);
+    if (sleeps) guarded('shared memory', () => recordWaking(result as WakeResult));
+    return result;
+  });
 }
 
 /**
@@ -77,7 +76,7 @@ function willSleep({ array, index }: SharedLocation, value: unknown, timeout: un
  * A call that wakes no thread is not recorded. In a worker the record is written immediately, because the worker may be
  * terminated, and then the waker would be missing from the trace.
  */
-function installNotify({ recorder, buffers, registerPatch, isWorker }: AtomicsDependencies): void {
+function installNotify({ recorder, buffers, isWorker }: AtomicsDependencies): void {
   const recordNotify = (time: number, args: readonly unknown[], woken: number): void => {
     const location = findSharedLocation(args[0], args[1], buffers);
     if (location === undefined) return;
@@ -85,20 +84,18 @@ function installNotify({ recorder, buffers, registerPatch, isWorker }: AtomicsDe
     recorder.beginCreation().notify(time, duration, location.buffer, location.offset, woken);
     if (isWorker) recorder.flush();
   };
-  replaceFunction(Atomics, 'notify', registerPatch, () => ({
-    apply(target, self, args: unknown[]) {
-      const time = recorder.now();
-      const woken: unknown = Reflect.apply(target, self, args as never[]);
-      guarded(() => {
-        if (typeof woken === 'number' && woken > 0) recordNotify(time, args, woken);
-        recorder.creationSite = 0;
-      });
-      return woken;
-    },
-  }));
+  intercept(Atomics, 'notify', (target, self, args) => {
+    const time = recorder.now();
+    const woken: unknown = Reflect.apply(target, self, args);
+    guarded('shared memory', () => {
+      if (typeof woken === 'number' && woken > 0) recordNotify(time, args, woken);
+      recorder.creationSite = 0;
+    });
+    return woken;
+  });
 }
 
-function installWaitAsync({ recorder, buffers, registerPatch, idOf }: AtomicsDependencies): void {
+function installWaitAsync({ recorder, buffers, idOf }: AtomicsDependencies): void {
   const recordWait = (time: number, args: readonly unknown[], promise: unknown): void => {
     const location = findSharedLocation(args[0], args[1], buffers);
     if (location === undefined) return;
@@ -106,18 +103,16 @@ function installWaitAsync({ recorder, buffers, registerPatch, idOf }: AtomicsDep
     const limit = typeof timeout === 'number' && timeout < maxTimeoutMs ? Math.round(timeout * 1e6) : -1;
     recorder.begin().waitAsync(time, idOf(promise), location.buffer, location.offset, limit);
   };
-  replaceFunction(Atomics, 'waitAsync' as keyof typeof Atomics, registerPatch, () => ({
-    apply(target, self, args: unknown[]) {
-      const time = recorder.now();
-      const result: unknown = Reflect.apply(target, self, args as never[]);
-      const { async: isWaiting, value } = result as { readonly async: boolean; readonly value: unknown };
-      guarded(() => {
-        if (isWaiting) recordWait(time, args, value);
-        recorder.creationSite = 0;
-      });
-      return result;
-    },
-  }));
+  intercept(Atomics, 'waitAsync' as keyof typeof Atomics, (target, self, args) => {
+    const time = recorder.now();
+    const result: unknown = Reflect.apply(target, self, args);
+    const { async: isWaiting, value } = result as { readonly async: boolean; readonly value: unknown };
+    guarded('shared memory', () => {
+      if (isWaiting) recordWait(time, args, value);
+      recorder.creationSite = 0;
+    });
+    return result;
+  });
 }
 
 /** About a day. A longer timeout is recorded as no timeout. */

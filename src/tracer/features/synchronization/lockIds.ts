@@ -1,7 +1,8 @@
 // Numbers the locks of a thread, without running getters or proxy traps and without keeping locks alive.
 
+import { apply, getOwnPropertyDescriptor, hasOwn, isProxy } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
-import { isObject } from '../sharedState/operands.ts';
+import { isObject } from '../../base/properties.ts';
 
 /** A value, followed by a path for each key: `accounts[from.id]` is `[accounts, [from, ['id']]]`. */
 export type Path = readonly unknown[];
@@ -10,11 +11,9 @@ const maxPlaceholders = 10_000;
 const maxKeyLength = 200;
 
 // Captured at startup, because the program may replace them.
-const { apply, getOwnPropertyDescriptor } = Reflect;
-const { hasOwn } = Object;
 const { get: getFromMap } = Map.prototype;
 const { get: getWeakly, set: setWeakly } = WeakMap.prototype;
-const { isMap, isProxy, isModuleNamespaceObject } = util.types;
+const { isMap, isModuleNamespaceObject } = util.types;
 
 export class LockIds {
   readonly #ids = new WeakMap<object, number>();

@@ -2,9 +2,10 @@
 
 import { lockProbes } from '../../../model/source/factProbes.ts';
 import { util } from '../../base/nodeUtil.ts';
-import type { Recorder } from '../../recording/recorder.ts';
-import { SiteBudgets } from '../../base/siteBudgets.ts';
 import { PromiseStamp } from '../../base/promiseStamp.ts';
+import { refuse } from '../../base/refusals.ts';
+import { SiteBudgets } from '../../base/siteBudgets.ts';
+import type { Recorder } from '../../recording/recorder.ts';
 import { LockIds, type Path } from './lockIds.ts';
 
 /** `kind`: code in `factProbes`. `operands`: the value of the probed expression and, for some kinds, the path to the lock. */
@@ -26,7 +27,7 @@ export function createLockProbe(recorder: Recorder): LockProbe {
       if (promise !== 0) recorder.observe(kind, site, { promise });
       return operands;
     }
-    if (count === maxObservations) return operands;
+    if (count === maxObservations) return refuse('locks') ?? operands;
     const recordsPromise = kind === 'jobQueued' || kind === 'jobReturned' || kind === 'leaseRequested' || kind === 'nestedJobQueued';
     const promise = recordsPromise && isPromise(value) ? PromiseStamp.of(value) : 0;
     recorder.observe(kind, site, { lock: operands.length > 1 ? ids.idAt(operands[1] as Path) : 0, promise });

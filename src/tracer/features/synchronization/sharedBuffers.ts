@@ -4,9 +4,9 @@
 // doesn't write to the program's memory to mark it. Replay identifies it by its size and the messages that transferred it.
 
 import type * as workerThreads from 'node:worker_threads';
-import { patchClass } from '../messages/patchClass.ts';
+import { guarded } from '../../base/guard.ts';
 import { util } from '../../base/nodeUtil.ts';
-import { guarded, type RegisterPatch } from '../../base/patchMethod.ts';
+import { observeNew } from '../../base/patch.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 
 // Captured at startup. SharedArrayBuffer can be missing (`--enable-sharedarraybuffer-per-context`): the rest of the tracer must still work.
@@ -60,8 +60,8 @@ export class SharedBuffers {
   }
 
   /** Starts to observe the creation of buffers. */
-  watch(registerPatch: RegisterPatch): void {
-    patchClass<SharedArrayBuffer>([globalThis], 'SharedArrayBuffer', registerPatch, (buffer) => {
+  watch(): void {
+    observeNew<SharedArrayBuffer>('shared memory', globalThis, 'SharedArrayBuffer', (buffer) => {
       this.#ownBuffers.add(buffer);
       this.#flag[0] = 1;
     });
@@ -80,7 +80,7 @@ export class SharedBuffers {
   /** To be called with the value of a message just before its `send` record is written. */
   sending(value: unknown): void {
     if (!this.#hasSharedMemory || typeof value !== 'object' || value === null) return;
-    guarded(() => {
+    guarded('shared memory', () => {
       const ids = this.#idsWithin(value);
       if (ids.length > 0) this.#recorder.begin(ids.length * 4).sharedInMessage(ids);
     });
@@ -89,7 +89,7 @@ export class SharedBuffers {
   /** To be called with the `workerData` of a new worker. */
   startingWorker(threadId: number, value: unknown): void {
     if (!this.#hasSharedMemory) return;
-    guarded(() => {
+    guarded('shared memory', () => {
       const ids = this.#idsWithin(value);
       if (ids.length > 0) this.#recorder.begin(ids.length * 4).workerDataSent(threadId, ids);
     });
@@ -97,7 +97,7 @@ export class SharedBuffers {
 
   /** To be called in a worker. Records the buffers in its `workerData`. */
   started({ workerData }: typeof workerThreads): void {
-    guarded(() => {
+    guarded('shared memory', () => {
       const ids = this.#idsWithin(workerData as unknown);
       if (ids.some((id) => id !== unknownBuffers)) this.#recorder.begin(ids.length * 4).workerDataReceived(ids);
     });

@@ -1,8 +1,9 @@
 // Follows the tests and hooks of AVA through the classes in its worker.
 
+import { guarded } from '../../base/guard.ts';
+import { observe } from '../../base/patch.ts';
 import type { Loading } from '../../loading/installLoading.ts';
-import { guarded, patchMethod, type RegisterPatch } from '../../base/patchMethod.ts';
-import { namespaceOf, observeMethod } from './observe.ts';
+import { beforeCall, namespaceOf } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 
 interface AvaError extends Error {
@@ -27,31 +28,27 @@ const definitions = new Map<string, Error>();
 /** AVA's words. It keeps this error out of the test. */
 const unexpectedPass = 'Test was expected to fail, but succeeded, you should stop marking the test as failing';
 
-export function watchAva({ triggers, registerPatch }: Loading, tests: TestRecorder): void {
-  triggers.add(/\/node_modules\/ava\/lib\/worker\/base\.js$/, (url) => {
+export function watchAva({ triggers }: Loading, tests: TestRecorder): void {
+  triggers.add('tests', /\/node_modules\/ava\/lib\/worker\/base\.js$/, (url) => {
     const prototypeIn = (file: string): object => namespaceOf<{ readonly default: typeof Object }>(new URL(file, url)).default.prototype;
     let isPatched = false;
-    triggers.onUserCode(() => {
+    triggers.onUserCode('tests', () => {
       if (isPatched) return;
       isPatched = true;
-      observeMethod(prototypeIn('../runner.js'), 'onRunComplete', registerPatch, (_runner, runnable: Runnable) => end(runnable, tests));
-      watchDefinitions(prototypeIn('../runner.js'), registerPatch);
-      observeMethod(prototypeIn('../test.js'), 'timeout', registerPatch, (test: Runnable) => timeouts.set(test, new Error()));
-      patchMethod(prototypeIn('../test.js'), 'callFn', registerPatch, (self, _args, proceed) => {
-        const test = self as Runnable;
-        if (test.isHook || test.metadata.inline) return proceed();
-        guarded(() => tests.start(test, [test.title]));
+      beforeCall(prototypeIn('../runner.js'), 'onRunComplete', (_runner, runnable: Runnable) => end(runnable, tests));
+      watchDefinitions(prototypeIn('../runner.js'));
+      beforeCall(prototypeIn('../test.js'), 'timeout', (test: Runnable) => timeouts.set(test, new Error()));
+      observe<Runnable>('tests', prototypeIn('../test.js'), 'callFn', {
+        before: (test) => test.isHook || test.metadata.inline || tests.start(test, [test.title]),
         // It catches the errors of the test.
-        const result = proceed();
-        guarded(() => tests.returned());
-        return result;
+        after: (test) => test.isHook || test.metadata.inline || tests.returned(),
       });
     });
   });
 }
 
 /** The runner tells its snapshot manager of each test that is defined. It creates the manager on first use. */
-function watchDefinitions(runnerPrototype: object, registerPatch: RegisterPatch): void {
+function watchDefinitions(runnerPrototype: object): void {
   const original = Object.getOwnPropertyDescriptor(runnerPrototype, 'snapshots');
   if (original?.get === undefined) return;
   Object.defineProperty(runnerPrototype, 'snapshots', {
@@ -59,7 +56,7 @@ function watchDefinitions(runnerPrototype: object, registerPatch: RegisterPatch)
       Object.defineProperty(runnerPrototype, 'snapshots', original);
       const manager: object = this.snapshots;
       const define = (_manager: object, title: string): unknown => definitions.set(title, new Error());
-      guarded(() => observeMethod(Object.getPrototypeOf(manager), 'touch', registerPatch, define));
+      guarded('tests', () => beforeCall(Object.getPrototypeOf(manager), 'touch', define));
       return manager;
     },
   });

@@ -2,6 +2,7 @@
 
 import { EventEmitter } from 'node:events';
 import type { Recorder } from '../../recording/recorder.ts';
+import { shared, type Tracer } from '../../sources/feature.ts';
 
 type FailureEvent = 'uncaughtException' | 'unhandledRejection';
 
@@ -45,3 +46,5 @@ export class ExpectedErrors {
     if (id !== undefined) this.#recorder.observe('rejection', 0, { id, isHandled: true });
   }
 }
+
+export const expectedErrorsOf: (tracer: Tracer) => ExpectedErrors = shared(({ recorder }) => new ExpectedErrors(recorder));

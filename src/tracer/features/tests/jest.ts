@@ -1,6 +1,7 @@
 // Follows the tests of Jest 29 and 30 through the globals of jest-circus, its default test runner.
 
-import { getSymbolProperty, guarded } from '../../base/patchMethod.ts';
+import { guarded } from '../../base/guard.ts';
+import { getSymbolProperty } from '../../base/properties.ts';
 import { observeProperty } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 
@@ -65,7 +66,7 @@ function whenErrorsAreFinal(test: JestTest, listener: Listener): void {
 function watchAfterAll(errors: unknown[], globals: object, tests: TestRecorder): void {
   if (Object.hasOwn(errors, 'push')) return;
   const push = (...added: unknown[]): number => {
-    guarded(() => Array.isArray(added[0]) && tests.failHook([], 'afterAll', errorOf(added[0], globals)));
+    guarded('tests', () => Array.isArray(added[0]) && tests.failHook([], 'afterAll', errorOf(added[0], globals)));
     return Reflect.apply(Object.getPrototypeOf(errors).push, errors, added);
   };
   Object.defineProperty(errors, 'push', { value: push, configurable: true, writable: true });
@@ -106,12 +107,12 @@ function watchEvents(handlers: Handler[], listeners: Readonly<Record<string, Lis
   const [first, last] = [handlers[0]!, handlers.at(-1)!];
   watchedHandlers.add(handlers);
   handlers[0] = (event, state) => {
-    guarded(() => listeners[event.name]?.(event.test));
+    guarded('tests', () => listeners[event.name]?.(event.test));
     return first(event, state);
   };
   handlers[handlers.length - 1] = (event, state) => {
     const result = last(event, state);
-    if (event.name === 'test_done') guarded(() => onDone(event.test));
+    if (event.name === 'test_done') guarded('tests', () => onDone(event.test));
     return result;
   };
 }

@@ -2,9 +2,9 @@
 
 import type { EventEmitter } from 'node:events';
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
+import { guarded } from '../../base/guard.ts';
 import type { Loading } from '../../loading/installLoading.ts';
-import { guarded } from '../../base/patchMethod.ts';
-import { exportsOf, observeMethod } from './observe.ts';
+import { beforeCall, exportsOf } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 
 interface Runnable {
@@ -31,20 +31,20 @@ const unfiltered = new WeakMap<object, object>();
 /** By the function of a hook or test, which retries share: an error with the stack of its definition. */
 const definitions = new WeakMap<object, Error>();
 
-export function watchMocha({ triggers, registerPatch }: Loading, tests: TestRecorder): void {
-  triggers.add(/\/node_modules\/mocha\/lib\/mocha\.c?js$/, (url) => {
+export function watchMocha({ triggers }: Loading, tests: TestRecorder): void {
+  triggers.add('tests', /\/node_modules\/mocha\/lib\/mocha\.c?js$/, (url) => {
     let isPatched = false;
-    triggers.onUserCode(() => {
+    triggers.onUserCode('tests', () => {
       const mocha = isPatched ? undefined : exportsOf<Mocha>(url);
       if (mocha?.Runner === undefined) return;
       isPatched = true;
       const { prototype } = mocha.Runner;
-      observeMethod(mocha.Suite.prototype, 'addTest', registerPatch, (_suite, { fn }: Runnable) => fn && definitions.set(fn, new Error()));
-      observeMethod(mocha.Suite.prototype, '_createHook', registerPatch, (_suite, _title, fn) => {
+      beforeCall(mocha.Suite.prototype, 'addTest', (_suite, { fn }: Runnable) => fn && definitions.set(fn, new Error()));
+      beforeCall(mocha.Suite.prototype, '_createHook', (_suite, _title, fn) => {
         if (typeof fn === 'function') definitions.set(fn, new Error());
       });
-      observeMethod(prototype, 'run', registerPatch, (runner: EventEmitter) => listenTo(runner, tests));
-      observeMethod(prototype, 'fail', registerPatch, (_runner, failed: Runnable, error) => {
+      beforeCall(prototype, 'run', (runner: EventEmitter) => listenTo(runner, tests));
+      beforeCall(prototype, 'fail', (_runner, failed: Runnable, error) => {
         if (failed.type === 'test' && failed.fn) tests.locate(failed.titlePath(), definitions.get(failed.fn));
         const thrown: Partial<Error> = Object(error);
         if (!unfiltered.has(thrown)) unfiltered.set(thrown, { message: thrown.message, stack: thrown.stack });
@@ -57,11 +57,11 @@ function listenTo(runner: EventEmitter, tests: TestRecorder): void {
   let current: Runnable | undefined;
   runner.on('test', (test: Runnable) => {
     current = test;
-    guarded(() => tests.start(test, test.titlePath()));
+    guarded('tests', () => tests.start(test, test.titlePath()));
   });
   for (const [event, outcome] of Object.entries(outcomeOfEvent)) {
     runner.prependListener(event, (runnable: Runnable, reported: object) =>
-      guarded(() => {
+      guarded('tests', () => {
         const error = unfiltered.get(reported) ?? reported;
         const definition = runnable.fn && definitions.get(runnable.fn);
         if (runnable.type !== 'hook') tests.end(runnable, outcome, error);

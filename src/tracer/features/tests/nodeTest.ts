@@ -5,9 +5,8 @@
 import { fileURLToPath } from 'node:url';
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
 import type { ErrorPlace } from '../../loading/errorPlaces.ts';
-import type { RegisterPatch } from '../../base/patchMethod.ts';
 import type { AsyncResources } from '../../tasks/asyncResources.ts';
-import { observeMethod } from './observe.ts';
+import { beforeCall } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 
 interface NodeTest {
@@ -25,21 +24,19 @@ interface NodeTest {
   asyncId(): number;
 }
 
-export function watchNodeTest(resources: AsyncResources, tests: TestRecorder, registerPatch: RegisterPatch): void {
+export function watchNodeTest(resources: AsyncResources, tests: TestRecorder): void {
   let isPatched = false;
-  resources.onInit(['Test'], (_asyncId, _type, root) => {
+  resources.onInit('tests', ['Test'], (_asyncId, _type, root) => {
     const prototype = Object.getPrototypeOf(root) as object;
     if (isPatched || !Object.hasOwn(prototype, 'getReportDetails')) return;
     isPatched = true;
     // Unlike `run` and `postRun`, these methods are never on the stack of user code.
-    observeMethod(prototype, 'computeInheritedHooks', registerPatch, (test: NodeTest) => {
+    beforeCall(prototype, 'computeInheritedHooks', (test: NodeTest) => {
       // Suites, hooks and whole files are instances of subclasses.
       if (Object.getPrototypeOf(test) === prototype && !test.skipped) tests.start(test, titlesOf(test), test.asyncId());
     });
-    observeMethod(prototype, 'getReportDetails', registerPatch, (test: NodeTest) =>
-      tests.end(test, outcomeOf(test), test.error?.cause ?? test.error),
-    );
-    observeMethod(prototype, 'fail', registerPatch, (failed: NodeTest, error: NodeTest['error']) => {
+    beforeCall(prototype, 'getReportDetails', (test: NodeTest) => tests.end(test, outcomeOf(test), test.error?.cause ?? test.error));
+    beforeCall(prototype, 'fail', (failed: NodeTest, error: NodeTest['error']) => {
       if (failed.error !== null) return;
       if (tests.isRunning(failed)) tests.locate(titlesOf(failed), placeOf(failed));
       failOutsideOfTests(failed, error, tests);

@@ -2,8 +2,9 @@
 
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { guarded } from '../../base/guard.ts';
 import { Module } from '../../base/nodeModules.ts';
-import { guarded, patchMethod, type RegisterPatch } from '../../base/patchMethod.ts';
+import { observe } from '../../base/patch.ts';
 
 /** Does nothing if the property is already observed. */
 export function observeProperty<Owner extends object, Key extends keyof Owner>(
@@ -18,24 +19,20 @@ export function observeProperty<Owner extends object, Key extends keyof Owner>(
     set(value: Owner[Key]) {
       const previous = current;
       current = value;
-      guarded(() => onAssigned(value, previous));
+      guarded('tests', () => onAssigned(value, previous));
     },
     enumerable: true,
     configurable: true,
   });
 }
 
-/** Calls `beforeCall` with the receiver and the first two arguments. */
-export function observeMethod<Self, Argument>(
+/** Calls `listener` with the receiver and the first two arguments. */
+export function beforeCall<Self, Argument>(
   owner: object,
   name: string,
-  registerPatch: RegisterPatch,
-  beforeCall: (self: Self, argument: Argument, second: unknown) => void,
+  listener: (self: Self, first: Argument, second: unknown) => void,
 ): void {
-  patchMethod(owner, name, registerPatch, (self, args, proceed) => {
-    guarded(() => beforeCall(self as Self, args[0] as Argument, args[1]));
-    return proceed();
-  });
+  observe<Self>('tests', owner, name, { before: (self, args) => listener(self, args[0] as Argument, args[1]) });
 }
 
 /** The exports of a CommonJS module; undefined if the program has not loaded it. */

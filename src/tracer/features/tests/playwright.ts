@@ -2,7 +2,7 @@
 
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
 import type { Loading } from '../../loading/installLoading.ts';
-import { exportsOf, observeMethod } from './observe.ts';
+import { beforeCall, exportsOf } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 
 /** A part of Playwright's public `TestInfo`. */
@@ -19,10 +19,10 @@ interface TestInfo {
   readonly project: { readonly retries: number };
 }
 
-export function watchPlaywright({ triggers, registerPatch }: Loading, tests: TestRecorder): void {
-  triggers.add(/\/node_modules\/playwright\/lib\/(?:common\/)?globals\.js$/, (url) => {
+export function watchPlaywright({ triggers }: Loading, tests: TestRecorder): void {
+  triggers.add('tests', /\/node_modules\/playwright\/lib\/(?:common\/)?globals\.js$/, (url) => {
     let test: TestInfo | undefined;
-    observeMethod(process, 'send', registerPatch, (_process, { params }: { readonly params?: { readonly method?: string } }) => {
+    beforeCall(process, 'send', (_process, { params }: { readonly params?: { readonly method?: string } }) => {
       if (params?.method === 'testEnd' && test) end(test, tests);
       if (params?.method !== 'testBegin') return;
       test = exportsOf<{ currentTestInfo(): TestInfo }>(url)?.currentTestInfo();

@@ -11,7 +11,7 @@ const commands =
 export function watchRunnerCommands({ triggers }: Loading, recorder: Recorder): void {
   if (!isMainThread) return;
   if (process.execArgv.includes('--test')) recorder.observe('runnerStarted', 0, { name: 'node --test' });
-  triggers.add(commands, (url) => {
+  triggers.add('tests', commands, (url) => {
     const name = commands.exec(url)!.slice(1).join('');
     // Playwright's command also installs and opens browsers.
     if (name !== 'playwright' || process.argv[2] === 'test') recorder.observe('runnerStarted', 0, { name });

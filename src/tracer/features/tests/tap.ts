@@ -1,10 +1,10 @@
 // Follows the tests of tap through the async resource that each of them has.
 
 import { basename, resolve } from 'node:path';
+import { guarded } from '../../base/guard.ts';
 import type { ErrorPlace } from '../../loading/errorPlaces.ts';
-import { guarded, type RegisterPatch } from '../../base/patchMethod.ts';
 import type { AsyncResources } from '../../tasks/asyncResources.ts';
-import { observeMethod, observeProperty } from './observe.ts';
+import { beforeCall, observeProperty } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 
 interface CallSite {
@@ -34,15 +34,12 @@ interface TapTest {
 /** By error: the test that has failed with it. The error of a teardown also goes to the parent of that test. */
 const failedWith = new WeakMap<object, TapTest>();
 
-export function watchTap(resources: AsyncResources, tests: TestRecorder, registerPatch: RegisterPatch): void {
+export function watchTap(resources: AsyncResources, tests: TestRecorder): void {
   const thrown = new WeakMap<TapTest, readonly unknown[]>();
   let isPatched = false;
-  resources.onInit(['tap.TAP', 'tap.Test'], (asyncId, _type, resource) =>
+  resources.onInit('tests', ['tap.TAP', 'tap.Test'], (asyncId, _type, resource) =>
     whenConstructed(resource, (test) => {
-      if (!isPatched)
-        observeMethod(baseOf(test), 'threw', registerPatch, (self: TapTest, error) =>
-          thrown.set(self, [...(thrown.get(self) ?? []), error]),
-        );
+      if (!isPatched) beforeCall(baseOf(test), 'threw', (self: TapTest, error) => thrown.set(self, [...(thrown.get(self) ?? []), error]));
       isPatched = true;
       observeProperty(test, 'start', () => {
         const { skip, todo, silent } = test.options;
@@ -59,7 +56,7 @@ function whenConstructed(resource: object, listener: (test: TapTest) => void): v
     configurable: true,
     get() {
       Reflect.deleteProperty(resource, 'runInAsyncScope');
-      guarded(() => listener(Reflect.get(resource, 'test')));
+      guarded('tests', () => listener(Reflect.get(resource, 'test')));
       return Reflect.get(resource, 'runInAsyncScope');
     },
   });

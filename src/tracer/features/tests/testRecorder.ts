@@ -4,13 +4,13 @@ import { titleSeparator } from '../../../model/testRunners.ts';
 import { maskUrls } from '../../../model/texts/secrets.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
-import type { Activity } from '../../recording/activity.ts';
-import { claim } from '../../recording/claim.ts';
+import { guarded } from '../../base/guard.ts';
 import type { ErrorPlace } from '../../loading/errorPlaces.ts';
 import type { Loading } from '../../loading/installLoading.ts';
-import { ErrorSites } from '../marks/failureMarks.ts';
-import { guarded } from '../../base/patchMethod.ts';
+import type { Activity } from '../../recording/activity.ts';
+import { claim } from '../../recording/claim.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import { ErrorSites } from '../../resources/errorSites.ts';
 import type { AsyncResources } from '../../tasks/asyncResources.ts';
 import type { ExpectedErrors } from './expectedErrors.ts';
 import { type Compared, failureText } from './failureText.ts';
@@ -89,7 +89,7 @@ export class TestRecorder {
     if (activity === undefined) return;
     this.#running.delete(test);
     const result = { outcome };
-    if (outcome === 'failed' || outcome === 'retried') guarded(() => Object.assign(result, this.#describe(error)));
+    if (outcome === 'failed' || outcome === 'retried') guarded('tests', () => Object.assign(result, this.#describe(error)));
     this.#recorder.endActivity(activity, result);
     this.#recorder.flush();
   }
@@ -112,7 +112,7 @@ export class TestRecorder {
 
   #failOutside(titles: readonly string[], isHook: boolean, error: unknown, definition?: Definition): void {
     let { detail, site } = { detail: '', site: 0 };
-    guarded(() => {
+    guarded('tests', () => {
       ({ detail, site } = this.#describe(error));
       site ||= this.#siteOf(definition);
     });

@@ -1,8 +1,8 @@
 // Records the calls of `setTimeout` and similar functions that start no timer of Node.js, as those of fake timers do.
 
 import type { Site } from '../../../model/facts/sites.ts';
-import type { Recorder } from '../../recording/recorder.ts';
 import { SiteBudgets } from '../../base/siteBudgets.ts';
+import type { Recorder } from '../../recording/recorder.ts';
 import type { AsyncResources } from '../../tasks/asyncResources.ts';
 
 /** Methods with these names, such as that of a socket, are no timers. */
@@ -21,7 +21,7 @@ export class ForeignTimers {
   constructor(recorder: Recorder, resources: AsyncResources) {
     this.#recorder = recorder;
     this.#budgets = new SiteBudgets(recorder.clock, maxRecordsPerSecond);
-    resources.onInit(['Timeout', 'Immediate'], () => {
+    resources.onInit('timers', ['Timeout', 'Immediate'], () => {
       // With `node:timers/promises`, the promise of the timer has taken the site.
       if (recorder.lastCreationSite === this.#expected) this.#expected = 0;
     });

@@ -1,53 +1,38 @@
 // Records the cancellation of timers.
 
-import { guarded, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
-import type { Recorder } from '../../recording/recorder.ts';
+import { getPrototypeOf } from '../../base/intrinsics.ts';
+import { type Observer, observe } from '../../base/patch.ts';
+import { symbolOf } from '../../base/properties.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
 
 interface TimerInternals {
   readonly _destroyed?: boolean;
   readonly [key: symbol]: unknown;
 }
 
-// Captured at startup, because the program may replace it.
-const { apply } = Reflect;
+export const timerCancels: Feature = { name: 'timers', level: 'watch', start: installTimerCancels };
 
 /**
  * Patches the functions that cancel timers. A `destroy` hook would also see the internal timers of Node.js, but it adds a cost to
  * each tick and each timer that fires, is called a turn late, and can't distinguish a cancelled timer from one that has fired.
- * @param timeout - any timeout; the methods of its prototype that cancel timers are patched too
  */
-export function installTimerCancels(recorder: Recorder, timeout: object, registerPatch: RegisterPatch, currentSite: () => number): void {
-  const idKey = Object.getOwnPropertySymbols(timeout).find(({ description }) => description === 'asyncId')!;
+function installTimerCancels({ recorder, stacks, flushTimer }: Tracer): void {
+  const idKey = symbolOf(flushTimer, 'asyncId')!;
   const record = (timer: unknown): void => {
     // At level `watch`, timers have no records, and any record would record the calls in progress.
-    if (!recorder.hasFullDetail) return;
-    guarded(() => {
-      const id = asyncIdOf(timer, idKey);
-      if (id === 0) return;
-      const site = currentSite();
-      recorder.begin().asyncCancel(recorder.now(), id);
-      if (site !== 0) recorder.observe('timerCleared', site, {}, true);
-    });
+    const id = recorder.hasFullDetail ? asyncIdOf(timer, idKey) : 0;
+    if (id === 0) return;
+    const site = stacks.currentSite('clearTimeout');
+    recorder.begin().asyncCancel(recorder.now(), id);
+    if (site !== 0) recorder.observe('timerCleared', site, {}, true);
   };
   const timers = process.getBuiltinModule('node:timers');
+  const onClear: Observer = { before: (_self, args) => record(args[0]) };
   for (const name of ['clearTimeout', 'clearInterval', 'clearImmediate'] as const) {
-    const isShared = timers[name] === globalThis[name];
-    const replacement = replaceFunction(timers, name, registerPatch, () => ({
-      apply(target, self, args) {
-        record(args[0]);
-        return apply(target, self, args);
-      },
-    }));
-    if (isShared) Object.defineProperty(globalThis, name, { value: replacement });
+    if (timers[name] === globalThis[name]) observe('timers', globalThis, name, onClear);
+    observe('timers', timers, name, onClear);
   }
-  for (const name of ['close', Symbol.dispose]) {
-    replaceFunction(Object.getPrototypeOf(timeout) as object, name, registerPatch, () => ({
-      apply(target, self, args) {
-        record(self);
-        return apply(target, self, args);
-      },
-    }));
-  }
+  for (const name of ['close', Symbol.dispose]) observe('timers', getPrototypeOf(flushTimer), name, { before: record });
 }
 
 /** @returns the async id of a timer that can still fire, otherwise 0. The primitive value of a timer is its async id. */

@@ -2,15 +2,13 @@
 
 import type { LevelOption } from '../../../model/contract/levels.ts';
 import type { Site } from '../../../model/facts/sites.ts';
-import type { StallDetector } from '../../tasks/stallDetector.ts';
 import { util } from '../../base/nodeUtil.ts';
+import { setFullDetail } from '../../base/patch.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
+import { installPromiseHooks } from '../../tasks/promiseHooks.ts';
 import type { WatchProbes } from '../probes/levelProbes.ts';
 import { rootTask } from '../probes/probes.ts';
-import type { Recorder } from '../../recording/recorder.ts';
-import type { TurnCounter } from '../../recording/mapping.ts';
-import type { RecordedResources } from '../../tasks/asyncResources.ts';
-import { installPromiseHooks } from '../../tasks/promiseHooks.ts';
-import type { Promises } from '../../tasks/promises.ts';
 import { AwaitedCalls } from './awaitedCalls.ts';
 import { LevelPolicy } from './levelPolicy.ts';
 import { LevelSwitch } from './levelSwitch.ts';
@@ -18,20 +16,6 @@ import { Sampler } from './sampler.ts';
 import * as stepKinds from './stepKinds.ts';
 import { siteShift } from './stepLayout.ts';
 import { Turns } from './turns.ts';
-
-interface Dependencies {
-  readonly option: Exclude<LevelOption, 'full'>;
-  readonly lookNs: number | undefined;
-  readonly folder: string;
-  readonly recorder: Recorder;
-  readonly resources: RecordedResources;
-  readonly promises: Promises;
-  readonly stallDetector: StallDetector;
-  readonly addon: TurnCounter | undefined;
-  hasProgramHooks(): boolean;
-  /** Removes or restores the wrappers that only full detail needs. */
-  setWrappers(isInPlace: boolean): void;
-}
 
 export interface Levels extends Pick<LevelSwitch, 'update' | 'startRequest'> {
   /** `first`: id of the file's first site. */
@@ -41,17 +25,33 @@ export interface Levels extends Pick<LevelSwitch, 'update' | 'startRequest'> {
 
 const { isPromise } = util.types;
 
+/** Undefined if the thread stays at level `full`. A debugger needs the hooks of that level to follow tasks. */
+export const levelsOf: (tracer: Tracer) => Levels | undefined = shared((tracer) => {
+  const { level, isDebugged } = tracer.contract;
+  return level === 'full' || isDebugged ? undefined : installLevels(tracer, level);
+});
+
+export const levelChanges: Feature = {
+  name: 'levels',
+  level: 'watch',
+  start(tracer) {
+    const levels = levelsOf(tracer);
+    return { sitesAdded: levels?.addSites, afterActivity: levels?.update };
+  },
+};
+
 /** The first call of `update` enables the hooks, if the first level has any. */
-export function installLevels(dependencies: Dependencies): Levels {
-  const { option, folder, recorder, stallDetector, addon, hasProgramHooks } = dependencies;
+function installLevels(tracer: Tracer, option: Exclude<LevelOption, 'full'>): Levels {
+  const { folder, thresholds } = tracer.contract;
+  const { recorder, stallDetector, addon, hasProgramHooks } = tracer;
   const turns = new Turns(recorder, stallDetector, addon);
   const awaitedCalls = new AwaitedCalls();
   const sampler = new Sampler(recorder, turns, awaitedCalls);
-  const policy = new LevelPolicy(option, recorder.clock.time, dependencies.lookNs);
+  const policy = new LevelPolicy(option, recorder.clock.time, thresholds?.lookNs);
   const setHooks = (isEnabled: boolean): void => {
-    dependencies.setWrappers(isEnabled);
-    if (isEnabled) enableHooks(dependencies);
-    else disableHooks(dependencies);
+    setFullDetail(isEnabled);
+    if (isEnabled) enableHooks(tracer);
+    else disableHooks(tracer);
   };
   const levels = new LevelSwitch({ recorder, policy, sampler, turns, folder, setHooks, hasProgramHooks });
   // The calls of `Atomics` are the only ones that have records at level `watch`.
@@ -71,14 +71,14 @@ export function installLevels(dependencies: Dependencies): Levels {
   };
 }
 
-function enableHooks({ recorder, resources, promises, stallDetector, hasProgramHooks }: Dependencies): void {
+function enableHooks({ recorder, resources, promises, stallDetector, hasProgramHooks }: Tracer): void {
   resources.enable(hasProgramHooks());
   installPromiseHooks(promises.hooks, recorder);
   // The main script is not a turn of the event loop.
   if (resources.interruptions > 0) stallDetector.restart(recorder.now());
 }
 
-function disableHooks({ recorder, resources, promises, stallDetector, hasProgramHooks }: Dependencies): void {
+function disableHooks({ recorder, resources, promises, stallDetector, hasProgramHooks }: Tracer): void {
   if (resources.isEnabled) stallDetector.startTurn(recorder.clock.time, recorder.clock.time);
   else resources.awaitFirstTick(hasProgramHooks());
   resources.disable();

@@ -2,9 +2,9 @@
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import { attempt } from '../../../model/attempt.ts';
 import { type LookReason, lookFileName, lookReasons } from '../../../model/contract/levels.ts';
 import { preserveStatValues } from '../../base/fstatUnobserved.ts';
-import { guarded } from '../../base/patchMethod.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Detail, LevelPolicy } from './levelPolicy.ts';
 import type { Sampler } from './sampler.ts';
@@ -82,7 +82,7 @@ export class LevelSwitch {
 
   #readDemand(time: number): void {
     this.#nextCheckNs = time + checkIntervalNs;
-    guarded(() =>
+    attempt(() =>
       preserveStatValues(() => {
         const untilMs = stat(this.#lookFile, { throwIfNoEntry: false })?.mtimeMs ?? 0;
         this.#parts.policy.demandedUntilNs = time + (untilMs - wallClockMs()) * 1e6;

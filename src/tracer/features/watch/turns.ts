@@ -1,11 +1,11 @@
 // The turns of the event loop at level `watch`, and the stalls among them. The addon counts turns; without it, an async hook does.
 
 import { tickNs } from '../../../model/contract/levels.ts';
-import type { StallDetector } from '../../tasks/stallDetector.ts';
-import { guarded } from '../../base/patchMethod.ts';
-import type { Recorder } from '../../recording/recorder.ts';
+import { guarded } from '../../base/guard.ts';
 import type { TurnCounter } from '../../recording/mapping.ts';
+import type { Recorder } from '../../recording/recorder.ts';
 import { createCallbackHook } from '../../tasks/asyncResources.ts';
+import type { StallDetector } from '../../tasks/stallDetector.ts';
 
 export class Turns {
   /** Its only element changes whenever the event loop may have waited. */
@@ -78,7 +78,7 @@ export class Turns {
 
   /** A probe may be the caller, and an error would reject a call that has enough stack itself. */
   #recordStall(endNs: number, blockedNs: number): void {
-    guarded(() => this.#stalls.record(endNs, endNs - blockedNs, blockedNs));
+    guarded('levels', () => this.#stalls.record(endNs, endNs - blockedNs, blockedNs));
   }
 
   /** To be called between callbacks. Without the addon, only the next callback would end a turn, and an idle program may have none. */
@@ -95,7 +95,7 @@ export class Turns {
   #endLongTurn(): void {
     if (!this.#isOn) return;
     this.#recorder.now();
-    guarded(() => this.startCallback());
+    guarded('levels', () => this.startCallback());
   }
 
   #startHookedTurn(): void {

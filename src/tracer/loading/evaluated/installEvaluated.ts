@@ -6,8 +6,9 @@
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
 import { findVitestMap } from '../../../model/source/vitestSourceMap.ts';
 import { inPackages, testRunners } from '../../../model/testRunners.ts';
+import { guarded } from '../../base/guard.ts';
 import { vm } from '../../base/nodeModules.ts';
-import { guarded, patchMethod, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
+import { interceptNew, observe } from '../../base/patch.ts';
 import type { InstrumentRequest } from '../instrument.ts';
 import type { LoadTriggers } from '../loadTriggers.ts';
 import type { ModuleScope } from '../moduleScope.ts';
@@ -22,7 +23,6 @@ type Realm = Pick<typeof globalThis, 'Error' | 'Function'>;
 export interface EvaluatedDependencies {
   readonly scope: ModuleScope;
   readonly triggers: LoadTriggers;
-  readonly registerPatch: RegisterPatch;
   instrument(request: InstrumentRequest): string | undefined;
   /** Gets the name of each script, also of packages. Never throws. */
   noteModule(name: string): void;
@@ -35,14 +35,14 @@ const usesVm = inPackages([...testRunners.flatMap(({ evaluators }) => evaluators
 const usesAsyncFunction = /\/node_modules\/(?:rolldown-)?vite\//;
 
 export function installEvaluated(dependencies: EvaluatedDependencies): void {
-  const { triggers, registerPatch } = dependencies;
+  const { triggers } = dependencies;
   let newestContext: WeakRef<object> | undefined;
   /** The path of the last script that the instrumenter was given. It notes its own failures. */
   let offered: string | undefined;
   const instrument: InstrumentEvaluated = (source, scriptName, format) => {
     if (typeof scriptName === 'string') dependencies.noteModule(scriptName);
     let code: string | undefined;
-    guarded(() => {
+    guarded('functions', () => {
       const request = toRequest(source, scriptName, format);
       if (request === undefined) return;
       const sourceMap = findVitestMap(newestContext?.deref(), scriptName) ?? findVitestMap(globalThis, scriptName);
@@ -51,7 +51,7 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
     });
     return code;
   };
-  triggers.add(usesAsyncFunction, () => installAsyncFunctionHook(instrument, dependencies.scope, registerPatch));
+  triggers.add('functions', usesAsyncFunction, () => installAsyncFunctionHook(instrument, dependencies.scope));
   let hasVmHook = false;
   const noteScript = (source: unknown, scriptName: unknown): void => {
     if (typeof scriptName === 'string') dependencies.noteModule(scriptName);
@@ -63,20 +63,20 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
       dependencies.noteUninstrumented(what, 'it runs through node:vm');
   };
   let isObserved = false;
-  const observe = (): void => {
-    if (!isObserved) observeVm(noteScript, registerPatch);
+  const observeScripts = (): void => {
+    if (!isObserved) observeVm(noteScript);
     isObserved = true;
   };
-  triggers.add(/^node:vm$/, observe);
-  triggers.add(usesVm, () => {
+  triggers.add('functions', /^node:vm$/, observeScripts);
+  triggers.add('functions', usesVm, () => {
     // First, so that it sees the scripts after the hook.
-    observe();
+    observeScripts();
     hasVmHook = true;
-    installVmHook({ instrument, registerPatch, prepareContext: createContextPreparer(dependencies) });
-    patchMethod(vm, 'createContext', registerPatch, (_self, _args, proceed) => {
-      const context = proceed() as object;
-      newestContext = new WeakRef(context);
-      return context;
+    installVmHook({ instrument, prepareContext: createContextPreparer(dependencies) });
+    observe('functions', vm, 'createContext', {
+      after(_self, _args, context) {
+        newestContext = new WeakRef(context as object);
+      },
     });
   });
 }
@@ -89,7 +89,7 @@ function createContextPreparer({ triggers, hideInstrumentation }: EvaluatedDepen
   const prepared = new WeakSet<object>();
   return (context) => {
     if (typeof context !== 'object' || context === null) return;
-    guarded(() => {
+    guarded('functions', () => {
       const globals = vm.runInContext('globalThis', context) as Realm;
       triggers.beforeUserCode(globals);
       if (prepared.has(context)) return;
@@ -105,14 +105,12 @@ function createContextPreparer({ triggers, hideInstrumentation }: EvaluatedDepen
 const headerLines = '\n\n';
 
 /** Instruments modules that Vite's module runner evaluates with `new AsyncFunction(…names, code)`. */
-function installAsyncFunctionHook(instrument: InstrumentEvaluated, scope: ModuleScope, registerPatch: RegisterPatch): void {
+function installAsyncFunctionHook(instrument: InstrumentEvaluated, scope: ModuleScope): void {
   const prototype = Object.getPrototypeOf(async () => {}) as object;
-  replaceFunction(prototype, 'constructor', registerPatch, (original) => ({
-    construct(_target, args: unknown[], newTarget) {
-      const body = args.at(-1);
-      const scriptName = typeof body === 'string' ? /\n\/\/# sourceURL=(.+)/.exec(body)?.[1] : undefined;
-      const code = scriptName === undefined ? undefined : instrument(headerLines + body, scriptName, 'module');
-      return scope.construct(original, code === undefined ? args : args.with(-1, code.replace(headerLines, '')), newTarget);
-    },
-  }));
+  interceptNew(prototype, 'constructor', (original, args, newTarget) => {
+    const body = args.at(-1);
+    const scriptName = typeof body === 'string' ? /\n\/\/# sourceURL=(.+)/.exec(body)?.[1] : undefined;
+    const code = scriptName === undefined ? undefined : instrument(headerLines + body, scriptName, 'module');
+    return scope.construct(original, code === undefined ? args : args.with(-1, code.replace(headerLines, '')), newTarget);
+  });
 }

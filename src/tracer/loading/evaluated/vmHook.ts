@@ -3,18 +3,17 @@
 // Cached data is dropped for instrumented code, because it was compiled from other source.
 
 import type { CompileFunctionOptions, SourceTextModuleOptions } from 'node:vm';
+import { guarded } from '../../base/guard.ts';
+import type { Class } from '../../base/namedClasses.ts';
 import { vm } from '../../base/nodeModules.ts';
-import { guarded, mimicOriginal, type RegisterPatch, replaceFunction } from '../../base/patchMethod.ts';
+import { intercept, interceptNew } from '../../base/patch.ts';
 import { type InstrumentEvaluated, instrumentWrapped } from './evaluatedSource.ts';
 
 export interface VmHookDependencies {
   readonly instrument: InstrumentEvaluated;
-  readonly registerPatch: RegisterPatch;
   /** Called before instrumented code runs, with its context as the program has passed it. Never throws. */
   prepareContext(context: unknown): void;
 }
-
-type Class = new (...args: unknown[]) => object;
 
 export function installVmHook(dependencies: VmHookDependencies): void {
   patchScript(dependencies);
@@ -24,16 +23,16 @@ export function installVmHook(dependencies: VmHookDependencies): void {
 }
 
 /** Reports the source and the name of each script that the program compiles, without changing them. */
-export function observeVm(report: (source: unknown, scriptName: unknown) => void, registerPatch: RegisterPatch): void {
-  patchBaseClass(vm.Script, registerPatch, (args, construct) => {
-    guarded(() => report(args[0], args[1]));
+export function observeVm(report: (source: unknown, scriptName: unknown) => void): void {
+  patchBaseClass(vm.Script, (args, construct) => {
+    guarded('functions', () => report(args[0], args[1]));
     return construct(args);
   });
 }
 
-function patchScript({ instrument, registerPatch, prepareContext }: VmHookDependencies): void {
+function patchScript({ instrument, prepareContext }: VmHookDependencies): void {
   const instrumented = new WeakSet<object>();
-  const base = patchBaseClass(vm.Script, registerPatch, (args, construct) => {
+  const base = patchBaseClass(vm.Script, (args, construct) => {
     // The arguments start with code, file name, line offset, column offset and cached data.
     const code = instrumentWrapped(args[0], args[1], instrument);
     if (code === undefined) return construct(args);
@@ -41,28 +40,24 @@ function patchScript({ instrument, registerPatch, prepareContext }: VmHookDepend
     instrumented.add(script);
     return script;
   });
-  replaceFunction(base.prototype, 'runInContext', registerPatch, (original) => ({
-    apply(_target, script: object, args: unknown[]) {
-      if (instrumented.has(script)) prepareContext(args[0]);
-      return Reflect.apply(original, script, args);
-    },
-  }));
+  intercept(base.prototype, 'runInContext', (original, script, args) => {
+    if (instrumented.has(script)) prepareContext(args[0]);
+    return Reflect.apply(original, script, args);
+  });
 }
 
-function patchCompileFunction({ instrument, registerPatch, prepareContext }: VmHookDependencies): void {
-  replaceFunction(vm, 'compileFunction', registerPatch, (original) => ({
-    apply(_target, self: unknown, args: unknown[]) {
-      const options = args[2] as CompileFunctionOptions | undefined;
-      const code = instrument(args[0], options?.filename, 'commonjs');
-      if (code === undefined) return Reflect.apply(original, self, args);
-      prepareContext(options?.parsingContext);
-      return Reflect.apply(original, self, [code, args[1], { ...options, cachedData: undefined }]);
-    },
-  }));
+function patchCompileFunction({ instrument, prepareContext }: VmHookDependencies): void {
+  intercept(vm, 'compileFunction', (original, self, args) => {
+    const options = args[2] as CompileFunctionOptions | undefined;
+    const code = instrument(args[0], options?.filename, 'commonjs');
+    if (code === undefined) return Reflect.apply(original, self, args);
+    prepareContext(options?.parsingContext);
+    return Reflect.apply(original, self, [code, args[1], { ...options, cachedData: undefined }]);
+  });
 }
 
-function patchSourceTextModule({ instrument, registerPatch, prepareContext }: VmHookDependencies): void {
-  patchBaseClass(vm.SourceTextModule, registerPatch, (args, construct) => {
+function patchSourceTextModule({ instrument, prepareContext }: VmHookDependencies): void {
+  patchBaseClass(vm.SourceTextModule, (args, construct) => {
     const options = args[0] as SourceTextModuleOptions & { readonly sourceText: unknown };
     const code = instrument(options.sourceText, options.identifier, 'module');
     if (code === undefined) return construct(args);
@@ -76,16 +71,11 @@ function patchSourceTextModule({ instrument, registerPatch, prepareContext }: Vm
  * which use Node's own reference to it.
  * @returns the base class
  */
-function patchBaseClass(
-  derived: object,
-  registerPatch: RegisterPatch,
-  intercept: (args: unknown[], construct: (args: unknown[]) => object) => object,
-): Class {
+function patchBaseClass(derived: object, around: (args: unknown[], construct: (args: unknown[]) => object) => object): Class {
   const base = Object.getPrototypeOf(derived) as Class;
-  const replacement = new Proxy(base, {
-    construct: (_target, args, newTarget) => intercept(args, (changed) => Reflect.construct(base, changed, newTarget)),
-  });
-  mimicOriginal(base, replacement, registerPatch);
+  const replacement = interceptNew({ base }, 'base', (_base, args, newTarget) =>
+    around(args, (changed) => Reflect.construct(base, changed, newTarget)),
+  ) as Class;
   Object.setPrototypeOf(derived, replacement);
   return base;
 }

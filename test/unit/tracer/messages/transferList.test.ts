@@ -2,7 +2,8 @@
 
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { afterAll, describe, expect, it } from 'vitest';
-import { dataProperty, portsWithin, transferredPorts } from '../../../../src/tracer/features/messages/transferList.ts';
+import { dataProperty } from '../../../../src/tracer/base/properties.ts';
+import { portsWithin, transferredPorts } from '../../../../src/tracer/features/messages/transferList.ts';
 
 const channel = new MessageChannel();
 const ports: readonly MessagePort[] = [channel.port1, channel.port2];

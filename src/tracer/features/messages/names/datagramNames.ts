@@ -1,11 +1,10 @@
 // Names datagrams. Node.js looks up the address before it sends one, so the calls of the sender are read in `Socket.send`.
 
-import { guarded, type RegisterPatch, wrapMethod } from '../../../base/patchMethod.ts';
+import { observe } from '../../../base/patch.ts';
 import type { MessageNames } from './messageNames.ts';
 import { nameInData } from './packetNames.ts';
 
 // Captured at startup, because the program may replace them.
-const { apply } = Reflect;
 const { isView } = ArrayBuffer;
 const { byteLength } = Buffer;
 
@@ -27,17 +26,8 @@ export class DatagramNames {
   }
 
   /** `prototype`: of `dgram.Socket`. */
-  patch(prototype: object, registerPatch: RegisterPatch): void {
-    const remember = (args: readonly unknown[]): void => guarded(() => this.#remember(args));
-    wrapMethod(prototype, 'send', registerPatch, (original) => {
-      const methods = {
-        send(this: object, ...args: unknown[]): unknown {
-          remember(args);
-          return apply(original, this, args);
-        },
-      };
-      return methods.send;
-    });
+  patch(prototype: object): void {
+    observe('datagrams', prototype, 'send', { before: (_socket, args) => this.#remember(args) });
   }
 
   /** To be called after the record of the send. `port`: undefined if the socket is connected. */

@@ -1,7 +1,7 @@
 // Names the calls of gRPC after their method, and their answers after their status: `Insert`, and `NOT_FOUND for Insert`.
 
 import { maxNameLength } from '../../../../model/trace/nodes.ts';
-import { dataProperty } from '../transferList.ts';
+import { dataProperty } from '../../../base/properties.ts';
 import { isIdentifier } from './nameTexts.ts';
 
 /** By code. */

@@ -1,7 +1,7 @@
 // Records the names of the messages in a write to a socket, a pipe or an IPC channel.
 
-import { isService } from '../../services/handleStamp.ts';
-import { ownerOf } from '../socketIdentity.ts';
+import { ownerOf } from '../../../base/properties.ts';
+import { isService } from '../handleStamp.ts';
 import type { Stream } from '../streams.ts';
 import { type Chunk, Framing, type WriteFormat } from './framings.ts';
 import type { MessageNames } from './messageNames.ts';

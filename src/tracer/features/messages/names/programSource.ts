@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { attempt } from '../../../../model/attempt.ts';
 import { isInPackage } from '../../../../model/userCode.ts';
 import { readFileSync, statSync } from '../../../base/originalFs.ts';
-import { dataProperty } from '../transferList.ts';
+import { dataProperty } from '../../../base/properties.ts';
 import type { Spelling } from './nameTexts.ts';
 import { SourceWords } from './sourceWords.ts';
 

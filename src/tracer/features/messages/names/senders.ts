@@ -4,8 +4,8 @@ import { maxNameLength, maxPathCalls, stackBurst } from '../../../../model/trace
 import { Budget } from '../../../base/budget.ts';
 import type { ErrorPlaces } from '../../../loading/errorPlaces.ts';
 import type { Frame } from '../../../loading/stackCorrector.ts';
-import { ErrorSites } from '../../marks/failureMarks.ts';
 import type { Recorder } from '../../../recording/recorder.ts';
+import { ErrorSites } from '../../../resources/errorSites.ts';
 import { type CallText, readCall } from './callText.ts';
 import { isIdentifier } from './nameTexts.ts';
 

@@ -1,8 +1,8 @@
 // Finds the name of a message that is a value, as on a port. Runs no getter and no trap of a proxy.
 
 import type { NodeState } from '../../../../model/trace/nodes.ts';
-import { util } from '../../../base/nodeUtil.ts';
-import { dataProperty } from '../transferList.ts';
+import { getOwnPropertyDescriptor, hasOwn, isProxy } from '../../../base/intrinsics.ts';
+import { dataProperty } from '../../../base/properties.ts';
 import { type MessageNames, places, textsOfList } from './messageNames.ts';
 import { nameInData } from './packetNames.ts';
 
@@ -13,8 +13,7 @@ const maxDepth = 3;
 // Captured at startup, because the program may replace them.
 const { isArray } = Array;
 const { isView } = ArrayBuffer;
-const { getOwnPropertyDescriptor, hasOwn, keys } = Object;
-const { isProxy } = util.types;
+const { keys } = Object;
 
 /** Empty if it has none. */
 export function nameInValue(message: unknown, names: MessageNames): string {

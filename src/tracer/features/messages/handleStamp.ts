@@ -1,19 +1,18 @@
 // Remembers which sockets lead to a service.
 
 import { ReturnsItsArgument } from '../../base/promiseStamp.ts';
-import type { ServiceConnection } from './serviceConnection.ts';
 
 /** Stores on a handle what it is connected to; null for anything but a service. */
 export class HandleStamp extends ReturnsItsArgument {
-  readonly #connection: ServiceConnection | null;
+  readonly #connection: object | null;
 
-  constructor(handle: object, connection: ServiceConnection | null) {
+  constructor(handle: object, connection: object | null) {
     super(handle);
     this.#connection = connection;
   }
 
-  static of(handle: object | null | undefined): ServiceConnection | null | undefined {
-    return handle && #connection in handle ? (handle as HandleStamp).#connection : undefined;
+  static of<Connection>(handle: object | null | undefined): Connection | null | undefined {
+    return handle && #connection in handle ? ((handle as HandleStamp).#connection as Connection | null) : undefined;
   }
 }
 

@@ -1,0 +1,29 @@
+// Passes one kind of event from its source to the features that listen to it.
+
+import { guarded, type Part } from './guard.ts';
+
+/** While an event is published, its listeners share one stack. That is null until the first of them needs it. */
+export const currentEvent: { stack: readonly object[] | null | undefined } = { stack: undefined };
+
+export class Topic<Args extends unknown[]> {
+  readonly #listeners: { readonly part: Part; readonly listener: (...args: unknown[]) => unknown }[] = [];
+
+  listen(part: Part, listener: (...args: Args) => unknown): void {
+    this.#listeners[this.#listeners.length] = { part, listener: listener as () => unknown };
+  }
+
+  /** A listener that fails does not keep the event from the others. @returns whether any of them has returned true */
+  publish(...args: Args): boolean {
+    const listeners = this.#listeners;
+    const outer = currentEvent.stack;
+    let isTrue = false;
+    currentEvent.stack = null;
+    try {
+      for (let at = 0; at < listeners.length; at++)
+        isTrue = guarded(listeners[at]!.part, listeners[at]!.listener, args[0], args[1], args[2], args[3], args[4]) === true || isTrue;
+    } finally {
+      currentEvent.stack = outer;
+    }
+    return isTrue;
+  }
+}

@@ -1,0 +1,66 @@
+// Records calls, callbacks and promises: connects the probes of all features to the instrumented code, and enables the hooks.
+
+import type { NodeState } from '../../model/trace/nodes.ts';
+import { guarded } from '../base/guard.ts';
+import type { Feature, Tracer } from '../sources/feature.ts';
+import { createHookEnabler } from '../tasks/programHooks.ts';
+import { installPromiseHooks } from '../tasks/promiseHooks.ts';
+import { createDebugging } from './debugging/createDebugging.ts';
+import { withObstacles } from './hangs/obstacleProbe.ts';
+import { listenersOf } from './messages/installMessages.ts';
+import { withFollowedState } from './nodes/followState.ts';
+import { annotationsOf } from './nodes/installAnnotations.ts';
+import { createFullProbes } from './probes/fullProbes.ts';
+import { createLevelProbes } from './probes/levelProbes.ts';
+import { installProbes } from './probes/probes.ts';
+import type { LockProbe } from './synchronization/lockProbe.ts';
+import { ForeignTimers } from './timers/foreignTimers.ts';
+import { levelsOf } from './watch/installLevels.ts';
+
+export const asyncCalls: Feature = {
+  name: 'calls',
+  level: 'watch',
+  start(tracer) {
+    const { contract, recorder, resources, promises, stallDetector, loading } = tracer;
+    const levels = levelsOf(tracer);
+    const foreignTimers = new ForeignTimers(recorder, resources);
+    const suspended = (site: number): void => loading?.unsettled.suspended(site);
+    const full = createFullProbes(recorder, promises, foreignTimers, suspended);
+    const ofLevel = createLevelProbes(recorder, full, levels?.createProbes(suspended) ?? full);
+    const probes = { ...ofLevel, l: guarded('calls', createFactProbe, tracer, ofLevel.l) ?? ofLevel.l };
+    const debugging = contract.isDebugged ? createDebugging({ contract, recorder, stallDetector, probes, loading }) : undefined;
+    installProbes(debugging?.probes ?? probes, loading?.instrumentBundled);
+    return {
+      sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
+      statesRead: () => foreignTimers.record(),
+      // A closer look that is due starts before the other features see the request.
+      requestReceived: levels?.startRequest,
+      afterActivity: () => resources.betweenCallbacks?.(),
+      beforeEnd: () => resources.betweenCallbacks?.(),
+      // These hooks attribute everything that happens afterwards to the program.
+      ready() {
+        guarded('callbacks', () => (levels === undefined ? resources.enable(tracer.isAttached) : levels.update()));
+        guarded('async hooks', () => loading?.watchHooks(createHookEnabler(recorder, resources)));
+        guarded('pauses in the debugger', () => debugging?.installPauses());
+        if (levels === undefined) installPromiseHooks(debugging?.extendHooks(promises.hooks) ?? promises.hooks, recorder);
+      },
+    };
+  },
+};
+
+/** One probe carries the facts of locks, obstacles, listeners and followed states. */
+function createFactProbe(tracer: Tracer, ofLocks: LockProbe): LockProbe {
+  const { contract, recorder, resources, link } = tracer;
+  const facts = listenersOf(tracer).extendProbe(withObstacles(ofLocks, tracer));
+  const setState = (state: NodeState, site: number): void => {
+    annotationsOf(tracer)?.follow(state, site);
+    link?.onState?.(state);
+  };
+  const repeatReading = (readState: () => void): void => {
+    resources.betweenCallbacks = readState;
+    if (link !== undefined) link.readState = readState;
+  };
+  return contract.stateFields
+    ? withFollowedState(facts, contract.stateFields, setState, (text) => recorder.note(text), repeatReading)
+    : facts;
+}

@@ -1,0 +1,46 @@
+// The parts that name messages and events, for the features that need them. They are undefined if names are not recorded.
+
+import { dirname } from 'node:path';
+import { attempt } from '../../../../model/attempt.ts';
+import { Module } from '../../../base/nodeModules.ts';
+import { shared, type Tracer } from '../../../sources/feature.ts';
+import { topicOf } from '../../../sources/topics.ts';
+import { findEarlierScripts } from '../../attach/installAttached.ts';
+import { MessageNames } from './messageNames.ts';
+import { spelledName } from './nameTexts.ts';
+import { ProgramSource } from './programSource.ts';
+import { Senders } from './senders.ts';
+
+/** Starts with the files that were loaded before the tracer. Reading the source is neither recorded nor a part of a stall. */
+const programSourceOf: (tracer: Tracer) => ProgramSource | undefined = shared(({ recorder, contract, stallDetector, isAttached }) => {
+  if (!contract.recordsNames) return undefined;
+  const { clock } = recorder;
+  const source = new ProgramSource(dirname(contract.preload), (read) => {
+    // Each reading advances the clock of a simulation.
+    if (contract.scheduler !== undefined) return recorder.withoutRecording(read);
+    const startNs = clock.keepingReading(() => clock.read());
+    recorder.withoutRecording(read);
+    stallDetector.exclude(clock.keepingReading(() => clock.read()) - startNs);
+  });
+  for (const path of Object.keys(Reflect.get(Module, '_cache') as object)) source.addModule(path);
+  if (isAttached) for (const name of attempt(findEarlierScripts) ?? []) source.addModule(name);
+  topicOf('moduleLoaded').listen('messages', (name) => source.addModule(name));
+  return source;
+});
+
+export const namesOf: (tracer: Tracer) => MessageNames | undefined = shared((tracer) => {
+  const { recorder, contract, stacks } = tracer;
+  const source = programSourceOf(tracer);
+  const names = source && new MessageNames(recorder, source, contract);
+  if (names && stacks.places) names.senders = new Senders(recorder, stacks.places);
+  return names;
+});
+
+/** Node.js spells these itself, when it listens to a stream or a signal for the program. */
+const eventsOfNode = ['abort', 'close', 'data', 'drain', 'end', 'error', 'finish', 'readable', 'unpipe'];
+
+/** Empty for a name that must not be recorded. */
+export function nameEvent(tracer: Tracer, event: string): string {
+  const source = programSourceOf(tracer);
+  return source === undefined ? '' : eventsOfNode.includes(event) ? event : spelledName(event, source);
+}

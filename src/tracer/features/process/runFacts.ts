@@ -1,0 +1,28 @@
+// Records the version of the tracer, which code counts as the user's, and whether any of it was instrumented.
+
+import type { Feature } from '../../sources/feature.ts';
+
+/** scripts/build.mjs replaces this name by the version in package.json. */
+declare const packageVersion: string;
+
+export const runFacts: Feature = {
+  name: 'the facts of the run',
+  level: 'watch',
+  start({ recorder, contract: { includedPaths = [] }, isAttached }) {
+    let hasInstrumented: boolean | undefined;
+    const record = (): void => {
+      recorder.observe('tracerVersion', 0, { version: packageVersion });
+      for (let at = 0; at < includedPaths.length; at++) recorder.observe('pathIncluded', 0, { path: includedPaths[at]! });
+    };
+    record();
+    return {
+      checkpoint: record,
+      // A file that needs no probes counts as instrumented. Those that an attached process has loaded before are unknown.
+      fileLoaded(isInstrumented) {
+        if (isAttached || hasInstrumented === true || hasInstrumented === isInstrumented) return;
+        hasInstrumented = isInstrumented;
+        recorder.observe('fileLoaded', 0, { isInstrumented });
+      },
+    };
+  },
+};

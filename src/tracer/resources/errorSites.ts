@@ -1,0 +1,30 @@
+// Gives each place from a stack a site in the records.
+
+import { siteKinds } from '../../model/facts/sites.ts';
+import { codeOf } from '../../model/vocabulary.ts';
+import { refuse } from '../base/refusals.ts';
+import type { ErrorPlace } from '../loading/errorPlaces.ts';
+import type { Recorder } from '../recording/recorder.ts';
+
+/** Further errors have no place, so that a program with many different ones does not need more and more memory. */
+const maxSites = 10_000;
+
+/** The sites of errors, each defined at its first use. */
+export class ErrorSites {
+  readonly #recorder: Recorder;
+  readonly #sites = new Map<string, number>();
+
+  constructor(recorder: Recorder) {
+    this.#recorder = recorder;
+  }
+
+  siteOf({ file, line, column, name }: ErrorPlace): number {
+    const key = `${file}:${line}:${column}`;
+    const known = this.#sites.get(key);
+    if (known !== undefined) return known;
+    if (this.#sites.size === maxSites) return refuse('lines') ?? 0;
+    const site = this.#recorder.sourceFile(file, [{ kind: codeOf(siteKinds, 'error'), name, line, column }]);
+    this.#sites.set(key, site);
+    return site;
+  }
+}

@@ -1,0 +1,105 @@
+// Finds the resource of each object, and reads the states of all watched resources shortly after each turn of the event loop.
+//
+// So a state that passes quickly costs no record, and the trace is up to date when a signal ends the process.
+
+import { Budget } from '../base/budget.ts';
+import { guarded } from '../base/guard.ts';
+import { SafeWeakMap, SafeWeakRef } from '../base/intrinsics.ts';
+import { refuse } from '../base/refusals.ts';
+import { requireStack } from '../base/stackOverflow.ts';
+import { type Moment, Resource, type Watch } from './resource.ts';
+
+/** Resources that have ended make room. */
+const maxWatched = 12_000;
+/** Reading so many takes about 0.1 ms. New and touched resources are always read, and the others take turns. */
+const maxReadsPerTurn = 400;
+const minSweepInterval = 256;
+
+/** Following an object costs some microseconds, so a server follows only a sample of its requests once it has had many. */
+export function createAdmission(): Budget {
+  return new Budget(2000, 50e6);
+}
+
+export class Registry {
+  readonly #clock: { readonly time: number };
+  readonly #bySubject = new SafeWeakMap<object, Resource>();
+  readonly #watched: Resource[] = [];
+  #untilSweep = minSweepInterval;
+  /** A pass reads each resource once, and can take several calls of {@link readStates}. */
+  #pass = 1;
+  #callbacksAtPass: number | undefined;
+
+  constructor(clock: { readonly time: number }) {
+    this.#clock = clock;
+  }
+
+  of(subject: unknown): Resource | undefined {
+    return this.#bySubject.get(subject as object);
+  }
+
+  /** As {@link of}, but adds the subject if it is new. */
+  add(subject: object): Resource {
+    const known = this.#bySubject.get(subject);
+    if (known !== undefined) return known;
+    const resource = new Resource();
+    this.#bySubject.set(subject, resource);
+    return resource;
+  }
+
+  /** As {@link add}, within a budget from {@link createAdmission}. */
+  admit(subject: object, admission: Budget): Resource | undefined {
+    return this.of(subject) ?? (admission.take(this.#clock.time) ? this.add(subject) : refuse('objects'));
+  }
+
+  /** @returns whether there was room. Amortized O(1). */
+  watch(resource: Resource, subject: object, watch: Watch): boolean {
+    if (--this.#untilSweep < 0) this.#sweep();
+    if (resource.watches.length === 0) {
+      if (this.#watched.length === maxWatched) return refuse('objects') ?? false;
+      resource.subject ??= new SafeWeakRef(subject);
+      this.#watched[this.#watched.length] = resource;
+    }
+    resource.watches[resource.watches.length] = watch;
+    resource.pass = 0;
+    return true;
+  }
+
+  /**
+   * Records at the clock's last reading. O(watched resources).
+   * @param callbacks - how many callbacks of the program have run so far; without it, all resources are read at once
+   * @returns whether some resources have not been read since the last callback
+   */
+  readStates(moment: Moment, callbacks?: number): boolean {
+    let room = maxReadsPerTurn;
+    const started = this.#callbacksAtPass ?? callbacks;
+    retain(this.#watched, (resource) => {
+      const isDue = callbacks === undefined || resource.pass === 0 || (resource.pass < this.#pass && room-- > 0);
+      if (!isDue) return true;
+      resource.pass = this.#pass;
+      const subject = resource.subject!.deref();
+      return retain(resource.watches, (watch) => guarded(watch.part, update, watch, subject, moment) === true);
+    });
+    if (room >= 0) this.#pass++;
+    this.#callbacksAtPass = room >= 0 ? undefined : started;
+    return room < 0 || (callbacks !== undefined && started !== callbacks);
+  }
+
+  #sweep(): void {
+    // A sweep that the stack interrupts would leave resources in the list twice.
+    requireStack();
+    retain(this.#watched, ({ watches, subject }) => retain(watches, (watch) => watch.canDrop?.(subject!.deref()) !== true));
+    this.#untilSweep = minSweepInterval + this.#watched.length / 2;
+  }
+}
+
+function update(watch: Watch, subject: object | undefined, moment: Moment): boolean {
+  return watch.update(subject, moment);
+}
+
+/** Filters in place, without the methods of arrays, which the program may have replaced. @returns whether any item is left */
+function retain<Item>(items: Item[], isKept: (item: Item) => boolean): boolean {
+  let kept = 0;
+  for (let at = 0; at < items.length; at++) if (isKept(items[at]!)) items[kept++] = items[at]!;
+  if (kept !== items.length) items.length = kept;
+  return kept > 0;
+}

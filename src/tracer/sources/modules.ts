@@ -1,0 +1,33 @@
+// The source of the events of loading. It connects the loader, which rewrites the program's files, to the recorder.
+
+import { dirname } from 'node:path';
+import type { LaunchContract } from '../../model/contract/launch.ts';
+import { installLoading, type Loading } from '../loading/installLoading.ts';
+import type { ModuleScope } from '../loading/moduleScope.ts';
+import type { Recorder } from '../recording/recorder.ts';
+import { topicOf } from './topics.ts';
+
+export function startLoading(recorder: Recorder, contract: LaunchContract, scope: ModuleScope, isAttached: boolean): Loading {
+  return installLoading({
+    bundles: dirname(contract.preload),
+    cache: contract.cache,
+    isDebugged: contract.isDebugged === true,
+    stateFields: contract.stateFields,
+    replacesTool: contract.replacesTool === true,
+    replacesOldNode: contract.replacesOldNode === true,
+    isAttached,
+    includedPaths: contract.includedPaths,
+    onSource: (source, path) => topicOf('userSourceLoaded').publish(source, path),
+    onModule: (name) => topicOf('moduleLoaded').publish(name),
+    onFile: (isInstrumented) => topicOf('fileLoaded').publish(isInstrumented),
+    defineSourceFile: (path, sites) => {
+      const first = recorder.sourceFile(path, sites);
+      topicOf('sitesAdded').publish(first, sites);
+      return first;
+    },
+    scope,
+    note: (text) => recorder.note(text),
+    withoutRecording: (body) => recorder.withoutRecording(body),
+    suppressRecording: () => recorder.suppressRecording(),
+  });
+}

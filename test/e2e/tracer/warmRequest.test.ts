@@ -1,0 +1,48 @@
+// Counts the work of the tracer for one request to a warm server, so that its cost can't grow unnoticed.
+
+import { expect, it } from 'vitest';
+import { runWithChangedTracer } from '../support/changedTracer.ts';
+
+const withCounters = (bundle) =>
+  `${bundle.replace(/function enterWrapper\([^)]*\)\{/, '$&work.wrappers++;').replace('captureStack=()=>{', '$&work.stacks++;')}
+globalThis.work = { wrappers: 0, stacks: 0 };
+features.push({ name: 'counts', start: ({ recorder }) => void Object.defineProperty(work, 'records', { get: () => recorder.records, enumerable: true }) });`;
+
+// The client is in a worker, which has its own counters. Objects without a connection use up the budgets faster than requests do.
+const source = `const { Worker, isMainThread, workerData } = require('node:worker_threads');
+if (isMainThread) {
+  const counts = [];
+  const { IncomingMessage, ServerResponse } = require('node:http');
+  const useUpBudgets = () => Array.from({ length: 2100 }, () => new ServerResponse(new IncomingMessage()).req.destroy());
+  const server = require('node:http').createServer(async (request, response) => {
+    if (counts.push({ ...work }) === 1) useUpBudgets();
+    await null;
+    response.end('ok');
+  });
+  server.listen(0, '127.0.0.1', () =>
+    new Worker(__filename, { workerData: server.address().port }).on('exit', () => {
+      server.close();
+      console.log(JSON.stringify(counts.slice(-201)));
+    }),
+  );
+} else {
+  let left = 700;
+  const send = () => (left-- > 0 ? socket.write('GET / HTTP/1.1\\r\\nHost: test\\r\\n\\r\\n') : socket.end());
+  const socket = require('node:net').connect(workerData, '127.0.0.1', send).on('data', send);
+}`;
+
+it('a warm request takes a known number of wrapper calls, stacks and records', async () => {
+  const counts = JSON.parse((await runWithChangedTracer(withCounters, source)).stdout);
+  // Budgets refill with time, so some requests get more. The lower quartile does not depend on the speed of the machine.
+  const usual = (key) =>
+    counts
+      .slice(1)
+      .map((each, at) => each[key] - counts[at][key])
+      .sort((a, b) => a - b)[50];
+  expect(counts[0].stacks).toBeGreaterThan(0);
+  expect({ wrappers: usual('wrappers'), stacks: usual('stacks'), records: usual('records') }).toEqual({
+    wrappers: 21,
+    stacks: 0,
+    records: 40,
+  });
+});
