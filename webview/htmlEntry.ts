@@ -7,11 +7,11 @@ import { forwardSource } from '../src/protocol/forward.ts';
 import { traceStartTag } from '../src/protocol/pageElements.ts';
 import { replaceChildren } from './dom/element.ts';
 import { takeFirstAnswers, unpackTrace } from './embeddedTrace.ts';
-import { createPageHost, documentParsed, linkedView } from './pageHost.ts';
+import { createPageHost, documentParsed, linkedView } from './host/pageHost.ts';
+import { showMarks } from './notes/showMarks.ts';
 import { progressState, unreadableState } from './panels/states.ts';
+import { startView } from './start/startView.ts';
 import { followAppearance } from './theme/appearance.ts';
-import { showMarks } from './view/showMarks.ts';
-import { startView } from './view/startView.ts';
 import { currentViewHeight } from './view/viewHeight.ts';
 
 interface Reader {

@@ -7,15 +7,15 @@ import type { LiveSource } from '../src/protocol/liveSource.ts';
 import { setLocale, type Translations, t } from '../src/text/translate.ts';
 import { addDebugView, type ShowDebugState } from './debug/debugView.ts';
 import { button, replaceChildren } from './dom/element.ts';
+import type { ViewHost } from './host/host.ts';
+import { type PersistedState, readStoredView } from './host/savedView.ts';
+import { createSimulationHost } from './host/simulationHost.ts';
 import { showFault } from './messages/showFault.ts';
-import { createSimulationHost } from './messages/simulationHost.ts';
+import { showMarks } from './notes/showMarks.ts';
 import { errorState, progressState } from './panels/states.ts';
+import { startView } from './start/startView.ts';
 import { followAppearance } from './theme/appearance.ts';
-import type { ViewHost } from './view/host.ts';
-import { type PersistedState, readStoredView } from './view/savedView.ts';
-import { showMarks } from './view/showMarks.ts';
 import { showCompleteExcerpt } from './view/showTrace.ts';
-import { startView } from './view/startView.ts';
 
 /** VS Code's webview API. `acquireVsCodeApi` may be called only once. */
 interface EditorApi {

@@ -14,7 +14,6 @@ import { protectTimelineGroups, timelineViewType } from './editor/timelineGroups
 import { Timelines } from './editor/timelines.ts';
 import { Problems } from './findings/problems.ts';
 import { registerQuickFixes } from './findings/quickFixes.ts';
-import { includeFolder } from './findings/workspaceFile.ts';
 import { registerFileContexts } from './lenses/fileContexts.ts';
 import { LastTimings } from './lenses/lastTimings.ts';
 import { registerRunLenses } from './lenses/runLenses.ts';
@@ -30,6 +29,7 @@ import { RunsView } from './runs/runsView.ts';
 import { registerStatusItem } from './runs/statusItem.ts';
 import { registerTerminalRecording } from './terminalRecording/terminalRecording.ts';
 import { openWalkthroughOnce } from './walkthrough.ts';
+import { includeFolder } from './workspaceFile.ts';
 
 /**
  * Called once by VS Code: on the first use of a command, a view or a `.ctrace` file, but also for a terminal, a JavaScript or TypeScript

@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { ExplorationReport } from '../model/schedule/report.ts';
-import type { Program } from './programs/program.ts';
+import type { Program } from './program.ts';
 import { settingsSection } from './settings.ts';
 
 const walkthroughId = 'trace-concurrency.trace-concurrency#start';

@@ -9,7 +9,7 @@ import { element } from '../dom/element.ts';
 import { iconButton } from '../dom/icons.ts';
 import { isSlim } from '../draw/scale.ts';
 import { sourceLink } from '../panels/phrases.ts';
-import type { ViewContext } from '../view/viewContext.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
 
 const titles: Readonly<Record<StepAction, string>> = {
   continue: translatable('Continue'),

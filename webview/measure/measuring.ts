@@ -8,8 +8,8 @@ import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { timeAt } from '../draw/scale.ts';
 import { pickAt } from '../input/pick.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
 import type { TimelineArea } from '../view/lanes/timelineArea.ts';
-import type { ViewContext } from '../view/viewContext.ts';
 
 export class Measuring {
   readonly #context: ViewContext;

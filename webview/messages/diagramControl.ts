@@ -3,10 +3,10 @@
 import { type DiagramOptions, type DiagramSlice, defaultDiagramOptions, type Extent, findMore } from '../../src/layout/diagram/diagram.ts';
 import type { DiagramFocus, FocusTarget, Move } from '../../src/protocol/diagramFocus.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
+import type { StoredDiagram } from '../host/storedDiagram.ts';
 import { createSerialQueue } from '../state/serialQueue.ts';
 import { createStore, type Store } from '../state/viewState.ts';
 import { clamp, openingRange, rangeAround, rangeOfWhole } from './diagramRanges.ts';
-import type { StoredDiagram } from './storedDiagram.ts';
 
 export interface DiagramState {
   readonly options: DiagramOptions;

@@ -4,8 +4,8 @@ import type { PendingMessage, StepState } from '../../src/model/schedule/steps.t
 import { nodeVariations, type VariationKind } from '../../src/protocol/simulatedRuns.ts';
 import { formatInstant } from '../../src/text/format.ts';
 import { t, translatable } from '../../src/text/translate.ts';
+import type { SimulationHost } from '../host/simulationHost.ts';
 import { type DiagramState, timesInView } from './diagramControl.ts';
-import type { SimulationHost } from './simulationHost.ts';
 
 export interface ActionGroup {
   /** What the actions apply to. */

@@ -4,7 +4,7 @@ import type { TraceFields } from '../../src/model/trace/nodes.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, type Child, element } from '../dom/element.ts';
 import { section } from '../dom/sections.ts';
-import type { ViewHost } from '../view/host.ts';
+import type { ViewHost } from '../host/host.ts';
 
 /** A sentence for the values and one for the states, if the trace has them. */
 export function describeHeldFields(fields: TraceFields | undefined): readonly string[] {

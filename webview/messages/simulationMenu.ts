@@ -5,11 +5,11 @@ import type { DiagramFocus } from '../../src/protocol/diagramFocus.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { handleMenuKey } from '../dom/menuKeys.ts';
+import type { SimulationHost } from '../host/simulationHost.ts';
 import type { DiagramCanvas } from './diagramCanvas.ts';
 import type { DiagramControl, DiagramState } from './diagramControl.ts';
 import { type ActionGroup, stepsOfMessage, stepsOfNode, variationsOfFocus, variationsOfNode } from './faultActions.ts';
 import { withPendingArrows } from './pendingArrows.ts';
-import type { SimulationHost } from './simulationHost.ts';
 
 const pickRadius = 12;
 

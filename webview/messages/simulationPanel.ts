@@ -6,9 +6,9 @@ import { formatCount, formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, type Child, element } from '../dom/element.ts';
 import { pageHeading, section } from '../dom/sections.ts';
+import type { SimulationHost } from '../host/simulationHost.ts';
 import type { DiagramControl, DiagramState } from './diagramControl.ts';
 import { type ActionGroup, stepsOfMessage, stepsOfNode, variationsOfFocus } from './faultActions.ts';
-import type { SimulationHost } from './simulationHost.ts';
 
 const maxPending = 50;
 const waitsMs = [100, 1000];

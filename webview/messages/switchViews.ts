@@ -1,11 +1,11 @@
 // Switches between the timeline and the Messages view, and takes the selection along.
 
 import type { Selection } from '../../src/protocol/selection.ts';
+import type { StoredDiagram, StoredMessages } from '../host/storedDiagram.ts';
 import { currentFinding, hasFindingArrived } from '../state/currentFinding.ts';
 import type { ViewState } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import { createMessagesView, type MessagesView } from './messagesView.ts';
-import type { StoredDiagram, StoredMessages } from './storedDiagram.ts';
 
 /** The Messages view is created when it is first shown. It covers the timeline, which keeps its size. */
 export class ViewSwitch {

@@ -6,9 +6,9 @@ import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
 import type { Store, ViewState } from '../state/viewState.ts';
 import { showCompleteExcerpt, type ViewParts } from '../view/showTrace.ts';
-import type { ViewContext } from '../view/viewContext.ts';
 import { createNotebook, type Notebook } from './notebook.ts';
 import { createNoteList, editNote } from './noteList.ts';
 

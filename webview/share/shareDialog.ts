@@ -5,7 +5,7 @@ import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { describeHeldFields } from '../messages/fieldSection.ts';
 import { showDialog } from '../panels/dialogs.ts';
-import type { ViewContext } from '../view/viewContext.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
 
 /**
  * @param view - a `SharedView` as JSON

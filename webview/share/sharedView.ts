@@ -8,7 +8,7 @@ import { isNote, maxNotes, type Note } from '../../src/protocol/notes.ts';
 import { isOfLaterVersion, storedVersions } from '../../src/protocol/storedVersions.ts';
 import { isRowsBookmark } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
-import { isStoredMessages, type StoredMessages } from '../messages/storedDiagram.ts';
+import { isStoredMessages, type StoredMessages } from '../host/storedDiagram.ts';
 import type { ViewSwitch } from '../messages/switchViews.ts';
 import type { Notebook } from '../notes/notebook.ts';
 import type { ViewSnapshot } from '../state/viewState.ts';

@@ -2,10 +2,21 @@
 
 import { spanOf, type TimeWindow, wholeRun, windowFrom } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
+import type { TraceChange } from '../../src/protocol/liveSource.ts';
 import type { Minimap, Overview } from '../../src/protocol/timelineSource.ts';
 
 /** Shows the whole run up to this duration, then only its last part. */
 const maxFullRunNs = 10e9;
+
+/** State of a live trace, as the toolbar and the status bar show it. */
+export interface LiveState {
+  /** True while the program runs. */
+  readonly live: boolean;
+  /** The user has paused live updates. An update that had already started is still applied. */
+  readonly paused: boolean;
+  /** The latest change, even if updates are paused. */
+  readonly change: TraceChange;
+}
 
 export interface FollowedRun {
   readonly overview: Pick<Overview, 'durationNs' | 'ended'>;

@@ -2,9 +2,9 @@
 
 import { updatePage } from '../dom/disclosure.ts';
 import { type Child, element } from '../dom/element.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
+import { createPacedLoader } from '../state/pacedLoader.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
-import { createPacedLoader } from '../view/pacedLoader.ts';
-import type { ViewContext } from '../view/viewContext.ts';
 import { paintHistograms } from './histogram.ts';
 
 export interface SummaryContext extends ViewContext {

@@ -8,7 +8,7 @@ import { button, type Child } from '../dom/element.ts';
 import { pageHeading } from '../dom/sections.ts';
 import { createStoryActions } from '../panels/run/storyActions.ts';
 import { storySections } from '../panels/run/storySections.ts';
-import type { SidePanel } from '../view/sidePanel.ts';
+import type { SidePanel } from '../panels/sidePanel.ts';
 import { queryOfBucket } from './bucketLimits.ts';
 import { histogramSection, paintHistograms } from './histogram.ts';
 import type { SummaryContext } from './loadedPart.ts';

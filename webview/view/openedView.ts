@@ -5,9 +5,9 @@ import type { RowOptions } from '../../src/layout/rows.ts';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import { type FirstAnswers, firstWindow, minimapColumns } from '../../src/protocol/firstAnswers.ts';
 import type { Minimap, Overview, RowList, TimelineSource } from '../../src/protocol/timelineSource.ts';
+import type { ViewHost } from '../host/host.ts';
+import { restoreView, type SavedView } from '../host/savedView.ts';
 import { nothingSelected, type ViewState } from '../state/viewState.ts';
-import type { ViewHost } from './host.ts';
-import { restoreView, type SavedView } from './savedView.ts';
 import { currentViewHeight } from './viewHeight.ts';
 
 export interface OpenedView {

@@ -1,12 +1,12 @@
 // Paints a view: the whole scene, or only the layer that changes with the pointer.
 
+import type { ViewContext } from '../panels/viewContext.ts';
 import { isSharp } from '../state/tileStore.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { CurrentTrace } from './currentTrace.ts';
 import type { TimelineArea } from './lanes/timelineArea.ts';
 import type { LiveMode } from './live/liveMode.ts';
 import type { Timings } from './timings.ts';
-import type { ViewContext } from './viewContext.ts';
 import type { ViewPanels } from './viewPanels.ts';
 
 /** Request `paintScene` and `paintPointerLayer` through the frame scheduler, so that they run once per frame. */

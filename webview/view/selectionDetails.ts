@@ -6,9 +6,9 @@ import { type Child, element } from '../dom/element.ts';
 import { keyLabel } from '../input/commands.ts';
 import { selectionPage } from '../panels/selection/selectionPage.ts';
 import { screenReaderText } from '../panels/selection/selectionText.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
 import { withoutShownFinding } from '../state/currentFinding.ts';
 import type { LiveMode } from './live/liveMode.ts';
-import type { ViewContext } from './viewContext.ts';
 import type { ViewPanels } from './viewPanels.ts';
 
 /** Keeps the page up to date. Returns the element that describes the timeline to screen readers. */

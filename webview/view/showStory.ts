@@ -9,9 +9,9 @@ import { keyLabel } from '../input/commands.ts';
 import { fullFinding } from '../panels/run/findingList.ts';
 import { runPage } from '../panels/run/runPage.ts';
 import { createStoryActions, type StoryActions } from '../panels/run/storyActions.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
 import { currentFinding } from '../state/currentFinding.ts';
 import type { ViewState } from '../state/viewState.ts';
-import type { ViewContext } from './viewContext.ts';
 import type { ViewPanels } from './viewPanels.ts';
 
 export function showStory(context: ViewContext, { side: { pages, element: panel }, commands }: ViewPanels): void {

@@ -6,6 +6,7 @@ import { runDuration } from '../../src/model/trace/excerpt.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { listenToKeys } from '../input/keyboard.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
 import type { SerialQueue } from '../state/serialQueue.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { CurrentTrace } from './currentTrace.ts';
@@ -15,7 +16,6 @@ import { fetchInitialData, initialState, type OpenedView } from './openedView.ts
 import type { PageFrame } from './pageFrame.ts';
 import type { Painter } from './painter.ts';
 import type { Timings } from './timings.ts';
-import type { ViewContext } from './viewContext.ts';
 import type { ViewPanels } from './viewPanels.ts';
 
 export interface ViewParts {

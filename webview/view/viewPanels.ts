@@ -8,13 +8,13 @@ import { createToolbar, type Toolbar } from '../panels/header/toolbar.ts';
 import { createLegend } from '../panels/legend/legend.ts';
 import { createMinimapPanel, type MinimapPanel } from '../panels/minimap/minimapPanel.ts';
 import { SearchBox } from '../panels/search/searchBox.ts';
+import { createSidePanel, type SidePanel } from '../panels/sidePanel.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
 import type { RowControl } from '../state/rowControl.ts';
 import { type Summaries, showSummaries } from '../statistics/summaries.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import { type CommandDependencies, createRunCommand } from './commands/runCommand.ts';
 import type { TimelineArea } from './lanes/timelineArea.ts';
-import { createSidePanel, type SidePanel } from './sidePanel.ts';
-import type { ViewContext } from './viewContext.ts';
 
 export interface ViewPanels {
   readonly commands: readonly Command[];

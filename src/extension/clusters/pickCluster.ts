@@ -5,8 +5,8 @@ import * as vscode from 'vscode';
 import { commandOfCluster } from '../../model/contract/cluster.ts';
 import { titleOfSeveral } from '../../text/runTitle.ts';
 import { pathOf } from '../pathOf.ts';
+import type { Program } from '../program.ts';
 import { findPackages, readScripts } from '../programs/npmScripts.ts';
-import type { Program } from '../programs/program.ts';
 import { settingsSection } from '../settings.ts';
 import { type ClusterConfiguration, clustersOfCompounds, clustersOfScripts, parseClusters } from './findClusters.ts';
 

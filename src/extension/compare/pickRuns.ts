@@ -3,8 +3,8 @@
 import * as vscode from 'vscode';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { pathOf } from '../pathOf.ts';
-import { type ListedRun, readRunAt } from '../runs/readRun.ts';
-import { nameOfRun, type RunsView } from '../runs/runsView.ts';
+import { type ListedRun, nameOfRun, readRunAt } from '../readRun.ts';
+import type { RunsView } from '../runs/runsView.ts';
 import type { ComparedFiles } from './shownComparison.ts';
 
 /** Asks for the runs that `selected` lacks. A is the run that succeeded, or else the older one. Resolves to null if the user cancels. */

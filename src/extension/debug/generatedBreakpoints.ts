@@ -4,8 +4,8 @@ import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import type { BreakpointKind, BreakpointOffer } from '../../protocol/debugMessages.ts';
 import { t, translatable } from '../../text/translate.ts';
-import { findWorkspaceFile } from '../findings/workspaceFile.ts';
 import { pathOf } from '../pathOf.ts';
+import { findWorkspaceFile } from '../workspaceFile.ts';
 
 const kinds: Readonly<Record<BreakpointKind, { readonly title: string; readonly endsWithRun: boolean }>> = {
   task: { title: translatable('Break only in this task'), endsWithRun: true },

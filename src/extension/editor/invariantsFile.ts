@@ -7,8 +7,8 @@ import { openCacheFolder } from '../../host/files/cacheFolder.ts';
 import { foldersOfProgram } from '../../host/traces/foldersOfProgram.ts';
 import { findRecordedCommand } from '../../host/traces/runHistory.ts';
 import { pathOf } from '../pathOf.ts';
-import type { Program } from '../programs/program.ts';
-import { readRunAt } from '../runs/readRun.ts';
+import type { Program } from '../program.ts';
+import { readRunAt } from '../readRun.ts';
 import { readSettings } from '../settings.ts';
 import type { InvariantsFile } from './workerMessages.ts';
 

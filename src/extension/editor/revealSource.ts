@@ -3,8 +3,8 @@
 import { normalize } from 'node:path';
 import * as vscode from 'vscode';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
-import { findWorkspaceFile, workspacePathOf } from '../findings/workspaceFile.ts';
 import { completeStep } from '../walkthrough.ts';
+import { findWorkspaceFile, workspacePathOf } from '../workspaceFile.ts';
 import { realPath } from '../workspacePath.ts';
 
 /** Opens `location` in `column`, or else beside the timeline. A trace is untrusted, so files outside the workspace are opened only after confirmation. */

@@ -4,8 +4,7 @@ import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { pathOf } from '../pathOf.ts';
-import { readRunAt } from '../runs/readRun.ts';
-import { nameOfRun } from '../runs/runsView.ts';
+import { nameOfRun, readRunAt } from '../readRun.ts';
 
 const maxNameLength = 40;
 

@@ -4,9 +4,9 @@ import { existsSync } from 'node:fs';
 import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import type { DebuggedRun } from '../debug/debugRuns.ts';
-import type { Program } from '../programs/program.ts';
+import type { Program } from '../program.ts';
+import { readRunAt } from '../readRun.ts';
 import type { RunEnd } from '../runs/activeRun.ts';
-import { readRunAt } from '../runs/readRun.ts';
 
 const pollMs = 50;
 /** After the session was stopped, the command line still packs the trace. */

@@ -1,7 +1,7 @@
 // An exploration in the editor: what it runs, with which options, and its result.
 
 import type { ExplorationReport, FoundFailure } from '../../model/schedule/report.ts';
-import type { Program } from '../programs/program.ts';
+import type { Program } from '../program.ts';
 
 export interface ExploredProgram extends Program {
   /** Absolute path of the test file or the program. */

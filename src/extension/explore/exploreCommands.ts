@@ -7,7 +7,7 @@ import type { DebugRuns } from '../debug/debugRuns.ts';
 import { revealSource } from '../editor/revealSource.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { pathOf } from '../pathOf.ts';
-import { currentFile, type Program, programOfFile } from '../programs/program.ts';
+import { currentFile, type Program, programOfFile } from '../program.ts';
 import { openWideTimeline } from '../runs/openRunTimeline.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { findTestLines } from '../tests/findTestLines.ts';

@@ -4,10 +4,10 @@ import { join, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { replayKey } from '../debug/configurations.ts';
 import type { DebugRuns } from '../debug/debugRuns.ts';
-import { findWorkspaceFile } from '../findings/workspaceFile.ts';
 import { type RunDependencies, tracePathInWorkspace, trackRun } from '../runs/startRun.ts';
 import { readSettings } from '../settings.ts';
 import type { TerminalRun } from '../terminal/terminalRun.ts';
+import { findWorkspaceFile } from '../workspaceFile.ts';
 import { DebuggedReplay } from './debuggedReplay.ts';
 import { type FailedExploration, replayArguments } from './exploration.ts';
 

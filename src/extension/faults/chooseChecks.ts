@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import { expectationForms, parseTypedExpectation } from '../../explore/cluster/expectations.ts';
 import { invariantsFileOfProgram } from '../editor/invariantsFile.ts';
-import type { Program } from '../programs/program.ts';
+import type { Program } from '../program.ts';
 import { readSettings } from '../settings.ts';
 import type { ClusterChecks } from './clusterResult.ts';
 

@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import { type FaultKind, faultKinds } from '../../model/kinds/faultKinds.ts';
 import { t } from '../../text/translate.ts';
-import type { Program } from '../programs/program.ts';
+import type { Program } from '../program.ts';
 import { faultNames } from './faultPage.ts';
 
 /** Resolves to undefined if the user cancels, and to an empty list for the usual kinds. `memory` keeps the choice for the next time. */

@@ -2,7 +2,7 @@
 
 import type { FaultKind } from '../../model/kinds/faultKinds.ts';
 import type { ExplorationReport, StorySentence, TriedFaults } from '../../model/schedule/report.ts';
-import type { Program } from '../programs/program.ts';
+import type { Program } from '../program.ts';
 
 export interface ClusterChecks {
   /** Absolute path of the file; null if there is none. */

@@ -14,7 +14,7 @@ import { moreRuns } from '../explore/exploration.ts';
 import { ResultView } from '../explore/explorationView.ts';
 import { debugFailure, replayFailure } from '../explore/repeatFailure.ts';
 import { pathOf } from '../pathOf.ts';
-import { programOfFile } from '../programs/program.ts';
+import { programOfFile } from '../program.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { readSettings } from '../settings.ts';
 import { chooseChecks } from './chooseChecks.ts';

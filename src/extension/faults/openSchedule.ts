@@ -8,7 +8,7 @@ import { type ClusterScheduleFile, isOfCluster } from '../../model/schedule/sche
 import { titleOfSeveral } from '../../text/runTitle.ts';
 import { invariantsFileOfProgram } from '../editor/invariantsFile.ts';
 import { pathOf } from '../pathOf.ts';
-import type { Program } from '../programs/program.ts';
+import type { Program } from '../program.ts';
 import { confirmForeignCommand } from '../runs/confirmForeignCommand.ts';
 import { enterSecrets } from '../runs/runAgain.ts';
 import { commandArguments, folderFor } from './scheduleFiles.ts';

@@ -7,8 +7,8 @@ import { type CommandLineProcess, startCommandLine } from '../../host/system/com
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { ExplorationProgress } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import type { Program } from '../program.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
-import type { Program } from '../programs/program.ts';
 import { recordingOf } from '../runs/recordingSettings.ts';
 import { tracePathInWorkspace } from '../runs/startRun.ts';
 import { readSettings } from '../settings.ts';

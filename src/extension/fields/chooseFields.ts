@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import { type ChosenFields, canChoose } from '../../model/contract/chosenFields.ts';
 import { pathOf } from '../pathOf.ts';
-import { readRunAt } from '../runs/readRun.ts';
+import { readRunAt } from '../readRun.ts';
 import { readSettings } from '../settings.ts';
 import { runAgainOf, saveFields } from './saveFields.ts';
 

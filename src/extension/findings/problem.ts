@@ -5,7 +5,7 @@ import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { translateText } from '../../text/translate.ts';
 import { settingsSection } from '../settings.ts';
-import { workspaceFile } from './workspaceFile.ts';
+import { workspaceFile } from '../workspaceFile.ts';
 
 export interface Problem {
   readonly finding: Finding;

@@ -5,8 +5,8 @@ import * as vscode from 'vscode';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import { createIgnoreCheck, findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import { pathOf } from '../pathOf.ts';
-import { statusText } from '../runs/statusText.ts';
 import { readSettings, settingsSection } from '../settings.ts';
+import { statusText } from '../statusText.ts';
 import { completeHangStep } from '../walkthrough.ts';
 import { type Problem, problemOf } from './problem.ts';
 

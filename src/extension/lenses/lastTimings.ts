@@ -6,10 +6,10 @@ import type { SiteTiming } from '../../protocol/siteTiming.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { readRepeatedly } from '../findings/followFindings.ts';
-import { namesOf, workspacePathOf } from '../findings/workspaceFile.ts';
 import { pathOf } from '../pathOf.ts';
 import type { ActiveRuns } from '../runs/activeRuns.ts';
 import { settingsSection } from '../settings.ts';
+import { namesOf, workspacePathOf } from '../workspaceFile.ts';
 
 export interface FileTimings {
   readonly trace: vscode.Uri;

@@ -12,10 +12,10 @@ import { installDependencies } from '../../scaffold/installDependencies.ts';
 import { type NameProblem, nameProblem } from '../../scaffold/projectName.ts';
 import { translatable } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
-import { includeFolder } from '../findings/workspaceFile.ts';
 import { pathOf } from '../pathOf.ts';
+import type { Program } from '../program.ts';
 import { completeStep } from '../walkthrough.ts';
-import type { Program } from './program.ts';
+import { includeFolder } from '../workspaceFile.ts';
 import { pickTemplate } from './templateGallery.ts';
 
 /**

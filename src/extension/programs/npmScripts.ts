@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { pathOf } from '../pathOf.ts';
-import type { Program } from './program.ts';
+import type { Program } from '../program.ts';
 
 interface ScriptItem extends vscode.QuickPickItem {
   readonly program?: Program;

@@ -6,7 +6,7 @@ import { listNodeProcesses, type NodeProcess } from '../../host/attach/nodeProce
 import { cleanText } from '../../model/texts/cleanText.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { pathOf } from '../pathOf.ts';
-import type { Program } from './program.ts';
+import type { Program } from '../program.ts';
 
 /** Returns undefined if there is none, or the user cancels. */
 export async function pickProcess(): Promise<Program | undefined> {

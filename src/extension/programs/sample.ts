@@ -4,7 +4,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { pathOf } from '../pathOf.ts';
-import type { Program } from './program.ts';
+import type { Program } from '../program.ts';
 
 const entry = 'crawler.ts';
 

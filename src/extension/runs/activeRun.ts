@@ -1,6 +1,6 @@
 // A run of this window that is being recorded.
 
-import type { Program } from '../programs/program.ts';
+import type { Program } from '../program.ts';
 
 /** How a run ended. `trace`: whether a trace was written. */
 export interface RunEnd {

@@ -1,9 +1,9 @@
 // The active runs of this window. Notifies listeners of changes, and updates the context keys for menus.
 
 import * as vscode from 'vscode';
+import { readRunAt } from '../readRun.ts';
 import { settingsSection } from '../settings.ts';
 import type { ActiveRun } from './activeRun.ts';
-import { readRunAt } from './readRun.ts';
 
 export class ActiveRuns implements vscode.Disposable {
   readonly #running = new Set<ActiveRun>();

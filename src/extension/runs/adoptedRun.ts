@@ -12,9 +12,9 @@ import { endAdoptedRun } from '../../host/system/runProcesses.ts';
 import { readManifest } from '../../host/traces/readRecordedRun.ts';
 import { pauseFileName } from '../../model/contract/launch.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
-import { type Program, programOf } from '../programs/program.ts';
+import { type Program, programOf } from '../program.ts';
+import { readRunAt } from '../readRun.ts';
 import type { ActiveRun, RunEnd } from './activeRun.ts';
-import { readRunAt } from './readRun.ts';
 
 const pollMs = 100;
 

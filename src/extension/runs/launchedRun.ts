@@ -12,13 +12,13 @@ import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
-import { keyOf } from '../findings/watchFindings.ts';
-import type { Program } from '../programs/program.ts';
+import type { Program } from '../program.ts';
 import type { RunReport, TerminalRun } from '../terminal/terminalRun.ts';
 import type { ActiveRun, RunEnd } from './activeRun.ts';
 import type { OutputWatcher } from './outputWatcher.ts';
 import { readsInput } from './readsInput.ts';
 import type { Recording } from './recordingSettings.ts';
+import { keyOf } from './watchFindings.ts';
 
 const pollMs = 100;
 /** Shorter than {@link pollMs}, because the timeline waits for it. */

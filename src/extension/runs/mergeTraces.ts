@@ -7,8 +7,9 @@ import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { chooseTracePath } from '../../host/traces/tracePath.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
+import { nameOfRun } from '../readRun.ts';
 import { runCommandLine } from '../runCommandLine.ts';
-import { nameOfRun, type RunsView } from './runsView.ts';
+import type { RunsView } from './runsView.ts';
 import { traceFileOf } from './traceFileOf.ts';
 
 /** Asks for the runs unless several are selected. Writes the merged trace beside the first one, and opens it. */

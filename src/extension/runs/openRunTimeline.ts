@@ -3,10 +3,10 @@
 import * as vscode from 'vscode';
 import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
-import { keyOf } from '../findings/watchFindings.ts';
 import { pathOf } from '../pathOf.ts';
+import { readRunAt } from '../readRun.ts';
 import type { ActiveRun } from './activeRun.ts';
-import { readRunAt } from './readRun.ts';
+import { keyOf } from './watchFindings.ts';
 
 /** Two columns. Lanes need more width than source code. */
 const splitLayout = { orientation: 0, groups: [{ size: 0.4 }, { size: 0.6 }] };

@@ -1,7 +1,7 @@
 // Reads what a run prints through VS Code's shell integration, and shows a single line in the status bar instead of the terminal.
 
 import * as vscode from 'vscode';
-import { statusText } from './statusText.ts';
+import { statusText } from '../statusText.ts';
 import { classifyOutput } from './terminalOutput.ts';
 
 /** More than this is no single line, whatever it contains. */

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { valueOrNull } from '../../host/valueOrNull.ts';
-import type { Program } from '../programs/program.ts';
+import type { Program } from '../program.ts';
 
 const input = /\bstdin\b|\bread(?:File)?(?:Sync)?\(\s*0\b|\bfd:\s*0\b/;
 

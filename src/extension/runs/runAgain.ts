@@ -6,9 +6,9 @@ import { openCacheFolder } from '../../host/files/cacheFolder.ts';
 import { findRecordedCommand } from '../../host/traces/runHistory.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { mask } from '../../model/texts/secrets.ts';
-import { type Program, programOf } from '../programs/program.ts';
+import { type Program, programOf } from '../program.ts';
+import type { ListedRun } from '../readRun.ts';
 import { confirmForeignCommand } from './confirmForeignCommand.ts';
-import type { ListedRun } from './readRun.ts';
 
 /** The program of a run; null if the trace does not contain its command, or the user cancels. */
 export async function programToRepeat({ manifest }: ListedRun): Promise<Program | null> {

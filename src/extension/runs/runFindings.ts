@@ -4,8 +4,8 @@ import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { followFindings } from '../findings/followFindings.ts';
+import { type ListedRun, readRunAt } from '../readRun.ts';
 import { readSettings } from '../settings.ts';
-import { type ListedRun, readRunAt } from './readRun.ts';
 
 export type FindingKind = Pick<Finding, 'rule' | 'severity'>;
 type Entry = readonly [key: string, findings: readonly FindingKind[], durationNs?: number];

@@ -1,23 +1,20 @@
 // The tree view of the workspace's runs: newest first, grouped by workspace folder if several have runs.
 
-import { basename, dirname, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { isBeingSimulated } from '../../host/runFolder/simulatedRun.ts';
 import { liveWriters } from '../../host/runFolder/writers.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
-import { cleanText } from '../../model/texts/cleanText.ts';
-import { timePrefix } from '../../ownFiles/ownNames.ts';
 import { describeStatus, endingOf } from '../../report/ending.ts';
 import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
-import { titleOfSeveral } from '../../text/runTitle.ts';
 import { translatable } from '../../text/translate.ts';
 import { pathOf } from '../pathOf.ts';
+import { hasRuns, type ListedRun, listRuns, nameOfRun, newestFirst } from '../readRun.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { importOnDrop } from './importTrace.ts';
-import { hasRuns, type ListedRun, listRuns, newestFirst } from './readRun.ts';
 import type { FindingKind, RunFindings } from './runFindings.ts';
 
 const runsViewId = 'traceConcurrency.runs';
@@ -170,17 +167,6 @@ function nodeOf(run: ListedRun): RunNode {
 
 function isOfWorkspace(tracesFolder: string): boolean {
   return (vscode.workspace.workspaceFolders ?? []).some((folder) => resolve(tracesFolderOf(folder)) === tracesFolder);
-}
-
-/** Display name of a run: the file name if the user has renamed it, else its command. */
-export function nameOfRun({ file, manifest }: ListedRun): string {
-  const name = cleanText(basename(file, '.ctrace'));
-  const [command, ...rest] = manifest?.command ?? [];
-  if (command === undefined || !/^\d{4}-\d\d-\d\dT/.test(name)) return name;
-  // The two runs of an exploration have the same command.
-  if (/-(failing|passing)$/.test(name)) return name.replace(timePrefix, '');
-  const merged = manifest?.merged?.runs.map((run) => run.manifest.command);
-  return titleOfSeveral([command, ...rest], merged) ?? [basename(command), ...rest].join(' ');
 }
 
 function runItem(

@@ -12,11 +12,10 @@ import { maskCommand } from '../../model/texts/secrets.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import type { Problems } from '../findings/problems.ts';
-import { watchFindings } from '../findings/watchFindings.ts';
 import type { Settings } from '../parseSettings.ts';
 import { pathOf } from '../pathOf.ts';
+import type { Program } from '../program.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
-import type { Program } from '../programs/program.ts';
 import { sampleFolder } from '../programs/sample.ts';
 import { readSettings, settingsSection, tracesFolderOf } from '../settings.ts';
 import { completeRunSteps } from '../walkthrough.ts';
@@ -28,6 +27,7 @@ import { openRunTimeline } from './openRunTimeline.ts';
 import type { OutputWatcher } from './outputWatcher.ts';
 import { recordingOf } from './recordingSettings.ts';
 import type { RunFindings } from './runFindings.ts';
+import { watchFindings } from './watchFindings.ts';
 
 export interface RunDependencies {
   readonly activeRuns: ActiveRuns;

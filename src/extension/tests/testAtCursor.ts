@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { FindTest } from '../../model/source/testLocation.ts';
 import { pathOf } from '../pathOf.ts';
-import { currentFile, type Program } from '../programs/program.ts';
+import { currentFile, type Program } from '../program.ts';
 import { testCommand } from './testCommand.ts';
 
 /** Outside of tests and suites, the program runs the whole file. Shows a message and returns undefined if nothing can be run. */

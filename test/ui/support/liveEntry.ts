@@ -2,8 +2,8 @@
 
 import { connect } from '../../../src/protocol/channel.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
-import { createPageHost } from '../../../webview/pageHost.ts';
-import { startView } from '../../../webview/view/startView.ts';
+import { createPageHost } from '../../../webview/host/pageHost.ts';
+import { startView } from '../../../webview/start/startView.ts';
 
 interface TestWindow {
   /** Sends a message from the page to the test. */

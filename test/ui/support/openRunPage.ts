@@ -10,7 +10,7 @@ import { packRun } from '../../../src/host/traces/packRun.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import type { RecordedRun } from '../../../src/model/stored/recordedRun.ts';
 import type { Translations } from '../../../src/text/translate.ts';
-import type { SavedView } from '../../../webview/view/savedView.ts';
+import type { SavedView } from '../../../webview/host/savedView.ts';
 import { type UiFixture, waitForPaint } from './openPage.ts';
 import { writeOnce } from './writeOnce.ts';
 

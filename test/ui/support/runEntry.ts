@@ -4,8 +4,8 @@ import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import { setLocale } from '../../../src/text/translate.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 import { unpackTrace } from '../../../webview/embeddedTrace.ts';
-import { createPageHost } from '../../../webview/pageHost.ts';
-import { startView } from '../../../webview/view/startView.ts';
+import { createPageHost } from '../../../webview/host/pageHost.ts';
+import { startView } from '../../../webview/start/startView.ts';
 import type { PageChoices } from './openRunPage.ts';
 
 const {

@@ -128,7 +128,7 @@ const layouts: readonly (readonly [name: string, version: number, describeLayout
   ['schedule', scheduleFileVersion, () => typeIn('src/model/schedule/scheduleFile.ts', 'ScheduleFile')],
   ['schedule', clusterScheduleVersion, () => typeIn('src/model/schedule/scheduleFile.ts', 'ClusterScheduleFile')],
   ['notes', storedVersions.notes, () => withItemKinds(typeIn('src/protocol/notes.ts', 'RunNotes'))],
-  ['savedView', storedVersions.savedView, () => withItemKinds(typeIn('webview/view/savedView.ts', 'PersistedState'))],
+  ['savedView', storedVersions.savedView, () => withItemKinds(typeIn('webview/host/savedView.ts', 'PersistedState'))],
   ['sharedView', storedVersions.sharedView, () => withItemKinds(typeIn('webview/share/sharedView.ts', 'SharedView'))],
 ];
 

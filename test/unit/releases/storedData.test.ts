@@ -9,8 +9,8 @@ import { applyNoteChange, type RunNotes, storedNotes } from '../../../src/protoc
 import { storedVersions } from '../../../src/protocol/storedVersions.ts';
 import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
+import { type PersistedState, readStoredView, restoreView } from '../../../webview/host/savedView.ts';
 import { parseSharedView } from '../../../webview/share/sharedView.ts';
-import { type PersistedState, readStoredView, restoreView } from '../../../webview/view/savedView.ts';
 import { firstRelease, readJson, secondRelease } from '../../support/releases.ts';
 
 const open = (release: string): TimelineSource => openRun(readRecordedRun(join(release, 'full.ctrace')), async () => {})();

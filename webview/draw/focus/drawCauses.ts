@@ -5,7 +5,19 @@ import type { Point } from '../scale.ts';
 import { isSlim, rowAt, type Scale } from '../scale.ts';
 import { setFont, textWidth } from '../text.ts';
 import { type Tag, tagHeight } from '../threads/tags.ts';
-import type { Box, CauseShapes } from './causeShapes.ts';
+
+interface Box extends Point {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface CauseShapes {
+  /** `texts` are the versions of a label, the longest first. */
+  readonly boxes: readonly (Box & { readonly texts: readonly string[] })[];
+  /** In order of time. */
+  readonly segments: readonly { readonly from: Point; readonly to: Point; readonly texts: readonly string[] }[];
+  readonly markers: readonly (Point & { readonly name: string })[];
+}
 
 const labelHeight = 18;
 const labelPadding = 6;

@@ -6,7 +6,7 @@ import type { Area } from '../../../src/protocol/statistics.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { barHeightOf, barTopOf, heightOf, isRowVisible, type Scale, xOf, yOf } from '../scale.ts';
 import type { Tag } from '../threads/tags.ts';
-import type { CauseShapes } from './causeShapes.ts';
+import type { CauseShapes } from './drawCauses.ts';
 import { drawCauses } from './drawCauses.ts';
 
 export interface Focus {

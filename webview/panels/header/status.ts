@@ -9,7 +9,7 @@ import { formatCount, formatDuration, formatInstant } from '../../../src/text/fo
 import { t, translateCount } from '../../../src/text/translate.ts';
 import { button, type Child, element, replaceChildren } from '../../dom/element.ts';
 import { type IconName, icon } from '../../dom/icons.ts';
-import type { LiveState } from '../../view/live/followLiveTrace.ts';
+import type { LiveState } from '../../state/following.ts';
 import { showDialog } from '../dialogs.ts';
 
 export interface RunStatus {

@@ -4,8 +4,8 @@ import { t, translatable } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { icon, iconButton } from '../../dom/icons.ts';
 import { handleMenuKey } from '../../dom/menuKeys.ts';
+import type { HostCommand } from '../../host/host.ts';
 import { type Command, type CommandId, keyLabel } from '../../input/commands.ts';
-import type { HostCommand } from '../../view/host.ts';
 
 /** On a narrow page, these are in the menu. */
 const mainCommands: readonly (readonly [CommandId, string])[] = [

@@ -2,7 +2,7 @@
 
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { t } from '../../../src/text/translate.ts';
-import type { CauseShapes } from '../../draw/focus/causeShapes.ts';
+import type { CauseShapes } from '../../draw/focus/drawCauses.ts';
 import type { Scale } from '../../draw/scale.ts';
 import { bar, counter, failure, lines, mark, slice, span, strip, wait } from './sampleTiles.ts';
 

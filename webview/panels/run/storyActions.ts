@@ -2,8 +2,8 @@
 
 import type { NumberedFinding } from '../../../src/protocol/runStory.ts';
 import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
+import type { ViewHost } from '../../host/host.ts';
 import type { Store, ViewState } from '../../state/viewState.ts';
-import type { ViewHost } from '../../view/host.ts';
 import type { LinkActions } from '../phrases.ts';
 import type { LeftActions } from './leftList.ts';
 

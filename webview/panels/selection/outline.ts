@@ -4,7 +4,7 @@ import { t } from '../../../src/text/translate.ts';
 import { element } from '../../dom/element.ts';
 import type { CommandId } from '../../input/commands.ts';
 import { createSerialQueue } from '../../state/serialQueue.ts';
-import type { ViewContext } from '../../view/viewContext.ts';
+import type { ViewContext } from '../viewContext.ts';
 import { type OutlineNode, OutlineNodes } from './outlineNodes.ts';
 
 export function createOutline({ source, store, selecting, announcer, onError }: ViewContext, run: (id: CommandId) => void): HTMLElement {

@@ -4,6 +4,7 @@ import type { Row } from '../../../src/layout/geometry.ts';
 import type { Area } from '../../../src/protocol/statistics.ts';
 import { t, translatable } from '../../../src/text/translate.ts';
 import type { CommandId } from '../../input/commands.ts';
+import type { ViewContext } from '../../panels/viewContext.ts';
 import { initialArea, moveAreaBottom, moveAreaEnd } from '../../state/area.ts';
 import type { Navigation } from '../../state/navigation.ts';
 import type { ViewState } from '../../state/viewState.ts';
@@ -11,7 +12,6 @@ import { selectedRowOf } from '../../state/viewState.ts';
 import { type Appearance, themeChoices } from '../../theme/appearance.ts';
 import { revealSelection } from '../lanes/doubleClick.ts';
 import type { TimelineContext } from '../lanes/timelineArea.ts';
-import type { ViewContext } from '../viewContext.ts';
 import { copyDetails, selectInAdjacentRow, stepSelection, stepToFinding, toggleReference } from './selectionCommands.ts';
 
 export interface ViewTools {

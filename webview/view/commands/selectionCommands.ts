@@ -5,9 +5,9 @@ import { visibleRowRange } from '../../draw/scale.ts';
 import { nearestInRow } from '../../input/pick.ts';
 import { createStoryActions } from '../../panels/run/storyActions.ts';
 import { clipboardText } from '../../panels/selection/selectionText.ts';
+import type { ViewContext } from '../../panels/viewContext.ts';
 import { adjacentFinding } from '../../state/currentFinding.ts';
 import type { TimelineContext } from '../lanes/timelineArea.ts';
-import type { ViewContext } from '../viewContext.ts';
 
 export function stepToFinding(context: ViewContext, by: 1 | -1): void {
   const state = context.store.get();

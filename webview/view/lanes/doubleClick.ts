@@ -1,8 +1,8 @@
 // The action of a double click on a timeline item: zoom to it, or open its source location, depending on the host.
 
 import { t } from '../../../src/text/translate.ts';
+import type { ViewContext } from '../../panels/viewContext.ts';
 import { currentFinding } from '../../state/currentFinding.ts';
-import type { ViewContext } from '../viewContext.ts';
 
 /** The returned function acts on the selection, which the clicks of the double click have made. */
 export function doubleClick(context: ViewContext): void {

@@ -5,7 +5,6 @@ import { spanOf } from '../../../src/layout/timeWindow.ts';
 import type { Standstill } from '../../../src/model/trace/standstills.ts';
 import { t } from '../../../src/text/translate.ts';
 import { element } from '../../dom/element.ts';
-import { causeShapes } from '../../draw/focus/causeShapes.ts';
 import { createCanvasRenderer } from '../../draw/renderer.ts';
 import { type Scale, totalHeight, visibleRowRange } from '../../draw/scale.ts';
 import { stickRows } from '../../draw/stickyRows.ts';
@@ -15,6 +14,7 @@ import type { Viewport } from '../../state/tileStore.ts';
 import type { Store, ViewState } from '../../state/viewState.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { createAxisView, ticksOf } from './axisView.ts';
+import { causeShapes } from './causeShapes.ts';
 
 export interface LanesView {
   readonly axis: HTMLElement;

@@ -4,22 +4,12 @@ import type { Row } from '../../../src/layout/geometry.ts';
 import type { LiveSource, TraceChange } from '../../../src/protocol/liveSource.ts';
 import type { Minimap, Overview } from '../../../src/protocol/timelineSource.ts';
 import { rowAt } from '../../draw/scale.ts';
-import type { Following } from '../../state/following.ts';
+import type { Following, LiveState } from '../../state/following.ts';
 import type { Navigation } from '../../state/navigation.ts';
 import { createSerialQueue } from '../../state/serialQueue.ts';
 import type { TileStore, Viewport } from '../../state/tileStore.ts';
 import { nothingSelected, type Selected, type Store, type ViewState } from '../../state/viewState.ts';
 import { fetchInitialData } from '../openedView.ts';
-
-/** State of a live trace, as the toolbar and the status bar show it. */
-export interface LiveState {
-  /** True while the program runs. */
-  readonly live: boolean;
-  /** The user has paused live updates. An update that had already started is still applied. */
-  readonly paused: boolean;
-  /** The latest change, even if updates are paused. */
-  readonly change: TraceChange;
-}
 
 export interface LiveUpdateDependencies {
   readonly store: Store<ViewState>;

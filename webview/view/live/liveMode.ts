@@ -2,12 +2,13 @@
 
 import type { TimeWindow } from '../../../src/layout/timeWindow.ts';
 import type { LiveSource } from '../../../src/protocol/liveSource.ts';
+import { restoreFollowing } from '../../host/savedView.ts';
+import type { LiveState } from '../../state/following.ts';
 import { type FollowedRun, Following } from '../../state/following.ts';
 import type { Navigation } from '../../state/navigation.ts';
 import type { CurrentTrace } from '../currentTrace.ts';
 import type { OpenedView } from '../openedView.ts';
-import { restoreFollowing } from '../savedView.ts';
-import { followLiveTrace, type LiveState, type LiveUpdateDependencies, type LiveUpdates } from './followLiveTrace.ts';
+import { followLiveTrace, type LiveUpdateDependencies, type LiveUpdates } from './followLiveTrace.ts';
 
 export interface LiveMode {
   readonly following: Following;

@@ -4,11 +4,11 @@ import { expect, it } from 'vitest';
 import type { Tile } from '../../../../src/layout/geometry.ts';
 import { defaultRowOptions } from '../../../../src/layout/rows.ts';
 import type { Scale } from '../../../../webview/draw/scale.ts';
+import type { ViewContext } from '../../../../webview/panels/viewContext.ts';
 import type { SelectControl } from '../../../../webview/state/selecting.ts';
 import { createStore, type ViewState } from '../../../../webview/state/viewState.ts';
 import { connectPointer, type TimelineArea } from '../../../../webview/view/lanes/timelineArea.ts';
 import { emptyView, initialState } from '../../../../webview/view/openedView.ts';
-import type { ViewContext } from '../../../../webview/view/viewContext.ts';
 import { sourceOfTrace } from '../../../support/sourceOfTrace.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
 

@@ -1,7 +1,7 @@
 // When the story of a trace is loaded again.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createPacedLoader } from '../../../../webview/view/pacedLoader.ts';
+import { createPacedLoader } from '../../../../webview/state/pacedLoader.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

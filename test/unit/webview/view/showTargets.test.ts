@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../../src/analysis/findings/finding.ts';
 import { translatableText } from '../../../../src/model/texts/translatableText.ts';
 import type { Selection, TimelineSource } from '../../../../src/protocol/timelineSource.ts';
-import { createShowTargets, type ItemTarget, type ShowTargets } from '../../../../webview/view/showTargets.ts';
+import { createShowTargets, type ItemTarget, type ShowTargets } from '../../../../webview/state/showTargets.ts';
 
 const line: ItemTarget = { kind: 'source', range: { files: ['/a.ts'], line: 1, body: null } };
 const selections: readonly Selection[] = [3, 5, 8].map((index) => ({ kind: 'task', index }));

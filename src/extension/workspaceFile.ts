@@ -3,10 +3,10 @@
 import { isAbsolute, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as vscode from 'vscode';
-import { valueOrNull } from '../../host/valueOrNull.ts';
-import { pathOf } from '../pathOf.ts';
-import { isPackageFile } from '../settings.ts';
-import { findInWorkspace, realPath } from '../workspacePath.ts';
+import { valueOrNull } from '../host/valueOrNull.ts';
+import { pathOf } from './pathOf.ts';
+import { isPackageFile } from './settings.ts';
+import { findInWorkspace, realPath } from './workspacePath.ts';
 
 const createdFolders = new Set<string>();
 

@@ -1,9 +1,9 @@
 // View host for a plain HTML page. Without an editor, it copies source locations to the clipboard.
 
-import { applyNoteChange, storedNotes } from '../src/protocol/notes.ts';
-import { viewElement } from '../src/protocol/pageElements.ts';
-import { element } from './dom/element.ts';
-import type { Sharing, ViewHost } from './view/host.ts';
+import { applyNoteChange, storedNotes } from '../../src/protocol/notes.ts';
+import { viewElement } from '../../src/protocol/pageElements.ts';
+import { element } from '../dom/element.ts';
+import type { Sharing, ViewHost } from './host.ts';
 
 const notesKey = 'traceConcurrency.notes';
 

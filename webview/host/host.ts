@@ -5,8 +5,8 @@ import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import type { NoteChange, RunNotes } from '../../src/protocol/notes.ts';
 import type { KeyBindings } from '../input/commands.ts';
-import type { SimulationHost } from '../messages/simulationHost.ts';
 import type { SavedView } from './savedView.ts';
+import type { SimulationHost } from './simulationHost.ts';
 
 /** Each `view` is a `SharedView` as JSON. */
 export interface Sharing {

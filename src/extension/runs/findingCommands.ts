@@ -9,14 +9,14 @@ import type { CommandHandler } from '../commandHandler.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { readRepeatedly } from '../findings/followFindings.ts';
 import { pathOf } from '../pathOf.ts';
-import { readRunAt } from '../runs/readRun.ts';
-import { newestTrace } from '../runs/runCommands.ts';
-import { nameOfRun, type RunNode, type RunsView } from '../runs/runsView.ts';
-import type { RunDependencies } from '../runs/startRun.ts';
-import { readRepeatedly } from './followFindings.ts';
+import { nameOfRun, readRunAt } from '../readRun.ts';
+import { namesOf } from '../workspaceFile.ts';
+import { newestTrace } from './runCommands.ts';
+import type { RunNode, RunsView } from './runsView.ts';
+import type { RunDependencies } from './startRun.ts';
 import { keyOf } from './watchFindings.ts';
-import { namesOf } from './workspaceFile.ts';
 
 /** @param showNoRuns - shows a message that there are no runs yet */
 export function findingCommands(

@@ -3,8 +3,8 @@
 import { clampWindow } from '../../src/layout/timeWindow.ts';
 import type { ShowTarget } from '../../src/protocol/editorMessages.ts';
 import { maxNoteLength } from '../../src/protocol/notes.ts';
-import type { Notebook } from '../notes/notebook.ts';
-import type { ViewContext } from './viewContext.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
+import type { Notebook } from './notebook.ts';
 
 const maxCandidates = 1000;
 const singleMarkMarginNs = 10e6;

@@ -4,9 +4,9 @@ import { defaultRowOptions, type RowOptions } from '../../src/layout/rows.ts';
 import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import { isOfLaterVersion, storedVersions } from '../../src/protocol/storedVersions.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
-import type { StoredMessages } from '../messages/storedDiagram.ts';
 import { Following } from '../state/following.ts';
 import { noIndexes, snapshotOf, type ViewSnapshot, type ViewState } from '../state/viewState.ts';
+import type { StoredMessages } from './storedDiagram.ts';
 
 /** The state of a view, saved to restore it later. */
 export interface SavedView extends ViewSnapshot, Pick<Overview, 'numbering'> {

@@ -2,25 +2,25 @@
 
 import type { FirstAnswers } from '../../src/protocol/firstAnswers.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
+import { hostCommandsOf, type ViewHost } from '../host/host.ts';
+import { captureView } from '../host/savedView.ts';
 import { createFooter } from '../panels/footer.ts';
 import { createOutline } from '../panels/selection/outline.ts';
 import { createSerialQueue } from '../state/serialQueue.ts';
 import { followTheme } from '../theme/currentTheme.ts';
-import { CurrentTrace } from './currentTrace.ts';
-import { hostCommandsOf, type ViewHost } from './host.ts';
-import { createTimelineArea } from './lanes/timelineArea.ts';
-import { createLiveMode } from './live/liveMode.ts';
-import { onlyPointerMoved, openFromAnswers, openView } from './openedView.ts';
-import { createFrame } from './pageFrame.ts';
-import { createPainter } from './painter.ts';
-import { captureView } from './savedView.ts';
-import { showSelectionDetails } from './selectionDetails.ts';
-import { showStory } from './showStory.ts';
-import { showExcerpt, showOpenedTrace, type ViewParts } from './showTrace.ts';
-import { createTimings } from './timings.ts';
-import { createViewContext } from './viewContext.ts';
-import { followViewHeight } from './viewHeight.ts';
-import { createViewPanels } from './viewPanels.ts';
+import { createViewContext } from '../view/createViewContext.ts';
+import { CurrentTrace } from '../view/currentTrace.ts';
+import { createTimelineArea } from '../view/lanes/timelineArea.ts';
+import { createLiveMode } from '../view/live/liveMode.ts';
+import { onlyPointerMoved, openFromAnswers, openView } from '../view/openedView.ts';
+import { createFrame } from '../view/pageFrame.ts';
+import { createPainter } from '../view/painter.ts';
+import { showSelectionDetails } from '../view/selectionDetails.ts';
+import { showStory } from '../view/showStory.ts';
+import { showExcerpt, showOpenedTrace, type ViewParts } from '../view/showTrace.ts';
+import { createTimings } from '../view/timings.ts';
+import { followViewHeight } from '../view/viewHeight.ts';
+import { createViewPanels } from '../view/viewPanels.ts';
 import { addViewTools, canLookCloser } from './viewTools.ts';
 
 /**

@@ -3,16 +3,16 @@
 import { defaultLookNs } from '../../src/model/contract/levels.ts';
 import { formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
+import type { StoredMessages } from '../host/storedDiagram.ts';
 import { Measuring } from '../measure/measuring.ts';
-import type { StoredMessages } from '../messages/storedDiagram.ts';
 import { ViewSwitch } from '../messages/switchViews.ts';
 import { connectNotes } from '../notes/connectNotes.ts';
 import type { Notebook } from '../notes/notebook.ts';
 import { createCompareDialog } from '../share/compareDialog.ts';
 import { showShareDialog } from '../share/shareDialog.ts';
 import { captureSharedView, showSharedView } from '../share/sharedView.ts';
-import type { ViewTools } from './commands/runCommand.ts';
-import type { ViewParts } from './showTrace.ts';
+import type { ViewTools } from '../view/commands/runCommand.ts';
+import type { ViewParts } from '../view/showTrace.ts';
 
 /** `saveView`: called when the Messages view has changed. */
 export function addViewTools(

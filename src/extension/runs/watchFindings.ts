@@ -8,12 +8,12 @@ import { manifestFileName } from '../../model/contract/launch.ts';
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
+import { followFindings } from '../findings/followFindings.ts';
+import type { Problems } from '../findings/problems.ts';
 import type { Settings } from '../parseSettings.ts';
-import type { Program } from '../programs/program.ts';
-import type { ActiveRun } from '../runs/activeRun.ts';
-import type { RunFindings } from '../runs/runFindings.ts';
-import { followFindings } from './followFindings.ts';
-import type { Problems } from './problems.ts';
+import type { Program } from '../program.ts';
+import type { ActiveRun } from './activeRun.ts';
+import type { RunFindings } from './runFindings.ts';
 
 interface FindingsDependencies {
   readonly traces: OpenedTraces;

@@ -2,11 +2,11 @@
 
 import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
-import { clusterOf } from '../../model/contract/cluster.ts';
-import type { RunManifest } from '../../model/contract/launch.ts';
-import { titleOfSeveral } from '../../text/runTitle.ts';
-import { pathOf } from '../pathOf.ts';
-import { readSettings } from '../settings.ts';
+import { clusterOf } from '../model/contract/cluster.ts';
+import type { RunManifest } from '../model/contract/launch.ts';
+import { titleOfSeveral } from '../text/runTitle.ts';
+import { pathOf } from './pathOf.ts';
+import { readSettings } from './settings.ts';
 
 export interface Program {
   /** Display name, such as `crawler.ts` or `npm run test`. */

@@ -1,39 +1,20 @@
-// What all parts of a view share: its state, the controls that change it, and messages to the user.
+// Creates the state and the controls that all parts of a view share.
 
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
-import { type Announcer, createAnnouncer } from '../panels/announcer.ts';
-import type { LinkActions } from '../panels/phrases.ts';
-import { createFrameScheduler, type FrameScheduler } from '../state/frameScheduler.ts';
-import { createNavigation, type Navigation } from '../state/navigation.ts';
+import type { ViewHost } from '../host/host.ts';
+import { createAnnouncer } from '../panels/announcer.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
+import { createFrameScheduler } from '../state/frameScheduler.ts';
+import { createNavigation } from '../state/navigation.ts';
+import { createPacedLoader } from '../state/pacedLoader.ts';
 import { createRowControl, type RowControl } from '../state/rowControl.ts';
 import { createSelectControl, type SelectControl } from '../state/selecting.ts';
-import { createStore, type Store, type ViewState } from '../state/viewState.ts';
-import type { ViewHost } from './host.ts';
+import { createShowTargets } from '../state/showTargets.ts';
+import { createStore, type ViewState } from '../state/viewState.ts';
 import type { LiveUpdates } from './live/followLiveTrace.ts';
 import type { LiveMode } from './live/liveMode.ts';
 import { emptyView, initialState } from './openedView.ts';
-import { createPacedLoader } from './pacedLoader.ts';
-import { createShowTargets, type ShowTargets } from './showTargets.ts';
-
-export interface ViewContext {
-  readonly source: TimelineSource;
-  readonly host: ViewHost;
-  readonly store: Store<ViewState>;
-  readonly frames: FrameScheduler;
-  readonly navigation: Navigation;
-  readonly rowControl: RowControl;
-  readonly selecting: SelectControl;
-  readonly showTargets: ShowTargets;
-  /** Call it after each change of the trace. `live`: more changes may follow. */
-  readonly loadStory: (live: boolean) => void;
-  readonly announcer: Announcer;
-  /** For links to items and source locations. */
-  readonly links: LinkActions;
-  readonly copy: (text: string) => void;
-  /** Shows an error to the user. */
-  readonly onError: (error: unknown) => void;
-}
 
 /** @param laneHeight - returns the visible height of the lanes in CSS pixels */
 export function createViewContext(source: TimelineSource, host: ViewHost, live: LiveMode, laneHeight: () => number): ViewContext {

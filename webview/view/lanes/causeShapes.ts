@@ -2,23 +2,11 @@
 
 import type { CauseStep, LanePoint, ThreadOrder } from '../../../src/protocol/causes.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';
+import type { CauseShapes } from '../../draw/focus/drawCauses.ts';
+import type { Point } from '../../draw/scale.ts';
+import { barHeightOf, barTopOf, type Scale, xOf } from '../../draw/scale.ts';
 import { movesBack, stripOf } from '../../state/causeTrail.ts';
 import type { ViewState } from '../../state/viewState.ts';
-import type { Point } from '../scale.ts';
-import { barHeightOf, barTopOf, type Scale, xOf } from '../scale.ts';
-
-export interface Box extends Point {
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface CauseShapes {
-  /** `texts` are the versions of a label, the longest first. */
-  readonly boxes: readonly (Box & { readonly texts: readonly string[] })[];
-  /** In order of time. */
-  readonly segments: readonly { readonly from: Point; readonly to: Point; readonly texts: readonly string[] }[];
-  readonly markers: readonly (Point & { readonly name: string })[];
-}
 
 type Shown = Pick<ViewState, 'causes' | 'trail' | 'pair' | 'reference' | 'rows'>;
 type Link = Pick<CauseStep, 'from' | 'to' | 'label' | 'time'>;

@@ -2,7 +2,7 @@
 
 import type { ShowTarget } from '../../src/protocol/editorMessages.ts';
 import type { Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
-import type { SelectControl } from '../state/selecting.ts';
+import type { SelectControl } from './selecting.ts';
 
 /** Position of the selected item, from 1, and the number of items. Both are 0 if there are none. */
 interface ShowResult {
