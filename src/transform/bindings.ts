@@ -1,9 +1,9 @@
 // What the variables and fields of a file stand for, by name: their values, and the modules that they come from.
 
-import { entryOf } from '../model/entryOf.ts';
 import { boundNames } from './declarations.ts';
 import { calleeName, lastSegment } from './names.ts';
-import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { type CallNode, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { type IndexedPath, type TreeIndex, withoutSubtrees } from './treeIndex.ts';
 
 export interface Bindings {
   /** Declarations and assignments, in the order of the source. */
@@ -17,37 +17,38 @@ export interface Bindings {
   readonly messageListeners: readonly Node[];
 }
 
-const leaves: ReadonlySet<string> = new Set(['Identifier', 'StringLiteral', 'NumericLiteral', 'ThisExpression']);
-const bindingsByProgram = new WeakMap<Node, Bindings>();
-
-/** O(program) for the first call. */
-export function bindingsOf(program: Node): Bindings {
-  return entryOf(bindingsByProgram, program, () => findBindings(program));
-}
-
-function findBindings(program: Node): Bindings {
+export function findBindings(tree: TreeIndex): Bindings {
   const all: [Node, Node][] = [];
   const imports = new Map<string, { module: string; name: string }>();
   const parameters = new Set<string>();
   const messageListeners: Node[] = [];
-  const visit = (node: Node): void => {
-    if (leaves.has(node.type)) return;
+  const paths = tree.all(
+    'CallExpression',
+    'Function',
+    'VariableDeclarator',
+    'AssignmentExpression',
+    'ImportDeclaration',
+    'ClassProperty',
+    'ClassPrivateProperty',
+    'ObjectProperty',
+    'Decorator',
+  );
+  // The decorators of parameters are left out.
+  for (const { node } of withoutSubtrees<IndexedPath>(paths, ({ parent }) => parent!.type === 'Identifier')) {
     if (is(node, 'CallExpression')) {
       const [event, listener] = node.arguments;
       if (listener && is(event, 'StringLiteral') && event.value === 'message') messageListeners.push(listener);
     } else if (isFunction(node)) {
       const name = is(node, 'FunctionDeclaration') ? node.id : node.key;
       if (name) all.push([name, node]);
-      for (const each of node.params.flatMap(boundNames)) parameters.add(each);
+      for (const parameter of node.params) for (const each of boundNames(parameter)) parameters.add(each);
     } else if (is(node, 'VariableDeclarator') && node.init) all.push([node.id, unwrap(node.init)]);
     else if (is(node, 'AssignmentExpression')) all.push([node.left, unwrap(node.right)]);
     else if (is(node, 'ClassProperty', 'ClassPrivateProperty', 'ObjectProperty') && node.value) all.push([node.key, unwrap(node.value)]);
     else if (is(node, 'ImportDeclaration'))
       for (const each of node.specifiers)
         imports.set(each.local.name, { module: node.source.value, name: is(each, 'ImportSpecifier') ? nameOfTarget(each.imported) : '' });
-    forEachChild(node, visit);
-  };
-  visit(program);
+  }
   const values = new Map<string, Node[]>();
   for (const [target, value] of all) {
     const [name, module] = [nameOfTarget(target), requiredModule(value)];
@@ -71,7 +72,9 @@ function requiredModule(value: Node | undefined): string | undefined {
   if (is(value, 'MemberExpression')) return requiredModule(value.object);
   if (is(value, 'AwaitExpression')) return requiredModule(value.argument);
   if (!is(value, 'CallExpression')) return undefined;
-  const [name, [first]] = [calleeName(value.callee), value.arguments];
+  const first = value.arguments[0];
+  if (!is(first, 'StringLiteral', 'CallExpression', 'MemberExpression', 'AwaitExpression')) return undefined;
+  const name = calleeName(value.callee);
   if (is(first, 'StringLiteral')) return name === 'require' || name === '__vite_ssr_import__' ? first.value : undefined;
   return name.startsWith('_') ? requiredModule(first) : undefined;
 }

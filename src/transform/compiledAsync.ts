@@ -6,6 +6,7 @@
 import type { CompilerHelpers } from './compilerHelpers.ts';
 import type { FunctionNode } from './syntax.ts';
 import { forEachChild, is, isFunction, type Node, type NodeOf, someChild, unwrap } from './syntax.ts';
+import type { IndexedPath, TreeIndex } from './treeIndex.ts';
 
 type Call = NodeOf<'CallExpression'>;
 
@@ -16,22 +17,20 @@ export interface CompiledFunctions {
   readonly generators: Set<Node>;
 }
 
-/** O(program), unless it has no helpers. */
-export function restoreAsyncFunctions(program: Node, helpers: CompilerHelpers | null): CompiledFunctions {
+/** The index is out of date afterwards if a function was restored. */
+export function restoreAsyncFunctions(tree: TreeIndex, helpers: CompilerHelpers | null): CompiledFunctions {
   const found: CompiledFunctions = { restored: new Map(), generators: new Set() };
   if (helpers === null) return found;
   const calls: (readonly Node[])[] = [];
-  const path: Node[] = [];
-  const visit = (node: Node): void => {
-    const isPart = !is(node, 'ParenthesizedExpression');
-    if (isPart) path.unshift(node);
-    const role = is(node, 'CallExpression') ? helpers.roleOf(node) : undefined;
-    if (role === 'async function') calls.push([...path]);
-    else if (role === 'async generator') found.generators.add(path.find(isFunction) ?? unwrap((node as Call).arguments.at(-1)!));
-    if (!helpers.contains(node)) forEachChild(node, visit);
-    if (isPart) path.shift();
-  };
-  visit(program);
+  for (const call of tree.all('CallExpression')) {
+    const role = helpers.roleOf(call.node);
+    if (role === undefined) continue;
+    const path: Node[] = [];
+    for (let at: IndexedPath | undefined = call; at; at = at.parent) if (at.type !== 'ParenthesizedExpression') path.push(at.node);
+    if (path.some(helpers.contains)) continue;
+    if (role === 'async function') calls.push(path);
+    else found.generators.add(call.owner?.node ?? unwrap(call.node.arguments.at(-1)!));
+  }
   for (const each of calls) restore(each, found.restored);
   return found;
 }

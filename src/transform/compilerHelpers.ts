@@ -1,6 +1,7 @@
 // Recognizes the functions that TypeScript, esbuild, Babel and swc add to a file when they compile `async` for an old target.
 
-import { type CallNode, forEachChild, forEachNode, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+import type { TreeIndex } from './treeIndex.ts';
 
 /** What the function that is passed to a helper was compiled from. */
 type Role = 'async function' | 'async generator';
@@ -23,19 +24,21 @@ const mayHaveHelpers =
 const maxHelperLength = 1000;
 
 /** Returns null if the program has none. O(program) if it may have some. */
-export function findCompilerHelpers(program: Node, source: string): CompilerHelpers | null {
+export function findCompilerHelpers(tree: TreeIndex, source: string): CompilerHelpers | null {
   if (!mayHaveHelpers.test(source)) return null;
   const definitions: Node[] = [];
   const renamed = new Map<string, Role>();
-  const visit = (node: Node): void => {
+  let lastDefinitionEnd = 0;
+  for (const { node, order, orderAfter } of tree.all('Function', 'VariableDeclarator')) {
+    if (order < lastDefinitionEnd) continue;
     const name = is(node, 'FunctionDeclaration', 'VariableDeclarator') && is(node.id, 'Identifier') ? node.id.name : undefined;
     const isNamed = name !== undefined && (roleByName(name) !== undefined || otherNames.test(name));
     const role = name === undefined || isNamed ? undefined : roleByText(node, source);
     if (role !== undefined) renamed.set(name!, role);
-    if (isNamed || role !== undefined) definitions.push(node);
-    else forEachChild(node, visit);
-  };
-  visit(program);
+    if (!isNamed && role === undefined) continue;
+    definitions.push(node);
+    lastDefinitionEnd = orderAfter;
+  }
   return {
     roleOf({ callee, arguments: args }) {
       const name = args.length === 0 ? undefined : helperName(callee);
@@ -78,11 +81,12 @@ function helperName(callee: Node): string | undefined {
  */
 export function hideCompilerWrappers(program: Node, source: string): void {
   if (!/\b__name\(|\bexports\.([\w$]+) = \1\b/.test(source)) return;
-  forEachNode(program, (node) => {
+  const visit = (node: Node): void => {
     const expression = wrappedBy(node);
-    const removed = { callee: null, arguments: null, left: null, right: null };
-    if (expression !== undefined) Object.assign(node, removed, expression);
-  });
+    if (expression !== undefined) Object.assign(node, { callee: null, arguments: null, left: null, right: null }, expression);
+    forEachChild(node, visit);
+  };
+  visit(program);
 }
 
 function wrappedBy(node: Node): Node | undefined {

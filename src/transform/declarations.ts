@@ -47,16 +47,22 @@ export function isInstantiated(namespace: Node): boolean {
 
 /** The names of the functions declared directly in a list of statements. */
 export function functionNames(statements: readonly Node[]): readonly string[] {
-  return statements.flatMap((statement) => (is(statement, 'FunctionDeclaration') && statement.id ? [statement.id.name] : []));
+  return statements.filter((statement) => is(statement, 'FunctionDeclaration')).flatMap(({ id }) => boundNames(id));
 }
+
+/** The node types that can contain a `var` declaration of the function around them. */
+const holdsStatements: ReadonlySet<string> = new Set([
+  ...['BlockStatement', 'IfStatement', 'SwitchStatement', 'SwitchCase', 'TryStatement', 'CatchClause', 'LabeledStatement', 'WithStatement'],
+  ...['ForStatement', 'ForInStatement', 'ForOfStatement', 'WhileStatement', 'DoWhileStatement'],
+  ...['ExportNamedDeclaration', 'TSModuleDeclaration', 'TSModuleBlock'],
+]);
 
 /** The names of all `var` variables of a function's body, including those in nested blocks. */
 export function variableNames(node: Node): readonly string[] {
   const names: string[] = [];
   const collect = (child: Node): void => {
-    if (/Function|Method|^Class/.test(child.type)) return;
-    if (is(child, 'VariableDeclaration') && child.kind === 'var') names.push(...declaredNames(child));
-    forEachChild(child, collect);
+    if (holdsStatements.has(child.type)) forEachChild(child, collect);
+    else if (is(child, 'VariableDeclaration') && child.kind === 'var') names.push(...declaredNames(child));
   };
   forEachChild(node, collect);
   return names;

@@ -2,13 +2,15 @@
 //
 // A message or an entry of a log often has a field with the same name. So only what outlives a call counts as the state of a node.
 
+import { entryOf } from '../model/entryOf.ts';
 import type { StateClaim } from '../model/source/factProbes.ts';
 import { boundNames } from './declarations.ts';
 import { escapeNonAscii } from './editList.ts';
 import { planProbe } from './locks/lockProbes.ts';
 import { closest, type Path } from './sharedState/paths.ts';
 import { existsAtRuntime } from './structure.ts';
-import { forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { is, isFunction, type Node, unwrap } from './syntax.ts';
+import { withoutSubtrees } from './treeIndex.ts';
 import type { Walk } from './walk.ts';
 
 /** `this.a.b`, or `a.b` with the root `a`. A private key starts with `#`. */
@@ -124,16 +126,24 @@ function findWrites(program: Node, walk: Walk): readonly Write[] {
   const found: Omit<Write, 'scope'>[] = [];
   /** By function or program: the names that it declares, also in its blocks. */
   const declared = new Map<Node, Set<string>>();
-  const visit = (path: Path, names: Set<string>): void => {
-    const { node } = path;
-    if (!existsAtRuntime(node) || is(node, 'WithStatement')) return;
-    const own = isFunction(node) || node === program ? new Set(isFunction(node) ? node.params.flatMap(boundNames) : []) : names;
-    if (own !== names) declared.set(node, own);
-    if (is(node, 'VariableDeclarator')) for (const name of boundNames(node.id)) own.add(name);
-    for (const write of writesAt(path)) if (!walk.isLibrary(node)) found.push(write);
-    forEachChild(node, (child) => visit({ node: child, parent: path }, own));
+  const declare = (scope: Node, pattern: Node): void => {
+    for (const name of boundNames(pattern)) entryOf(declared, scope, () => new Set()).add(name);
   };
-  visit({ node: program, parent: undefined }, new Set());
+  const paths = walk.tree.all(
+    'Function',
+    'VariableDeclarator',
+    'AssignmentExpression',
+    'UpdateExpression',
+    'ClassProperty',
+    'ClassPrivateProperty',
+    'WithStatement',
+  );
+  for (const path of withoutSubtrees(paths, ({ node, isErased }) => isErased || !existsAtRuntime(node) || is(node, 'WithStatement'))) {
+    const { node, owner } = path;
+    if (isFunction(node)) for (const parameter of node.params) declare(node, parameter);
+    if (is(node, 'VariableDeclarator')) declare(owner?.node ?? program, node.id);
+    for (const write of writesAt(path)) if (!walk.isLibrary(node)) found.push(write);
+  }
   const isScopeOf = (root: string) => (node: Node) =>
     root === 'this' ? is(node, 'ClassDeclaration', 'ClassExpression') : declared.get(node)?.has(root) === true;
   return found.map((write) => ({ ...write, scope: closest(write.path, isScopeOf(write.root))?.node }));

@@ -121,9 +121,8 @@ function analyzeExpressions(nodes: readonly Node[], isInstantAfter: boolean, ana
 
 /** An operator can still call the `valueOf` of an object in a variable. That is rare, and its duration is ignored. */
 function isConstantOrVariable(node: Node): boolean {
-  return is(
-    node,
-    ...(['Identifier', 'ThisExpression', 'NumericLiteral', 'StringLiteral', 'BooleanLiteral', 'NullLiteral'] as const),
-    ...(['ArrowFunctionExpression', 'FunctionExpression'] as const),
+  return (
+    is(node, 'Identifier', 'ThisExpression', 'ArrowFunctionExpression', 'FunctionExpression') ||
+    is(node, 'NumericLiteral', 'StringLiteral', 'BooleanLiteral', 'NullLiteral')
   );
 }

@@ -2,16 +2,14 @@
 
 import { planProbe } from './locks/lockProbes.ts';
 import { calleeName, lastSegment } from './names.ts';
-import { forEachNode, is, type Node, unwrap } from './syntax.ts';
+import { is, type Node, unwrap } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
 /** For `const total = lastValueFrom(sums)` and `this.ready = open()`, if the file awaits something with that name. O(program). */
-export function planKeptPromiseProbes(program: Node, walk: Walk): void {
+export function planKeptPromiseProbes(walk: Walk): void {
   if (walk.isDebugged) return;
   const awaited = new Set<string>();
-  forEachNode(program, (node) => {
-    if (is(node, 'AwaitExpression')) for (const name of namesIn(unwrap(node.argument))) awaited.add(name);
-  });
+  for (const { node } of walk.tree.all('AwaitExpression')) for (const name of namesIn(unwrap(node.argument))) awaited.add(name);
   for (const [target, call] of awaited.size === 0 ? [] : walk.bindings.all) {
     if (!is(call, 'CallExpression') || !awaited.has(lastSegment(target)?.name ?? '') || walk.isLibrary(call)) continue;
     const name = calleeName(call.callee);

@@ -2,31 +2,37 @@
 // A call of such a name always runs the function's start probe first.
 
 import { boundNames, canBeBlock, declarationOf } from './declarations.ts';
-import { forEachNode, is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
+import { is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
+import type { TreeIndex } from './treeIndex.ts';
 
 const noNames: ReadonlySet<string> = new Set();
+/** The types for which {@link declaredOrAssignedNames} returns names. */
+const bindingTypes = [
+  ...(['Function', 'VariableDeclarator', 'AssignmentExpression', 'UpdateExpression', 'ForOfStatement', 'ForInStatement'] as const),
+  ...(['CatchClause', 'ImportSpecifier', 'ImportDefaultSpecifier', 'ImportNamespaceSpecifier'] as const),
+  ...(['ClassDeclaration', 'ClassExpression', 'TSEnumDeclaration', 'TSImportEqualsDeclaration', 'TSModuleDeclaration'] as const),
+];
 
 /** Returns the names of the known functions. O(program). */
-export function findKnownFunctions(program: NodeOf<'Program'>, isLibrary: (node: Node) => boolean): ReadonlySet<string> {
+export function findKnownFunctions(tree: TreeIndex, isLibrary: (node: Node) => boolean): ReadonlySet<string> {
   const knownFunctions = new Set<string>();
-  for (const statement of program.body) {
+  for (const statement of tree.root.node.body) {
     const declaration = declarationOf(statement);
     if (is(declaration, 'FunctionDeclaration') && declaration.id && startsWithProbe(declaration) && !isLibrary(declaration))
       knownFunctions.add(declaration.id.name);
   }
   if (knownFunctions.size === 0) return noNames;
   const seen = new Set<string>();
-  let hasDynamicScope = false;
-  forEachNode(program, (node) => {
-    hasDynamicScope ||=
-      is(node, 'WithStatement') || (is(node, 'CallExpression') && is(node.callee, 'Identifier') && node.callee.name === 'eval');
+  for (const { node } of tree.all(...bindingTypes)) {
     for (const name of declaredOrAssignedNames(node)) {
+      if (!knownFunctions.has(name)) continue;
       // The name is declared again or reassigned.
-      if (seen.has(name) || !knownFunctions.has(name)) knownFunctions.delete(name);
+      if (seen.has(name)) knownFunctions.delete(name);
       seen.add(name);
     }
-  });
-  return hasDynamicScope ? noNames : knownFunctions;
+  }
+  const callsEval = tree.all('CallExpression').some(({ node: { callee } }) => is(callee, 'Identifier') && callee.name === 'eval');
+  return callsEval || tree.all('WithStatement').length > 0 ? noNames : knownFunctions;
 }
 
 /** Whether the call is `name(…)` of a known function. A spread argument runs an iterator before the call, so it doesn't count. */

@@ -79,6 +79,12 @@ export function calleeName(callee: Node): string {
   return owner === undefined ? last : `${owner}.${last}`;
 }
 
+/** The last part of {@link calleeName}: `run` for `this.pool.run`. */
+export function methodName(callee: Node): string {
+  const node = unwrap(callee);
+  return is(node, 'CallExpression', 'OptionalCallExpression') ? methodName(node.callee) : (sourceName(node) ?? '…');
+}
+
 /** The variables in which TypeScript, esbuild, Babel and swc keep a required module. */
 const moduleVariable = /^(?:(\w+)_\d+|import_(\w+?)\d*|_(\w+?)\d*)$/;
 
@@ -86,10 +92,10 @@ const moduleVariable = /^(?:(\w+)_\d+|import_(\w+?)\d*|_(\w+?)\d*)$/;
 function sourceName(expression: Node): string | undefined {
   const node = withoutReceiver(expression);
   const name = lastSegment(node)?.name;
-  const variable = name === 'default' && is(node, 'MemberExpression') && is(node.object, 'Identifier') ? node.object.name : '';
+  if (name !== 'default' || !is(node, 'MemberExpression') || !is(node.object, 'Identifier')) return name;
   return (
     moduleVariable
-      .exec(variable)
+      .exec(node.object.name)
       ?.slice(1)
       .find(Boolean)
       ?.replace(/^node_/, '') ?? name

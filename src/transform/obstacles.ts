@@ -15,6 +15,7 @@ const stores = /^(?:push|unshift|add|set|on|once|subscribe|then|setTimeout|setIn
 export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk): void {
   if (node.params.length < 2) return;
   const response = responseOf(node, parent, walk.source);
+  if (response === undefined && !walk.createsServer) return;
   const key = is(parent, 'ObjectProperty') && is(node, 'FunctionExpression') ? parent.key : node.key;
   const name = is(key, 'Identifier') ? key.name : '';
   const plan = (kind: FactProbe, subject: string): void => {
@@ -36,8 +37,7 @@ export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk):
   // The probe ignores a value that is not a response.
   if (response !== undefined) plan(isKept(node, response, ownNames, false) ? 'responseKept' : 'unansweredRequest', response);
   // A handler may pass its response to a helper.
-  else if (is(second, 'Identifier') && walk.source.includes('createServer(') && isKept(node.body ?? node, second.name, ownNames, false))
-    plan('responseKept', second.name);
+  else if (is(second, 'Identifier') && isKept(node.body ?? node, second.name, ownNames, false)) plan('responseKept', second.name);
 }
 
 /**

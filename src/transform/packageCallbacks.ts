@@ -9,7 +9,8 @@ import { type Bindings, isOwnModule, originsOf } from './bindings.ts';
 import { canBeBlock } from './declarations.ts';
 import { escapeNonAscii } from './editList.ts';
 import { calleeName, declaredName, withoutReceiver } from './names.ts';
-import { type CallNode, type FunctionNode, forEachNode, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { type CallNode, type FunctionNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+import type { TreeIndex } from './treeIndex.ts';
 import type { Walk } from './walk.ts';
 
 /** Modules of Node.js whose callbacks are tasks, or have probes of their own. */
@@ -18,11 +19,11 @@ const builtinModule =
 const maxDerivations = 3;
 
 /** The name of each such function. O(program). */
-export function findPackageCallbacks(program: Node, source: string, bindings: Bindings): ReadonlyMap<Node, string> {
+export function findPackageCallbacks(tree: TreeIndex, source: string, bindings: Bindings): ReadonlyMap<Node, string> {
   const names = new Map<Node, string>();
   if (![...bindings.imports.values()].some(({ module }) => isPackage(module))) return names;
-  forEachNode(program, (call) => {
-    if (!is(call, 'CallExpression', 'NewExpression') || !comesFromPackage(call, bindings, maxDerivations)) return;
+  for (const { node: call } of tree.all('CallExpression', 'NewExpression')) {
+    if (call.arguments.length === 0 || !comesFromPackage(call, bindings, maxDerivations)) continue;
     const add = (node: Node, parent: Node): void => {
       const values = is(node, 'Identifier') && !bindings.parameters.has(node.name) ? (bindings.values.get(node.name) ?? []) : [node];
       const [callback] = values;
@@ -35,17 +36,18 @@ export function findPackageCallbacks(program: Node, source: string, bindings: Bi
       if (is(argument, 'ObjectExpression'))
         for (const each of argument.properties) add(is(each, 'ObjectProperty') ? each.value : each, each);
     }
-  });
+  }
   return names;
 }
 
 /** A function without calls and loops, such as a comparator or a selector, stays as it is. */
 function canTakeLong(callback: Node): boolean {
-  let found = false;
-  forEachNode(callback, ({ type }) => {
-    found ||= /Call|^(?:New|Tagged|For|While|DoWhile)/.test(type);
-  });
-  return found;
+  const nodes = [callback];
+  for (const node of nodes) {
+    if (/Call|^(?:New|Tagged|For|While|DoWhile)/.test(node.type)) return true;
+    forEachChild(node, (child) => nodes.push(child));
+  }
+  return false;
 }
 
 /** Whether a function is an argument of a call that comes from a package. */

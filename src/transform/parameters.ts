@@ -6,7 +6,8 @@ import type { FunctionNode } from './syntax.ts';
 import { type FunctionParts, forEachChild, is, type Node } from './syntax.ts';
 
 const takesHandler = /^(?:get|post|put|patch|delete|all|use|create(?:Secure)?Server)$/;
-const responseMember = /(?<![\w$.])([\w$]+)\.(?:writeHead|setHeader|statusCode|sendStatus|(?:status|json|redirect|end)(?=\())\b/g;
+/** Captures `res` in `res.end(`. The pattern starts at the dot, because trying it at each word is slow. */
+const responseMember = /\.(?=(?:writeHead|setHeader|statusCode|sendStatus)\b|(?:status|json|redirect|end)\()(?<=(?<![\w$.])([\w$]+)\.)/g;
 const takesNodeCallback =
   /^(?:(?:read|write|append|copy)File|readdir|l?stat|access|mkdir|rm|unlink|rename|exec(?:File)?|pbkdf2|scrypt|randomBytes|g(?:un)?zip|lookup|pipeline)$/;
 
@@ -20,8 +21,9 @@ export function responseOf(node: FunctionNode, parent: Node, source: string): st
   const response = isRequest(names[at]) && isWord(names[at + 1] ?? '', 'response') ? names[at + 1] : undefined;
   const name = names[names.length === 4 ? 2 : 1]!;
   if (response !== undefined || name === '?') return response;
-  const answers = (): boolean => [...source.slice(node.start, node.end).matchAll(responseMember)].some(([, owner]) => owner === name);
-  return isRoute(node, parent) || answers() ? name : undefined;
+  if (isRoute(node, parent)) return name;
+  const text = source.slice(node.start, node.end);
+  return text.search(responseMember) >= 0 && [...text.matchAll(responseMember)].some(([, owner]) => owner === name) ? name : undefined;
 }
 
 function isRoute(node: Node, parent: Node): boolean {

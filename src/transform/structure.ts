@@ -55,10 +55,10 @@ export function visitWrapped(node: WrappedNode, parent: Node, scope: Scope, walk
 }
 
 export function visitIdentifier(node: NodeOf<'Identifier' | 'JSXIdentifier'>, _parent: Node, scope: Scope, walk: Walk): void {
-  walk.usedNames.add(node.name);
+  if (walk.desugar) walk.usedNames.add(node.name);
   const prefix = walk.prefixes.get(node);
   if (prefix !== undefined) walk.edits.insert(node.start, prefix);
-  walk.visitChildren(node, scope);
+  if (is(node, 'Identifier') && node.decorators) walk.visitChildren(node, scope);
 }
 
 /** Whether a node exists at run time: type-only declarations and abstract properties don't. */

@@ -84,6 +84,7 @@ interface Syntax {
   ClassProperty: PropertyParts;
   ConditionalExpression: { readonly test: Node; readonly consequent: Node; readonly alternate: Node };
   ContinueStatement: { readonly label: Maybe<Node> };
+  Decorator: ExpressionParts;
   EmptyStatement: object;
   ExportDefaultDeclaration: { readonly declaration: Node };
   ExportNamedDeclaration: { readonly declaration: Maybe<Node>; readonly exportKind?: string };
@@ -93,7 +94,7 @@ interface Syntax {
   ForStatement: { readonly init: Maybe<Node>; readonly test: Maybe<Node>; readonly update: Maybe<Node>; readonly body: Node };
   FunctionDeclaration: FunctionParts;
   FunctionExpression: FunctionParts;
-  Identifier: { readonly name: string; readonly typeAnnotation?: Maybe<Node> };
+  Identifier: { readonly name: string; readonly typeAnnotation?: Maybe<Node>; readonly decorators?: Maybe<readonly Node[]> };
   IfStatement: { readonly test: Node; readonly consequent: Node; readonly alternate: Maybe<Node> };
   ImportDeclaration: {
     readonly source: NodeOf<'StringLiteral'>;
@@ -162,19 +163,27 @@ export type FunctionNode = Node & FunctionParts;
 export type CallNode = NodeOf<'CallExpression' | 'OptionalCallExpression' | 'NewExpression'>;
 export type NodeOf<Type extends NodeType> = Type extends NodeType ? Node & Syntax[Type] & { readonly type: Type } : never;
 
-export function is<Type extends NodeType>(node: Maybe<Node>, ...types: readonly Type[]): node is NodeOf<Type> {
-  return node !== null && node !== undefined && (types as readonly string[]).includes(node.type);
+/** The types are separate parameters, because an array for each call would be a large part of the transformer's time. */
+export function is<Type extends NodeType>(node: Maybe<Node>, a: Type, b?: Type, c?: Type, d?: Type, e?: Type): node is NodeOf<Type> {
+  if (node === null || node === undefined) return false;
+  const { type } = node;
+  if (type === a) return true;
+  if (b === undefined) return false;
+  return type === b || (c !== undefined && (type === c || (d !== undefined && (type === d || (e !== undefined && type === e)))));
 }
 
 export function isFunction(node: Node): node is FunctionNode {
-  return is(
-    node,
-    'FunctionDeclaration',
-    'FunctionExpression',
-    'ArrowFunctionExpression',
-    'ObjectMethod',
-    'ClassMethod',
-    'ClassPrivateMethod',
+  return isFunctionType(node.type);
+}
+
+export function isFunctionType(type: string): boolean {
+  return (
+    type === 'FunctionDeclaration' ||
+    type === 'FunctionExpression' ||
+    type === 'ArrowFunctionExpression' ||
+    type === 'ObjectMethod' ||
+    type === 'ClassMethod' ||
+    type === 'ClassPrivateMethod'
   );
 }
 
@@ -197,14 +206,42 @@ const nameFields: ReadonlyMap<string, string> = new Map([
 
 /** Calls `visit` for each child with runtime code, in the order of the parser's fields, which is mostly source order. */
 export function forEachChild(node: Node, visit: (child: Node) => void): void {
+  // Most nodes have one of these types, and need no search through their fields.
+  const known = node as NodeOf<NodeType>;
+  switch (known.type) {
+    case 'Identifier':
+      if (known.decorators) break;
+      return;
+    case 'StringLiteral':
+    case 'NumericLiteral':
+    case 'ThisExpression':
+      return;
+    case 'MemberExpression':
+      visit(known.object);
+      return visit(known.property);
+    case 'CallExpression':
+      visit(known.callee);
+      for (let at = 0; at < known.arguments.length; at++) visit(known.arguments[at]!);
+      return;
+    case 'AssignmentExpression':
+    case 'BinaryExpression':
+    case 'LogicalExpression':
+      visit(known.left);
+      return visit(known.right);
+    case 'ExpressionStatement':
+      return visit(known.expression);
+    case 'BlockStatement':
+      for (let at = 0; at < known.body.length; at++) visit(known.body[at]!);
+      return;
+  }
   const fields = node as unknown as Readonly<Record<string, unknown>>;
   if (withoutChildren.has(node.type)) return;
   const nameField = nameFields.get(node.type);
   for (const field in fields) {
-    if (notChildren.has(field) || field === nameField) continue;
     const value = fields[field];
+    if (typeof value !== 'object' || value === null || field === 'loc' || notChildren.has(field) || field === nameField) continue;
     if (Array.isArray(value)) {
-      for (const item of value) if (isNode(item)) visit(item);
+      for (let at = 0; at < value.length; at++) if (isNode(value[at])) visit(value[at]);
     } else if (isNode(value)) visit(value);
   }
 }
@@ -216,15 +253,6 @@ export function someChild(node: Node, test: (child: Node) => boolean): boolean {
     found ||= test(child);
   });
   return found;
-}
-
-/** Calls `visit` for `root` and everything in it, parents first. */
-export function forEachNode(root: Node, visit: (node: Node) => void): void {
-  const descend = (node: Node): void => {
-    visit(node);
-    forEachChild(node, descend);
-  };
-  descend(root);
 }
 
 function isNode(value: unknown): value is Node {

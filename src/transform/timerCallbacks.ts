@@ -2,7 +2,8 @@
 
 import { boundNames } from './declarations.ts';
 import { lastSegment, nameOfNode } from './names.ts';
-import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { type CallNode, is, isFunction, type Node, unwrap } from './syntax.ts';
+import type { TreeIndex } from './treeIndex.ts';
 import type { Walk } from './walk.ts';
 
 const timers = /\bset(?:Timeout|Interval|Immediate)\b/;
@@ -28,19 +29,17 @@ function nameOfCallback(node: Node, plainFunctions: ReadonlySet<string>): string
  * The names that the file uses only for synchronous functions or imports; empty if it starts no timer. A parameter, such as `resolve` or
  * `callback`, does not name the function that it holds. O(program).
  */
-export function findPlainFunctions(program: Node, source: string): ReadonlySet<string> {
+export function findPlainFunctions(tree: TreeIndex, source: string): ReadonlySet<string> {
   const names = new Set<string>();
+  if (!timers.test(source)) return names;
   const others: string[] = [];
-  const visit = (node: Node, parent: Node): void => {
-    if (isFunction(node)) {
-      others.push(...node.params.flatMap(boundNames));
-      if (node.async || node.generator) others.push(nameOfNode(node, parent, source));
-      else names.add(nameOfNode(node, parent, source));
-    } else if (is(node, 'ImportSpecifier', 'ImportDefaultSpecifier')) names.add(node.local.name);
-    else if (is(node, 'VariableDeclarator') && !(node.init && isFunction(node.init))) others.push(...boundNames(node.id));
-    forEachChild(node, (child) => visit(child, node));
-  };
-  if (timers.test(source)) visit(program, program);
+  for (const { node, parent } of tree.all('Function')) {
+    for (const parameter of node.params) others.push(...boundNames(parameter));
+    if (node.async || node.generator) others.push(nameOfNode(node, parent!.node, source));
+    else names.add(nameOfNode(node, parent!.node, source));
+  }
+  for (const { node } of tree.all('ImportSpecifier', 'ImportDefaultSpecifier')) names.add(node.local.name);
+  for (const { node } of tree.all('VariableDeclarator')) if (!(node.init && isFunction(node.init))) others.push(...boundNames(node.id));
   for (const name of others) names.delete(name);
   return names;
 }

@@ -6,7 +6,7 @@ import { callSyntax, debugSyntax } from '../model/source/probeSyntax.ts';
 import { findIgnoredCalls } from './awaits/ignoredCalls.ts';
 import { findIndependentAwaits } from './awaits/independentAwaits.ts';
 import { findPauses } from './awaits/pauses.ts';
-import { bindingsOf } from './bindings.ts';
+import { findBindings } from './bindings.ts';
 import { restoreAsyncFunctions } from './compiledAsync.ts';
 import { findCompilerHelpers, hideCompilerWrappers } from './compilerHelpers.ts';
 import { addDutyProbes } from './duties/addDutyProbes.ts';
@@ -26,6 +26,7 @@ import { StatementProbes } from './sharedState/statementProbes.ts';
 import { existsAtRuntime } from './structure.ts';
 import { forEachChild, isErased, type Node, type NodeOf } from './syntax.ts';
 import { findPlainFunctions } from './timerCallbacks.ts';
+import { TreeIndex } from './treeIndex.ts';
 import { desugarAlias, dropUnusedNames } from './typescript/modules.ts';
 import { findMemberPrefixes } from './typescript/references.ts';
 import { visitorOf } from './visitors.ts';
@@ -55,20 +56,22 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   const { source, format, typescript, removesUnusedImports = false, isLibraryAt, isDebugged = false, stateFields = [] } = request;
   const isModule = format === 'module' || (format === 'unambiguous' && hasModuleSyntax(program));
   hideCompilerWrappers(program, source);
-  const helpers = findCompilerHelpers(program, source);
-  const compiled = restoreAsyncFunctions(program, helpers);
+  const parsed = new TreeIndex(program);
+  const helpers = findCompilerHelpers(parsed, source);
+  const compiled = restoreAsyncFunctions(parsed, helpers);
+  const tree = compiled.restored.size === 0 ? parsed : new TreeIndex(program);
   const isLibrary = (node: Node): boolean =>
     helpers?.contains(node) === true || isLibraryAt?.(node.loc.start.line, node.loc.start.column + 1) === true;
-  const walk = createWalk(program, { source, compiled, isLibrary, desugar: typescript, isModule, isDebugged }, optional);
-  const flows = optional('the shared state and the async contexts', () => findFlows(program, isLibrary));
+  const walk = createWalk({ source, tree, compiled, isLibrary, desugar: typescript, isModule, isDebugged }, optional);
+  const flows = optional('the shared state and the async contexts', () => findFlows(walk));
   if (flows !== undefined) {
     optional('the shared state', () => addAccessProbes(flows, walk));
     optional('the async contexts', () => addContextProbes(flows, walk));
   }
-  optional('the locks', () => planLockProbes(program, walk));
-  optional('the completion callbacks and flags', () => addDutyProbes(program, walk));
-  optional('the file watchers', () => planWatchProbes(program, walk));
-  optional('the stored promises', () => planKeptPromiseProbes(program, walk));
+  optional('the locks', () => planLockProbes(walk));
+  optional('the completion callbacks and flags', () => addDutyProbes(walk));
+  optional('the file watchers', () => planWatchProbes(walk));
+  optional('the stored promises', () => planKeptPromiseProbes(walk));
   optional('the variables of --state', () => planStateProbes(program, stateFields, walk));
   walk.visit(program, program, moduleScope());
   for (const alias of walk.aliases) desugarAlias(alias, walk);
@@ -87,11 +90,13 @@ function hasModuleSyntax(program: NodeOf<'Program'>): boolean {
   });
 }
 
-type Settings = Pick<Walk, 'source' | 'compiled' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged'>;
+type Settings = Pick<Walk, 'source' | 'tree' | 'compiled' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged'>;
 
-function createWalk(program: NodeOf<'Program'>, settings: Settings, optional: RunOptional): Walk {
-  const hasMembers = settings.desugar && /\b(?:enum|namespace)\b/.test(settings.source);
-  const edits = new EditList(settings.source);
+function createWalk(settings: Settings, optional: RunOptional): Walk {
+  const { source, tree } = settings;
+  const bindings = findBindings(tree);
+  const hasMembers = settings.desugar && /\b(?:enum|namespace)\b/.test(source);
+  const edits = new EditList(source);
   const startsWithoutProbe = (node: Node): boolean => settings.isLibrary(node) || settings.compiled.restored.has(node);
   const unlessDebugged: RunOptional = settings.isDebugged ? () => undefined : optional;
   const walk: Walk = {
@@ -99,19 +104,19 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings, optional: Ru
     edits,
     statements: new StatementProbes(edits, settings.isDebugged),
     probes: settings.isDebugged ? debugSyntax : callSyntax,
+    createsServer: source.includes('createServer('),
     statementStart: -1,
     usedNames: new Set(),
-    prefixes: hasMembers ? findMemberPrefixes(program) : new Map(),
+    prefixes: hasMembers ? findMemberPrefixes(tree.root.node) : new Map(),
     mergedDeclarations: new Set(),
     aliases: [],
-    knownFunctions: unlessDebugged('the calls of local functions', () => findKnownFunctions(program, startsWithoutProbe)) ?? new Set(),
-    plainFunctions: optional('the names of timers', () => findPlainFunctions(program, settings.source)) ?? new Set(),
-    packageCallbacks:
-      unlessDebugged('the callbacks of packages', () => findPackageCallbacks(program, settings.source, bindingsOf(program))) ?? new Map(),
-    ignoredCalls: unlessDebugged('the missing awaits', () => findIgnoredCalls(program, settings.source)) ?? new Map(),
-    awaitRoles: optional('the independent awaits', () => findIndependentAwaits(program, settings.source)) ?? new Map(),
-    bindings: bindingsOf(program),
-    pauses: optional('the pauses', () => findPauses(program, settings.source)) ?? new Set(),
+    knownFunctions: unlessDebugged('the calls of local functions', () => findKnownFunctions(tree, startsWithoutProbe)) ?? new Set(),
+    plainFunctions: optional('the names of timers', () => findPlainFunctions(tree, source)) ?? new Set(),
+    packageCallbacks: unlessDebugged('the callbacks of packages', () => findPackageCallbacks(tree, source, bindings)) ?? new Map(),
+    ignoredCalls: unlessDebugged('the missing awaits', () => findIgnoredCalls(tree, source)) ?? new Map(),
+    awaitRoles: optional('the independent awaits', () => findIndependentAwaits(tree, source, bindings)) ?? new Map(),
+    bindings,
+    pauses: optional('the pauses', () => findPauses(bindings, source)) ?? new Set(),
     instantProbes: new Set(),
     lockProbes: new Map(),
     onThrow: new Map(),

@@ -69,8 +69,10 @@ const visitors: Visitors = {
   YieldExpression: visitYield,
 };
 
+const visitorsByType = new Map(Object.entries(visitors)) as ReadonlyMap<string, Visitor<Node>>;
+
 export function visitorOf(node: Node): Visitor<Node> | undefined {
-  return (visitors as Readonly<Record<string, Visitor<Node>>>)[node.type];
+  return visitorsByType.get(node.type);
 }
 
 function visitTypeAssertion(node: NodeOf<'TSTypeAssertion'>, parent: Node, scope: Scope, walk: Walk): void {

@@ -11,6 +11,7 @@ import type { CompiledFunctions } from './compiledAsync.ts';
 import type { EditList } from './editList.ts';
 import type { Code, StatementProbes } from './sharedState/statementProbes.ts';
 import type { Node, NodeOf } from './syntax.ts';
+import type { TreeIndex } from './treeIndex.ts';
 
 /** What visitors need to know about the function, class or namespace around a node. */
 export interface Scope {
@@ -49,16 +50,19 @@ export interface LockProbe {
 
 export interface Walk {
   readonly source: string;
+  readonly tree: TreeIndex;
   readonly edits: EditList;
   readonly statements: StatementProbes;
   /** Whether to rewrite TypeScript syntax that can't be stripped, such as enums. */
   readonly desugar: boolean;
   readonly isModule: boolean;
   readonly isDebugged: boolean;
+  /** Whether the source contains `createServer(`. */
+  readonly createsServer: boolean;
   readonly probes: ProbeSyntax;
   /** Offset of the last expression statement. */
   statementStart: number;
-  /** Names used as values so far. */
+  /** Names used as values so far. They are complete only if `desugar` is set. */
   readonly usedNames: Set<string>;
   /** The text to insert before each identifier that refers to a member of a namespace or enum. */
   readonly prefixes: ReadonlyMap<Node, string>;

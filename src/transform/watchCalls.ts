@@ -2,16 +2,16 @@
 
 import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
-import { forEachNode, is, isFunction, type Node } from './syntax.ts';
+import { is, isFunction, type Node } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
-export function planWatchProbes(program: Node, walk: Walk): void {
+export function planWatchProbes(walk: Walk): void {
   if (!/\bwatch\(/.test(walk.source)) return;
-  forEachNode(program, (node) => {
+  for (const { node } of walk.tree.all('VariableDeclarator', 'ReturnStatement', 'ExpressionStatement')) {
     const value = unquotedValueOf(node);
     if (value && startsWatching(value) && !walk.isLibrary(value))
       planProbe(value, 'watchRequested', walk.edits.site('call', 'watch', value), '', walk);
-  });
+  }
 }
 
 /** An expression that V8 does not quote in error messages. */

@@ -3,15 +3,16 @@
 import type { SiteUse } from '../../model/facts/sites.ts';
 import { testCalls } from '../../model/testRunners.ts';
 import { startsWithWord } from '../../model/words.ts';
-import { calleeName } from '../names.ts';
+import { calleeName, methodName } from '../names.ts';
+import { consumerOf } from '../sharedState/paths.ts';
 import { type CallNode, is, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import type { IndexedPath } from '../treeIndex.ts';
 import { mappedCall } from './callbacks.ts';
-import { canBeQuoted, type ResultUse } from './resultUse.ts';
+import { type Body, type Context, isInTry, isQuoted, useOf } from './contexts.ts';
+import { canBeQuoted } from './resultUse.ts';
 
-/** The code of a function or module, with that of its `forEach` callbacks. */
-export interface Body {
-  /** Whether any call is suspect, because the code is async, a request handler or a test, or ends the process. Elsewhere, only calls of the file's async functions are. */
-  isSuspect: boolean;
+/** What the code of one body does. */
+export interface Uses {
   /** Whether it may await the items of an array. */
   awaitsItems: boolean;
   readonly calls: Map<CallNode, SiteUse>;
@@ -30,11 +31,19 @@ export interface Body {
   readonly otherNames: Set<string>;
 }
 
-export interface Context {
-  readonly body: Body;
-  readonly isQuoted: boolean;
-  readonly isInTry: boolean;
-  readonly isAsync: boolean;
+export function createUses(): Uses {
+  return {
+    awaitsItems: false,
+    calls: new Map(),
+    variables: new Map(),
+    values: new Set(),
+    members: new Set(),
+    assigned: new Set(),
+    returned: new Set(),
+    awaited: new Set(),
+    held: new Set(),
+    otherNames: new Set(),
+  };
 }
 
 /** Calls that return no promise, or one that is not meant to be awaited. */
@@ -52,20 +61,29 @@ export function isHarmless({ callee }: CallNode): boolean {
   return harmless.some((pattern) => pattern.test(name));
 }
 
-export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry, isAsync }: Context): void {
+/** The types of the nodes that {@link noteUse} needs. */
+export const notedTypes = [
+  'AssignmentExpression',
+  'UpdateExpression',
+  'ReturnStatement',
+  'CallExpression',
+  'AwaitExpression',
+  'ForOfStatement',
+  'VariableDeclarator',
+] as const;
+
+export function noteUse(path: IndexedPath, context: Context, body: Uses): void {
+  const { node } = path;
   if (is(node, 'AssignmentExpression') && node.operator === '=' && is(node.left, 'MemberExpression'))
     body.assigned.add(memberOf(node.left));
-  if (is(node, 'MemberExpression') && !isAsync) body.members.add(memberOf(node));
-  if (is(node, 'ReturnStatement') && node.argument && !isAsync) body.returned.add(variableOf(node.argument));
-  if (is(node, 'Identifier')) {
-    if (use === 'value') body.values.add(node.name);
-  } else if (is(node, 'CallExpression')) {
-    body.isSuspect ||= calleeName(node.callee) === 'process.exit';
+  if (is(node, 'ReturnStatement') && node.argument && !context.isAsync) body.returned.add(variableOf(node.argument));
+  if (is(node, 'CallExpression')) {
+    const use = useOf(path, context);
     body.awaitsItems ||= calleeName(node.callee).startsWith('Promise.');
-    if (use === 'dropped') body.calls.set(node, isInTry ? 'dropped in try' : 'dropped');
-    else if (use === 'value' && !isQuoted) body.calls.set(node, 'used as value');
+    if (use === 'dropped') body.calls.set(node, isInTry(path, context) ? 'dropped in try' : 'dropped');
+    else if (use === 'value' && !isQuoted(path, context)) body.calls.set(node, 'used as value');
+    noteDestructuring(node, path.parent!.node, body);
   } else if (is(node, 'AwaitExpression')) {
-    body.isSuspect = true;
     const name = calleeName(node.argument);
     if (startsWithWord(name, 'acquire')) body.held.add(name.split('.')[0]!);
     if (is(node.argument, 'Identifier')) body.awaited.add(node.argument.name);
@@ -78,6 +96,14 @@ export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry, i
     if (is(call, 'CallExpression')) body.variables.set(node.id.name, call);
     else if (is(call, 'AwaitExpression') && startsWithWord(calleeName(call.argument), 'acquire')) body.held.add(`${node.id.name}()`);
   } else if (switchedBy(node, true) !== '') body.held.add(`${switchedBy(node, true)}=`);
+}
+
+/** To be called after {@link noteUse} has found all variables of the body. */
+export function noteVariable(path: IndexedPath<NodeOf<'Identifier'>>, context: Context, body: Uses): void {
+  if (!body.variables.has(path.node.name)) return;
+  if (useOf(path, context) === 'value') body.values.add(path.node.name);
+  const user = consumerOf(path).node;
+  if (is(user, 'MemberExpression') && !context.isAsync) body.members.add(memberOf(user));
 }
 
 function memberOf({ object, property }: NodeOf<'MemberExpression'>): string {
@@ -97,14 +123,15 @@ export function switchedBy(node: Node, isOn: boolean): string {
   return isFlag || node.operator === (isOn ? '+=' : '-=') ? calleeName(node.left) : '';
 }
 
-export function noteDestructuring(call: CallNode, parent: Node, { calls, otherNames }: Body): void {
+function noteDestructuring(call: CallNode, parent: Node, { calls, otherNames }: Uses): void {
   const isDestructured = is(parent, 'VariableDeclarator', 'ForOfStatement') && canBeQuoted(call, parent);
   if (isDestructured) calls.set(call, 'destructured');
-  else if (!is(parent, 'AwaitExpression')) otherNames.add(calleeName(call.callee).split('.').at(-1)!);
+  else if (!is(parent, 'AwaitExpression')) otherNames.add(methodName(call.callee));
 }
 
 export function suspectCalls(
-  { isSuspect, awaitsItems, calls, variables, values, awaited, members, assigned, returned, otherNames }: Body,
+  { isSuspect }: Body,
+  { awaitsItems, calls, variables, values, awaited, members, assigned, returned, otherNames }: Uses,
   asyncNames: ReadonlySet<string>,
 ): [Node, SiteUse][] {
   // A promise that gets properties of its own and is returned. To read any other property is to mistake it for its result.
@@ -119,7 +146,7 @@ export function suspectCalls(
     if (item !== undefined) calls.set(item, kind);
   }
   return [...calls].filter(([call, kind]) => {
-    const method = calleeName(call.callee).split('.').at(-1)!;
+    const method = methodName(call.callee);
     if (kind === 'used as value' && method === 'map') return false;
     // Without a probe, only its name identifies the call.
     if (kind === 'destructured' && otherNames.has(method)) return false;

@@ -1,13 +1,13 @@
 // Recognizes the callbacks of array methods, servers and test runners.
 
 import { testCalls } from '../../model/testRunners.ts';
-import { calleeName } from '../names.ts';
+import { calleeName, methodName } from '../names.ts';
 import { responseOf, usersOf } from '../parameters.ts';
 import type { FunctionNode } from '../syntax.ts';
 import { type CallNode, is, type Node } from '../syntax.ts';
 
 export function takesPredicate({ callee }: CallNode): boolean {
-  return is(callee, 'MemberExpression') && /\b(?:filter|some|every|find)$/.test(calleeName(callee));
+  return is(callee, 'MemberExpression') && /\b(?:filter|some|every|find)$/.test(methodName(callee));
 }
 
 /** `check(x)` for the bodies `!check(x)` and `{ return check(x); }`. */
@@ -20,15 +20,16 @@ export function resultCall(body: Node): CallNode | undefined {
 
 /** `load(id)` for `ids.map((id) => load(id))`. */
 export function mappedCall({ callee, arguments: [callback] }: CallNode): CallNode | undefined {
-  const isMap = is(callback, 'ArrowFunctionExpression') && !callback.async && /\bmap$/.test(calleeName(callee));
+  const isMap = is(callback, 'ArrowFunctionExpression') && !callback.async && /\bmap$/.test(methodName(callee));
   return isMap ? resultCall(callback.body!) : undefined;
 }
 
 /** `save` for `list.forEach(save)`; null unless the call would ignore the promises of a function that it gets by name. */
 export function namedCallback(call: CallNode, isDropped: boolean): string | null {
   const [callback] = call.arguments;
-  if (!is(callback, 'Identifier', 'MemberExpression') || calleeName(callback) === 'Boolean') return null;
-  return takesPredicate(call) || (isDropped && /\b(?:forEach|map)$/.test(calleeName(call.callee))) ? calleeName(callback) : null;
+  if (!is(callback, 'Identifier', 'MemberExpression')) return null;
+  const isIgnored = takesPredicate(call) || (isDropped && /\b(?:forEach|map)$/.test(methodName(call.callee)));
+  return isIgnored && calleeName(callback) !== 'Boolean' ? calleeName(callback) : null;
 }
 
 const testOrSetup = new RegExp(`^(?:${testCalls.test}|${testCalls.setup})$`);

@@ -1,85 +1,79 @@
 // Finds the calls where `await` is missing if they return a promise: their result is dropped, or used as a plain value.
 
+import { entryOf } from '../../model/entryOf.ts';
 import type { SiteUse } from '../../model/facts/sites.ts';
 import { hasWord, startsWithWord } from '../../model/words.ts';
-import { calleeName, nameOfNode } from '../names.ts';
+import { calleeName, methodName } from '../names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
-import { type Body, type Context, isHarmless, noteDestructuring, noteUse, suspectCalls, switchedBy } from './bodies.ts';
-import { isEntryPoint, namedCallback, resultCall, takesPredicate } from './callbacks.ts';
+import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
+import { createUses, isHarmless, notedTypes, noteUse, noteVariable, suspectCalls, switchedBy, type Uses } from './bodies.ts';
+import { mappedCall, namedCallback, resultCall, takesPredicate } from './callbacks.ts';
+import { asyncNamesIn, type Body, type Context, type Contexts, contextOf, findContexts, isQuoted, useOf } from './contexts.ts';
 import { sideEffectsOf } from './effects.ts';
-import { canBeQuoted, type ResultUse, useOfChild } from './resultUse.ts';
 
-/** O(program). */
-export function findIgnoredCalls(program: Node, source: string): ReadonlyMap<Node, SiteUse> {
-  const bodies: Body[] = [];
-  const asyncNames = new Set<string>();
-  /** More specific than the kinds in `bodies`. */
+/** O(program + calls × their depth in their function). */
+export function findIgnoredCalls(tree: TreeIndex, source: string): ReadonlyMap<Node, SiteUse> {
+  const contexts = findContexts(tree, source);
+  const asyncNames = asyncNamesIn(contexts, source);
+  const bodies = selectBodies(tree, contexts, asyncNames);
+  /** These are more specific than the kinds in `bodies`. */
   const special = new Map<CallNode, SiteUse>();
-  const enter = (isSuspect: boolean, isAsync: boolean): Context => {
-    bodies.push({
-      isSuspect,
-      awaitsItems: false,
-      calls: new Map(),
-      variables: new Map(),
-      values: new Set(),
-      members: new Set(),
-      assigned: new Set(),
-      returned: new Set(),
-      awaited: new Set(),
-      held: new Set(),
-      otherNames: new Set(),
-    });
-    return { body: bodies.at(-1)!, isQuoted: false, isInTry: false, isAsync };
-  };
-  const visit = (node: Node, parent: Node, use: ResultUse, context: Context): void => {
-    if (!isFunction(node)) {
-      noteUse(node, use, context);
-      for (const [call, kind] of specialCalls(node, use, context)) special.set(call, kind);
-      if (is(node, 'CallExpression')) noteDestructuring(node, parent, context.body);
-      forEachChild(node, (child) => visit(child, node, useOfChild(child, node, use), contextOfChild(child, node, context)));
-    } else if (node.body) {
-      if (node.async) asyncNames.add(nameOfNode(node, parent, source));
-      const result = node.async ? 'passed' : useOfCallback(parent, context.body);
-      visit(
-        node.body,
-        node,
-        result,
-        result === 'passed'
-          ? enter(node.async || isEntryPoint(node, parent, source), node.async && !node.generator)
-          : { ...context, isAsync: false, isQuoted: false },
-      );
-      const tested = result === 'value' ? resultCall(node.body) : undefined;
-      if (tested !== undefined) context.body.calls.set(tested, 'predicate result');
+  const inBodies = <P extends IndexedPath>(paths: readonly P[], note: (path: P, context: Context, uses: Uses) => void): void => {
+    let owner: IndexedPath['owner'] | null = null;
+    let uses: Uses | undefined;
+    for (const path of paths) {
+      if (path.owner !== owner) {
+        owner = path.owner;
+        const body = contexts.get(owner)?.body;
+        uses = body && bodies.get(body);
+      }
+      const context = uses && contextOf(path, contexts);
+      if (context !== undefined) note(path, context, uses!);
     }
   };
-  visit(program, program, 'passed', enter(false, false));
-  return new Map([...bodies.flatMap((body) => suspectCalls(body, asyncNames)), ...special]);
+  inBodies(tree.all(...notedTypes, 'TryStatement'), (path, context, uses) => {
+    if (!is(path.node, 'TryStatement')) noteUse(path, context, uses);
+    else if (context.isAsync)
+      for (const [call, kind] of returnedFromTry(path.node, uses.held)) if (!isHarmless(call)) special.set(call, kind);
+  });
+  inBodies(tree.all('Identifier'), noteVariable);
+  for (const { result, root, body } of contexts.values()) {
+    const tested = result === 'value' ? resultCall(root.node) : undefined;
+    if (tested !== undefined) bodies.get(body)?.calls.set(tested, 'predicate result');
+  }
+  for (const call of tree.all('CallExpression')) noteCallback(call, contexts, special);
+  return new Map([...[...bodies].flatMap(([body, uses]) => suspectCalls(body, uses, asyncNames)), ...special]);
 }
 
-function specialCalls(node: Node, use: ResultUse, { body, isAsync, isQuoted }: Context): readonly [CallNode, SiteUse][] {
-  if (is(node, 'TryStatement') && isAsync) return returnedFromTry(node, body.held).filter(([call]) => !isHarmless(call));
-  if (!is(node, 'CallExpression')) return [];
-  if (!isQuoted && namedCallback(node, use === 'dropped') !== null) return [[node, 'named callback']];
+/** Completes `isSuspect`, and returns the bodies that can have a suspect call, the outer ones first. */
+function selectBodies(tree: TreeIndex, contexts: Contexts, asyncNames: ReadonlySet<string>): ReadonlyMap<Body, Uses> {
+  const mayCallAsync = new Set<Body>();
+  for (const path of tree.all('AwaitExpression', 'CallExpression')) {
+    const { node } = path;
+    const body = contextOf(path, contexts)?.body;
+    if (body === undefined || body.isSuspect) continue;
+    if (is(node, 'AwaitExpression') || calleeName(node.callee) === 'process.exit') body.isSuspect = true;
+    else if (asyncNames.has(methodName(node.callee)) || mappedCall(node)) mayCallAsync.add(body);
+  }
+  const bodies = new Map<Body, Uses>();
+  for (const { body } of contexts.values()) if (body.isSuspect || mayCallAsync.has(body)) entryOf(bodies, body, createUses);
+  return bodies;
+}
+
+/** Notes a call that ignores the promises of its callback, or a callback that does not return its promise. */
+function noteCallback(path: IndexedPath<CallNode>, contexts: Contexts, special: Map<CallNode, SiteUse>): void {
+  const { node } = path;
+  const context = contextOf(path, contexts);
+  if (context === undefined) return;
+  const isNamed = namedCallback(node, true) !== null && (takesPredicate(node) || useOf(path, context) === 'dropped');
   const call = missingReturn(node);
-  return call === undefined || isHarmless(call) ? [] : [[call, 'not returned']];
-}
-
-/** What an array method does with the result of its callback. */
-function useOfCallback(call: Node, { calls }: Body): ResultUse {
-  if (!is(call, 'CallExpression')) return 'passed';
-  const name = calleeName(call.callee);
-  if (/\bforEach$/.test(name) || (/\bmap$/.test(name) && calls.get(call) === 'dropped')) return 'dropped';
-  return takesPredicate(call) ? 'value' : 'passed';
-}
-
-function contextOfChild(child: Node, parent: Node, context: Context): Context {
-  if (is(parent, 'TryStatement') && parent.handler && child === parent.block) return { ...context, isInTry: true };
-  return canBeQuoted(child, parent) ? { ...context, isQuoted: true } : context;
+  if (isNamed && !isQuoted(path, context)) special.set(node, 'named callback');
+  else if (call !== undefined && !isHarmless(call)) special.set(call, 'not returned');
 }
 
 // Finds the calls whose promise leaves a `try` block too early, or is missing from the result of a callback.
 
-/** The calls that its block returns, except from nested `try` statements. `held`: see `Body`. */
+/** The calls that its block returns, except from nested `try` statements. `held`: see `Uses`. */
 function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>, held: ReadonlySet<string>): readonly [CallNode, SiteUse][] {
   const final = finalizer ? ownNodes(finalizer) : [];
   const calls = final.filter((node) => is(node, 'CallExpression'));
@@ -109,6 +103,7 @@ function isUnlock({ callee, arguments: args }: CallNode, held: ReadonlySet<strin
 
 /** `save(x)` in `Promise.all(list.map((x) => { save(x); }))` and in `load().then((x) => { save(x); }).then(next)`. */
 function missingReturn({ callee, arguments: args }: CallNode): CallNode | undefined {
+  if (!is(args[0], 'CallExpression') && !(is(callee, 'MemberExpression') && is(callee.object, 'CallExpression'))) return undefined;
   const isChain = is(callee, 'MemberExpression') && calleeName(callee) === 'then';
   const inner = isChain ? callee.object : calleeName(callee).startsWith('Promise.all') ? args[0] : undefined;
   const callback = is(inner, 'CallExpression') && /\b(?:map|then)$/.test(calleeName(inner.callee)) ? inner.arguments[0] : undefined;

@@ -5,11 +5,12 @@ import type { AwaitStep } from '../../model/facts/sites.ts';
 import { lastName } from '../../model/facts/sites.ts';
 import { endsWithWord, hasWord, namesPause, startsWithWord } from '../../model/words.ts';
 import type { Bindings } from '../bindings.ts';
-import { bindingsOf } from '../bindings.ts';
 import { boundNames } from '../declarations.ts';
 import { calleeName } from '../names.ts';
+import { closest } from '../sharedState/paths.ts';
 import type { FunctionNode } from '../syntax.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
 import { type Effects, sideEffectsOf } from './effects.ts';
 import { isPromisedTimer } from './pauses.ts';
 
@@ -40,17 +41,21 @@ interface QueryFile {
 }
 
 /** O(code that contains an await × its depth). */
-export function findIndependentAwaits(program: Node, source: string): ReadonlyMap<Node, AwaitRole> {
+export function findIndependentAwaits(tree: TreeIndex, source: string, bindings: Bindings): ReadonlyMap<Node, AwaitRole> {
   const roles: Roles = new Map();
-  const file = { source, bindings: bindingsOf(program) };
-  const visit = (node: Node, outerLoop: Node | null): void => {
-    if (!textOf(node, source).includes('await')) return;
-    if (is(node, 'BlockStatement', 'Program')) markStatements(node.body, file, roles);
-    if (is(node, 'ForOfStatement', 'ForStatement')) markLoop(node, outerLoop, file, roles);
-    const loop = /^(?:For|While|DoWhile)Statement$/.test(node.type) ? node : outerLoop;
-    forEachChild(node, (child) => visit(child, isFunction(node) ? null : loop));
-  };
-  visit(program, null);
+  const file = { source, bindings };
+  const awaiting = new Set<Node>();
+  for (const path of tree.all('AwaitExpression'))
+    for (let at: IndexedPath | undefined = path; at && at !== path.owner && !awaiting.has(at.node); at = at.parent) awaiting.add(at.node);
+  for (const { node, parent, owner } of tree.all('Program', 'BlockStatement', 'ForOfStatement', 'ForStatement')) {
+    // The text of a compiled function has `yield` instead.
+    if (!awaiting.has(node) || ![node, owner?.node ?? node].every((each) => textOf(each, source).includes('await'))) continue;
+    if (is(node, 'BlockStatement', 'Program')) markStatements(node.body, awaiting, file, roles);
+    else {
+      const outer = closest(parent, (each) => isFunction(each) || /^(?:For|While|DoWhile)Statement$/.test(each.type));
+      markLoop(node, outer === owner ? null : outer!.node, file, roles);
+    }
+  }
   return roles;
 }
 
@@ -83,12 +88,14 @@ function hasIndependentIterations(loop: NodeOf<'ForOfStatement' | 'ForStatement'
   return carried.isDisjointFrom(body.read.union(sideEffectsOf(range).read)) && !sideEffectsOf(body.awaits[0]!).read.isDisjointFrom(local);
 }
 
-function markStatements(statements: readonly Node[], file: QueryFile, roles: Roles): void {
+/** `awaiting`: the nodes that contain an await outside of nested functions. */
+function markStatements(statements: readonly Node[], awaiting: ReadonlySet<Node>, file: QueryFile, roles: Roles): void {
   const { source } = file;
   /** The variables with results of the current series, and the text of its calls. */
   const results = new Set<string>();
   const calls = new Set<string>();
   for (const statement of statements) {
+    if (calls.size === 0 && !awaiting.has(statement)) continue;
     const effects = plainEffects(statement, source);
     if (effects === null) calls.clear();
     for (const node of effects?.awaits.sort((a, b) => a.end - b.end) ?? []) {

@@ -1,6 +1,6 @@
 // Recognizes the functions that only let time pass, such as `(ms) => new Promise((resolve) => setTimeout(resolve, ms))`.
 
-import { type Bindings, bindingsOf } from '../bindings.ts';
+import type { Bindings } from '../bindings.ts';
 import { calleeName } from '../names.ts';
 import { is, isFunction, type Node, unwrap } from '../syntax.ts';
 
@@ -10,10 +10,9 @@ export function isPromisedTimer(name: string, { imports }: Bindings): boolean {
 }
 
 /** The `await` and the call of `setTimeout` in them. The duration must be a parameter. A function with a fixed one may stand for work. */
-export function findPauses(program: Node, source: string): ReadonlySet<Node> {
+export function findPauses(bindings: Bindings, source: string): ReadonlySet<Node> {
   const nodes = new Set<Node>();
   if (!source.includes('setTimeout')) return nodes;
-  const bindings = bindingsOf(program);
   for (const [value, other] of bindings.values.values()) {
     if (other !== undefined || !isFunction(value!) || !value.body || !is(value.params[0], 'Identifier', 'AssignmentPattern')) continue;
     const result = onlyExpression(value.body);

@@ -10,6 +10,11 @@ const serializers = /(?:^|\.)(?:json|stringify|parse)$|\.(?:send|end|write)$/;
 const promiseMembers = /^(?:then|catch|finally|constructor)$/;
 const arithmetic = /^(?:[-+*/%<>]=?)$/;
 
+/** Whether the use of a child can depend on the use of this node. */
+export function inheritsUse(parent: Node): boolean {
+  return is(parent, 'ConditionalExpression', 'LogicalExpression', 'ObjectExpression', 'ObjectProperty') || unwrap(parent) !== parent;
+}
+
 /** `use`: that of `parent`. */
 export function useOfChild(child: Node, parent: Node, use: ResultUse): ResultUse {
   if (is(parent, 'ExpressionStatement')) return 'dropped';

@@ -8,6 +8,7 @@ import { declaredName, lastSegment } from '../names.ts';
 import { responseOf } from '../parameters.ts';
 import { closest, consumerOf, contains, isLoop, type Path, scopeOf, statementOf } from '../sharedState/paths.ts';
 import { type FunctionNode, is, isFunction, type Node, type NodeOf, someChild, unwrap } from '../syntax.ts';
+import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { addExitProbes, type Exit, findDuty, forEachPath, isReference, probeCall } from './exits.ts';
 import { addRepeatProbes } from './repeatedCalls.ts';
@@ -17,13 +18,13 @@ type Call = NodeOf<'CallExpression' | 'OptionalCallExpression'>;
 /** These call a closure any number of times. */
 const repeats = /^(?:on|addListener|addEventListener|subscribe|setInterval|forEach|map|watch)$/;
 
-export function addCallbackProbes(owner: Path, node: FunctionNode, walk: Walk): void {
+export function addCallbackProbes(owner: IndexedPath, node: FunctionNode, walk: Walk): void {
   const parent = owner.parent!.node;
   const isExecutor = is(parent, 'NewExpression') && lastSegment(parent.callee)?.name === 'Promise';
-  const names = (isExecutor ? node.params : node.params.slice(-1)).flatMap(nameOfParameter);
+  const names = isExecutor ? node.params.flatMap(nameOfParameter) : nameOfParameter(node.params.at(-1));
   const text = names.length === 0 ? '' : walk.source.slice(node.body!.start, node.end);
   if (!names.some((name) => text.includes(`${name}(`) || text.includes(`${name}?.(`)) || /\barguments\b/.test(text)) return;
-  const uses = findUses(owner, names);
+  const uses = findUses(owner, names, walk.tree);
   const calls = uses.flatMap((use) => callOf(use) ?? []);
   if (!isExecutor && !(isCompletion(calls, owner) && responseOf(node, parent, walk.source) === undefined)) return;
   if (!isExecutor) addRepeatProbes(owner, calls, names[0]!, passesError, walk);
@@ -56,26 +57,25 @@ function lastRiskyArgument(use: Path): Node | undefined {
   return last !== undefined && last.type !== 'SpreadElement' && !isFunction(unwrap(last)) && args.some(mayThrow) ? last : undefined;
 }
 
-function nameOfParameter(parameter: Node): readonly string[] {
+function nameOfParameter(parameter: Node | undefined): readonly string[] {
   const target = is(parameter, 'AssignmentPattern') ? parameter.left : parameter;
   return is(target, 'Identifier') && /^[\w$]+$/.test(target.name) ? [target.name] : [];
 }
 
 /** Whatever calls the callback, passes it on or stores it. A test for its presence does not. */
-function findUses(owner: Path, names: readonly string[]): readonly Path[] {
+function findUses(owner: IndexedPath, names: readonly string[], tree: TreeIndex): readonly Path[] {
   const uses: Path[] = [];
   const { body } = owner.node as FunctionNode;
-  forEachPath(owner, (path) => {
+  for (const path of inSubtree(tree.all('Identifier'), owner)) {
     const { node } = path;
-    if (!is(node, 'Identifier') || !names.includes(node.name) || !isReference(path) || !contains(body, node)) return true;
+    if (!names.includes(node.name) || path.isErased || !isReference(path) || !contains(body, node)) continue;
     const user = consumerOf(path).node;
     const isTest =
       is(user, 'UnaryExpression', 'BinaryExpression', 'IfStatement') || (is(user, 'LogicalExpression') && user.operator === '&&');
     const assigned = closest(path, (each) => is(each, 'AssignmentExpression') || isFunction(each))?.node;
     const isDefault = is(assigned, 'AssignmentExpression') && is(assigned.left, 'Identifier') && assigned.left.name === node.name;
     if (!isTest && !(isDefault && !is(user, 'CallExpression')) && scopeOf(node.name, path)?.node === owner.node) uses.push(path);
-    return true;
-  });
+  }
   return uses;
 }
 

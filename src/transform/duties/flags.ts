@@ -5,11 +5,12 @@ import { entryOf } from '../../model/entryOf.ts';
 import { declaredNames } from '../declarations.ts';
 import { closest, contains, exitOf, type Path, reaches, scopeOf, statementOf } from '../sharedState/paths.ts';
 import { type FunctionNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { addExitProbes, type Exit, findDuty, forEachPath, functionOf, probeCall } from './exits.ts';
 
 interface Use {
-  readonly path: Path;
+  readonly path: IndexedPath;
   /** The variable or field. */
   readonly target: Node;
   /** Of an entry in a set, a map or an object. */
@@ -29,6 +30,16 @@ interface Flag {
 
 const methods: Readonly<Record<string, Change['step']>> = { add: 'set', set: 'set', delete: 'reset', clear: 'reset' };
 
+/** The types of the nodes that can change or test a flag. */
+export const flagTypes = [
+  'AssignmentExpression',
+  'UpdateExpression',
+  'UnaryExpression',
+  'CallExpression',
+  'IfStatement',
+  'WhileStatement',
+] as const;
+
 export class Flags {
   readonly #walk: Walk;
   readonly #wrapped = new Set<Node>();
@@ -38,8 +49,8 @@ export class Flags {
     this.#walk = walk;
   }
 
-  /** To be called for each node, in the order of the source. */
-  add(path: Path): void {
+  /** To be called for each node with one of the {@link flagTypes}, in the order of the source. */
+  add(path: IndexedPath): void {
     const { node } = path;
     const change = changeAt(path);
     if (change !== undefined) this.#flagOf(change)?.changes.push(change);
@@ -49,7 +60,8 @@ export class Flags {
       if (is(inner, 'UnaryExpression')) visit(inner.argument);
       else if (is(inner, 'LogicalExpression', 'BinaryExpression')) for (const side of [inner.left, inner.right]) visit(side);
       else {
-        const test = { path, ...(is(inner, 'CallExpression') ? entryAt(inner.callee, inner.arguments[0]) : placeAt(inner)) };
+        const { target, key } = is(inner, 'CallExpression') ? entryAt(inner.callee, inner.arguments[0]) : placeAt(inner);
+        const test = { path, target, key };
         this.#flagOf(test)?.tests.push(test);
       }
     };
@@ -76,27 +88,30 @@ export class Flags {
 
   #probeSet(set: Change, { changes, tests }: Flag, siteOfName: () => number): void {
     const walk = this.#walk;
-    const owner = functionOf(set.path);
+    const { owner } = set.path;
     const text = ({ target }: Use): string => walk.source.slice(target.start, target.end);
-    if (owner === undefined || isLocal(set, owner)) return;
-    const checks = tests.filter((test) => guards(test, set, owner, walk.source));
-    if (checks.length === 0 || isResult(set, checks, owner)) return;
+    if (owner === undefined) return;
     const opposite = set.step === 'up' ? 'down' : set.step === 'word' ? 'word' : 'reset';
     const later = changes.filter(({ path }) => contains(owner.node, path.node) && path.node.start > set.path.node.end);
     const resets = later.filter(
-      ({ step, path }) => (step === opposite || step === 'reset') && (functionOf(path)?.node !== owner.node || reaches(set.path, path)),
+      ({ step, path }) => (step === opposite || step === 'reset') && (path.owner?.node !== owner.node || reaches(set.path, path)),
     );
+    if (resets.length === 0 || isLocal(set, owner)) return;
+    const checks = tests.filter((test) => guards(test, set, owner, walk.source));
+    if (checks.length === 0) return;
+    const awaits = awaitsIn(owner, walk.tree);
+    if (isResult(set, checks, owner, awaits)) return;
     const paths = resets.map(({ path }) => path);
     // One `try` per function, because those of two flags would not nest.
     const thrown = this.#wrapped.has(owner.node) ? [] : thrownPast(set.path, paths, owner);
     if (thrown.length > 0) this.#wrapped.add(owner.node);
-    const duty = resets.length === 0 ? null : findDuty(owner, paths, thrown);
+    const duty = findDuty(owner, paths, thrown);
     if (duty === null) return;
     const state = `${G}f${set.path.node.start}`;
     const site = walk.edits.site('call', text(set), set.path.node);
     walk.statements.add('before', statementOf(set.path), { text: `try{var ${state}=[${this.#operandsOf(set)}]}catch{}`, sites: [] });
     for (const path of paths) walk.statements.add('before', statementOf(path), { text: `try{if(${state})${state}=0}catch{}`, sites: [] });
-    const isMeantToStay = paths.every((path) => isRollback(path, owner));
+    const isMeantToStay = paths.every((path) => isRollback(path, owner, awaits));
     const exits = duty.exits
       .filter(({ at, probe }) => probe !== 'before' || at.node.start > set.path.node.start)
       .filter(({ kind }) => !isMeantToStay || kind === 'throw');
@@ -167,7 +182,7 @@ function entryAt(callee: Node, key: Node | undefined): Pick<Use, 'target' | 'key
   return { target: is(callee, 'MemberExpression') ? callee.object : callee, key };
 }
 
-function changeAt(path: Path): Change | undefined {
+function changeAt(path: IndexedPath): Change | undefined {
   const { node } = path;
   if (is(node, 'UpdateExpression')) return { path, ...placeAt(node.argument), step: node.operator === '++' ? 'up' : 'down' };
   if (is(node, 'UnaryExpression')) return node.operator === 'delete' ? { path, ...placeAt(node.argument), step: 'reset' } : undefined;
@@ -183,47 +198,39 @@ function changeAt(path: Path): Change | undefined {
     (is(value, 'BooleanLiteral', 'NumericLiteral') && !value.value);
   const step =
     node.operator === '+=' ? 'up' : node.operator === '-=' ? 'down' : isFalsy ? 'reset' : is(value, 'StringLiteral') ? 'word' : 'set';
-  return { path, ...placeAt(node.left), step };
+  const { target, key } = placeAt(node.left);
+  return { path, target, key, step };
 }
 
 /**
  * A flag is set before the work that it stands for. A computed value that is stored after the check and an `await` is a result, unless the
  * function then awaits it.
  */
-function isResult({ path: { node }, target }: Change, checks: readonly Use[], owner: Path): boolean {
+function isResult({ path: { node }, target }: Change, checks: readonly Use[], owner: Path, awaits: Awaits): boolean {
   if (!is(node, 'AssignmentExpression') || is(unwrap(node.right), 'BooleanLiteral', 'NumericLiteral', 'StringLiteral')) return false;
   const check = checks.findLast(({ path }) => contains(owner.node, path.node))?.path.node ?? owner.node;
   // A check that turns calls away, or lets them wait, may have awaits of its own.
   const checkedAt = contains(check, node) ? check.start : check.end;
-  const awaits = awaitsIn(owner);
   const isPending = awaits.some(({ start, argument }) => start > node.end && nameOf(placeAt(unwrap(argument)).target) === nameOf(target));
   return !isPending && awaits.some(({ start, end }) => start > checkedAt && end <= node.end);
 }
 
 /** Whether the reset takes the change back after a failure: in a `catch` block, or in a branch that gives up before further work. */
-function isRollback(reset: Path, owner: Path): boolean {
+function isRollback(reset: Path, owner: Path, awaits: Awaits): boolean {
   if (functionOf(reset)?.node !== owner.node) return false;
   for (let at = reset; at.node !== owner.node; at = at.parent!) {
     const { node } = at.parent!;
     if (is(node, 'CatchClause')) return true;
-    if (
-      is(node, 'IfStatement') &&
-      at.node !== node.test &&
-      exitOf(at.node) !== undefined &&
-      awaitsIn(owner).some(({ start }) => start > node.end)
-    )
+    if (is(node, 'IfStatement') && at.node !== node.test && exitOf(at.node) !== undefined && awaits.some(({ start }) => start > node.end))
       return true;
   }
   return false;
 }
 
-function awaitsIn(owner: Path): readonly NodeOf<'AwaitExpression'>[] {
-  const awaits: NodeOf<'AwaitExpression'>[] = [];
-  forEachPath(owner, ({ node }) => {
-    if (is(node, 'AwaitExpression')) awaits.push(node);
-    return !isFunction(node);
-  });
-  return awaits;
+type Awaits = readonly NodeOf<'AwaitExpression'>[];
+
+function awaitsIn(owner: IndexedPath, tree: TreeIndex): Awaits {
+  return inSubtree(tree.all('AwaitExpression'), owner).flatMap((path) => (path.owner === owner ? path.node : []));
 }
 
 /** Each call has its own. */
@@ -237,7 +244,7 @@ function isLocal({ target, path }: Use, owner: Path): boolean {
 
 /** Whether the test keeps later calls from setting the flag: it precedes the change, or a call of its function. */
 function guards({ path }: Use, set: Change, owner: Path, source: string): boolean {
-  const within = functionOf(path);
+  const within = path.owner;
   if (within?.node === owner.node) return path.node.start < set.path.node.start;
   const { id, key } = owner.node as { readonly id?: Node; readonly key?: Node };
   const declarator = owner.parent?.node;

@@ -2,16 +2,23 @@
 
 import { entryOf } from '../../model/entryOf.ts';
 import { isWord, startsWithWord } from '../../model/words.ts';
-import { is, isFunction, type Node, unwrap } from '../syntax.ts';
+import { consumerOf } from '../sharedState/paths.ts';
+import { type CallNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
+import { type IndexedPath, inSubtree } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
-import type { Awaited, FunctionIndex } from './functionIndex.ts';
+import { type Awaited, type FunctionIndex, findVariableUses, type VariableUses } from './functionIndex.ts';
 import { isPool, needsRelease, planLease } from './leases.ts';
 import { addLockSite, describeCall, type LockCall, methodOf, pathToLock } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
 interface Call extends LockCall {
   readonly isNested: boolean;
+  /** Whether it is in the middle of an optional chain. */
+  readonly isChained: boolean;
 }
+
+/** In pre-order. */
+type Calls = readonly IndexedPath<CallNode>[];
 
 /** These end a hold too, but don't show that something is a lock. */
 const discards = (method: string): boolean => isWord(method, 'discard') || method.startsWith('return');
@@ -24,19 +31,24 @@ type OwnMethods = Readonly<Record<'acquiring' | 'releasing', ReadonlySet<string>
 const maxMethodLength = 600;
 const methodsByWalk = new WeakMap<Walk, OwnMethods>();
 
-export function planAcquisitions(functions: readonly FunctionIndex[], walk: Walk): void {
-  const handedOver = findHandedOver(functions, walk);
+export function planAcquisitions(functions: readonly FunctionIndex[], calls: Calls, walk: Walk): void {
+  let handedOver: ReadonlySet<string> | undefined;
+  const isHandedOver = (call: LockCall): boolean => {
+    handedOver ??= findHandedOver(functions, calls, walk);
+    return handedOver.has(ownerOf(call));
+  };
   const pools = findPools(functions, walk);
-  for (const index of functions) planFunction(index, handedOver, pools, walk);
+  for (const index of functions) planFunction(index, inSubtree(calls, index.root), isHandedOver, pools, walk);
 }
 
 /** The locks that some function releases without acquiring them, as `commit` does after `begin`. */
-function findHandedOver(functions: readonly FunctionIndex[], walk: Walk): ReadonlySet<string> {
-  const calls = functions[0]!.calls.flatMap(({ node }) => (releases(methodOf(node), walk) ? describeCall(node, walk) : []));
+function findHandedOver(functions: readonly FunctionIndex[], allCalls: Calls, walk: Walk): ReadonlySet<string> {
+  const releasing = allCalls.filter(({ node }) => releases(methodOf(node), walk));
+  const calls = releasing.map(({ node }) => describeCall(node, walk));
   const unpaired = new Map(calls.filter(({ receiver }) => receiver !== null).map((call) => [call.node, ownerOf(call)]));
   for (const index of unpaired.size === 0 ? [] : functions) {
     const awaited = new Set(index.awaits.map(({ call }) => ownerOf(describeCall(call, walk))));
-    for (const { node } of index.calls) if (awaited.has(unpaired.get(node)!)) unpaired.delete(node);
+    for (const { node } of inSubtree(releasing, index.root)) if (awaited.has(unpaired.get(node)!)) unpaired.delete(node);
   }
   return new Set(unpaired.values());
 }
@@ -55,20 +67,32 @@ function ownerOf({ text, method }: LockCall): string {
   return text.slice(0, -method.length);
 }
 
-function planFunction(index: FunctionIndex, handedOver: ReadonlySet<string>, pools: ReadonlySet<string>, walk: Walk): void {
-  if (index.awaits.length === 0 || index.awaits.length * index.calls.length > maxPairs) return;
+function planFunction(
+  index: FunctionIndex,
+  calls: Calls,
+  isHandedOver: (call: LockCall) => boolean,
+  pools: ReadonlySet<string>,
+  walk: Walk,
+): void {
+  if (index.awaits.length * calls.length > maxPairs) return;
   const handles = new Set(index.awaits.map(({ handle }) => handle));
   const mayRelease = (method: string): boolean => releases(method, walk) || discards(method) || handles.has(method);
-  const candidates = index.calls
+  const candidates = calls
     .filter(({ node }) => mayRelease(methodOf(node)))
-    .map(({ node, isNested }) => ({ ...describeCall(node, walk), isNested }));
+    .map((path) => ({
+      ...describeCall(path.node, walk),
+      isNested: (path.owner ?? walk.tree.root) !== index.root,
+      isChained: is(consumerOf(path).node, 'OptionalMemberExpression', 'OptionalCallExpression'),
+    }));
+  let found: VariableUses | undefined;
+  const variables = (): VariableUses => (found ??= findVariableUses(index, walk.tree));
   for (const awaited of index.awaits) {
     if (walk.isLibrary(awaited.node) || awaited.call.arguments.some((each) => is(each, 'ArrowFunctionExpression'))) continue;
     const call = describeCall(awaited.call, walk);
     const own = candidates.filter((each) => each.node !== call.node && isRelease(each, call, awaited.handle, walk));
-    const isHandedOver = awaited.handle === '' && handedOver.has(ownerOf(call));
     if (usesPool.test(call.method) && (isPool(call) || pools.has(ownerOf(call)))) planUse(call, walk);
-    else if (!isHandedOver && areReleasesKnown(call, awaited, own, index, walk)) planAcquisition(call, awaited, own, walk);
+    else if (areReleasesKnown(call, awaited, own, variables, walk) && !(awaited.handle === '' && isHandedOver(call)))
+      planAcquisition(call, awaited, own, walk);
     else planLease(call, call.node, awaited.node, walk);
   }
 }
@@ -88,12 +112,20 @@ function isRelease({ node, method, receiver }: Call, acquire: LockCall, handle: 
 }
 
 /** A release that has no probe would look like a leak. A probe inside an optional chain would end that chain. */
-function areReleasesKnown(call: LockCall, { handle, isLocal }: Awaited, own: readonly Call[], index: FunctionIndex, walk: Walk): boolean {
-  if (index.escaped.has(handle) || own.some(({ node }) => index.chained.has(node))) return false;
-  const isPassed = index.passed.has(handle);
+function areReleasesKnown(
+  call: LockCall,
+  { handle, isLocal }: Awaited,
+  own: readonly Call[],
+  variables: () => VariableUses,
+  walk: Walk,
+): boolean {
+  const mustRelease = (call.method === 'acquire' || (call.method !== 'lock' && needsRelease(call))) && handle !== '' && isLocal;
+  if (own.length === 0 && !mustRelease) return false;
+  if (variables().escaped.has(handle) || own.some(({ isChained }) => isChained)) return false;
+  const isPassed = variables().passed.has(handle);
   if (own.some(({ method, receiver }) => receiver === null && method === handle)) return !isPassed;
   if (own.some(({ method }) => releases(method, walk))) return true;
-  return (call.method === 'acquire' || (call.method !== 'lock' && needsRelease(call))) && handle !== '' && isLocal && !isPassed;
+  return mustRelease && !isPassed;
 }
 
 function planAcquisition(call: LockCall, { node, handle }: Awaited, own: readonly Call[], walk: Walk): void {

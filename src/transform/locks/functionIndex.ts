@@ -1,6 +1,9 @@
 // Collects, for each function of a file, the syntax from which the uses of locks are recognized.
 
-import { type CallNode, forEachChild, is, isErased, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import { consumerOf } from '../sharedState/paths.ts';
+import { type CallNode, is, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 
 export interface Awaited {
   readonly node: NodeOf<'AwaitExpression'>;
@@ -11,61 +14,48 @@ export interface Awaited {
   readonly isLocal: boolean;
 }
 
-/** Only `awaits` excludes nested functions. */
+/** A function, or the top-level code. */
 export interface FunctionIndex {
+  readonly root: IndexedPath;
+  /** Those of nested functions are not included. */
   readonly awaits: Awaited[];
-  readonly calls: { readonly node: CallNode; readonly isNested: boolean }[];
+}
+
+/** What a function and its nested functions do with variables. */
+export interface VariableUses {
   /** Variables that are arguments of a call. */
   readonly passed: Set<string>;
   /** Variables that are returned, stored, or disposed of by `using`. */
   readonly escaped: Set<string>;
-  /** Calls in the middle of an optional chain. */
-  readonly chained: Set<Node>;
 }
 
-/** The first one is for the top-level code. O(nodes × depth of functions). */
-export function indexFunctions(program: Node): readonly FunctionIndex[] {
-  const all: FunctionIndex[] = [];
-  const open: FunctionIndex[] = [];
-  const visit = (node: Node, parent: Node): void => {
-    if (isErased(node)) return;
-    const opens = node === program || isFunction(node);
-    if (opens) {
-      open.push({ awaits: [], calls: [], passed: new Set(), escaped: new Set(), chained: new Set() });
-      all.push(open.at(-1)!);
-    }
-    addNode(node, parent, open);
-    forEachChild(node, (child) => visit(unwrap(child), node));
-    if (opens) open.pop();
-  };
-  visit(program, program);
-  return all;
-}
-
-function addNode(node: Node, parent: Node, open: readonly FunctionIndex[]): void {
-  const own = open.at(-1)!;
-  if (is(node, 'Identifier')) addVariable(node, parent, open);
-  else if (is(node, 'AwaitExpression')) {
-    const call = unwrap(node.argument);
-    if (is(call, 'CallExpression')) own.awaits.push({ node, call, handle: boundName(parent), isLocal: is(parent, 'VariableDeclarator') });
-  } else if (is(node, 'VariableDeclaration') && node.kind.includes('using')) {
-    for (const each of node.declarations) own.escaped.add(boundName(each));
-  } else if (is(node, 'CallExpression', 'OptionalCallExpression')) {
-    addCall(node, parent, open);
+/** The functions that await a call, in pre-order. */
+export function indexFunctions(tree: TreeIndex): readonly FunctionIndex[] {
+  const functions = new Map<IndexedPath, FunctionIndex>();
+  for (const path of tree.all('AwaitExpression')) {
+    const call = unwrap(path.node.argument);
+    if (path.isErased || !is(call, 'CallExpression')) continue;
+    const root = path.owner ?? tree.root;
+    const parent = consumerOf(path).node;
+    const { awaits } = entryOf(functions, root, () => ({ root, awaits: [] }));
+    awaits.push({ node: path.node, call, handle: boundName(parent), isLocal: is(parent, 'VariableDeclarator') });
   }
+  return [...functions.values()].sort((a, b) => a.root.order - b.root.order);
 }
 
-function addCall(node: CallNode, parent: Node, open: readonly FunctionIndex[]): void {
-  for (const each of open) {
-    each.calls.push({ node, isNested: each !== open.at(-1) });
-    if (is(parent, 'OptionalMemberExpression', 'OptionalCallExpression')) each.chained.add(node);
+export function findVariableUses({ root }: FunctionIndex, tree: TreeIndex): VariableUses {
+  const uses: VariableUses = { passed: new Set(), escaped: new Set() };
+  for (const path of inSubtree(tree.all('Identifier'), root)) {
+    if (path.isErased) continue;
+    const { node } = path;
+    const parent = consumerOf(path).node;
+    if (is(parent, 'CallExpression', 'OptionalCallExpression', 'NewExpression')) {
+      if (unwrap(parent.callee) !== node) uses.passed.add(node.name);
+    } else if (isStored(node, parent)) uses.escaped.add(node.name);
   }
-}
-
-function addVariable(node: NodeOf<'Identifier'>, parent: Node, open: readonly FunctionIndex[]): void {
-  if (is(parent, 'CallExpression', 'OptionalCallExpression', 'NewExpression')) {
-    if (unwrap(parent.callee) !== node) for (const each of open) each.passed.add(node.name);
-  } else if (isStored(node, parent)) for (const each of open) each.escaped.add(node.name);
+  for (const { node, owner = tree.root } of inSubtree(tree.all('VariableDeclaration'), root))
+    if (owner === root && node.kind.includes('using')) for (const each of node.declarations) uses.escaped.add(boundName(each));
+  return uses;
 }
 
 function isStored(node: Node, parent: Node): boolean {

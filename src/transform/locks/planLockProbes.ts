@@ -14,11 +14,11 @@ import { planProbe } from './lockProbes.ts';
 /** The promise of `add` or `enqueue` often only says that the job was stored. */
 const addsJob = /^(?:push|unshift)(?:Async)?$/;
 
-export function planLockProbes(program: Node, walk: Walk): void {
-  const functions = indexFunctions(program);
-  planAcquisitions(functions, walk);
+export function planLockProbes(walk: Walk): void {
+  const calls = walk.tree.all('CallExpression', 'OptionalCallExpression').filter(({ isErased }) => !isErased);
+  planAcquisitions(indexFunctions(walk.tree), calls, walk);
   // Inner calls first, because one can be the whole body of an outer job.
-  for (const { node } of functions[0]!.calls.toReversed()) {
+  for (const { node } of calls.toReversed()) {
     planJob(node, walk);
     planCallbackLease(node, walk);
   }
@@ -30,13 +30,14 @@ function planWorkerQueues(walk: Walk): void {
   const { all, values } = walk.bindings;
   for (const [name, value] of all) {
     if (!is(value, 'CallExpression', 'NewExpression') || value.arguments.length === 0) continue;
-    // A worker function comes with the number of its slots.
-    const isQueue = value.arguments.some((each) => is(each, 'NumericLiteral')) || hasWord(accessPathOf(value.callee, walk) ?? '', 'queue');
-    const queue = isQueue ? accessPathOf(name, walk) : null;
     const worker = value.arguments
       .map((each) => (is(each, 'Identifier') ? (values.get(each.name)?.at(-1) ?? each) : each))
       .find(isFunction);
-    if (queue !== null && worker?.async && !walk.isLibrary(worker)) planNestedJobs(worker, false, queue, walk);
+    if (!worker?.async) continue;
+    // A worker function comes with the number of its slots.
+    const isQueue = value.arguments.some((each) => is(each, 'NumericLiteral')) || hasWord(accessPathOf(value.callee, walk) ?? '', 'queue');
+    const queue = isQueue ? accessPathOf(name, walk) : null;
+    if (queue !== null && !walk.isLibrary(worker)) planNestedJobs(worker, false, queue, walk);
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
 import { testCalls, testRunners } from '../../model/testRunners.ts';
 import { hasWord } from '../../model/words.ts';
@@ -30,7 +31,8 @@ interface Call extends Path {
 const maxCallDepth = 4;
 
 export function addContextProbes(flows: readonly Flow[], walk: Walk): void {
-  const calls = flows.flatMap(({ steps }) => steps.filter((step): step is Call => is(step.node, 'CallExpression')));
+  const calls: Call[] = [];
+  for (const flow of flows) for (const call of flow.calls) calls.push(call);
   const probed = new Set<Path>();
   const known = walk.source.includes('getStore') ? findStoreReads(calls) : new Map<Call, Node>();
   const possible = findPossibleReads(calls, walk.bindings);
@@ -202,9 +204,14 @@ function findStoreReads(calls: readonly Call[]): ReadonlyMap<Call, Node> {
 /** The calls of what the file imports from other files of the project, or creates with such an import. */
 function findPossibleReads(calls: readonly Call[], bindings: Bindings): readonly Call[] {
   const isImported = (name: string): boolean => isOwnModule(bindings.imports.get(name)?.module ?? '');
+  const answers = new Map<string, boolean>();
   return calls.filter((call) => {
     const owner = ownerOf(call.node);
-    const isOwn = isImported(owner) || originsOf(bindings, owner).some((origin) => isImported(ownerOf(origin)));
+    const isOwn = entryOf(
+      answers,
+      owner,
+      () => isImported(owner) || originsOf(bindings, owner).some((origin) => isImported(ownerOf(origin))),
+    );
     return isOwn && is(scopeOf(owner, call)?.node, 'Program');
   });
 }

@@ -2,6 +2,7 @@
 
 import { hasWord } from '../../model/words.ts';
 import { is, isFunction, unwrap } from '../syntax.ts';
+import type { IndexedPath } from '../treeIndex.ts';
 import { inserts, isCall, placeAt, readAt, type Write, writeAt } from './accesses.ts';
 import { startsWork } from './classify.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
@@ -20,10 +21,11 @@ const maxWrites = 3;
 export function findHazards(flows: readonly Flow[]): readonly Hazard[] {
   const functions = new Map(flows.map((flow) => [calledAs(flow.root), flow]));
   functions.delete('');
-  const hazards = flows
-    .filter(canInterleave)
-    .flatMap((flow) => flow.steps.flatMap((_, index) => hazardsAt(index, flow, functions)))
-    .concat(findMiddlewareState(flows, functions));
+  const hazards: Hazard[] = [];
+  for (const flow of flows.filter(canInterleave))
+    for (let index = 0; index < flow.steps.length; index++)
+      if (mayWrite(flow.steps[index]!)) hazards.push(...hazardsAt(index, flow, functions));
+  for (const hazard of findMiddlewareState(flows, functions)) hazards.push(hazard);
   const namesOf = (...kinds: readonly Hazard['kind'][]) =>
     new Set(hazards.filter(({ kind }) => kinds.includes(kind)).map(({ access }) => familyOf(access)));
   const [updated, cleared] = [namesOf('update', 'storeUpdate'), namesOf('clear')];
@@ -35,12 +37,18 @@ export function findHazards(flows: readonly Flow[]): readonly Hazard[] {
     if (array && cleared.has(familyOf(array))) return [{ kind: 'append', access: array }];
     return updated.has(familyOf(write)) && !/^[?|&]{2}=/.test(write.operator) && !inserts(write) ? [{ kind: 'assign', access: write }] : [];
   };
-  return hazards.concat(flows.flatMap((flow) => flow.steps.flatMap((step) => otherWrite(sharedWriteAt(step, flow)))));
+  for (const flow of flows) for (const step of flow.steps) if (mayWrite(step)) hazards.push(...otherWrite(sharedWriteAt(step, flow)));
+  return hazards;
+}
+
+/** An `await` stands for the writes of the function that it calls. */
+function mayWrite({ type }: IndexedPath): boolean {
+  return type === 'CallExpression' || type === 'AssignmentExpression' || type === 'UpdateExpression' || type === 'AwaitExpression';
 }
 
 function canInterleave(flow: Flow): boolean {
   const writesFile = ({ node }: Path): boolean => is(node, 'CallExpression') && lastNameOfNode(node.callee) === 'writeFileSync';
-  return flow.steps.some(suspends) || handlesMessages(flow) || flow.steps.some(writesFile);
+  return flow.canSuspend || handlesMessages(flow) || flow.calls.some(writesFile);
 }
 
 function hazardsAt(index: number, flow: Flow, functions: FlowsByName): readonly Hazard[] {
@@ -82,7 +90,7 @@ function findCalleeWrite(index: number, flow: Flow, functions: FlowsByName): rea
   const isVisible = (write: Write): boolean => (is(write.owner, 'ThisExpression') ? receiver !== undefined : isInScope(write, path));
   for (const write of blindWrites(callee).filter(isVisible).slice(0, maxWrites)) {
     const steps = stepsBefore(index, flow);
-    if (call !== path.node && followsWork(write, callee)) {
+    if (call !== path.node && followsWork(write, callee.steps)) {
       const value = write.value?.type.endsWith('Literal') ? write.value : undefined;
       const hazard = findStaleRead({ ...write, path, value }, [...steps, path], flow);
       if (hazard?.kind === 'act') return [hazard];
@@ -110,7 +118,7 @@ function isInScope({ owner, name, path }: Write, at: Path): boolean {
   return (owner === undefined || is(owner, 'Identifier')) && scope !== undefined && scope === scopeOf(variable, at);
 }
 
-function followsWork({ path }: Write, { steps }: Flow): boolean {
+function followsWork({ path }: Write, steps: readonly Path[]): boolean {
   return steps.slice(0, steps.indexOf(path)).some((step) => is(step.node, 'AwaitExpression') && startsWork(step));
 }
 

@@ -1,14 +1,28 @@
 // Splits a file into flows: a function together with the callbacks that continue it, such as those of `then` and `setTimeout`.
 
+import type { Bindings } from '../bindings.ts';
 import { withoutReceiver } from '../names.ts';
 import { isErrorFirst } from '../parameters.ts';
-import { forEachChild, is, isErased, isFunction, type Node } from '../syntax.ts';
+import { type FunctionNode, is, isFunction, isFunctionType, type Node, type NodeOf } from '../syntax.ts';
+import { bodyOf, type IndexedPath, type TreeIndex } from '../treeIndex.ts';
 import type { Path } from './paths.ts';
 
+interface FlowFile {
+  readonly tree: TreeIndex;
+  readonly bindings: Bindings;
+  isLibrary(node: Node): boolean;
+}
+
 export interface Flow {
+  readonly file: FlowFile;
   readonly root: Path;
   /** In order of evaluation: operands come first. A callback comes after the call that receives it, and before its body. */
-  readonly steps: Path[];
+  readonly steps: IndexedPath[];
+  /** The steps that are calls, and those that are assignments. */
+  readonly calls: IndexedPath<NodeOf<'CallExpression'>>[];
+  readonly assignments: Path[];
+  /** Whether one of the steps {@link suspends}. */
+  canSuspend: boolean;
 }
 
 const stepTypes: ReadonlySet<string> = new Set([
@@ -19,30 +33,46 @@ const stepTypes: ReadonlySet<string> = new Set([
 const skippedTypes: ReadonlySet<string> = new Set(['WithStatement', 'TSModuleDeclaration', 'TSEnumDeclaration', 'StaticBlock']);
 
 /** Code outside of the bodies of functions is in no flow. */
-export function findFlows(program: Node, isLibrary: (node: Node) => boolean): readonly Flow[] {
+export function findFlows(file: FlowFile): readonly Flow[] {
   const flows: Flow[] = [];
-  const visit = (path: Path, flow: Flow | undefined): void => {
-    const { node } = path;
-    if (skippedTypes.has(node.type) || isErased(node)) return;
-    if ('params' in node && isFunction(node)) {
-      if (!node.body || isLibrary(node)) return;
-      const inner = flow !== undefined && continuesCaller(path) ? flow : { root: path, steps: [] };
-      if (inner === flow) flow.steps.push(path);
-      else flows.push(inner);
-      return visit({ node: node.body, parent: path }, inner);
-    }
-    const { computed, key, property, operator } = node as { operator?: string; computed?: boolean; key?: Node; property?: Node };
-    const visitChild = (child: Node): void => visit({ node: child, parent: path }, node.type === 'ClassBody' ? undefined : flow);
-    const callbacks: Node[] = [];
-    forEachChild(node, (child) => {
-      if ('params' in child) callbacks.push(child);
-      else if (computed || child !== (key ?? property)) visitChild(child);
-    });
-    if (stepTypes.has(node.type) || operator === 'in') flow?.steps.push(path);
-    callbacks.forEach(visitChild);
+  const visitFunction = (path: IndexedPath<FunctionNode>, flow: Flow | undefined): void => {
+    const body = bodyOf(path);
+    if (body === undefined || file.isLibrary(path.node)) return;
+    const inner =
+      flow !== undefined && continuesCaller(path) ? flow : { file, root: path, steps: [], calls: [], assignments: [], canSuspend: false };
+    if (inner === flow) addStep(path, flow);
+    else flows.push(inner);
+    visit(body, inner);
   };
-  visit({ node: program, parent: undefined }, undefined);
+  const visit = (path: IndexedPath, flow: Flow | undefined): void => {
+    const { type } = path;
+    if (path.isErased || skippedTypes.has(type)) return;
+    if (isFunctionType(type)) return visitFunction(path as IndexedPath<FunctionNode>, flow);
+    const inner = type === 'ClassBody' ? undefined : flow;
+    let callback: IndexedPath | undefined;
+    for (let child = path.firstChild; child !== undefined; child = child.nextSibling) {
+      if (isFunctionType(child.type)) callback ??= child;
+      else if (child.type !== 'Identifier') visit(child, inner);
+      else if (!isPropertyName(child.node, path.node)) inner?.steps.push(child);
+    }
+    if (stepTypes.has(type) || (type === 'BinaryExpression' && (path.node as NodeOf<typeof type>).operator === 'in')) addStep(path, flow);
+    for (; callback !== undefined; callback = callback.nextSibling) if (isFunctionType(callback.type)) visit(callback, inner);
+  };
+  visit(file.tree.root, undefined);
   return flows;
+}
+
+function addStep(path: IndexedPath, flow: Flow | undefined): void {
+  if (flow === undefined) return;
+  flow.steps.push(path);
+  if (path.type === 'CallExpression') flow.calls.push(path as Flow['calls'][number]);
+  else if (path.type === 'AssignmentExpression') flow.assignments.push(path);
+  else flow.canSuspend ||= suspends(path);
+}
+
+function isPropertyName(identifier: Node, parent: Node): boolean {
+  const named = parent as { readonly computed?: boolean; readonly key?: Node; readonly property?: Node };
+  return named.computed === false && identifier === (named.property ?? named.key);
 }
 
 function continuesCaller({ node, parent }: Path): boolean {
@@ -55,7 +85,7 @@ function continuesCaller({ node, parent }: Path): boolean {
 
 /** Whether other code can run at a step. */
 export function suspends({ node, parent }: Path): boolean {
-  return node.type === 'AwaitExpression' || ('params' in node && is(parent?.node, 'CallExpression'));
+  return node.type === 'AwaitExpression' || (isFunction(node) && is(parent?.node, 'CallExpression'));
 }
 
 /** `c` for `a.b.c`; empty if an expression doesn't end with a name. */

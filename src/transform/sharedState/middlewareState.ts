@@ -1,14 +1,13 @@
 // Finds data of a request that a middleware puts into a module-level variable, and that other functions read after an `await`.
 
 import { hasWordPart } from '../../model/words.ts';
-import { usersOf } from '../parameters.ts';
 import type { FunctionNode } from '../syntax.ts';
 import { is, type Node } from '../syntax.ts';
 import { type Write, writeAt } from './accesses.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
 import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, suspends } from './flows.ts';
 import { type FlowsByName, findReadBack, holdsNewest } from './overwrites.ts';
-import { programNodeOf, scopeOf } from './paths.ts';
+import { scopeOf } from './paths.ts';
 import { describeExpression } from './places.ts';
 import { type Hazard, maxSteps } from './staleReads.ts';
 
@@ -22,22 +21,21 @@ export function findMiddlewareState(flows: readonly Flow[], functions: FlowsByNa
   return writes.flatMap((write): Hazard[] => {
     const uses = flows.flatMap((flow) => {
       const since = flow.steps.find(suspends);
-      const use = since && !flow.steps.includes(write.path) && findReadBack(write, flow, functions);
+      const use = since && !flow.assignments.includes(write.path) && findReadBack(write, flow, functions);
       return use ? [{ ...use, since }] : [];
     });
     return uses.length === 0 ? [] : [{ kind: 'lend', access: write }, ...uses];
   });
 }
 
-function isMiddleware({ root, steps }: Flow): boolean {
+function isMiddleware({ root, calls, file }: Flow): boolean {
   const { params } = root.node as FunctionNode;
   const name = calledAs(root);
   const next = params.length > 1 && !/^\._?(?:write|transform)$/.test(name) ? lastNameOfNode(params.at(-1)) : '';
   // A callback, as opposed to `next`, gets a result or belongs to a stream.
-  if (next !== '' && steps.some(({ node }) => is(node, 'CallExpression') && qualifiedCallee(node) === next && node.arguments.length === 0))
-    return true;
+  if (next !== '' && calls.some(({ node }) => qualifiedCallee(node) === next && node.arguments.length === 0)) return true;
   if (name === '') return registersHook(root.parent!.node);
-  return hookName.test(name) || usersOf(name, { body: programNodeOf(root) }).some(registersHook);
+  return hookName.test(name) || file.tree.all('Identifier').some(({ node, parent }) => node.name === name && registersHook(parent!.node));
 }
 
 function registersHook(call: Node): boolean {
@@ -47,14 +45,14 @@ function registersHook(call: Node): boolean {
 }
 
 /** The assignments of data from the parameters to module-level variables. */
-function globalWrites({ root, steps }: Flow): readonly Write[] {
-  if (steps.length > maxSteps) return [];
-  return steps
-    .flatMap((step) => (step.node.type === 'AssignmentExpression' && is(step.parent?.node, 'ExpressionStatement') && writeAt(step)) || [])
+function globalWrites({ root, steps, assignments }: Flow): readonly Write[] {
+  if (assignments.length === 0 || steps.length > maxSteps) return [];
+  return assignments
+    .flatMap((step) => (is(step.parent?.node, 'ExpressionStatement') && writeAt(step)) || [])
     .filter(({ operator, keys, target, path, value }) => {
       const name = operator === '=' && keys.length === 0 ? describeExpression(target) : 'this';
       const [variable] = name.split('.');
-      if (variable === 'this' || hasWordPart(name, 'lastWins') || holdsNewest(name, calledAs(root))) return false;
-      return is(scopeOf(variable!, path)?.node, 'Program') && isAnyIn(usesOfParameters(root, steps), value);
+      if (variable === 'this' || !is(scopeOf(variable!, path)?.node, 'Program')) return false;
+      return isAnyIn(usesOfParameters(root, steps), value) && !hasWordPart(name, 'lastWins') && !holdsNewest(name, calledAs(root));
     });
 }

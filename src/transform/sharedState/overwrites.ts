@@ -2,14 +2,13 @@
 
 import { hasWord, hasWordPart } from '../../model/words.ts';
 import { onlyExpression } from '../awaits/pauses.ts';
-import { bindingsOf } from '../bindings.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
 import { readAt, type Write } from './accesses.ts';
 import { empties } from './classify.ts';
 import { isAnyIn, usesOf, usesOfParameters } from './dataFlow.ts';
 import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, receiverOf, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
-import { closest, consumerOf, contains, isLoop, type Path, programNodeOf, scopeOf, statementOf } from './paths.ts';
+import { closest, consumerOf, contains, isLoop, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, isSamePlace } from './places.ts';
 import { checksSharedState, type Hazard, isShared, maxSteps } from './staleReads.ts';
 
@@ -35,7 +34,7 @@ export function findOverwrite(write: Write, steps: readonly Path[], flow: Flow, 
 function belongsToCall(write: Write, { root, steps }: Flow): boolean {
   const { name, keys, path } = write;
   if (empties(write)) {
-    const index = steps.indexOf(path);
+    const index = (steps as readonly Path[]).indexOf(path);
     return steps
       .slice(index, index + maxSteps)
       .some((step) => lastNameOfNode(step.parent?.node) === 'push' && isSamePlace(readAt(step), write));
@@ -61,7 +60,7 @@ export function findLateResult(write: Write, steps: readonly Path[], flow: Flow)
 
 /** Undefined if the flow tests the place, as in `if (current !== request) return`. */
 export function findReadBack(write: Write, { steps }: Flow, functions: FlowsByName): Hazard | undefined {
-  const index = steps.indexOf(write.path);
+  const index = (steps as readonly Path[]).indexOf(write.path);
   const later = steps.slice(index + 1, index + maxSteps);
   const suspension = later.findIndex(suspends);
   const variable = write.owner === undefined ? write.name : lastNameOfNode(write.owner);
@@ -75,9 +74,9 @@ export function findReadBack(write: Write, { steps }: Flow, functions: FlowsByNa
 }
 
 /** Some frameworks call the methods `onMessage` and `handleMessage`. */
-export function handlesMessages({ root }: Flow): boolean {
+export function handlesMessages({ root, file }: Flow): boolean {
   const name = calledAs(root).replace('.', '');
-  const { messageListeners } = bindingsOf(programNodeOf(root));
+  const { messageListeners } = file.bindings;
   return (
     /^(?:on|handle)Message$/.test(name) || messageListeners.some((each) => each === root.node || (name !== '' && calledBy(each) === name))
   );

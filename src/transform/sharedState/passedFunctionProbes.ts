@@ -1,5 +1,6 @@
 // Probes that follow a named function from the calls to which it is passed to its reads of an `AsyncLocalStorage`.
 
+import { entryOf } from '../../model/entryOf.ts';
 import { hasWord } from '../../model/words.ts';
 import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
@@ -20,16 +21,17 @@ interface Handover {
  */
 export function addPassedFunctionProbes(reads: readonly StoreRead[], calls: readonly Path[], walk: Walk): void {
   if (walk.isDebugged || reads.length === 0) return;
-  const handovers = calls.flatMap(({ node }) => (node as CallNode).arguments.map((argument) => ({ call: node as CallNode, argument })));
-  const byName = Map.groupBy(handovers, ({ argument }) => (is(unwrap(argument), 'Identifier') ? lastNameOfNode(unwrap(argument)) : '?'));
+  const workers = Map.groupBy(reads, (read) => read.worker);
+  const byName = findHandovers(calls, new Set([...workers.keys()].map(calledAs)));
+  if (byName.size === 0) return;
   // A file that leaves a context on purpose may do so in a helper.
   const leaves = calls.filter(({ node }) => /^(?:exit|disable)$/.test(lastNameOfNode((node as CallNode).callee)));
   if (leaves.some(({ node }) => !describeExpression((node as CallNode).callee).startsWith('process.'))) return;
   let uses: ReadonlyMap<string, readonly string[]> | undefined;
-  for (const [worker, own] of Map.groupBy(reads, (read) => read.worker)) {
+  for (const [worker, own] of workers) {
     const [name, passes] = [calledAs(worker), byName.get(calledAs(worker))];
     if (passes === undefined || isExported(worker) || passes.some((each) => !canProbe(each, walk))) continue;
-    uses ??= Map.groupBy(walk.source.match(/[\p{ID_Continue}$]+/gu) ?? [], (word) => word);
+    uses ??= Map.groupBy(walk.source.match(/[\p{ID_Continue}$]+/gu)?.filter((word) => byName.has(word)) ?? [], (word) => word);
     if (uses.get(name)?.length !== passes.length + 1) continue;
     for (const { call, argument } of passes) probePush(call, argument, walk.edits.site('access', name, worker.node), '', walk);
     for (const read of own) {
@@ -37,6 +39,18 @@ export function addPassedFunctionProbes(reads: readonly StoreRead[], calls: read
       probeWork(read, site, operandOf(passes[0]!.argument, read.call), walk);
     }
   }
+}
+
+function findHandovers(calls: readonly Path[], names: ReadonlySet<string>): ReadonlyMap<string, readonly Handover[]> {
+  const byName = new Map<string, Handover[]>();
+  for (const { node } of calls) {
+    const call = node as CallNode;
+    for (const argument of call.arguments) {
+      const passed = unwrap(argument);
+      if (is(passed, 'Identifier') && names.has(passed.name)) entryOf(byName, passed.name, () => []).push({ call, argument });
+    }
+  }
+  return byName;
 }
 
 function canProbe({ call, argument }: Handover, { statements }: Walk): boolean {

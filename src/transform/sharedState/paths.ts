@@ -15,10 +15,6 @@ export function closest(path: Path | undefined, matches: (node: Node, path: Path
   return at;
 }
 
-export function programNodeOf(path: Path): Node {
-  return closest(path, (_, { parent }) => parent === undefined)!.node;
-}
-
 export function contains(outer: Node | null | undefined, inner: Node): boolean {
   return outer !== null && outer !== undefined && outer.start <= inner.start && inner.end <= outer.end;
 }
@@ -51,8 +47,8 @@ export function reaches(path: Path, { node: later, parent }: Path): boolean {
   for (let at = path; at.parent !== undefined && !contains(at.node, later); at = at.parent) {
     const { node } = at.parent;
     // A callback runs only before the later callbacks of its chain.
-    if ('params' in at.node && contains(closest(parent, isFunction)?.node, at.node)) return false;
-    if ('params' in at.node && !contains(statementOf(at).node, later)) return false;
+    if (isFunction(at.node) && (contains(closest(parent, isFunction)?.node, at.node) || !contains(statementOf(at).node, later)))
+      return false;
     if (at.node.type === 'SwitchCase' && contains(node, later)) return false;
     if (is(node, 'IfStatement') && at.node !== node.test && (contains(node, later) || exitOf(at.node))) return false;
   }
@@ -65,9 +61,15 @@ const namesByScope = new WeakMap<Node, ReadonlySet<string>>();
 
 /** The block, function or loop that declares a variable; undefined for a global, which can be a getter. */
 export function scopeOf(name: string, path: Path): Path | undefined {
-  return closest(path, (node) => {
-    return entryOf(namesByScope, node, () => new Set(namesIn(node))).has(name);
-  });
+  return closest(path, (node) => isScope(node) && entryOf(namesByScope, node, () => new Set(namesIn(node))).has(name));
+}
+
+function isScope(node: Node): boolean {
+  return (
+    is(node, 'BlockStatement', 'Program', 'SwitchStatement', 'CatchClause') ||
+    is(node, 'ForStatement', 'ForOfStatement', 'ForInStatement') ||
+    isFunction(node)
+  );
 }
 
 function namesIn(node: Node): readonly string[] {

@@ -1,5 +1,6 @@
 // Probes that follow a job from `queue.push(job)` to the worker function with which the queue was created, for its async context.
 
+import { entryOf } from '../../model/entryOf.ts';
 import { contextSteps } from '../../model/kinds/accessKinds.ts';
 import { type CallNode, type FunctionNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
@@ -24,17 +25,20 @@ interface JobIdentity {
 /** Names only select the probes. The tracer compares two contexts if the worker has got the very value that was passed. */
 export function addQueueProbes(reads: readonly StoreRead[], calls: readonly Path[], walk: Walk): void {
   if (walk.isDebugged || reads.length === 0) return;
+  const queues = new Map<Node | string, string>();
+  for (const [target, value] of walk.bindings.all) {
+    if (!is(value, 'CallExpression', 'NewExpression')) continue;
+    for (const passed of value.arguments.map(unwrap))
+      entryOf(queues, isFunction(passed) ? passed : nameOfPassed(passed), () => lastNameOfNode(target));
+  }
+  queues.delete('');
+  const workers = [...Map.groupBy(reads, (read) => read.worker)].filter(([each]) => queues.has(each.node) || queues.has(calledAs(each)));
+  if (workers.length === 0) return;
   const callsByReceiver = Map.groupBy(calls, ({ node }) => lastNameOfNode(receiverOf((node as CallNode).callee)));
   const called = new Set(calls.map(({ node }) => qualifiedCallee(node)));
-  const creations = walk.bindings.all.flatMap(([target, value]) =>
-    is(value, 'CallExpression', 'NewExpression')
-      ? value.arguments.map((each) => ({ name: lastNameOfNode(target), passed: unwrap(each) }))
-      : [],
-  );
-  const queuesByWorker = Map.groupBy(creations, ({ passed }): Node | string => (isFunction(passed) ? passed : nameOfPassed(passed)));
-  for (const [worker, own] of Map.groupBy(reads, (read) => read.worker)) {
+  for (const [worker, own] of workers) {
     const name = calledAs(worker);
-    const queue = (queuesByWorker.get(worker.node) ?? (name === '' || called.has(name) ? undefined : queuesByWorker.get(name)))?.[0]?.name;
+    const queue = queues.get(worker.node) ?? (called.has(name) ? undefined : queues.get(name));
     const pushes = queue ? (callsByReceiver.get(queue) ?? []).filter(({ node }) => canBeJob((node as CallNode).arguments[0])) : [];
     const job = pushes.length === 0 ? undefined : identityOf(worker.node as FunctionNode, walk);
     if (job === undefined) continue;

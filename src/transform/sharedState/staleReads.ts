@@ -1,7 +1,8 @@
 // Finds the read that a write relies on, although other code can run between the two.
 
 import type { AccessKind } from '../../model/kinds/accessKinds.ts';
-import { is } from '../syntax.ts';
+import { is, isFunctionType } from '../syntax.ts';
+import type { IndexedPath } from '../treeIndex.ts';
 import { type Access, inserts, readAt, type Write, writeAt } from './accesses.ts';
 import { classify, empties } from './classify.ts';
 import { definitionAt, isAnyIn, usesOf } from './dataFlow.ts';
@@ -78,5 +79,26 @@ function withKeysOfRead(hazard: Required<Hazard>, write: Write): Hazard | undefi
 export const maxSteps = 300;
 
 export function stepsBefore(index: number, { steps }: Flow): readonly Path[] {
-  return steps.slice(Math.max(0, index - maxSteps), index).filter((step) => reaches(step, steps[index]!));
+  const later = steps[index]!;
+  let previous: IndexedPath | undefined;
+  let isReached = false;
+  return steps.slice(Math.max(0, index - maxSteps), index).filter((step) => {
+    // Only functions and statements decide what runs later, so all steps of one expression have the same answer.
+    let outer = step;
+    while (!isFunctionType(outer.type) && isOperation(outer.parent!.type)) outer = outer.parent!;
+    if (outer !== previous) isReached = reaches(outer, later);
+    previous = outer;
+    return isReached;
+  });
+}
+
+function isOperation(type: string): boolean {
+  return (
+    type === 'MemberExpression' ||
+    type === 'CallExpression' ||
+    type === 'VariableDeclarator' ||
+    type === 'AssignmentExpression' ||
+    type === 'ObjectProperty' ||
+    type === 'ObjectExpression'
+  );
 }
