@@ -7,12 +7,13 @@ import type { SourceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource } from '../../model/userCode.ts';
-import { endOfWait, isForCalls } from '../attribution/libraryWaits.ts';
+import { isForCalls } from '../attribution/libraryWaits.ts';
 import { awaitedPromise, timerOfPromise } from '../blocks/pendingWaits.ts';
 import { relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
 import { describeServiceWait, serviceWaitOf } from '../services/serviceWaits.ts';
 import { nameOfTask, placeOf } from '../waitGraph/describeWaits.ts';
+import { unfinishedCalls } from '../waitGraph/unfinishedCalls.ts';
 import { describeHolders } from './describeHolders.ts';
 import type { Left, Moment } from './left.ts';
 
@@ -21,20 +22,20 @@ interface Alike {
   count: number;
 }
 
-/** Only the innermost waits: a call that waits for another one of the user adds nothing. O(waits), with one object for each line. */
+/** Only the innermost waits: a call that waits for another one of the user adds nothing. O(tasks + waits). */
 export function leftWaits(moment: Moment): readonly Left[] {
   const { trace, timeOf } = moment;
   const { waits, tasks } = trace;
   const bySource = new Map<SourceIndex, Alike>();
-  for (let wait = 0; wait < waits.count; wait++) {
-    const [task, source] = [waits.task[wait], waits.source[wait]];
-    const atNs = source === 0 ? Number.NaN : timeOf(tasks.thread[task]);
-    if (!(waits.startNs.at(wait) <= atNs && atNs < endOfWait(trace, wait)) || !isInnermost(trace, wait)) continue;
+  const compareAge = (a: WaitIndex, b: WaitIndex): number => waits.startNs.at(a) - waits.startNs.at(b) || a - b;
+  for (const { task, wait } of unfinishedCalls(trace, moment.atNs)) {
+    const source = wait < 0 ? 0 : waits.source[wait];
+    if (source === 0 || !(waits.startNs.at(wait) <= timeOf(tasks.thread[task])) || !isInnermost(trace, wait)) continue;
     const alike = bySource.get(source);
     if (alike === undefined) bySource.set(source, { oldest: wait, count: 1 });
-    else if (alike.count++ > 0 && waits.startNs.at(wait) < waits.startNs.at(alike.oldest)) alike.oldest = wait;
+    else if (alike.count++ > 0 && compareAge(wait, alike.oldest) < 0) alike.oldest = wait;
   }
-  const oldestFirst = [...bySource].sort(([, a], [, b]) => waits.startNs.at(a.oldest) - waits.startNs.at(b.oldest));
+  const oldestFirst = [...bySource].sort(([, a], [, b]) => compareAge(a.oldest, b.oldest));
   return oldestFirst.filter(([source]) => isUserSource(trace, source)).map(([, alike]) => describe(moment, alike));
 }
 

@@ -1,22 +1,21 @@
 // Builds the wait-for graph of the end of a trace, and finds the nodes that can never go on.
 
-import { functionCodes, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';
-import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { anyRunReachesEnd, reachesEnd } from '../traceEnd.ts';
+import { anyRunReachesEnd } from '../traceEnd.ts';
 import { addLocks } from './addLocks.ts';
 import { addThreads } from './addThreads.ts';
 import { addUnreadPipes } from './addUnreadPipes.ts';
+import { unfinishedCalls } from './unfinishedCalls.ts';
 import { WaitGraph, type WaitNode } from './waitNode.ts';
 
 /** Empty for an earlier part of a run. O(tasks + pending promises + uses of locks). */
 export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => {
   const graph = new WaitGraph(trace);
   if (!anyRunReachesEnd(trace)) return graph;
-  addTasks(trace, graph);
+  for (const { task, wait } of unfinishedCalls(trace, Number.POSITIVE_INFINITY)) graph.add(trace.tasks.thread[task], task, wait);
   // Jobs that use only `then` can wait for each other without a pending task.
   if (graph.size === 0 && (trace.pendingPromises.count === 0 || observationsOf(trace, 'jobReturned').length === 0)) return graph;
   addPromises(trace, graph);
@@ -27,19 +26,6 @@ export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => 
   graph.stuck = findStuck(graph);
   return graph;
 });
-
-/** A pending callback, such as that of a server, is not a mistake. It counts only if it sleeps in `Atomics.wait`. */
-function addTasks(trace: Trace, graph: WaitGraph): void {
-  const { tasks, waits } = trace;
-  for (let task = 0; task < tasks.count; task++) {
-    if (tasks.outcome[task] !== outcomeCode.pending && tasks.kind[task] !== taskCode.root) continue;
-    if (!reachesEnd(trace, tasks.thread[task])) continue;
-    const wait = openWaitOf(trace, task);
-    // The top-level code of a worker counts as finished before its module runs.
-    if (tasks.outcome[task] !== outcomeCode.pending && wait < 0) continue;
-    if (functionCodes.has(tasks.kind[task]) || waits.reason[wait] === reasonCode['Atomics.wait']) graph.add(tasks.thread[task], task, wait);
-  }
-}
 
 function addPromises({ pendingPromises }: Trace, graph: WaitGraph): void {
   const { count, owner, needs, needsEnd, needsAny, awaits } = pendingPromises;

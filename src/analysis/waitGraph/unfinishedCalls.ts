@@ -1,0 +1,40 @@
+// The one list of what still waits. The wait-for graph, and through it the hangs and long waits, read it, and so does "what is left".
+
+import { functionCodes, outcomeCode, reasonCode } from '../../model/codes.ts';
+import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { reachesEnd } from '../traceEnd.ts';
+
+interface UnfinishedCall {
+  readonly task: TaskIndex;
+  /** −1 if the call is running. */
+  readonly wait: WaitIndex;
+}
+
+/**
+ * Lists the calls that have started and not ended at a time, in the order of their tasks. A pending callback, such as that of a server,
+ * counts only if it sleeps in `Atomics.wait`. The list is not stored, because a program can leak millions of calls. O(tasks + later waits).
+ * @param atNs - infinite for the end of the run, of which an earlier part of the run lists nothing
+ */
+export function* unfinishedCalls(trace: Trace, atNs: Nanoseconds): Iterable<UnfinishedCall> {
+  const { tasks, waits } = trace;
+  const isKnown = trace.threads.map((_, thread) => atNs !== Number.POSITIVE_INFINITY || reachesEnd(trace, thread));
+  for (let task = 0; task < tasks.count; task++) {
+    if (!isKnown[tasks.thread[task]]) continue;
+    const wait = waitAt(trace, task, atNs);
+    const isCall = functionCodes.has(tasks.kind[task]) || (wait >= 0 && waits.reason[wait] === reasonCode['Atomics.wait']);
+    // The top-level code of a worker counts as finished before its module runs, so it can wait without being pending.
+    if (isCall && (wait >= 0 || isPendingAt(trace, task, atNs))) yield { task, wait };
+  }
+}
+
+function waitAt({ tasks, waits }: Trace, task: TaskIndex, atNs: Nanoseconds): WaitIndex {
+  let wait = tasks.lastWait[task];
+  while (wait >= 0 && waits.startNs.at(wait) > atNs) wait = waits.previous[wait];
+  return wait < 0 || waits.endNs.at(wait) <= atNs ? -1 : wait;
+}
+
+function isPendingAt({ tasks }: Trace, task: TaskIndex, atNs: Nanoseconds): boolean {
+  return (tasks.outcome[task] === outcomeCode.pending || tasks.settledNs.at(task) > atNs) && tasks.createdNs.at(task) <= atNs;
+}
