@@ -1,4 +1,4 @@
-// Probes the assignments to the variables and fields that `--state` names: see tracer/nodes/followState.ts.
+// Probes the assignments to the variables and fields that `--state` names: see tracer/features/nodes/followState.ts.
 //
 // A message or an entry of a log often has a field with the same name. So only what outlives a call counts as the state of a node.
 

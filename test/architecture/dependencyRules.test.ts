@@ -82,8 +82,7 @@ describe('contents of the bundles', () => {
   });
 
   it('the scheduler bundle contains only scheduler, model, node:*, the base of the tracer, and how it reads names and annotations', () => {
-    const ofTracer =
-      'base/|features/(messages/(names/|handleStamp)|nodes/readAnnotation)';
+    const ofTracer = 'base/|features/(messages/(names/|handleStamp)|nodes/readAnnotation)';
     expect(findForbidden(inputsOf('scheduler'), new RegExp(`^(src/scheduler/|src/model/|node:|src/tracer/(${ofTracer}))`))).toEqual([]);
   });
 

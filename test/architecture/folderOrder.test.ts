@@ -11,6 +11,8 @@ interface Root {
 }
 
 const roots: readonly Root[] = [
+  { path: 'src/tracer', entryPoints: ['preload.ts', 'startTracing.ts', 'createTracer.ts'] },
+  { path: 'src/tracer/features', entryPoints: ['asyncCalls.ts'] },
   { path: 'src/analysis', entryPoints: [] },
   { path: 'src/extension', entryPoints: ['activate.ts', 'commands.ts'] },
   { path: 'webview', entryPoints: ['htmlEntry.ts', 'vscodeEntry.ts'] },

@@ -1,13 +1,13 @@
 // Collects the header of a thread's records.
 
-import { dataProperty } from '../base/properties.ts';
 import { readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
+import { getHeapStatistics } from 'node:v8';
 import { threadId } from 'node:worker_threads';
 import type { ThreadHeader } from '../../model/contract/threadHeader.ts';
 import { maskText } from '../../model/texts/secrets.ts';
+import { dataProperty } from '../base/properties.ts';
 import type { Launch } from '../base/takeLaunch.ts';
-import { getHeapStatistics } from 'node:v8';
 import type { Recorder } from './recorder.ts';
 
 /**
@@ -69,4 +69,3 @@ function readHeapLimitBytes(): number {
   const mebibytes = /.*--max[-_]old[-_]space[-_]size[= ](\d+)/s.exec(options)?.[1];
   return Math.min(limit, Number(mebibytes) * 2 ** 20 || limit);
 }
-

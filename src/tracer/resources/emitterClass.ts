@@ -24,4 +24,3 @@ export class EmitterClass {
     this.hasOwnWrites = definerOf(prototype, 'write') !== undefined && definerOf(prototype, 'setTimeout') === undefined;
   }
 }
-

@@ -1,10 +1,8 @@
 // Finds the class of an emitter, and announces each new one.
 
-import { createObject } from '../base/intrinsics.ts';
-import { topicOf } from './topics.ts';
-import { getPrototypeOf } from '../base/intrinsics.ts';
+import { createObject, getPrototypeOf, SafeWeakMap } from '../base/intrinsics.ts';
 import { EmitterClass } from '../resources/emitterClass.ts';
-import { SafeWeakMap } from '../base/intrinsics.ts';
+import { topicOf } from './topics.ts';
 
 const classes = new SafeWeakMap<object, EmitterClass>();
 const noPrototype: object = createObject(null);

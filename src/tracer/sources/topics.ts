@@ -1,12 +1,12 @@
 // The events that features can listen to.
 
-import { EmitterClass } from '../resources/emitterClass.ts';
 import type { IncomingMessage } from 'node:http';
 import type { Worker } from 'node:worker_threads';
 import type { Site } from '../../model/facts/sites.ts';
 import type { ThingStep } from '../../model/kinds/thingKinds.ts';
 import { createObject } from '../base/intrinsics.ts';
 import { Topic } from '../base/topic.ts';
+import type { EmitterClass } from '../resources/emitterClass.ts';
 import type { Moment, Resource } from '../resources/resource.ts';
 import type { Fill } from '../resources/states.ts';
 

@@ -64,7 +64,7 @@ function namesIn(wrapped: Node): string {
   return is(node, 'MemberExpression') ? namesIn(node.object) + (node.computed ? `[${namesIn(node.property)}]` : `.${name}`) : name;
 }
 
-/** The `Path` of tracer/synchronization/lockIds.ts; null if there is none. `mayHaveKey`: as in `locks.acquire(name)`. */
+/** The `Path` of tracer/features/synchronization/lockIds.ts; null if there is none. `mayHaveKey`: as in `locks.acquire(name)`. */
 export function pathToLock(call: LockCall, mayHaveKey: boolean, walk: Walk): string | null {
   const { node, receiver, text } = call;
   // `this.limit(job)` calls the lock itself.

@@ -2,9 +2,9 @@
 //
 // A stack for every tick and timer would cost too much. But a client is nearly always an emitter, so stacks are read after one is created.
 
-import { EmitterClass } from '../../resources/emitterClass.ts';
 import { Budget } from '../../base/budget.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
+import type { EmitterClass } from '../../resources/emitterClass.ts';
 import { Share } from '../../resources/stackBudget.ts';
 import type { Feature } from '../../sources/feature.ts';
 

@@ -1,10 +1,10 @@
 // Gives the streams and child processes of any library their histories.
 
-import { EmitterClass } from '../../resources/emitterClass.ts';
 import { basename } from 'node:path';
 import type { ThingStep } from '../../../model/kinds/thingKinds.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
+import type { EmitterClass } from '../../resources/emitterClass.ts';
 import { createAdmission } from '../../resources/registry.ts';
 import type { Resource } from '../../resources/resource.ts';
 import { Share } from '../../resources/stackBudget.ts';

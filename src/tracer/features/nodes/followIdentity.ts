@@ -1,11 +1,11 @@
 // Records what tells that a later thread is the same node: the addresses of its servers, and the title of its process.
 
-import { readTitle } from '../../recording/describeThread.ts';
 import { isMainThread } from 'node:worker_threads';
 import type { FieldsOf } from '../../../model/facts/observations.ts';
 import { maskText } from '../../../model/texts/secrets.ts';
 import { subscribe } from '../../base/guard.ts';
 import { dataProperty } from '../../base/properties.ts';
+import { readTitle } from '../../recording/describeThread.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { type Address, formatAddress } from '../messages/socketIdentity.ts';
 
@@ -55,4 +55,3 @@ function followIdentity({ recorder, contract }: Tracer): Listening {
   };
   return { checkpoint: () => record(true), afterActivity: () => record(false), beforeEnd: () => record(false) };
 }
-

@@ -5,6 +5,7 @@ import { apply, createObject, defineProperty, hasOwn } from '../../base/intrinsi
 import { observe } from '../../base/patch.ts';
 import { dataProperty, symbolOf } from '../../base/properties.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
+import { HandleStamp } from '../messages/handleStamp.ts';
 import { linksOf, socketsOf } from '../messages/installMessages.ts';
 import { namesOf } from '../messages/names/naming.ts';
 import { nameOfPublication } from '../messages/names/publicationNames.ts';
@@ -13,7 +14,6 @@ import type { StreamHandle } from '../messages/streams.ts';
 import { AnswerEnd } from './answerEnd.ts';
 import { CommandRecorder } from './commandRecorder.ts';
 import type { Conversation } from './decoder.ts';
-import { HandleStamp } from '../messages/handleStamp.ts';
 import { Polls } from './polls.ts';
 import { isPostgresNegotiation } from './postgres.ts';
 import { type Protocol, protocolOf } from './protocols.ts';
