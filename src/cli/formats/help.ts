@@ -11,6 +11,7 @@ ${explainTrace}
 
 ${exportFormats.map(({ name, description }) => `  --format ${name.padEnd(8)} ${description}`).join('\n')}
   -o, --out FILE    The file to write; "-" for stdout
+  --overwrite       Replace that file even if it is not an earlier export
   --otlp URL        With --format otlp and instead of -o: send the spans to this
                     receiver of OTLP/HTTP, with the headers in
                     OTEL_EXPORTER_OTLP_HEADERS. The exit code is 1 unless it

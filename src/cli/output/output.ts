@@ -6,10 +6,15 @@ import { openAtomicFile } from '../../host/files/atomicFile.ts';
 import { attempt } from '../../model/attempt.ts';
 import { UsageError } from '../arguments/usageError.ts';
 
-/** Writes all `parts` to the file `out`, or to standard output for `-`. `mode`: see {@link openAtomicFile}. @throws HostError OUTPUT_UNWRITABLE; no partial file remains */
-export async function writeOutput(out: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, mode?: number): Promise<void> {
+/** Writes all `parts` to the file `out`, or to standard output for `-`. `mode`, `overwrites`: see {@link openAtomicFile}. @throws HostError OUTPUT_UNWRITABLE; no partial file remains */
+export async function writeOutput(
+  out: string,
+  parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  mode?: number,
+  overwrites?: boolean,
+): Promise<void> {
   if (out === '-') return writeStandardOutput(parts);
-  const file = reportAsUnwritable(out, () => openAtomicFile(out, mode));
+  const file = reportAsUnwritable(out, () => openAtomicFile(out, mode, overwrites));
   try {
     for await (const part of parts) reportAsUnwritable(out, () => file.write(part));
     reportAsUnwritable(out, () => file.finish());

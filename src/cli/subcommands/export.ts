@@ -31,7 +31,15 @@ import { printNotice, warnOfDamage, warnOfUnreadRecords } from '../terminal/warn
 
 export const exportSubcommand: Subcommand = {
   help: exportHelp,
-  options: { format: 'value', out: 'value', otlp: 'value', invariants: 'value', 'with-output': 'flag', ...timeRangeOptions },
+  options: {
+    format: 'value',
+    out: 'value',
+    overwrite: 'flag',
+    otlp: 'value',
+    invariants: 'value',
+    'with-output': 'flag',
+    ...timeRangeOptions,
+  },
   run: exportTrace,
 };
 
@@ -91,7 +99,7 @@ async function exportTrace(parsed: ParsedOptions, installation: Installation): P
   if (out === undefined) throw new UsageError('expected an output file: -o FILE, or -o - for stdout');
   refuseToReplace([trace], out);
   try {
-    await writeOutput(out, exporters[format](trace, range, installation, parsed));
+    await writeOutput(out, exporters[format](trace, range, installation, parsed), undefined, parsed.flags.has('overwrite'));
   } finally {
     if (parsed.values.has('invariants')) exitAfterOutput();
   }

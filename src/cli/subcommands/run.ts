@@ -97,7 +97,7 @@ function checkWritable(file: string): void {
     createFolders(folder);
     accessSync(folder, constants.W_OK);
     checkReplaceable(file);
-    checkSameKind(file, 'web page');
+    checkSameKind(file, 'export');
   });
 }
 

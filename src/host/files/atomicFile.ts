@@ -37,9 +37,10 @@ export function checkReplaceable(path: string, shown: string = path): void {
 
 /**
  * @param mode - the file's permissions, which the umask can reduce
+ * @param overwrites - whether the user has agreed to replace a file of any kind
  * @throws Error if `path` is a device or pipe; the Node.js system error if its folder is not writable
  */
-export function openAtomicFile(path: string, mode = 0o666): AtomicFile {
+export function openAtomicFile(path: string, mode = 0o666, overwrites = false): AtomicFile {
   refuseDevice(path);
   const temporaryPath = temporaryPathOf(join(dirname(path), `.${basename(path)}`));
   const descriptor = openSync(temporaryPath, 'wx+', mode);
@@ -58,7 +59,7 @@ export function openAtomicFile(path: string, mode = 0o666): AtomicFile {
     },
     finish(to = path) {
       close();
-      checkMayReplace(to, start);
+      if (!overwrites) checkMayReplace(to, start);
       replaceFile(temporaryPath, to);
       state = 'gone';
     },

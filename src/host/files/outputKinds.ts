@@ -1,38 +1,47 @@
 // Keeps an option such as `--out` from replacing a file of another kind, as it would in `run --out app.js input.txt`.
 
 import { statSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { containerMagic } from '../../model/stored/container.ts';
 import { isOwn } from '../../ownFiles/ownFiles.ts';
 import { openSource } from './fileBytes.ts';
 
-type OutputKind = 'trace' | 'schedule' | 'web page';
+type OutputKind = 'trace' | 'schedule' | 'export';
 
-const outputKinds: Readonly<Record<OutputKind, { readonly name: RegExp; readonly start: RegExp }>> = {
-  trace: { name: /\.ctrace$/, start: new RegExp(`^${containerMagic}`) },
-  schedule: { name: /\.schedule\.json$/, start: /^\s*\{\s*"version":\s*\d+,\s*"runId":/ },
-  'web page': { name: /\.html?$/i, start: /^<!doctype html>.*<title>Trace Concurrency/s },
+/** The starts of the exports of all releases: HTML, NDJSON, SVG, Mermaid, OTLP, Chrome JSON and ShiViz. */
+const exportStarts: readonly RegExp[] = [
+  /^<!doctype html>.*<title>Trace Concurrency/s,
+  /^\{"type":"trace","version":\d+,/,
+  /^<svg xmlns="[^"]+" width="[^"]+" height="[^"]+" viewBox="[^"]+" role="img" font-family="sans-serif" font-size="[^"]+">\s*<title>/,
+  /^sequenceDiagram\r?\n {2}participant n0 as /,
+  /^\{"resourceSpans":\[.*"scope":\{"name":"trace-concurrency"/,
+  /^\{"traceEvents":\[\r?\n(?:\{"ph":"M","cat":"__metadata",|\],"displayTimeUnit")/,
+  /^\(\?<host>\\S\*\) \(\?<clock>\{\.\*\}\)\\n\(\?<event>\.\*\)\r?\n/,
+];
+
+/** `name` matches names that only the product uses. An export has none. */
+const outputKinds: Readonly<Record<OutputKind, { readonly name?: RegExp; readonly starts: readonly RegExp[] }>> = {
+  trace: { name: /\.ctrace$/, starts: [new RegExp(`^${containerMagic}`)] },
+  schedule: { name: /\.schedule\.json$/, starts: [/^\s*\{\s*"version":\s*\d+,\s*"runId":/] },
+  export: { starts: exportStarts },
 };
 
 /** Enough of a file to tell its kind. */
-export const startBytes = 1024;
-const sourceName = /\.[cm]?[jt]sx?$/i;
+export const startBytes = 4096;
 
 /** Accepts an existing file if it is empty, or if its name or its content is of this kind. @throws Error otherwise */
 export function checkSameKind(path: string, kind: OutputKind): void {
-  const [{ name, start }, status] = [outputKinds[kind], statSync(path, { throwIfNoEntry: false })];
-  if (status?.isFile() !== true || status.size === 0 || name.test(path)) return;
-  if (!start.test(new TextDecoder().decode(openSource(path).read(0, startBytes))))
-    throw new Error(`expected a new file or a ${kind}, found another file; choose another name, or delete it first`);
+  const status = statSync(path, { throwIfNoEntry: false });
+  if (status?.isFile() !== true || status.size === 0 || outputKinds[kind].name?.test(path)) return;
+  if (kindOf(new TextDecoder().decode(openSource(path).read(0, startBytes))) !== kind)
+    throw new Error(`expected a new file or an earlier ${kind}, found another file; choose another name, or delete it first`);
 }
 
-/**
- * The rule for every file that the product writes, by the first bytes of the new content. The formats of other tools have no fixed name or
- * start, so they may replace anything but source code. @throws like {@link checkSameKind}
- */
+/** The rule for every file that the product writes outside its own folders. @throws like {@link checkSameKind} */
 export function checkMayReplace(path: string, newStart: string): void {
-  if (!statSync(path, { throwIfNoEntry: false })?.size || isOwn(path)) return;
-  const kind = (Object.keys(outputKinds) as OutputKind[]).find((each) => outputKinds[each].start.test(newStart));
-  if (kind !== undefined) checkSameKind(path, kind);
-  else if (sourceName.test(path))
-    throw new Error('expected a new file or an export, found source code; choose another name, or delete it first');
+  if (!isOwn(dirname(path))) checkSameKind(path, kindOf(newStart) ?? 'export');
+}
+
+function kindOf(start: string): OutputKind | undefined {
+  return (Object.keys(outputKinds) as OutputKind[]).find((kind) => outputKinds[kind].starts.some((each) => each.test(start)));
 }

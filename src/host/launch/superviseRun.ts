@@ -144,7 +144,8 @@ function pack(
     const choosePath = (): string => chooseTracePath(paths.file, previousTrace);
     const trace = packer.finish(run, choosePath, onProgress) ?? writePrivateFile(paths.file, packRun(run, onProgress), choosePath);
     removeRunFolder(paths.folder);
-    const failure = trace === paths.file ? null : `${paths.file}: was written by another run at the same time; this trace is ${trace}`;
+    const failure =
+      trace === paths.file ? null : `${paths.file}: was written by the program or another process during the run; this trace is ${trace}`;
     return { trace, failure, stillRunning };
   } catch (error) {
     packer.discard();

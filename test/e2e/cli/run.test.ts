@@ -137,7 +137,9 @@ describe('two runs with the same --out', () => {
     expect((await runCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'other.mjs')).stderr).toBe('');
     const second = readFileSync(join(folder, 'a.ctrace'));
     first.child.stdin!.end();
-    expect((await first.ended).stderr).toMatch(/a\.ctrace: was written by another run at the same time; this trace is .*a-2\.ctrace\n$/);
+    expect((await first.ended).stderr).toMatch(
+      /a\.ctrace: was written by the program or another process during the run; this trace is .*a-2\.ctrace\n$/,
+    );
     expect(readFileSync(join(folder, 'a.ctrace')).equals(second)).toBe(true);
     expect(readdirSync(folder).sort()).toEqual(['a-2.ctrace', 'a.ctrace', 'app.mjs', 'other.mjs']);
   });

@@ -14,9 +14,9 @@ function* failing(): Generator<Uint8Array> {
 
 it('writePrivateFile replaces an existing file', () => {
   const folder = makeTemporaryFolder();
-  writeFileSync(join(folder, 'a'), 'old');
-  writePrivateFile(join(folder, 'a'), [Buffer.from('new '), Buffer.from('text')]);
-  expect([readFileSync(join(folder, 'a'), 'utf8'), readdirSync(folder)]).toEqual(['new text', ['a']]);
+  writeFileSync(join(folder, 'a'), 'CTRACE\r\nold');
+  writePrivateFile(join(folder, 'a'), [Buffer.from('CTRACE\r\nnew '), Buffer.from('text')]);
+  expect([readFileSync(join(folder, 'a'), 'utf8'), readdirSync(folder)]).toEqual(['CTRACE\r\nnew text', ['a']]);
 });
 
 it('writePrivateFile keeps the existing file and leaves no partial file when its input fails', () => {

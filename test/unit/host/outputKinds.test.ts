@@ -7,16 +7,28 @@ import { writePrivateFile } from '../../../src/host/files/atomicFile.ts';
 import { valueOrNull } from '../../../src/host/valueOrNull.ts';
 import { makeFolder } from '../cli/commandLine.ts';
 
-const outputs = { trace: 'CTRACE\r\nnew', page: '<!doctype html>\n<title>Trace Concurrency</title>', diagram: 'sequenceDiagram' };
+const outputs = {
+  trace: 'CTRACE\r\nnew',
+  page: '<!doctype html>\n<title>Trace Concurrency</title>',
+  diagram: 'sequenceDiagram\n  participant n0 as a',
+  'blank export': '',
+};
 
 it.each([
   ['trace', 'notes.txt', 'mine', false],
   ['trace', 'run.bin', 'CTRACE\r\nold', true],
   ['trace', 'reserved', '', true],
   ['page', 'page.ejs', '<!doctype html><%= mine %>', false],
-  ['page', 'run.html', 'old', true],
+  ['page', 'index.html', '<!doctype html><title>Mine</title>', false],
+  ['page', 'run.html', `${outputs.page}old`, true],
+  ['page', 'run.ctrace', outputs.trace, false],
   ['diagram', 'app.ts', 'mine', false],
-  ['diagram', 'run.txt', 'old', true],
+  ['diagram', 'package.json', '{}', false],
+  ['diagram', 'run.ctrace', outputs.trace, false],
+  ['diagram', 'design.mmd', 'sequenceDiagram\n  Alice->>Bob: hello', false],
+  ['diagram', 'logo.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>', false],
+  ['diagram', 'run.txt', `${outputs.diagram}old`, true],
+  ['blank export', '.env', 'KEY=mine', false],
 ])('a %s replaces %s with %j: %s', (kind, name, before, isReplaced) => {
   const folder = makeFolder();
   writeFileSync(join(folder, name), before);
