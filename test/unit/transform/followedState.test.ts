@@ -49,6 +49,8 @@ it.each([
   ['the copies of a candidate', "let s = { role: 'a' }; ((p) => { s = { ...s, ...p } })({ role: 'b' })", 'a b'],
   ['none of several candidates', "const m = { role: 'x' }, s = { role: 'a' }; Object.assign(s, { role: 'b' })", 'note ?'],
   ['the candidate that is assigned to', "const m = { role: 'x' }, s = { role: 'a' }; ((n) => { n.role = 'b' })(s)", 'a b'],
+  ['no presumed holder beside a candidate', "const me = { role: 'a' }; ((peer) => { peer.role = 'b' })({})", 'note ?'],
+  ['no presumed holder once a candidate exists', "((peer) => { peer.role = 'b' })({}); const me = { role: 'a' }", 'b note ?'],
   ['a computed key', "class N { role = 'a'; f() { this.role = 'x' } } const n = new N(); n['role'] = 'b'", 'a b'],
   ['destructuring', "let role = 'a'; [, role] = [0, 'b']; ({ x: { role = 'c' } } = { x: {} })", 'a b c'],
   ['a changed copy', "let s = { role: 'a' }; s.role = 'b'; s = { ...s, ...{ role: 'c' } }", 'a b c'],
@@ -66,6 +68,10 @@ it('follows the field of one class, and keeps the order of the option', () => {
 
 it('follows a field that is never assigned, if its object has the state', () => {
   expect(statesOf("const m = { term: 9 }, s = { role: 'a', term: 1 }; s.role = 'b'", 'role,term')).toBe('a a/1 b/1');
+});
+
+it('prefers the known holder of another field to a candidate', () => {
+  expect(statesOf("const m = { term: 9 }, s = {}; s.role = 'a'; ((n) => { n.term = 1 })(s)", 'role,term')).toBe('a a/1');
 });
 
 it.each(['me.role', 'N.role'])('follows %s without an assignment', (option) => {

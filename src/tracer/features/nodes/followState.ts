@@ -30,7 +30,7 @@ interface Followed {
   readonly name: string;
   /** The object that has the field, or the declaration of the variable. Undefined before the first value. */
   holder: WeakRef<object> | 'variable' | 'several' | undefined;
-  /** How the holder is known. A direct assignment overrules one through an alias, and both overrule a candidate. */
+  /** How the holder is known. A direct assignment overrules one through an alias and any candidate. */
   evidence?: 'direct' | 'alias';
   /** Whether the value was last read from a property of the holder, which a private field is not. */
   isProperty?: boolean;
@@ -78,6 +78,7 @@ export function withFollowedState(
     const isOther = holder === 'variable' ? claim === 'newHolder' || !isSame : claim !== 'newHolder' && !isSame;
     if (field.holder === 'several' || (field.holder !== undefined && isOther)) return setAmbiguous(position, site);
     if (!isSame) field.holder = holder === 'variable' ? holder : new OriginalWeakRef(holder as object);
+    if (isContested(field)) return setAmbiguous(position, site);
     const created = field.value === undefined && candidateOf(field, holder);
     if (created) setValue(field, created.first, created.site);
     const read = valuePath === 'field' ? readField(holder as object, field.name) : valuePath === 'result' ? result : valuePath[0];
@@ -102,10 +103,19 @@ export function withFollowedState(
       if (field.value === undefined) setValue(field, chosen.first, chosen.site);
       return;
     }
-    let hasRival = evidence === undefined && field.holder !== undefined;
+    let hasRival = (evidence === undefined && field.holder !== undefined) || isContested(field);
     for (let at = 0; at < candidates.length; at++)
       hasRival ||= candidates[at]!.object.deref() !== holderOf(field) && hasChanged(candidates[at]!, field.name);
     if (hasRival) setAmbiguous(position, 0);
+  }
+
+  /** Whether the holder is only presumed from `peer.role = …`, while another object, such as `me`, was created with the field. */
+  function isContested(field: Followed): boolean {
+    if (field.evidence !== 'alias' || field.candidates.length === 0) return false;
+    const holder = holderOf(field);
+    for (let at = 0; at < followed.length; at++)
+      if (followed[at]!.evidence === 'direct' && holderOf(followed[at]!) === holder) return false;
+    return candidateOf(field, holder) === undefined;
   }
 
   function findHolderOfOtherField(field: Followed): Candidate | undefined {
