@@ -91,6 +91,26 @@ it('a truncation is a step of its own with O_SYNC too, and a rewrite that no cut
   });
 });
 
+it('a synced file that loses its name and is written anew in one step is named, but an atomic replacement is not', async () => {
+  const program = `const fs = require('node:fs');
+    const save = (name) => fs.writeFileSync(name, 'new', { flush: true });
+    const replace = (name) => { save('next'); fs.renameSync('next', name); };
+    fs.mkdirSync('folder'); save('folder/a'); fs.writeFileSync('unsynced', 'lost');
+    setTimeout(() => {
+      fs.unlinkSync('deleted'); save('deleted');
+      fs.renameSync('moved', 'backup'); save('moved');
+      fs.rmSync('folder', { recursive: true }); fs.mkdirSync('folder'); save('folder/a');
+      fs.unlinkSync('unsynced'); save('unsynced');
+      fs.linkSync('atomic', 'link'); replace('atomic'); replace('atomic'); save('next');
+      fs.unlinkSync('swapped'); fs.renameSync('link', 'swapped');
+    }, 10);`;
+  const cwd = makeFolder({ 'app.cjs': program, deleted: 'safe', moved: 'safe', atomic: 'safe', swapped: 'safe' });
+  await withSession(['--start', `"${process.execPath}" app.cjs`], { cwd }, async (session) => {
+    await session.run({ seed: 0, faults: [{ kind: 'power', when: { event: 'truncate', nth: 1 }, ms: 50 }] }, usualRules);
+    expect(session.cluster.limits.doubts).toEqual([describeLimit('rewrittenFile', ['deleted', 'folder/a', 'moved', 'swapped'])]);
+  });
+});
+
 it('with --in-place, a power cut changes no file, and all are named as real', async () => {
   const { cwd, stores, limits } = await cutPower(process.execPath, true);
   expect(stores).toMatchObject({ rotated: { b: 'safe lost' }, hardLink: { b: 'lost' }, neverSynced: { a: 'lost' } });

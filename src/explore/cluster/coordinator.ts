@@ -66,7 +66,6 @@ export class Coordinator implements LifeListener {
     const { plan } = this.#setup;
     const { id, lives, sentCount } = node;
     node.thread = { line, dueMs: Number.POSITIVE_INFINITY, nowMs };
-    node.program = node.launch === null ? node.givenName.replace(/ \(\w+\)$/, '') : line.hello.program;
     // What was posted to a worker before it started.
     if (node.launch === null) this.#posters.set(node, node.parent!);
     const start = { nowMs, traceMs, node: id, seed: `${plan.seed} ${id} ${lives}`, sentCount, ...pipes };

@@ -42,6 +42,7 @@ export function doubtsOf({ expectations, invariants, fields }: Checked, evidence
     ...ofExpectations,
     ...ofFile,
     ...blind,
+    ...(invariants === null ? [] : doubtsOfValues(fields.stateFields ?? [], evidence)),
     ...needed.flatMap((field) => doubtsOfNodes(field, evidence)),
     ...doubtsOfStates(fields.stateFields ?? [], evidence),
   ];
@@ -57,12 +58,26 @@ function doubtsOfStates(followed: readonly string[], { values, fieldsRead, viola
   return [...(absent.length === 0 ? [] : [describeAbsentFields(absent)]), ...ofEnded];
 }
 
+/** All fields count if the invariants were seen to read none, as when they clone the states. */
+function doubtsOfValues(followed: readonly string[], { values, fieldsRead }: Evidence): readonly TranslatableText[] {
+  return [...values].flatMap(([field, seen]) => {
+    const isUnused = fieldsRead === undefined || (fieldsRead.size > 0 && !fieldsRead.has(field));
+    const isReportedAsUnread = seen.has('?') && followed.map(keyOfField).includes(field);
+    return isUnused || isReportedAsUnread ? [] : doubtsOfConstant(field, [...seen]);
+  });
+}
+
+/** A field with a single value may be a constant that only shares its name with the state. */
+function doubtsOfConstant(field: string, seen: readonly string[]): readonly TranslatableText[] {
+  return seen.length === 1 ? [translatableText('{0} was always {1}.', field, seen[0]!)] : [];
+}
+
 function doubtsOfNodes(field: string, { nodes = [] }: Evidence): readonly TranslatableText[] {
   const names = namesWithout(field, nodes);
   if (names.length === 0) return [];
   return [
     translatableText(
-      '{0} was not checked in these nodes, which never had it although others with the same program did: {1}.',
+      '{0} was not seen in these nodes, so it was not checked there: {1}. If they have it, name the class or the variable of its object too, as in Node.{0} or me.{0}.',
       field,
       listOf(names),
     ),
@@ -109,7 +124,7 @@ function doubtsOfOne(expectation: Expectation, { failure, values, isEndJudged }:
     const seen = [...values.get(field)!];
     const listed = listOf(seen);
     const wanted = expectation.values.filter(([key]) => key === field).map(([, value]) => value);
-    if (wanted.length === 0) return seen.length === 1 && failure === null ? [translatableText('{0} was always {1}.', field, listed)] : [];
+    if (wanted.length === 0) return failure === null ? doubtsOfConstant(field, seen) : [];
     return wanted
       .filter((value) => !seen.includes(value))
       .map((value) => translatableText('No node has ever had {0}={1}. Its values were: {2}.', field, value, listed));

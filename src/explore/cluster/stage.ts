@@ -16,8 +16,6 @@ export class SimulatedNode {
   readonly givenName: string;
   /** From an annotation; empty if there is none. */
   declaredName = '';
-  /** What it runs. It is the same for all copies of a program. */
-  program = '';
   /** The fields that its state has had in any life. */
   readonly stateFields: Set<string> = new Set();
   /** The other nodes whose states it publishes. */

@@ -10,6 +10,7 @@ import type { FileChange } from '../../model/schedule/lockstep.ts';
 import type { Disk, UnsyncedWrite, Writer } from '../../model/schedule/machine.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { valueOrNull } from '../valueOrNull.ts';
+import { RecreatedFiles } from './recreatedFiles.ts';
 import { idOf, isOnlyScratch, listFiles, readStart, restoreContent, type ScratchFile, statusOf, versionOf } from './scratchFiles.ts';
 
 interface UnsyncedFile extends UnsyncedWrite {
@@ -43,6 +44,7 @@ export class SimulatedDisk implements Disk {
   readonly #presumedSynced = new Map<string, Writer>();
   /** By id: the files whose synced data was truncated in this turn. */
   readonly #truncated = new Map<string, { readonly path: string; isRewritten: boolean }>();
+  readonly #recreated = new RecreatedFiles((stats) => (this.#unsynced.get(idOf(stats))?.untruncated ?? stats.size) > 0);
   /** The change that was announced last. Its result is examined before anything else is done. */
   #pending: { readonly path: string; readonly creation: UnsyncedWrite | undefined } | undefined;
   #expectsPowerCut = false;
@@ -59,6 +61,12 @@ export class SimulatedDisk implements Disk {
 
   startTurn(): void {
     this.#truncated.clear();
+    this.#checkRecreated();
+  }
+
+  #checkRecreated(): void {
+    this.settle();
+    for (const path of this.#recreated.endTurn()) this.limits.push(['rewrittenFile', relative(this.#folders[0]!, path)]);
   }
 
   beforeChange(change: FileChange, by: Omit<UnsyncedWrite, 'path'>): boolean {
@@ -89,9 +97,10 @@ export class SimulatedDisk implements Disk {
   }
 
   #noteChange({ action, id, path: given }: FileChange, by: Omit<UnsyncedWrite, 'path'>): void {
-    if (action === 'name') return;
     const isUnsynced = action === 'append' || action === 'overwrite';
     if (!this.#folders.some((folder) => given.startsWith(folder + sep))) return void (isUnsynced && this.#unfollowed.add(given));
+    if (id === null && this.#expectsPowerCut) this.#recreated.beforeNameChange(given);
+    if (action === 'name') return;
     if (id !== null && !isUnsynced && action !== 'touch') this.#forget(id);
     if (action === 'native') return void this.#unfollowed.add(given);
     const path = id === null ? given : this.#find(id, given);
@@ -136,7 +145,7 @@ export class SimulatedDisk implements Disk {
   }
 
   cutPower(isOnMachine: (writer: Writer) => boolean, keepsTruncations: boolean): void {
-    this.settle();
+    this.#checkRecreated();
     for (const [id, file] of listFiles(this.#folders)) {
       this.#checkVersion(file.paths[0], file.stats);
       const inPart: Limit = ['partlySimulatedFile', relative(this.#folders[0]!, file.paths[0])];
@@ -159,6 +168,7 @@ export class SimulatedDisk implements Disk {
   }
 
   dispose(): void {
+    this.#checkRecreated();
     for (const id of this.#unsynced.keys()) this.#forget(id);
   }
 

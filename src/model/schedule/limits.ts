@@ -6,7 +6,7 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
  * - `realFile`: the program has written to this absolute path, which is not in a scratch folder.
  * - `unsimulatedFile`: a power cut has left this file alone, because it is not known what the file would have lost.
  * - `partlySimulatedFile`: a power cut has kept some writes to this file, although it is not known whether they were synced.
- * - `rewrittenFile`: synced data of this file was truncated, rewritten and synced in one turn, which no power cut interrupts.
+ * - `rewrittenFile`: synced data of this file was truncated or removed, rewritten and synced in one turn, which no power cut interrupts.
  * - `unseenProgram`: the run has started this program, whose writes can't be seen.
  * - `realClock`: the program has used this API, which does not follow virtual time.
  */
@@ -36,7 +36,7 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     ),
   rewrittenFile: (names) =>
     translatableText(
-      'These files were truncated and rewritten in one step, which no simulated power cut can interrupt: {0}. A real one can lose their synced data. Write a new file and rename it.',
+      'These files were truncated, deleted or moved away, and then rewritten in one step, which no simulated power cut can interrupt: {0}. A real one can lose their synced data. Write a new file and rename it.',
       names,
     ),
   unseenProgram: (names) =>

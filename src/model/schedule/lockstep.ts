@@ -61,8 +61,6 @@ export interface Hello {
   readonly threadId: number;
   readonly pid: number;
   readonly realPid: number;
-  /** The main file of its process, without the root of the project. */
-  readonly program: string;
 }
 
 /** The answer to {@link Hello}. */

@@ -31,12 +31,12 @@ export function refusesScheduler(command: readonly string[], nodeOptions: string
 export function unseenProgramsOf(command: readonly string[], lookup: ProgramLookup): readonly string[] {
   const isRefused = refusesScheduler(command, lookup.nodeOptions);
   const namesOf = (words: readonly string[], ifNotFound: readonly string[]): readonly string[] => {
-    const [program, option] = words.filter((word) => !/^\w+=|^exec$/.test(word));
+    const [program, ...args] = words.filter((word) => !/^\w+=|^exec$/.test(word));
     if (program === undefined || program === 'cd') return [];
     const name = nameOf(program);
     const isNode = /^node(?:js|\.exe)?$/.test(name) || program === lookup.nodePath;
     // Native code starts the script of `--run`.
-    if (isNode) return option === '--run' ? [`${name} --run`] : isRefused ? [name] : [];
+    if (isNode) return mayRunPackageScript(args) ? [`${name} --run`] : isRefused ? [name] : [];
     const start = lookup.startOf(program);
     if (start === undefined) return ifNotFound;
     return nodeScript.test(start) && !isRefused ? [] : [name];
@@ -49,6 +49,13 @@ export function unseenProgramsOf(command: readonly string[], lookup: ProgramLook
     const hidesProgram = /\$\(|`|NODE_OPTIONS=/.test(part);
     return [...namesOf(wordsOf(part), own), ...(writesFile || hidesProgram ? own : [])];
   });
+}
+
+/** `--run` belongs to the program only after a word that is surely its file: one that is neither an option nor the value of one. */
+function mayRunPackageScript(args: readonly string[]): boolean {
+  const runAt = args.findIndex((word) => /^--run(?:=|$)/.test(word));
+  const isFile = (word: string, at: number): boolean => !/^[-$]/.test(word) && !/^[-$][^=]*$/.test(args[at - 1] ?? '');
+  return runAt >= 0 && !args.slice(0, runAt).some(isFile);
 }
 
 function nameOf(path: string): string {

@@ -56,8 +56,7 @@ export function startLockstep({ internals, project, clocks, scripts }: LockstepT
   const { membership, realPid, clock } = member;
   if (isMainThread) delete process.env[membershipVariable];
   const line = new Line(internals, membership.socket, clock, member.end);
-  const program = project.withoutRoot(process.argv[1] ?? '');
-  const start = line.exchange<Start>({ key: membership.key, threadId, pid: membership.pid, realPid, program } satisfies Hello);
+  const start = line.exchange<Start>({ key: membership.key, threadId, pid: membership.pid, realPid } satisfies Hello);
   if (membership.waitsForDebugger) waitForDebugger();
   followLoadedCode(internals, start.plannedNames);
   clock.advanceTo(start.traceMs);

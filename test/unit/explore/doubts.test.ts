@@ -39,9 +39,22 @@ it.each([
   [{ invariants: 'a.js', fields: { stateFields: ['rol', 'role'] } }, {}, ['No assignment to rol was']],
   [{ invariants: 'a.js', fields: { stateFields: ['rol'] }, expectations: ['same rol in the end'] }, {}, ['No assignment to rol was']],
   [{ invariants: 'a.js' }, { values: new Map() }, ['No node has a state']],
+  [{ invariants: 'a.js' }, { fieldsRead: new Set(['role', 'leader']) }, ['leader was always null']],
+  [{ invariants: 'a.js' }, { fieldsRead: new Set(['role']) }, []],
 ])('a pass with the checks %j and %j leaves the doubts %j', (checks, evidence, expected) => {
   const doubts = doubtsOf({ ...checksOf(), ...checks }, { ...passed, ...evidence });
   expect(doubts.map((doubt) => translateText(doubt))).toEqual(expected.map((part) => expect.stringContaining(part)));
+});
+
+it.each([
+  ['backup', 'primary'],
+  ['worker', 'primary, backup, helper'],
+])('if only the %s has shown a field, a pass names %s', (seenIn, named) => {
+  const nodes = Object.entries({ main: false, primary: true, backup: true, worker: false, helper: false }).map(([id, isServer]) => {
+    return { id, name: id, isServer, hasRun: true, stateFields: new Set(id === seenIn ? ['role'] : []) };
+  });
+  const doubts = doubtsOf(checksOf('at most one role=leader'), { ...passed, nodes });
+  expect(doubts).toMatchObject([{ values: ['role', named] }]);
 });
 
 it('two leaders without a term violate "per term" only if the field exists', () => {
