@@ -66,7 +66,7 @@ export async function openInBrowser(trace: vscode.Uri, dist: string, storage: st
 async function writeExport(trace: vscode.Uri, format: string, out: vscode.Uri, dist: string): Promise<boolean> {
   const input = existsSync(pathOf(trace)) ? pathOf(trace) : runFolderOf(pathOf(trace));
   const error = await withCancelableProgress(vscode.l10n.t('Exporting {0}', basename(pathOf(trace))), (signal) =>
-    runCommandLine(dist, ['export', input, '--format', format, '-o', pathOf(out)], signal),
+    runCommandLine(dist, ['export', input, '--format', format, '--overwrite', '-o', pathOf(out)], signal),
   );
   if (error !== null && error !== 'cancelled') void vscode.window.showErrorMessage(error);
   return error === null;

@@ -16,7 +16,7 @@ export interface Mapping extends Descriptors {
 }
 
 /** See `src/native/watchdog.c`. */
-export interface Watchdog {
+interface Watchdog {
   startWatchdog(file: string, tracerFolder: string, origin: bigint, included: string): void;
   wakeWatchdog(): void;
   takeSamples(): string;
