@@ -3,7 +3,7 @@
 // `observe` is for code that only looks at a call. `intercept` and `interceptNew` are for code that changes or surrounds it.
 
 import { guarded, type Part } from './guard.ts';
-import { apply, defineProperty, getOwnPropertyDescriptor, hasOwn, SafeWeakMap } from './intrinsics.ts';
+import { apply, defineProperty, getOwnPropertyDescriptor, getPrototypeOf, hasOwn, SafeWeakMap } from './intrinsics.ts';
 import { type Class, createNamedClass } from './namedClasses.ts';
 import { dataProperty } from './properties.ts';
 import { lowerLimit, raiseLimit } from './stackTraceLimit.ts';
@@ -179,5 +179,7 @@ export function printAs(replacement: object, original: object): void {
 }
 
 export function withPropertiesOf(original: object, wrapper: Method): Method {
+  // It differs for an async function, and for one of another context.
+  Object.setPrototypeOf(wrapper, getPrototypeOf(original));
   return Object.defineProperties(wrapper, Object.getOwnPropertyDescriptors(original));
 }

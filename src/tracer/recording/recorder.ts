@@ -31,8 +31,6 @@ export class Recorder extends TaskRecorder {
   creationSite = 0;
   /** The last of these sites that a promise or resource has taken. */
   lastCreationSite = 0;
-  /** True while the tracer itself works on the program's thread. Promises and async resources created meanwhile are not recorded. */
-  isSuppressed = false;
   /** Schedules a call of {@link flush}. Set by flushTimer.ts. */
   requestFlush: (isUrgent?: boolean) => void = () => {};
   /** Records the stall of the last turn of the event loop, which no further turn ends. */
@@ -87,11 +85,6 @@ export class Recorder extends TaskRecorder {
   /** Changes after each gap and with each new file, because a reader may lack the records before. */
   get checkpoints(): number {
     return this.#segments.checkpoints;
-  }
-
-  /** Whether the objects that are created or used now are followed. */
-  get isFollowing(): boolean {
-    return this.hasFullDetail && !this.isSuppressed;
   }
 
   get hasEnded(): boolean {

@@ -36,6 +36,8 @@ export abstract class TaskRecorder {
   isRootWaiting = false;
   /** Set at level `watch`: has the steps of the calls in progress, which precede the next record. */
   sampler: SamplerOfRecorder | undefined;
+  /** True while the tracer itself works on the program's thread. Promises and async resources created meanwhile are not recorded. */
+  isSuppressed = false;
   #pending: PendingKind = pendingKinds.nothing;
   #pendingTask = 0;
   /** -0 makes V8 store the field as a double from the start. */
@@ -49,6 +51,11 @@ export abstract class TaskRecorder {
   /** At level `full`, or in a closer look. */
   get hasFullDetail(): boolean {
     return this.sampler === undefined;
+  }
+
+  /** Whether the objects that are created or used now are followed. */
+  get isFollowing(): boolean {
+    return this.hasFullDetail && !this.isSuppressed;
   }
 
   /** Only valid if the thread has always had full detail. */
