@@ -5,7 +5,7 @@ import { type TracerLimit, tracerLimits } from '../../model/kinds/tracerLimits.t
 /** The other limits only cost details of what has records anyway. */
 const labels: Partial<Record<TracerLimit, string>> = {
   objects: 'emitters, streams and handles to follow',
-  events: 'different events of one emitter',
+  events: 'events without a listener',
   lines: 'lines to find from stacks',
   accesses: 'accesses of shared state to check',
   callbacks: 'skipped callbacks and flags to follow',

@@ -1,17 +1,25 @@
 // What the tracer keeps for each class of emitters. Each has its own budgets, so that requests don't take those of rare emitters.
 
-import type { Budget } from '../base/budget.ts';
+import { Budget } from '../base/budget.ts';
 import { definerOf } from '../base/properties.ts';
-import { createAdmission } from './registry.ts';
+import { refuse } from '../base/refusals.ts';
+import { retain } from './registry.ts';
+import type { Resource } from './resource.ts';
 import { Share, Shares } from './stackBudget.ts';
+import { closed } from './states.ts';
 import { type Family, familyOf } from './streamStates.ts';
+
+/** New streams are held until their state is read, so this limits the memory that a long callback can tie up. */
+const maxNewStreams = 200;
+const releaseInterval = 25;
 
 export class EmitterClass {
   /** Undefined if the instances are no streams. */
   readonly family: Family | undefined;
   /** Whether JavaScript completes its writes. For a socket, the peer decides when they do. */
   readonly hasOwnWrites: boolean;
-  readonly admission: Budget = createAdmission();
+  /** A server follows only a sample of its requests once it has had many. */
+  readonly admission: Budget = new Budget(2000, 50e6);
   /** The shares of the stacks of its constructor and, by name, of its methods, listeners and events. */
   readonly created: Share = new Share();
   readonly called: Shares = new Shares('small');
@@ -19,8 +27,29 @@ export class EmitterClass {
   readonly emitted: Shares = new Shares('small');
   readonly missed: Shares = new Shares('large');
 
+  readonly #newStreams: Resource[] = [];
+  #added = 0;
+
   constructor(prototype: object) {
     this.family = familyOf(prototype);
     this.hasOwnWrites = definerOf(prototype, 'write') !== undefined && definerOf(prototype, 'setTimeout') === undefined;
+  }
+
+  /** Streams that have been read or have ended make room. @returns whether there was room */
+  holdNewStream(resource: Resource, stream: object): boolean {
+    const streams = this.#newStreams;
+    const isOutdated = streams.length === maxNewStreams && streams[0]!.held === undefined;
+    if (++this.#added % releaseInterval === 0 || isOutdated) retain(streams, (each) => this.#isStillNew(each));
+    if (streams.length === maxNewStreams) return refuse('objects') ?? false;
+    streams[streams.length] = resource;
+    resource.held = stream;
+    return true;
+  }
+
+  #isStillNew(resource: Resource): boolean {
+    if (resource.held === undefined || resource.subject !== undefined) return false;
+    resource.hasEndedEarly = this.family!.stateOf(resource.held, 0) === closed;
+    if (resource.hasEndedEarly) resource.held = undefined;
+    return !resource.hasEndedEarly;
   }
 }

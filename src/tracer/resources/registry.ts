@@ -2,7 +2,7 @@
 //
 // So a state that passes quickly costs no record, and the trace is up to date when a signal ends the process.
 
-import { Budget } from '../base/budget.ts';
+import type { Budget } from '../base/budget.ts';
 import { guarded } from '../base/guard.ts';
 import { SafeWeakMap, SafeWeakRef } from '../base/intrinsics.ts';
 import { refuse } from '../base/refusals.ts';
@@ -14,11 +14,6 @@ const maxWatched = 12_000;
 /** Reading so many takes about 0.1 ms. New and touched resources are always read, and the others take turns. */
 const maxReadsPerTurn = 400;
 const minSweepInterval = 256;
-
-/** Following an object costs some microseconds, so a server follows only a sample of its requests once it has had many. */
-export function createAdmission(): Budget {
-  return new Budget(2000, 50e6);
-}
 
 export class Registry {
   readonly #clock: { readonly time: number };
@@ -46,7 +41,7 @@ export class Registry {
     return resource;
   }
 
-  /** As {@link add}, within a budget from {@link createAdmission}. */
+  /** As {@link add}, within a budget. */
   admit(subject: object, admission: Budget): Resource | undefined {
     return this.of(subject) ?? (admission.take(this.#clock.time) ? this.add(subject) : refuse('objects'));
   }
@@ -55,8 +50,12 @@ export class Registry {
   watch(resource: Resource, subject: object, watch: Watch): boolean {
     if (--this.#untilSweep < 0) this.#sweep();
     if (resource.watches.length === 0) {
-      if (this.#watched.length === maxWatched) return refuse('objects') ?? false;
-      resource.subject ??= new SafeWeakRef(subject);
+      if (this.#watched.length === maxWatched) {
+        resource.held = undefined;
+        return refuse('objects') ?? false;
+      }
+      // A new weak reference keeps its target until the running callback ends, whereas a held subject can be let go before.
+      if (resource.held === undefined) resource.subject ??= new SafeWeakRef(subject);
       this.#watched[this.#watched.length] = resource;
     }
     resource.watches[resource.watches.length] = watch;
@@ -76,8 +75,11 @@ export class Registry {
       const isDue = callbacks === undefined || resource.pass === 0 || (resource.pass < this.#pass && room-- > 0);
       if (!isDue) return true;
       resource.pass = this.#pass;
-      const subject = resource.subject!.deref();
-      return retain(resource.watches, (watch) => guarded(watch.part, update, watch, subject, moment) === true);
+      const subject = resource.held ?? resource.subject?.deref();
+      const isWatched = retain(resource.watches, (watch) => guarded(watch.part, update, watch, subject, moment) === true);
+      resource.held = undefined;
+      if (isWatched && subject !== undefined) resource.subject ??= new SafeWeakRef(subject);
+      return isWatched;
     });
     if (room >= 0) this.#pass++;
     this.#callbacksAtPass = room >= 0 ? undefined : started;
@@ -87,7 +89,7 @@ export class Registry {
   #sweep(): void {
     // A sweep that the stack interrupts would leave resources in the list twice.
     requireStack();
-    retain(this.#watched, ({ watches, subject }) => retain(watches, (watch) => watch.canDrop?.(subject!.deref()) !== true));
+    retain(this.#watched, ({ watches, subject }) => retain(watches, (watch) => watch.canDrop?.(subject?.deref()) !== true));
     this.#untilSweep = minSweepInterval + this.#watched.length / 2;
   }
 }
@@ -97,7 +99,7 @@ function update(watch: Watch, subject: object | undefined, moment: Moment): bool
 }
 
 /** Filters in place, without the methods of arrays, which the program may have replaced. @returns whether any item is left */
-function retain<Item>(items: Item[], isKept: (item: Item) => boolean): boolean {
+export function retain<Item>(items: Item[], isKept: (item: Item) => boolean): boolean {
   let kept = 0;
   for (let at = 0; at < items.length; at++) if (isKept(items[at]!)) items[kept++] = items[at]!;
   if (kept !== items.length) items.length = kept;

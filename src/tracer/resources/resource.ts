@@ -2,7 +2,6 @@
 
 import type { Part } from '../base/guard.ts';
 import { createObject } from '../base/intrinsics.ts';
-import { refuse } from '../base/refusals.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import type { UserFrames } from './userStacks.ts';
 
@@ -18,18 +17,28 @@ export interface Watch {
   canDrop?(subject: object | undefined): boolean;
 }
 
-/** What is known of one event of an emitter. */
-export interface EventFacts {
-  /** The line that has last added a listener. */
-  listener?: Frame;
-  /** The list of its listeners, once that is long. */
-  listeners?: Resource;
-  /** How often it was emitted before its first listener. Null once it has had one. */
-  unheard?: { count: number; readonly firstNs: number; readonly frame: Frame | undefined } | null;
+/** How often an event was emitted before its first listener. */
+interface Unheard {
+  count: number;
+  readonly firstNs: number;
+  readonly frame: Frame | undefined;
 }
 
-/** The names of events may be ids. */
-const maxEvents = 32;
+/** A value for each event of an emitter. The names of events may be ids, so its users limit the size. */
+export class ByEvent<Value> {
+  readonly #values: Record<string, Value | undefined> = createObject(null);
+  size = 0;
+
+  get(event: string): Value | undefined {
+    return this.#values[event];
+  }
+
+  set(event: string, value: Value): void {
+    if (this.#values[event] === undefined) this.size++;
+    this.#values[event] = value;
+  }
+}
+
 let lastId = 0;
 
 export class Resource {
@@ -46,22 +55,19 @@ export class Resource {
   handler = 0;
   /** Its history outlasts the watch, because events such as `close` can follow its last state. */
   history: Watch | undefined;
+  /** The line that has last added a listener. */
+  listenerLines: ByEvent<Frame> | undefined;
+  /** The lists of listeners that are long. */
+  listenerLists: ByEvent<Resource> | undefined;
+  /** Null once the event has had a listener. */
+  unheard: ByEvent<Unheard | null> | undefined;
+  /** The subject, from its creation or a step until its state is read. The collector would otherwise leave an outdated state. */
+  held: object | undefined;
+  /** Whether it was let go before its state was first read, because it had ended. */
+  hasEndedEarly = false;
   /** The next three fields belong to the registry. */
   readonly watches: Watch[] = [];
   subject: WeakRef<object> | undefined;
   /** The pass in which its state was last read. 0 has it read after this turn. */
   pass = 0;
-  #events: Record<string, EventFacts | undefined> | undefined;
-  #eventCount = 0;
-
-  factsOf(event: string): EventFacts | undefined {
-    return this.#events?.[event];
-  }
-
-  /** As {@link factsOf}, but adds the event if there is room. */
-  addFacts(event: string): EventFacts | undefined {
-    this.#events ??= createObject(null) as Record<string, EventFacts>;
-    if (this.#events[event] === undefined && this.#eventCount++ < maxEvents) this.#events[event] = createObject(null);
-    return this.#events[event] ?? refuse('events');
-  }
 }

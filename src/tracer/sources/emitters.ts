@@ -31,8 +31,10 @@ export const emitterSource: Feature = {
         // The constructor of a duplex stream can call it once for each side.
         if (resource?.createdNs !== undefined) return;
         if (resource !== undefined) resource.createdNs = recorder.clock.time;
-        if (resource !== undefined && type.family !== undefined) resource.origin = stacks.capture(type.created, 2);
-        created.publish(resource, emitter, type);
+        if (resource === undefined || type.family === undefined) return void created.publish(resource, emitter, type);
+        const hasRoom = type.holdNewStream(resource, emitter);
+        if (hasRoom) resource.origin = stacks.capture(type.created, 2);
+        created.publish(hasRoom ? resource : undefined, emitter, type);
       },
     });
     subscribe(name, 'child_process', ({ process: child }) => {

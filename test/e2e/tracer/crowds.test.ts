@@ -46,8 +46,9 @@ it('behind 10,000 emitters, the trace names the limit', async () => {
   expect(header.gaps).toEqual([expect.stringMatching(/limit of emitters, streams and handles to follow \(\d{4} left out\)/)]);
 });
 
-it('a stuck write is recorded behind 1,000 idle streams, with the id of its stream', async () => {
-  const trace = await traceOf(`globalThis.kept = Array.from({ length: 1000 }, () => new PassThrough());
+it('a stuck write is recorded behind 150 idle and 1,000 ended streams, with the id of its stream', async () => {
+  const trace = await traceOf(`globalThis.kept = Array.from({ length: 150 }, () => new PassThrough());
+for (let count = 0; count < 1000; count++) new PassThrough().destroy();
 const sink = new Writable({ write() {} });
 sink.write('a');
 sink.write('b');`);
@@ -57,11 +58,43 @@ sink.write('b');`);
 });
 
 it('a stream whose origin was refused is described when the program touches it, and counted if it is blocked', async () => {
-  const trace = await traceOf(`globalThis.kept = Array.from({ length: 1500 }, () => new Writable({ write() {} }));
-for (const sink of kept.slice(-10)) for (const chunk of 'ab') sink.write(chunk);`);
+  const trace = await traceOf(`for (let count = 0; count < 1500; count++) new Writable().destroy();
+for (const sink of (globalThis.kept = Array.from({ length: 100 }, () => new Writable({ write() {} })))) for (const chunk of 'ab') sink.write(chunk);`);
   expect(recordedThingsOf(trace).length).toBeLessThan(1000);
   expect(createCheckReport(trace, null).left).toContainEqual(
     expect.objectContaining({ kind: 'stream', place: expect.objectContaining({ line: 3 }) }),
   );
   expect(trace.header.gaps).toEqual([expect.stringContaining('limit of lines to find from stacks')]);
+});
+
+it('the listeners of 40 other events take no room from a missed one', async () => {
+  const trace = await traceOf(`const bus = new EventEmitter();
+for (let topic = 0; topic < 40; topic++) bus.on('topic' + topic, () => {});
+bus.emit('ready');
+bus.on('ready', () => {});`);
+  expect(observationsOf(trace, 'lateListener')).toMatchObject([{ event: 'ready' }]);
+});
+
+it('the late listeners that Node.js adds for 150 requests reach no limit', async () => {
+  const trace = await traceOf(`const http = require('node:http');
+let left = 150;
+const next = () => (left-- > 0 ? http.get('http://127.0.0.1:' + server.address().port, (response) => response.resume().on('end', next)) : server.close());
+const server = http.createServer((request, response) => response.end()).listen(0, '127.0.0.1', next);`);
+  expect(trace.header.gaps).toEqual([]);
+});
+
+it('streams that have ended are let go before their callback is over', async () => {
+  const { header } = await traceOf(`require('node:v8').setFlagsFromString('--expose-gc');
+for (let count = 0; count < 400; count++) Object.assign(new PassThrough(), { data: new Array(25_000).fill(0.5) }).destroy();
+process.nextTick(() => {
+  require('node:vm').runInNewContext('gc')();
+  process.exitCode = Math.round(process.memoryUsage().heapUsed / 1e6);
+});`);
+  expect(header.ended.code).toBeGreaterThan(1);
+  expect(header.ended.code).toBeLessThan(40);
+});
+
+it('a file is read without a call of the program’s own process.cwd', async () => {
+  const { header } = await traceOf("process.cwd = () => { process.exitCode = 3; }; require('node:fs').readFileSync('app.cjs');");
+  expect(header.ended.code).toBe(0);
 });

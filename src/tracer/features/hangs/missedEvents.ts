@@ -1,10 +1,12 @@
 // Records that the first listener of an event comes after the event has been emitted, by whatever code.
 
-import { apply } from '../../base/intrinsics.ts';
+import { apply, SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import type { Resource } from '../../resources/resource.ts';
+import { ByEvent } from '../../resources/resource.ts';
+import type { Share } from '../../resources/stackBudget.ts';
 import { streamState } from '../../resources/states.ts';
 import { stateOfAwaitedEnd } from '../../resources/streamStates.ts';
 import { classOf } from '../../sources/emitterClasses.ts';
@@ -13,6 +15,9 @@ import { nameEvent } from '../messages/names/naming.ts';
 import { onlyForwards } from './forwarders.ts';
 import { watchObstacle } from './obstacles.ts';
 
+const maxEvents = 32;
+/** The shares that have shown a listener of the user. Node.js adds late listeners for each request, and the others are presumed to be those. */
+const sharesOfUser = new SafeWeakMap<Share, true>();
 const webSocketOpen = 1;
 /** The code of Node.js that only passes a listener on. */
 const passesListener = /^node:(?:events|stream\/promises|internal\/(?:readline\/interface|streams\/(?:readable|end-of-stream)))$/;
@@ -25,11 +30,14 @@ export const missedEvents: Feature = {
   start: (tracer) => ({
     unheard(resource, emitter, event) {
       const { clock } = tracer.recorder;
-      const facts = resource.createdNs === undefined ? undefined : resource.addFacts(event);
-      if (facts?.unheard) facts.unheard.count++;
-      if (facts === undefined || facts.unheard !== undefined) return;
+      if (resource.createdNs === undefined) return;
+      resource.unheard ??= new ByEvent();
+      const known = resource.unheard.get(event);
+      if (known) known.count++;
+      if (known !== undefined) return;
+      if (resource.unheard.size === maxEvents) return refuse('events');
       const firstNs = clock.keepingReading(() => clock.read());
-      facts.unheard = { count: 1, firstNs, frame: tracer.stacks.capture(classOf(emitter).emitted.of(event))?.[0] };
+      resource.unheard.set(event, { count: 1, firstNs, frame: tracer.stacks.capture(classOf(emitter).emitted.of(event))?.[0] });
     },
     listening: (resource, emitter, event) => resource?.createdNs !== undefined && checkListener(tracer, resource, emitter, event),
   }),
@@ -38,16 +46,18 @@ export const missedEvents: Feature = {
 function checkListener(tracer: Tracer, resource: Resource, emitter: object, event: string): void {
   const { recorder, stacks } = tracer;
   if (!recorder.hasFullDetail) return;
-  const facts = resource.factsOf(event);
-  const unheard = facts?.unheard;
-  if (unheard) facts.unheard = null;
+  const unheard = resource.unheard?.get(event);
+  if (unheard) resource.unheard!.set(event, null);
   const isFinal = hasPassed(emitter, event);
   const isUnread = event === 'end' && !isFinal && streamState(emitter, '_readableState')?.flowing === null;
   if (!(unheard || isFinal || isUnread)) return;
-  const frames = stacks.capture(classOf(emitter).missed.of(event));
-  if (frames === undefined) return isUnread ? watchObstacle(tracer, emitter, undefined, stateOfAwaitedEnd) : refuse('lines');
-  if (frames.length === 0) return;
+  const share = classOf(emitter).missed.of(event);
+  const frames = stacks.capture(share);
+  if (frames === undefined && isUnread) watchObstacle(tracer, emitter, undefined, stateOfAwaitedEnd);
+  else if (frames === undefined && sharesOfUser.has(share)) refuse('lines');
+  if (frames?.[0] === undefined) return;
   const { isDirect, isFinished } = judgeCallees(emitter, stacks.places!.callerAndCallees().through);
+  if (isDirect && !isFinished) sharesOfUser.set(share, true);
   if (isUnread && isDirect) watchObstacle(tracer, emitter, frames[0], stateOfAwaitedEnd);
   if (!unheard && !isFinal) return;
   recorder.observe('lateListener', stacks.siteOf(frames[0]), {

@@ -25,8 +25,6 @@ export class History implements Watch {
   readonly #resource: Resource;
   readonly #kind: ThingKind;
   readonly #read: ReadState;
-  /** The subject, from each step until its state has been read. The collector would otherwise leave an outdated one. */
-  #held: object | undefined;
   #state = idle;
   #events = 0;
   #writes = 0;
@@ -55,7 +53,7 @@ export class History implements Watch {
     const { recorder, stacks } = this.#tracer;
     const { id, origin } = this.#resource;
     this.#isDescribed = true;
-    this.#held = subject;
+    this.#resource.held = subject;
     const fields = {
       thing: id,
       thingKind: this.#kind,
@@ -79,11 +77,11 @@ export class History implements Watch {
     if (step === 'close') this.#state = closed;
     resource.pass = 0;
     if (!recorder.hasFullDetail || (this.#events >= maxEvents && !lastEvents[step])) return;
-    if (!this.#isDescribed && frame === undefined) return;
-    const subject = resource.subject!.deref()!;
-    if (!this.#isDescribed) this.#describe(subject, '', resource.createdNs ?? 0);
+    if (!this.#isDescribed && (frame === undefined || this.#state === closed || resource.hasEndedEarly)) return;
+    const subject = resource.held ?? resource.subject?.deref();
+    if (!this.#isDescribed) this.#describe(subject!, '', resource.createdNs ?? 0);
     this.#events++;
-    this.#held = this.#state === closed ? undefined : subject;
+    if (this.#state !== closed) resource.held = subject;
     recorder.observe('thingStep', stacks.siteOf(frame), { thing: resource.id, step, amount, detail });
   }
 
@@ -99,11 +97,9 @@ export class History implements Watch {
   }
 
   /** A stream that the collector has taken keeps its last state: nothing has read it. */
-  update(alive: object | undefined): boolean {
+  update(subject: object | undefined): boolean {
     const { recorder } = this.#tracer;
-    const subject = this.#held ?? alive;
-    this.#held = undefined;
-    if (subject === undefined && this.#state !== closed && this.#kind !== 'listeners') return false;
+    if (subject === undefined && this.#state !== closed && this.#kind !== 'listeners' && !this.#resource.hasEndedEarly) return false;
     // At level `watch`, states have no records, and readers rely on none after it.
     if (!recorder.hasFullDetail) this.#state = closed;
     const state = subject === undefined || this.#state === closed ? closed : this.#read(subject, this.#writes);
@@ -111,9 +107,9 @@ export class History implements Watch {
     if (isLasting && !this.#isDescribed) {
       if (this.#recordHandOver === undefined) omit(this.#tracer, subject!);
       else recorder.clock.keepingReading(() => this.#describe(subject!, '', this.#resource.createdNs ?? 0));
-      this.#held = undefined;
     }
-    this.#lacksLine = countLackingLine(this.#lacksLine, isLasting && !this.#isDescribed);
+    // No report lists a stream that only a library has written to and not ended.
+    this.#lacksLine = countLackingLine(this.#lacksLine, isLasting && !this.#isDescribed && state.step !== 'unended');
     if (this.#isDescribed) this.#recordState(state);
     else if (state === closed) this.#state = closed;
     return state !== closed;

@@ -2,9 +2,10 @@
 
 import { dataProperty, symbolOf } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
-import { Resource } from '../../resources/resource.ts';
+import { ByEvent, Resource } from '../../resources/resource.ts';
 import { Share } from '../../resources/stackBudget.ts';
 import { countOfEmitter, type ReadState } from '../../resources/states.ts';
+import type { UserFrames } from '../../resources/userStacks.ts';
 import type { Feature } from '../../sources/feature.ts';
 import { nameEvent } from '../messages/names/naming.ts';
 import { History, historyOf } from './history.ts';
@@ -23,20 +24,21 @@ export const listenerCounts: Feature = {
     const { recorder, registry, stacks } = tracer;
     // Node.js itself often has a few listeners for an event, so the long lists have a share of their own.
     const [ofShort, ofLong] = [new Share(), new Share()];
+    const startList = (owner: object, event: string, frames: UserFrames, countOf: CountListeners): History | undefined => {
+      const emitter = registry.add(owner);
+      const list = new Resource();
+      list.origin = frames;
+      emitter.listenerLists ??= new ByEvent();
+      emitter.listenerLists.set(event, list);
+      return new History(tracer, list, 'listeners', readerOf(countOf, event)).start(owner, nameEvent(tracer, event));
+    };
     const add = (owner: object, event: string, count: number, countOf: CountListeners): void => {
       if (count < minCount || (count > maxDenseCount && (count & (count - 1)) !== 0) || !recorder.isFollowing) return;
-      const known = historyOf(registry.of(owner)?.factsOf(event)?.listeners);
+      const known = historyOf(registry.of(owner)?.listenerLists?.get(event));
       if (known?.takes('add') === false) return;
       const frames = stacks.capture(count < maxDenseCount ? ofShort : ofLong, 2);
       if (frames === undefined && known === undefined && count > maxDenseCount) refuse('lines');
-      const facts = frames?.[0] && registry.add(owner).addFacts(event);
-      if (frames === undefined || facts === undefined) return;
-      if (facts.listeners === undefined) {
-        facts.listeners = new Resource();
-        facts.listeners.origin = frames;
-        new History(tracer, facts.listeners, 'listeners', readerOf(countOf, event)).start(owner, nameEvent(tracer, event));
-      }
-      historyOf(facts.listeners)?.step('add', frames[0], '', count);
+      if (frames?.[0] !== undefined) (known ?? startList(owner, event, frames, countOf))?.step('add', frames[0], '', count);
     };
     const key = symbolOf(new EventTarget(), 'kEvents')!;
     const countOfTarget: CountListeners = (target, event) =>

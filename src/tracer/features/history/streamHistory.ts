@@ -2,11 +2,12 @@
 
 import { basename } from 'node:path';
 import type { ThingStep } from '../../../model/kinds/thingKinds.ts';
+import { Budget } from '../../base/budget.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { EmitterClass } from '../../resources/emitterClass.ts';
-import { createAdmission } from '../../resources/registry.ts';
 import type { Resource } from '../../resources/resource.ts';
+import { ByEvent } from '../../resources/resource.ts';
 import { Share } from '../../resources/stackBudget.ts';
 import { idle } from '../../resources/states.ts';
 import { stateOfWebStream } from '../../resources/webStreamStates.ts';
@@ -23,6 +24,9 @@ const stepsByEvent: Readonly<Record<string, ThingStep | undefined>> = Object.ass
   spawn: 'start',
   exit: 'exit',
 });
+
+/** With more events, an emitter forgets the lines of its earlier listeners. */
+const maxListenerLines = 1000;
 
 export const streamHistory: Feature = {
   name: 'history',
@@ -51,14 +55,15 @@ export const streamHistory: Feature = {
       },
       emitting(resource, emitter, event, args) {
         recordEvent(historyOf(resource), emitter, event, args[2]);
-        const line = event === 'data' || event === 'pipe' || event === 'unpipe' ? undefined : resource.factsOf(event)?.listener;
+        const line = event === 'data' || event === 'pipe' || event === 'unpipe' ? undefined : resource.listenerLines?.get(event);
         if (line !== undefined) (historyOf(registry.of(args[1])) ?? historyOf(registry.of(args[2])))?.handOver(line, event, resource);
       },
       listening(resource, emitter, event) {
         const frame = stacks.capture(classOf(emitter).listened.of(event))?.[0];
-        const facts = frame && registry.add(emitter).addFacts(event);
-        if (frame === undefined || facts === undefined) return;
-        facts.listener = frame;
+        if (frame === undefined) return;
+        const owner = registry.add(emitter);
+        if (owner.listenerLines === undefined || owner.listenerLines.size === maxListenerLines) owner.listenerLines = new ByEvent();
+        owner.listenerLines.set(event, frame);
         if (event === 'data' || event === 'readable') historyOf(resource)?.step('listen', frame, event);
       },
     };
@@ -73,10 +78,10 @@ function recordEvent(history: History | undefined, emitter: object, event: strin
   history.step(step, undefined, typeof detail === 'string' ? basename(detail) : '');
 }
 
-/** A web stream is followed from its first use. */
+/** A web stream is followed from its first use. The burst is small, because each stays alive until the running callback ends. */
 function followWebStreams(tracer: Tracer): Listening {
   const { recorder, registry, stacks } = tracer;
-  const [admission, share] = [createAdmission(), new Share()];
+  const [admission, share] = [new Budget(200, 20e6), new Share()];
   const follow = (stream: object, isNew: boolean): History | undefined => {
     const resource = recorder.isFollowing ? (registry.admit(stream, admission) ?? omit(tracer, stream)) : undefined;
     if (resource === undefined || resource.createdNs !== undefined) return historyOf(resource);

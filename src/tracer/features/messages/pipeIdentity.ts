@@ -1,7 +1,9 @@
 // Creates the keys of Unix sockets and stdio pipes, from which replay matches both ends of a connection.
 
-import { constants, fstatSync, type Stats, statSync } from 'node:fs';
+import { constants, type Stats } from 'node:fs';
 import { resolve } from 'node:path';
+import { fstatUnobserved } from '../../base/fstatUnobserved.ts';
+import { statSync } from '../../base/originalFs.ts';
 import { ownerOf } from '../../base/properties.ts';
 import type { Identity, StreamHandle } from './streams.ts';
 
@@ -13,7 +15,7 @@ const descriptorId = (fd: number): string => `fd${fd}`;
 /** Device and inode of an open pipe or socket, which are the same in all processes; null for any other descriptor. */
 function openFileId(fd: number): string | null {
   try {
-    const stats = fstatSync(fd);
+    const stats = fstatUnobserved(fd);
     // Windows has no such id, and Node.js denies there that anything is a pipe. The ends are matched by process and descriptor.
     if (isWindows) return (stats.mode & constants.S_IFMT) === pipeType ? descriptorId(fd) : null;
     return stats.isFIFO() || stats.isSocket() ? fileIdOf(stats) : null;
@@ -90,7 +92,7 @@ export class PipeIdentities {
   opened(handle: object, fd: number): void {
     const file = openFileId(fd);
     if (file === null || this.#externalPipes.has(file)) return;
-    const role = fstatSync(fd).isFIFO() ? 'f' : 'c';
+    const role = fstatUnobserved(fd).isFIFO() ? 'f' : 'c';
     this.#connected.set(handle, { transport: 'pipe', key: `${process.pid}.${fd}${role} ${file}` });
   }
 

@@ -140,7 +140,6 @@ function installFileWatchMarks({ recorder, resources, contract }: Tracer): void 
 
 /** Includes other runs, because two recorded programs would wake each other. */
 function isInRecording(path: string, runFolder: string): boolean {
-  // It throws if the current folder was deleted.
-  const file = attempt(() => absolutePath(path)) ?? path;
+  const file = absolutePath(path);
   return (file + sep).startsWith(runFolder + sep) || file.includes(sep + tracesFolderName + sep);
 }
