@@ -2,7 +2,7 @@
 //
 // `observe` is for code that only looks at a call. `intercept` and `interceptNew` are for code that changes or surrounds it.
 
-import { guarded, type Part } from './guard.ts';
+import { fail, guarded, type Part } from './guard.ts';
 import { apply, defineProperty, getOwnPropertyDescriptor, getPrototypeOf, hasOwn, SafeWeakMap } from './intrinsics.ts';
 import { type Class, createNamedClass } from './namedClasses.ts';
 import { dataProperty } from './properties.ts';
@@ -106,11 +106,18 @@ function createWrapped(original: Method): Wrapped {
   return wrapped;
 }
 
-/** @returns the value for `lowerLimit` */
+/**
+ * Calling the observers through `guarded` would cost a server 1.5 %. Only `fail` needs it, because the stack may be almost full.
+ * @returns the value for `lowerLimit`
+ */
 function enterWrapper({ observers, raisesLimit }: Wrapped, self: unknown, args: readonly unknown[]): number {
   for (let at = 0; at < observers.length; at++) {
     const { part, before } = observers[at]!;
-    if (before !== undefined) guarded(part, before, self as never, args);
+    try {
+      before?.(self as never, args);
+    } catch (error) {
+      guarded(part, fail, part, error);
+    }
   }
   return raisesLimit ? raiseLimit() : 0;
 }
@@ -118,7 +125,11 @@ function enterWrapper({ observers, raisesLimit }: Wrapped, self: unknown, args: 
 function leaveWrapper({ observers }: Wrapped, self: unknown, args: readonly unknown[], result: unknown): unknown {
   for (let at = 0; at < observers.length; at++) {
     const { part, after } = observers[at]!;
-    if (after !== undefined) guarded(part, after, self as never, args, result);
+    try {
+      after?.(self as never, args, result);
+    } catch (error) {
+      guarded(part, fail, part, error);
+    }
   }
   return result;
 }

@@ -1,12 +1,12 @@
 // The one budget for stacks. Each purpose may use a fraction of what is still free, so frequent ones can't starve rare ones.
 //
-// For example, a large share alone gets about 350 stacks at once, and then 28 a second. It gets fewer beside other busy shares.
+// For example, a large share alone gets about 350 stacks at once, and then 14 a second. It gets fewer beside other busy shares.
 
 import { createObject } from '../base/intrinsics.ts';
 
 const capacity = 6000;
-/** All uses fade by this factor in each period, so a thread reads fewer than 480 stacks a second in the long run. */
-const fading = 0.996;
+/** All uses fade by this factor in each period, so a thread reads fewer than 240 stacks a second in the long run. */
+const fading = 0.998;
 const periodNs = 50e6;
 type ShareSize = 'large' | 'small';
 const fractions: Record<ShareSize, number> = { large: 1 / 16, small: 1 / 128 };
