@@ -8,7 +8,9 @@ import { SharedBuffers } from './sharedBuffers.ts';
 
 /** Undefined if the thread has no shared memory. */
 export const sharedBuffersOf: (tracer: Tracer) => SharedBuffers | undefined = shared(({ recorder, launch }) =>
-  guarded('shared memory', () => new SharedBuffers(recorder, workerThreads.threadId, launch.memoryFlag)),
+  typeof SharedArrayBuffer === 'undefined'
+    ? undefined
+    : guarded('shared memory', () => new SharedBuffers(recorder, workerThreads.threadId, launch.memoryFlag)),
 );
 
 export const sharedMemory: Feature = {
