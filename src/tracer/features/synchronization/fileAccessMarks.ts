@@ -4,6 +4,7 @@
 
 import { constants } from 'node:fs';
 import { sep } from 'node:path';
+import { attempt } from '../../../model/attempt.ts';
 import type { FileMode } from '../../../model/kinds/thingKinds.ts';
 import { maskUrls } from '../../../model/texts/secrets.ts';
 import { isInPackage } from '../../../model/userCode.ts';
@@ -98,7 +99,8 @@ export class FileAccessMarks {
       return this.#mark(openFile.isRead ? read : written, openFile.file);
     }
     if (this.#openPaths.size === 0) return;
-    const file = this.#recorder.withoutRecording(() => descriptorPaths.find(descriptor, this.#openPaths));
+    // It throws for a descriptor that is not open.
+    const file = this.#recorder.withoutRecording(() => attempt(() => descriptorPaths.find(descriptor, this.#openPaths)));
     const counts = file === undefined ? undefined : this.#openPaths.get(file);
     if (file === undefined || counts === undefined) return this.#recordMiss();
     this.#misses = 0;
