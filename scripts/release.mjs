@@ -3,7 +3,7 @@
 //
 //   npm run release -- --base-url URL    see package.mjs
 
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -13,7 +13,14 @@ import { addonName } from './addonSources.mjs';
 import { crossBuild, releasePlatforms, requireZig } from './crossBuild.mjs';
 import { runNpm } from './npmEnvironment.mjs';
 
-const soaks = ['rules', 'installation', 'conformance', 'thorough', 'nodes'];
+/** The soak tests that a release must pass, with the environment variables that set their length. */
+const soaks = {
+  installation: {},
+  'rules/corpus': {},
+  'rules/levels': {},
+  'explore/conformance': { RUNS: '400' },
+  nodes: { TEST_THOROUGH: 'false' },
+};
 const out = resolve('build/release');
 /** No part of the npm package. Without `src`, the script `prepare` does not build dist/ again, which would delete the addons. */
 const notCopied = ['.git', 'build', 'node_modules', 'src', 'test', 'tools'];
@@ -33,6 +40,14 @@ function checkVersion() {
     throw new Error(
       `Each release needs a new version. package.json has ${version}, which must be the first section of CHANGELOG.md and no other.`,
     );
+}
+
+/** @type {() => void} */
+function runSoaks() {
+  for (const [name, variables] of Object.entries(soaks)) {
+    const { status } = spawnSync(process.execPath, ['test/soak/run.ts', name], { stdio: 'inherit', env: { ...process.env, ...variables } });
+    if (status !== 0) throw new Error(`The soak test ${name} has failed, so nothing is released. Repeat it with: npm run soak -- ${name}`);
+  }
 }
 
 /** @type {(baseUrl: string | undefined) => string} */
@@ -72,7 +87,7 @@ try {
   rmSync(out, { recursive: true, force: true });
   mkdirSync(out, { recursive: true });
   runScript('scripts/build.mjs');
-  for (const name of soaks) runScript('test/soak/run.ts', name);
+  runSoaks();
   for (const platform of releasePlatforms) {
     console.log(`Building the addon for ${platform}`);
     crossBuild(platform, 'dist/native');

@@ -16,15 +16,15 @@ jobs:
       names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v6
-      - name: Four soak tests at night, and all on Sundays or on request
+      - name: Four parts at night, and a job for each part on Sundays or on request
         id: list
         env:
           IS_NIGHTLY: ${{ github.event.schedule == '17 2 * * 1-6' }}
         run: |
           if [ "$IS_NIGHTLY" = true ]; then
-            names='["thorough","rules","levels","services"]'
+            names='["thorough","corpus","levels","services"]'
           else
-            names=$(basename --suffix .soak.ts test/soak/*.soak.ts | jq --raw-input . | jq --slurp --compact-output .)
+            names=$(basename --suffix .soak.ts test/soak/*.soak.ts test/soak/*/*.soak.ts | jq --raw-input . | jq --slurp --compact-output .)
           fi
           echo "names=$names" >> "$GITHUB_OUTPUT"
 
@@ -55,3 +55,5 @@ jobs:
       - run: npm run soak -- "$NAME"
         env:
           NAME: ${{ matrix.name }}
+          # A release runs only the usual variants on the other versions of Node.js.
+          TEST_THOROUGH: ${{ matrix.name == 'nodes' }}

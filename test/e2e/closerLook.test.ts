@@ -74,7 +74,7 @@ it('the critical path has no wait for a callback that was scheduled at level wat
     file,
     'setTimeout(() => {\n  for (const start = Date.now(); Date.now() - start < 250; );\n  setTimeout(() => {}, 300);\n}, 50);',
   );
-  const trace = await startDirectly(nodes[0].path, file, { level: 'watch', thresholds: { lookNs: neverNs } }).trace;
+  const trace = await startDirectly(process.execPath, file, { level: 'watch', thresholds: { lookNs: neverNs } }).trace;
   expect(trace.header.level).toBe('mixed');
   expect([...criticalPath(trace)].filter(({ what, name }) => what === 'waited' && name === 'callback')).toEqual([]);
 });
@@ -170,7 +170,7 @@ it.each(switchings)(
 );
 
 it('a connection that outlasts changes of the level has no message that arrives after the next one was sent', async () => {
-  const run = startDirectly(nodes[0].path, join(programs, 'levels/keepAlive.mjs'), { level: 'watch' });
+  const run = startDirectly(process.execPath, join(programs, 'levels/keepAlive.mjs'), { level: 'watch' });
   let changes = 0;
   const timer = setInterval(() => lookCloser(run.folder, changes++ % 2 === 0 ? 3600e9 : 0), 170);
   const lines = linesOf(await run.trace.finally(() => clearInterval(timer)));

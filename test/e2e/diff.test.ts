@@ -1,9 +1,10 @@
-// `trace-concurrency diff` on real runs. `npm run soak -- flaky` covers more kinds of flaky tests, and Vitest.
+// `trace-concurrency diff` on real runs.
 
 import { expect, it } from 'vitest';
 import { createDiffReport, type DiffReport } from '../../src/cli/diff/diffReport.ts';
 import { diffMarkdown } from '../../src/cli/diff/diffText.ts';
-import { rankOfCause } from '../support/flakyTests.ts';
+import { flakyTests, rankOfCause } from '../support/flakyTests.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { makeFolder, runCli } from '../unit/cli/commandLine.ts';
 import { record as recordHere } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
@@ -25,6 +26,10 @@ process.exit();`;
 
 it('diff names both lines of a flaky test among the first three differences, despite hundreds of harmless swaps', async () => {
   expect(await rankOfCause('noisyCache.test.mjs', 'node:test')).toBeLessThanOrEqual(3);
+});
+
+it.each(onlyThorough(...flakyTests))('diff names the cause of %s among the first three differences, under two runners', async (file) => {
+  for (const runner of ['node:test', 'Vitest'] as const) expect(await rankOfCause(file, runner)).toBeLessThanOrEqual(3);
 });
 
 it('diff ignores folders, process ids, ports, timestamps and moved lines, but not an added await or another status', async () => {

@@ -11,8 +11,8 @@ import { record } from './support/record.ts';
 import { programs } from './support/runs.ts';
 
 describe.each(nodes)('findings under Node $version', ({ path }) => {
-  // `npm run soak -- rules` does this for the version that runs the tests.
-  it.each(path === process.execPath ? [] : corpus)('%s has exactly the findings that its comments announce', async (program) => {
+  // `npm run soak -- corpus` does this for the version that runs the tests.
+  it.concurrent.each(path === process.execPath ? [] : corpus)('%s has exactly the findings that its comments announce', async (program) => {
     expect(await checkAtAnySpeed(program, path)).toMatchObject({ missed: [], unexpected: [] });
   });
 

@@ -33,7 +33,7 @@ const realPrograms: readonly RealProgram[] = [
   },
 ];
 
-/** Only `npm run soak -- nodes` runs these on all versions of Node. */
+/** Only `npm run soak -- nodes` runs these on the other versions of Node. */
 const morePrograms: readonly RealProgram[] = [
   {
     name: 'a pool of the npm package piscina',

@@ -1,8 +1,8 @@
-// Runs the tests that trace programs on all supported Node versions. `npm test` runs most of them on one version only.
+// Runs the test files that depend on the version of Node.js on the supported versions that `npm test` leaves out.
 
 import { findTestFiles, runSuites } from './runSuites.ts';
 import type { SoakResult } from './soak.ts';
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
-  yield await runSuites(findTestFiles(/\/support\/nodes\.ts'/), { TEST_ALL_NODES: 'true', TEST_THOROUGH: 'true' });
+  yield await runSuites(findTestFiles(/\bnodes\b.* from '.*\/support\/nodes\.ts'/), { TEST_OTHER_NODES: 'true' });
 }

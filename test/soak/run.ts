@@ -1,23 +1,36 @@
 // `npm run soak -- NAME…` runs long tests that take minutes and gigabytes. The exit code is 1 if a check failed.
+//
+// A soak test is one file, or a folder with a file for each of its parts. `readers` selects that folder, and `fuzz` one part of it.
 
-import { readdirSync } from 'node:fs';
-import type { Soak } from './soak.ts';
+import { globSync } from 'node:fs';
+import type { Soak, SoakResult } from './soak.ts';
 
-const folder = import.meta.dirname;
-const names = readdirSync(folder).flatMap((file) => /^(.+)\.soak\.ts$/.exec(file)?.[1] ?? []);
+const suffix = '.soak.ts';
+const paths = globSync(`**/*${suffix}`, { cwd: import.meta.dirname })
+  .map((file) => file.replaceAll('\\', '/').slice(0, -suffix.length))
+  .sort();
+const pathsOf = (name: string): readonly string[] => paths.filter((path) => path === name || path.split('/').includes(name));
 const requested = process.argv.slice(2);
-const unknown = requested.filter((word) => !names.includes(word));
+const unknown = requested.filter((name) => pathsOf(name).length === 0);
 
 if (unknown.length > 0) {
-  console.error(`Unknown soak test ${unknown.join(', ')}. Available: ${names.join(', ')}.`);
+  console.error(`Unknown soak test ${unknown.join(', ')}. Available: ${paths.join(', ')}.`);
   process.exit(2);
 }
 
-for (const name of requested.length > 0 ? requested : names) {
-  console.log(`\n${name} (Node ${process.version}, ${process.platform} ${process.arch})`);
-  const { soak } = (await import(`./${name}.soak.ts`)) as { soak: Soak };
-  for await (const { text, hasPassed } of soak()) {
-    console.log(`${hasPassed ? '  ' : '✗ '}${text}`);
-    if (!hasPassed) process.exitCode = 1;
+function report({ text, hasPassed }: SoakResult): void {
+  console.log(`${hasPassed ? '  ' : '✗ '}${text}`);
+  if (!hasPassed) process.exitCode = 1;
+}
+
+for (const path of requested.length > 0 ? new Set(requested.flatMap(pathsOf)) : paths) {
+  console.log(`\n${path} (Node ${process.version}, ${process.platform} ${process.arch})`);
+  const startedMs = performance.now();
+  try {
+    const { soak } = (await import(`./${path}${suffix}`)) as { soak: Soak };
+    for await (const result of soak()) report(result);
+  } catch (error) {
+    report({ text: String(error instanceof Error ? error.stack : error), hasPassed: false });
   }
+  console.log(`${path} took ${Math.round((performance.now() - startedMs) / 1000)} s`);
 }

@@ -14,8 +14,8 @@ export const allNodes: readonly TestedNode[] = [
   { version: '26', path: pathIn('NODE_26') },
 ];
 
-/** The version that runs the tests. `npm run soak -- nodes` runs the same tests on all versions, which takes much longer. */
-export const nodes: readonly TestedNode[] = allNodes.filter(({ version }) => version === '24' || process.env.TEST_ALL_NODES === 'true');
+/** The version that runs the tests. Under `npm run soak -- nodes`, these are the other supported versions instead. */
+export const nodes: readonly TestedNode[] = allNodes.filter(({ version }) => (process.env.TEST_OTHER_NODES === 'true' ? version !== '24' : version === '24'));
 
 function pathIn(variable: 'NODE_22' | 'NODE_26'): string {
   const path = process.env[variable];

@@ -1,0 +1,83 @@
+// Traces the clients in tools/libraries against Postgres, Redis, MariaDB and MongoDB, also over TLS and Unix sockets, and all their bugs and twins.
+
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import {
+  checkBroker,
+  checkClients,
+  checkExplanation,
+  checkFindings,
+  checkOutcomes,
+  explanations,
+  serviceFolder,
+} from '../../support/serviceCases.ts';
+import { findProgram, host, type ServiceServer, startMariaDb, startMongoDb, startPostgres, startRedis } from '../../support/serviceServers.ts';
+import { attempt, type SoakResult } from '../soak.ts';
+
+const root = join(import.meta.dirname, '../../..');
+const ssl = { rejectUnauthorized: false };
+
+/** Returns the path of `mongod`, which Debian does not have. */
+function install(): string {
+  for (const need of ['libraries', 'redis', 'postgres'])
+    execFileSync(process.execPath, [join(root, 'scripts/provide.mjs'), need], { cwd: root });
+  if (!findProgram('mariadbd')) execFileSync('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'mariadb-server']);
+  const prefix = join(root, 'build/mongodb');
+  const found = findProgram('mongod') ?? [join(prefix, 'bin/mongod')].find(existsSync);
+  if (found === undefined) execFileSync('micromamba', ['create', '-y', '-q', '-p', prefix, '-c', 'conda-forge', 'mongodb']);
+  return found ?? join(prefix, 'bin/mongod');
+}
+
+export async function* soak(): AsyncGenerator<SoakResult, void> {
+  const mongod = install();
+  const folder = mkdtempSync(join(tmpdir(), 'services-soak-'));
+  const servers: ServiceServer[] = [];
+  try {
+    for (const start of [() => startPostgres(true), () => startRedis(), () => startRedis(true), startMariaDb, () => startMongoDb(mongod)])
+      servers.push(await start());
+    yield* checkAll(servers, folder);
+  } finally {
+    await Promise.all(servers.map((server) => server.stop()));
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+async function* checkAll(
+  [postgres, redis, redisTls, mysql, mongodb]: readonly ServiceServer[],
+  folder: string,
+): AsyncGenerator<SoakResult, void> {
+  const services = {
+    postgres: { host, port: postgres!.port, user: 'postgres' },
+    redis: { host, port: redis!.port },
+    mysql: { host, port: mysql!.port, user: 'root', database: 'test' },
+    mongodb: { url: `mongodb://${host}:${mongodb!.port}` },
+  };
+  const path = join(redis!.folder, 'redis.sock');
+  const variants: Readonly<Record<string, readonly object[]>> = {
+    pgPool: [{}, { ssl }, { host: postgres!.folder }],
+    pgClient: [{}],
+    knex: [{}],
+    postgresJs: [{}, { ssl }, { onread: false }, { prepare: false }],
+    ioredis: [{}, { protocol: 2 }, { enableAutoPipelining: true }, { port: redisTls!.port, tls: ssl }, { path }],
+    nodeRedis: [{}, { RESP: 2 }, { socket: { host, port: redisTls!.port, tls: true, ...ssl } }, { socket: { path } }],
+    mysql: [{}, { ssl }, { socketPath: join(mysql!.folder, 'mysql.sock') }],
+    mariadb: [{}, { ssl }, { keepEof: true }, { pipelining: false }],
+    mongodb: [{}],
+  };
+  for (const [name, clients] of Object.entries(variants))
+    for (const client of clients)
+      yield await attempt(`${name} ${JSON.stringify(client)}`, () => checkClients([name], { services, folder, client }));
+  yield await attempt('broker', () => checkBroker({ services, folder }));
+  for (const name of Object.keys(explanations))
+    yield await attempt(`explanation of ${name}`, () => checkExplanation(name, { services, folder }));
+  for (const name of casesOf('outcomes')) yield await attempt(`outcomes of ${name}`, () => checkOutcomes(name, { services, folder }));
+  for (const program of ['transactions', 'loads'])
+    for (const name of casesOf(program)) yield await attempt(name, () => checkFindings(program, [name], { services, folder }));
+}
+
+function casesOf(program: string): readonly string[] {
+  const source = readFileSync(join(serviceFolder, `${program}.mjs`), 'utf8');
+  return Array.from(source.matchAll(/^ {2}async (\w+)\(\) \{$/gm), ([, name]) => name!);
+}
