@@ -2,7 +2,7 @@
 
 import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { brotliCompressSync, constants } from 'node:zlib';
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 
 const labs = ['threads', 'messages', 'agreement', 'cloud'];
 /** In the order in which they are offered. */
@@ -13,7 +13,7 @@ const excluded = /(^|\/)node_modules\/|^template\.json$/;
 const binary = /\.(png|jpg|webp)$/;
 
 /** Quality 11 takes more than twice as long and saves 2%. Quality 9 is 8% larger, and the package is close to its maximum size. */
-const brotliOptions = { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } };
+const quality = 10;
 
 function readFile(path, source) {
   if (binary.test(path)) return { path, source };
@@ -51,9 +51,23 @@ function packTemplate(id) {
   return { id, ...template, files: [...own, ...copied].map((file) => ('source' in file ? storePicture(id, file) : file)) };
 }
 
+/** Compressing takes seconds, so the result of the last build is used again if it has the same text. @type {(text: string) => Buffer} */
+function compress(text) {
+  const file = `build/templateFiles-${quality}.br`;
+  try {
+    const previous = readFileSync(file);
+    if (brotliDecompressSync(previous).toString() === text) return previous;
+  } catch {
+    // There was no earlier build, or it was interrupted.
+  }
+  const compressed = brotliCompressSync(text, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
+  writeFileSync(file, compressed);
+  return compressed;
+}
+
 export function packTemplates() {
   const packed = templates.map(packTemplate);
   writeFileSync('dist/templates.json', JSON.stringify(packed.map(({ files, ...description }) => description)));
   // Unlike the ZIP format of the package, Brotli finds what the templates have in common.
-  writeFileSync('dist/templateFiles.br', brotliCompressSync(JSON.stringify(packed.map(({ files }) => files)), brotliOptions));
+  writeFileSync('dist/templateFiles.br', compress(JSON.stringify(packed.map(({ files }) => files))));
 }

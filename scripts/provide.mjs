@@ -13,7 +13,7 @@ const providers = {
   nodes: () => Object.fromEntries(Object.entries(ensureNodes()).map(([major, path]) => [`NODE_${major}`, path])),
   loaders: () => tools('loaders'),
   libraries: () => tools('libraries'),
-  runners: () => tools('runners/current'),
+  runners: () => ['runners/current', 'runners/oldest'].forEach(tools),
   vscode: () => void ensureVscode(),
   chromium: () => ({ CHROMIUM_PATH: ensureChromium() }),
   redis: () => void findOrInstall(['redis-server'], 'redis-server'),

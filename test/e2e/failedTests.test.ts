@@ -31,12 +31,6 @@ it.each([
   expect(collectFindings(trace).find(({ rule }) => rule === 'exited-early')?.severity).toBe(severity);
 });
 
-it('Mocha: a failure in CommonJS has its line, although the runner shortens the paths of its stack', async () => {
-  const files = { 'a.cjs': "it('adds', () => {\n  throw new Error('wrong');\n});" };
-  const trace = await recordProject(['node_modules/mocha/bin/mocha.js', '--timeout=0', 'a.cjs'], ensureRunners('current'), files);
-  expect(errorsOf(trace)).toEqual(['error a.cjs:2 Test "adds" failed: wrong']);
-});
-
 describe.each([['30', 'current'] as const, ...onlyThorough(['29', 'previous'])])('Jest %s', (_version, packages) => {
   const lines = [
     // It comes first, because a trace has only the first lines of a long output.
@@ -88,8 +82,15 @@ it.each([
       "describe('shop', () => { before((_done) => {}); it('loads', () => {}); });",
       "describe('cart', () => { beforeEach((_done) => {}); it('adds', () => {}); });",
       "it('is late', (_done) => {}).timeout(1);",
+      // A failure in CommonJS has its line, although the runner shortens the paths of its stack.
+      "it('throws', () => {\n  throw new Error('wrong');\n}).timeout(0);",
     ],
-    [/^error a.cjs:3 Test "is late" failed/, /^error a.cjs:2 Test "cart › adds" failed/, /^error a.cjs:1 Hook "shop › before all" failed/],
+    [
+      /^error a.cjs:3 Test "is late" failed/,
+      /^error a.cjs:5 Test "throws" failed: wrong$/,
+      /^error a.cjs:2 Test "cart › adds" failed/,
+      /^error a.cjs:1 Hook "shop › before all" failed/,
+    ],
   ],
   [
     'AVA',
@@ -100,12 +101,20 @@ it.each([
       "test.failing('is fixed', (t) => t.pass());",
       "test('hangs', () => new Promise(() => {}));",
       "test.serial('is late', (t) => new Promise(() => t.timeout(1)));",
+      // A rejection that a passing test handles late is information beside a failed test, and one that stays is an error.
+      "test('waits', async (t) => { const late = Promise.reject(new Error('wanted')); await turn(); await t.throwsAsync(late); });",
+      "test.serial('leaks', async (t) => { Promise.reject(new Error('leaked')); await turn(); t.pass(); });",
+      "test('fails', async (t) => { await turn(); await turn(); t.fail('wrong'); });",
+      'const turn = () => new Promise(setImmediate);',
     ],
     [
       /^error a.cjs:5 Test "is late" failed/,
       /^error a.cjs:2 Test "is empty"/,
       /^error a.cjs:3 Test "is fixed" failed: Test was expected to fail/,
       /^error a.cjs:4 Test "hangs"/,
+      /^error a.cjs:8 Test "fails"/,
+      /^error a.cjs:7 .*leaked/,
+      /^information a.cjs:6 .*wanted/,
     ],
   ],
   [
@@ -140,21 +149,6 @@ it('a runner that fails outside of its tests is an error, unlike a child that fa
   expect(errorsOf(trace)).toEqual([
     'error :undefined The test runner "mocha" failed with exit code 1 outside of any recorded test.',
     'information crash.cjs:1 Uncaught error: Error: wanted',
-  ]);
-});
-
-it('AVA: a rejection that a passing test handles late is information beside a failed test, and one that stays is an error', async () => {
-  const lines = [
-    "const { default: test } = require('ava'); const turn = () => new Promise(setImmediate);",
-    "test('waits', async (t) => { const late = Promise.reject(new Error('wanted')); await turn(); await t.throwsAsync(late); });",
-    "test.serial('leaks', async (t) => { Promise.reject(new Error('leaked')); await turn(); t.pass(); });",
-    "test('fails', async (t) => { await turn(); await turn(); t.fail('wrong'); });",
-  ];
-  const args = ['node_modules/ava/entrypoints/cli.js', '--timeout=5m', 'a.cjs'];
-  expect(errorsOf(await recordProject(args, ensureRunners('current'), { 'a.cjs': lines.join('\n') }))).toEqual([
-    expect.stringMatching(/^error a.cjs:4 Test "fails"/),
-    expect.stringMatching(/^error a.cjs:3 .*leaked/),
-    expect.stringMatching(/^information a.cjs:2 .*wanted/),
   ]);
 });
 

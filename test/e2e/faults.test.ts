@@ -126,7 +126,8 @@ const commit = (bug: string) => [
 
 it('a search finds the one crash that a two-phase commit needs, and replay repeats, varies and checks it', async () => {
   const { cwd, cli } = project();
-  const found = await cli(['explore', '--faults=crash', '--json', '--seed=20', ...commit('log')]);
+  // The second plan of this seed fails. The soak test `faults` searches for the same bug from the default seed.
+  const found = await cli(['explore', '--faults=crash', '--json', '--seed=27', ...commit('log')]);
   const { failure } = JSON.parse(found.stdout);
   expect([found.code, failure.cluster]).toMatchObject([
     1,

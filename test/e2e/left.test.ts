@@ -18,6 +18,7 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
+import { record } from './support/record.ts';
 import { commandLine, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
 import { untilAsleep } from './support/untilAsleep.ts';
 
@@ -46,6 +47,7 @@ function expectAnnounced(left: readonly ReportedLeft[], program: string, isStopp
   expect(found).toEqual(announced.map((text) => expect.stringMatching(patternOf(text))));
 }
 
+const recordWithSnapshot: typeof record = (args, options) => record(args, { ...options, takesHeapSnapshot: true });
 const leftOf = (path: string) => createCheckReport(loadTrace(path).trace, null).left;
 const snapshotsOf = (path: string) => observationsOf(loadTrace(path).trace, 'heapSnapshot').map(({ outcome }) => outcome);
 
@@ -64,7 +66,7 @@ async function start(cwd: string, ...args: string[]) {
 
 describe.each(nodes)('under Node $version', ({ path }) => {
   it('a run ends with what is still there, and each thing has its history', async () => {
-    const { trace: file } = await runTraced(['--no-heap-snapshot', 'leftovers.mjs'], { node: path, cwd: makeProject() });
+    const { trace: file } = await record(['leftovers.mjs'], { node: path, cwd: makeProject() });
     const { trace } = loadTrace(file);
     const { left } = createCheckReport(trace, null);
     expectAnnounced(left, 'leftovers.mjs');
@@ -91,7 +93,7 @@ describe.each(nodes)('under Node $version', ({ path }) => {
   });
 
   it('work without an await is left at the line that has started it', async () => {
-    const { trace } = loadTrace((await runTraced(['callbacks.mjs'], { node: path, cwd: makeProject() })).trace);
+    const { trace } = loadTrace((await recordWithSnapshot(['callbacks.mjs'], { node: path, cwd: makeProject() })).trace);
     const { left } = createCheckReport(trace, null);
     expectAnnounced(left, 'callbacks.mjs');
     expect(left.find(({ kind }) => kind === 'stream')?.related).toMatchObject([
@@ -106,7 +108,7 @@ describe.each(nodes)('under Node $version', ({ path }) => {
   });
 
   it('a tidy program leaves nothing, and gets no heap snapshot', async () => {
-    const { trace } = await runTraced(['tidy.mjs'], { node: path, cwd: makeProject() });
+    const { trace } = await recordWithSnapshot(['tidy.mjs'], { node: path, cwd: makeProject() });
     expect([leftOf(trace), snapshotsOf(trace)]).toEqual([[], []]);
   });
 
@@ -167,12 +169,12 @@ setTimeout(() => { fs.writeSync(1, String(process.pid)); ${block} }, 100);`;
 });
 
 it('a call is left if its request is answered first, and a promise if a library waits for it in vain', async () => {
-  expectAnnounced(leftOf((await runTraced(['answered.mjs'], { node, cwd: makeProject() })).trace), 'answered.mjs');
+  expectAnnounced(leftOf((await recordWithSnapshot(['answered.mjs'], { node, cwd: makeProject() })).trace), 'answered.mjs');
 });
 
 it('the history of a lock has no release that was not recorded', async () => {
   const source = "const file = { lock: (_name, done) => setImmediate(done) };\nfile.lock('job', () => setImmediate(() => {}));";
-  const { trace } = await runTraced(['lock.cjs'], { node, cwd: makeProject({ 'lock.cjs': source }) });
+  const { trace } = await record(['lock.cjs'], { node, cwd: makeProject({ 'lock.cjs': source }) });
   const lock = reportHistory(loadTrace(trace).trace, 'lock.cjs:2').things.find(({ kind }) => kind === 'lock');
   expect(lock?.steps.map(({ message }) => message.split(',')[0])).toEqual(['requested', 'granted']);
 });
@@ -183,7 +185,7 @@ const byId = { [process.env.SECRET]: new (require('events'))() };
 void (async () => await new Promise((resolve) => jobs.push({ resolve })))();
 void (async () => await require('events').once(byId[process.env.SECRET], 'alert'))();
 globalThis.retained = () => [jobs, byId];`;
-  const { trace } = await runTraced(['members.cjs'], { node, cwd: makeProject({ 'members.cjs': source }), env });
+  const { trace } = await recordWithSnapshot(['members.cjs'], { node, cwd: makeProject({ 'members.cjs': source }), env });
   const holders = leftOf(trace).map(({ message }) => message.split('the wait: ')[1]);
   expect(holders.sort()).toEqual(['a listener for "alert" on byId[…] (members.cjs:2).', 'jobs (members.cjs:1).']);
 });
@@ -200,7 +202,7 @@ console.log(require(process.argv[1]).pipeSnapshot(process.argv[2], 'gone.ctrace-
 });
 
 it.runIf(process.platform === 'linux')('"check" says in one line that its output cannot be written', async () => {
-  const { trace } = await runTraced(['empty.cjs'], { node, cwd: makeProject({ 'empty.cjs': '' }) });
+  const { trace } = await record(['empty.cjs'], { node, cwd: makeProject({ 'empty.cjs': '' }) });
   const { code, stderr } = await run('sh', ['-c', '"$@" > /dev/full', 'sh', node, commandLine, 'check', trace], {});
   expect([code, stderr]).toEqual([2, expect.stringMatching(/^trace-concurrency: stdout: cannot be written: .*\n$/)]);
 });
@@ -213,7 +215,7 @@ child.on('exit', (_, signal) => console.log(signal));
 globalThis.large = Array.from({ length: 8 }, () => new Array(1e6).fill(0.5));
 void (async () => await new Promise(() => {}))();`,
   });
-  const { trace, stdout } = await runTraced(['parent.cjs'], { node, cwd, env });
+  const { trace, stdout } = await recordWithSnapshot(['parent.cjs'], { node, cwd, env });
   expect([stdout, snapshotsOf(trace)]).toEqual(['SIGTERM\n', ['too large']]);
   expect(createCheckReport(loadTrace(trace).trace, null).leftNotes).toEqual([expect.stringContaining('gets no snapshot unless you ask')]);
 });
@@ -221,7 +223,7 @@ void (async () => await new Promise(() => {}))();`,
 it('ten thousand streams take few records, and their number is a lower bound', async () => {
   const source =
     "const { Readable } = require('stream');\nfor (let count = 0; count < 1e4; count++) new Readable({ read() {} }).push('text');";
-  const { trace } = await runTraced(['--level', 'full', 'many.cjs'], { node, cwd: makeProject({ 'many.cjs': source }) });
+  const { trace } = await recordWithSnapshot(['--level', 'full', 'many.cjs'], { node, cwd: makeProject({ 'many.cjs': source }) });
   expect(loadTrace(trace).trace.observations.length).toBeLessThan(1000);
   expect(leftOf(trace)).toMatchObject([{ message: expect.stringMatching(/^At least \d+ streams \(Readable\) have unread data/) }]);
 });

@@ -15,7 +15,9 @@ export const allNodes: readonly TestedNode[] = [
 ];
 
 /** The version that runs the tests. Under `npm run soak -- nodes`, these are the other supported versions instead. */
-export const nodes: readonly TestedNode[] = allNodes.filter(({ version }) => (process.env.TEST_OTHER_NODES === 'true' ? version !== '24' : version === '24'));
+export const nodes: readonly TestedNode[] = allNodes.filter(({ version }) =>
+  process.env.TEST_OTHER_NODES === 'true' ? version !== '24' : version === '24',
+);
 
 function pathIn(variable: 'NODE_22' | 'NODE_26'): string {
   const path = process.env[variable];

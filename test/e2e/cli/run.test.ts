@@ -60,7 +60,7 @@ describe('run', () => {
 
   it('passes all arguments after the program name, and does not change its environment', async () => {
     const folder = makeFolder({ 'app.cjs': 'console.log(JSON.stringify([process.argv.slice(2), process.execArgv, process.env]))' });
-    const env = { PATH: process.env.PATH, NODE_OPTIONS: '--no-warnings' };
+    const env = { PATH: process.env.PATH, XDG_CACHE_HOME: process.env.XDG_CACHE_HOME, NODE_OPTIONS: '--no-warnings' };
     const words = ['--out', 'x', '--', '--json', 'a b'];
     const plain = await start(folder, process.execPath, ['app.cjs', ...words], env).ended;
     const traced = await start(folder, process.execPath, [commandLine, 'run', '--quiet', 'app.cjs', ...words], env).ended;

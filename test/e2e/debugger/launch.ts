@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { onTestFinished } from 'vitest';
+import { openCacheFolder } from '../../../src/host/files/cacheFolder.ts';
 import { programEnvironment } from '../../../src/host/launch/prepareRun.ts';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { type LaunchContract, noLimits } from '../../../src/model/contract/launch.ts';
@@ -13,7 +14,7 @@ import { testManifest } from '../../support/recordStream.ts';
 import { makeFolder, root } from '../support/runs.ts';
 import { Debuggee } from './debuggee.ts';
 
-const cache = makeFolder();
+const cache = openCacheFolder(process.env) ?? makeFolder();
 
 /** The environment of a program that records into `folder`. */
 export function tracedEnvironment(folder: string, { level = 'full', ...rest }: Partial<LaunchContract> = {}): NodeJS.ProcessEnv {

@@ -8,6 +8,7 @@ import { listAnnouncements, readAnnouncement } from '../../../src/host/auto/inbo
 import { adoptRun } from '../../../src/host/launch/adoptRun.ts';
 import { noLimits } from '../../../src/model/contract/launch.ts';
 import { withPreload } from '../../../src/model/contract/nodeOptions.ts';
+import { withCompileCache } from '../../support/compileCache.ts';
 import { nodes } from '../../support/nodes.ts';
 import { byEffort, isThorough } from '../../support/thorough.ts';
 import { record } from '../support/record.ts';
@@ -202,7 +203,7 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
       const [type, args, output, lack] = loader;
       const files = filesOf(type);
       const cwd = writeProject(files);
-      const alone = await run(node, args, { cwd });
+      const alone = await run(node, args, { cwd, env: withCompileCache });
       expect(alone).toEqual({ stdout: expect.stringContaining(output), stderr: '', code: 0, signal: null });
       for (const name of names) {
         const { trace, ...traced } = await ways[name](node, args, cwd);

@@ -74,8 +74,16 @@ export function exportLines(trace: string): readonly Line[] {
 
 /** Like {@link exportLines}, but only the lines of these types. Parsing the others can take longer than recording a large trace. */
 export function exportLinesOf(trace: string, ...types: readonly string[]): readonly Line[] {
-  const isWanted = new RegExp(`^\\{"type":"(?:${types.join('|')})"`);
+  const wanted = new RegExp(`^\\{"type":"(${types.join('|')})"`);
+  const unseen = new Set(types);
   const lines: Line[] = [];
-  for (const line of exportNdjson(loadTrace(trace).trace)) if (isWanted.test(line)) lines.push(JSON.parse(line) as Line);
+  for (const line of exportNdjson(loadTrace(trace).trace)) {
+    const type = wanted.exec(line)?.[1];
+    // The export has all lines of one type together.
+    if (type === undefined && unseen.size === 0) break;
+    if (type === undefined) continue;
+    unseen.delete(type);
+    lines.push(JSON.parse(line) as Line);
+  }
   return lines;
 }

@@ -6,8 +6,8 @@ import { findDivergence } from '../../../src/explore/divergence.ts';
 import { planFor } from '../../../src/explore/strategies.ts';
 import type { ScheduledCommand } from '../../../src/host/explore/scheduledCommand.ts';
 import { conformancePrograms, withConformanceProgram } from '../../support/scheduledRuns.ts';
-import { findNodes } from './exploring.ts';
 import type { SoakResult } from '../soak.ts';
+import { findNodes } from './exploring.ts';
 
 const replayEvery = 10;
 /** It terminates a busy worker, whose last step a replay does not control. */

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bankFiles, bankStory } from '../../support/flakyBank.ts';
 import { ensureRunners } from '../../support/runners/packages.ts';
-import { exploreAndReplay, findNodes } from './exploring.ts';
 import type { SoakResult } from '../soak.ts';
+import { exploreAndReplay, findNodes } from './exploring.ts';
 
 const replays = Number(process.env.REPLAYS ?? 20);
 const files = { ...bankFiles, 'package.json': JSON.stringify({ type: 'module', jest: { transform: { '\\.ts$': '@swc/jest' } } }) };

@@ -9,7 +9,15 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checksumsOf } from '../../../src/explore/cluster/compareRuns.ts';
 import type { ExplorationReport } from '../../../src/model/schedule/report.ts';
-import { lockstepPrograms, printedBy, raftClients, raftServers, raftTemplate, usualRules, withSession } from '../../support/simulatedRuns.ts';
+import {
+  lockstepPrograms,
+  printedBy,
+  raftClients,
+  raftServers,
+  raftTemplate,
+  usualRules,
+  withSession,
+} from '../../support/simulatedRuns.ts';
 import { attempt, commandLine, type SoakResult } from '../soak.ts';
 
 const runs = process.env.FAULT_RUNS ?? '1000';

@@ -3,8 +3,8 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { exploreAndReplay } from './exploring.ts';
 import type { SoakResult } from '../soak.ts';
+import { exploreAndReplay } from './exploring.ts';
 
 const replays = 100;
 

@@ -13,7 +13,15 @@ import {
   explanations,
   serviceFolder,
 } from '../../support/serviceCases.ts';
-import { findProgram, host, type ServiceServer, startMariaDb, startMongoDb, startPostgres, startRedis } from '../../support/serviceServers.ts';
+import {
+  findProgram,
+  host,
+  type ServiceServer,
+  startMariaDb,
+  startMongoDb,
+  startPostgres,
+  startRedis,
+} from '../../support/serviceServers.ts';
 import { attempt, type SoakResult } from '../soak.ts';
 
 const root = join(import.meta.dirname, '../../..');

@@ -8,7 +8,9 @@ import { join } from 'node:path';
 import { attempt, commandLine, type SoakResult, watchRun, workloads } from '../soak.ts';
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
-  const peers = execFileSync(process.execPath, [join(import.meta.dirname, '../../../scripts/ensureTools.mjs'), 'peers'], { encoding: 'utf8' });
+  const peers = execFileSync(process.execPath, [join(import.meta.dirname, '../../../scripts/ensureTools.mjs'), 'peers'], {
+    encoding: 'utf8',
+  });
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-soak-'));
   try {
     for (const level of ['full', 'watch']) {

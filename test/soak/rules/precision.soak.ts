@@ -9,9 +9,9 @@ import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { commandLine, root, run } from '../../e2e/support/runs.ts';
 import { env } from '../../support/runners/checkRunner.ts';
+import type { SoakResult } from '../soak.ts';
 import { heldOut, type Programs, tuning } from './precision/programs.ts';
 import { trueFindings } from './precision/trueFindings.ts';
-import type { SoakResult } from '../soak.ts';
 
 /** Keeps the copy of each package for inspection, next to its `.ctrace` and `.log`. */
 const output = join(root, 'build/precision');

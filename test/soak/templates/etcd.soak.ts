@@ -6,9 +6,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { attempt, commandLine, type SoakResult, watchRun } from '../soak.ts';
 import { generateRequests } from './etcdRequests.ts';
 import { type Answer, type KeyValueServer, startRaft, startServer } from './raftServer.ts';
-import { attempt, commandLine, type SoakResult, watchRun } from '../soak.ts';
 
 const port = 20_470;
 

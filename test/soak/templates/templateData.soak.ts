@@ -8,8 +8,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { startRaft } from './raftServer.ts';
 import { attempt, commandLine, type SoakResult, watchRun } from '../soak.ts';
+import { startRaft } from './raftServer.ts';
 
 const earlierCommit = '65a7b36e';
 const port = 20_480;

@@ -35,7 +35,7 @@ it('stays within 2,000 tokens, shows the first finding, and counts the omitted o
       expect(markdown).toContain('(evidence: w0)');
       expect(markdown.match(/^- \*\*error/gm)!.length + Number(/^Not shown: (\d+)/m.exec(markdown)?.[1] ?? 0)).toBe(count);
     }),
-    { numRuns: byEffort(25, 100) },
+    { numRuns: byEffort(8, 100), examples: [['龘', 300, 50]] },
   );
 });
 

@@ -2,7 +2,7 @@
 
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { makeRunId } from '../../../src/host/launch/prepareRun.ts';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { type RunUpdate, tailRun } from '../../../src/host/runFolder/tailRun.ts';
@@ -135,11 +135,20 @@ describe('tailRun', () => {
     const stepped = writeRunFolder([{ pid: 5_000_010, startNs: 100, frames: [bytes(1)] }]);
     const machine = { ...manifest.machine, unsampled: 'the run is simulated' };
     writeManifest(stepped, { ...manifest, runId: makeRunId(), machine, savedNs: 200 });
+    const startMs = performance.now();
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(startMs);
+    onTestFinished(() => clock.mockRestore());
+    const pollsAt = (ms: number) => {
+      clock.mockReturnValue(startMs + ms);
+      return new Promise((resume) => setTimeout(resume, 250));
+    };
     const simulated = follow(stepped);
     await simulated.waitFor(() => simulated.presents.length > 0);
-    const { waitFor, end } = follow(folder);
-    await new Promise((resume) => setTimeout(resume, 3000));
+    const { waitFor, end, updates } = follow(folder);
+    await waitFor(() => updates.some(({ kind }) => kind === 'frames'));
+    await pollsAt(3000);
     expect(end()).toBeUndefined();
+    await pollsAt(10_000);
     await waitFor(() => end() !== undefined);
     expect(end()).toMatchObject({ how: 'abandoned' });
     expect([simulated.end(), simulated.presents]).toMatchObject([undefined, [{ present: { savedNs: 200 } }]]);

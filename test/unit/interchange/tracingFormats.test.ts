@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { ImportError } from '../../../src/interchange/import/importError.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { activityOutcomes } from '../../../src/model/vocabulary.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { arrowsOf, imported, marksOf, spansOf } from './otherTools.ts';
 
 const start = 1_750_000_000_000_000;
@@ -116,7 +117,7 @@ describe('the import of Jaeger and Zipkin', () => {
       }
       expect(trace.header.hasUnreadRecords).toBe(false);
     });
-    fc.assert(property, { numRuns: 200 });
+    fc.assert(property, { numRuns: byEffort(100, 200) });
   });
 });
 

@@ -15,6 +15,7 @@ import { sliceDiagram } from '../../../src/layout/diagram/sliceDiagram.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 import { allTime } from '../../../src/viewmodel/statistics/laneTimes.ts';
 import { arbitrarySteps, type NodeStep, runOfAnnotations, traceOfAnnotations, traceOfThreads } from '../../support/nodeRuns.ts';
+import { byEffort } from '../../support/thorough.ts';
 
 const toggled = fc.subarray(['ping', 'pong', '']);
 const drawnPoints = ({ shown }: Arrangement) => [...shown.keys()].filter((point) => shown[point] >= shownCode.drawn);
@@ -45,7 +46,7 @@ describe('properties', () => {
         expect([counts.after, counts.before + counts.concurrent + counts.after]).toEqual([after.length, points.length - 1]);
       }
     });
-    fc.assert(property, { numRuns: 60 });
+    fc.assert(property, { numRuns: byEffort(30, 60) });
   });
 
   it('every cut is consistent: it has the send of each of its receives', () => {
@@ -92,7 +93,7 @@ describe('properties', () => {
       expect(counted + folded.arrows.filter(({ fromX }) => isOutside(fromX)).length).toBe(open.arrows.length);
       folds += folded.folds.length;
     });
-    fc.assert(property, { numRuns: 40 });
+    fc.assert(property, { numRuns: byEffort(20, 40) });
     expect(folds).toBeGreaterThan(10);
   });
 });

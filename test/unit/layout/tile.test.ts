@@ -57,7 +57,8 @@ describe('layoutTile', () => {
           const start = trace.slices.startNs.at(slice);
           const end = trace.slices.endNs.at(slice);
           if (end - start < request.nsPerPixel || end < request.fromNs || start > request.toNs) continue;
-          expect(drawn).toContain(`${slice} ${rowOfTask(index, expandedLayout, trace.slices.task[slice])}`);
+          const place = `${slice} ${rowOfTask(index, expandedLayout, trace.slices.task[slice])}`;
+          if (!drawn.has(place)) expect.fail(`The slice and row ${place} are not drawn.`);
         }
       }),
       { numRuns: 12 },

@@ -10,6 +10,7 @@ import { type Records, unknownAwaited } from '../../../src/model/wire/records.ts
 import { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { decodeRecords, type RawRecord, RecordBytes } from '../../support/fuzz/recordFormat.ts';
 import { recordLog } from '../../support/recordLog.ts';
+import { byEffort } from '../../support/thorough.ts';
 
 type Call = (into: Records) => void;
 
@@ -203,7 +204,7 @@ describe('RecordWriter and RecordReader', () => {
         new RecordReader().read(writeAll(calls), records);
         expect(lines).toEqual(logOf(calls));
       }),
-      { numRuns: 300 },
+      { numRuns: byEffort(100, 300) },
     );
   });
 

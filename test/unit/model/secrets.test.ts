@@ -1,22 +1,12 @@
 // Masking of secrets in command lines, names and URLs.
 
+import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { maskCommand, maskText, maskUrls } from '../../../src/model/texts/secrets.ts';
 
 /** Splits at single spaces, so that a command is easy to read. `_` stands for a space within an argument. */
 const split = (line: string): readonly string[] => line.split(' ').map((argument) => argument.replaceAll('_', ' '));
-
-/** In microseconds, the least of three runs. It is at least one tick of the coarsest clock, which is that of Windows. */
-function cpuTimeOf(texts: readonly string[]): number {
-  const times = [1, 2, 3].map(() => {
-    const before = process.cpuUsage();
-    for (const text of texts) maskCommand([text]);
-    const { user, system } = process.cpuUsage(before);
-    return user + system;
-  });
-  return Math.max(16_000, Math.min(...times));
-}
 
 describe('maskCommand', () => {
   it.each([
@@ -154,11 +144,11 @@ describe('maskCommand', () => {
   });
 
   it.each(['a-', '"', "'", 'a:', '://', '--key=', '?a', '?a=', '\\', 'a ', '\\"', 'key: ', '&[a', 'token1', 'a=', '//a:', '://a:', ',a='])(
-    'does work in proportion to the length of a text of %j',
+    'finishes a text of %j that is too long for quadratic work',
     (part) => {
-      // The same number of characters in both. If the work were quadratic, the long text would take 64 times as much.
-      const short = cpuTimeOf(Array.from({ length: 64 }, () => part.repeat(500)));
-      expect(cpuTimeOf([part.repeat(64 * 500)]) / short).toBeLessThan(12);
+      const text = ''.padEnd(1_000_000, part);
+      // Quadratic work would take minutes. Unlike the timeout of a test, this one can interrupt a regular expression.
+      expect(runInNewContext('mask()', { mask: () => maskCommand([text]) }, { timeout: 60_000 })).toHaveLength(1);
     },
   );
 });

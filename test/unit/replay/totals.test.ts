@@ -17,6 +17,7 @@ import { programFrames, randomProgram } from '../../support/randomProgram.ts';
 import { type RandomRecord, randomRecords, withoutStops, writeRandomRecords } from '../../support/randomRecords.ts';
 import { framesOf } from '../../support/randomRuns.ts';
 import { recordedBytes, segmentOf, site, testManifest } from '../../support/recordStream.ts';
+import { byEffort } from '../../support/thorough.ts';
 
 /** The totals of a run with stops come from its trace. */
 const unstoppedRecords = randomRecords.map(withoutStops);
@@ -70,13 +71,13 @@ describe('totalsOf', () => {
       fc.property(randomProgram, fc.integer({ min: 1, max: 40 }), (steps, stepsPerFrame) => {
         expectSame([{ frames: programFrames(steps, stepsPerFrame), cutBytes: 0 }], level, removing);
       }),
-      { numRuns: 50 },
+      { numRuns: byEffort(25, 50) },
     );
     fc.assert(
       fc.property(unstoppedRecords, fc.integer({ min: 1, max: 9 }), (random, recordsPerFrame) => {
         expectSame([{ frames: framesOf({}, random, [recordsPerFrame]), cutBytes: 0 }], level, removing);
       }),
-      { numRuns: 50 },
+      { numRuns: byEffort(25, 50) },
     );
   });
 
@@ -88,7 +89,7 @@ describe('totalsOf', () => {
         );
         expectSame(segments, 'full');
       }),
-      { numRuns: 50 },
+      { numRuns: byEffort(25, 50) },
     );
   });
 

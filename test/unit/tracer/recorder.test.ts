@@ -76,8 +76,9 @@ describe.each([1, 2, 100])('Recorder, with up to %d mapped windows', (windows) =
     expect(toText(lines.at(-1)!)).toBe('end 3 0');
     expect(recorder.hasUnwritten).toBe(false);
     // Records after the end are ignored.
+    const written = readFileSync(path);
     for (let i = 0; i < calls; i++) recorder.begin().enter(recorder.now(), i);
-    expect(readLines(readFileSync(path))).toHaveLength(lines.length);
+    expect(readFileSync(path).equals(written)).toBe(true);
   });
 });
 

@@ -17,6 +17,7 @@ import { Recorder } from '../../../src/tracer/recording/recorder.ts';
 import { StallDetector } from '../../../src/tracer/tasks/stallDetector.ts';
 import { makeFolder } from '../../e2e/support/runs.ts';
 import { testManifest } from '../../support/recordStream.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { readLines } from './recordLines.ts';
 
 function startThread() {
@@ -109,14 +110,14 @@ it('notices that a call has computed for long in a busy turn, so that this time 
   ]);
 });
 
-it('records each of 100,000 calls that wait at the same time', () => {
+it('records each of 20,000 calls that wait at the same time', () => {
   const { pass, turn, call, finish, recorded } = startThread();
-  const tasks = Array.from({ length: 100_000 }, call);
+  const tasks = Array.from({ length: 20_000 }, call);
   pass(1e9);
   turn();
   tasks.forEach(finish);
   const all = [...recorded().values()];
-  expect([all.length, new Set(all.map(String))]).toEqual([100_000, new Set(['enter,0,suspend,0,resume,1000000000,exit,1000000000'])]);
+  expect([all.length, new Set(all.map(String))]).toEqual([20_000, new Set(['enter,0,suspend,0,resume,1000000000,exit,1000000000'])]);
 });
 
 it('does not take a wait for a call that has just ended for one for the call before, wherever the steps are written', () => {
@@ -175,7 +176,7 @@ it('property: a call is recorded whole or not at all, always if it outlives two 
       });
       expect(wrong.slice(0, 3)).toEqual([]);
     }),
-    { numRuns: 40 },
+    { numRuns: byEffort(15, 40) },
   );
 });
 

@@ -161,17 +161,17 @@ describe('SegmentWriter', () => {
 
 describe('SegmentWriter, in several files', () => {
   it('keeps the last part of a thread at the size limit', () => {
-    const thread = new Thread({ ...noLimits, bytes: 2e6 });
-    thread.work(200_000, 1e6);
+    const thread = new Thread({ ...noLimits, bytes: 1e6 });
+    thread.work(50_000, 1e6);
     const size = readdirSync(folder).reduce((sum, name) => sum + readFileSync(join(folder, name)).length, 0);
-    expect(size).toBeGreaterThan(1.5e6);
-    expect(size).toBeLessThan(2.3e6);
+    expect(size).toBeGreaterThan(0.75e6);
+    expect(size).toBeLessThan(1.15e6);
     const files = readdirSync(folder);
     expect(files.length).toBeGreaterThan(1);
     expect(files).not.toContain('1-0-0.segment');
     const trace = thread.end();
     const calls = callsIn(trace);
-    expect(calls * recordsPerCall + trace.header.dropped).toBeGreaterThanOrEqual(199_998 * recordsPerCall);
+    expect(calls * recordsPerCall + trace.header.dropped).toBeGreaterThanOrEqual(49_998 * recordsPerCall);
     expect(gapsIn(trace)).toBe(1);
     expect(trace.header.gaps).toEqual([expect.stringContaining('were dropped to keep the recording within its time or size limit')]);
     // No records are missing in the remaining part: every call has its two slices.

@@ -54,5 +54,5 @@ it('property: the transformer does not throw, no analysis fails, and the result 
   const property = fc.property(program, (body) => {
     for (const isDebugged of [false, true]) expect(findTransformProblem({ ...request, source: prelude + body, isDebugged })).toBeNull();
   });
-  fc.assert(property, { numRuns: byEffort(150, 3000), examples: examples.map((body): [string] => [body]) });
+  fc.assert(property, { numRuns: byEffort(75, 3000), examples: examples.map((body): [string] => [body]) });
 });

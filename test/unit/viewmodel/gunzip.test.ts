@@ -14,8 +14,8 @@ describe('gunzip', () => {
     expect(Buffer.compare(new Uint8Array(await unpack(gzipSync(bytes))), bytes)).toBe(0);
   });
 
-  it('rejects a small file that contains hundreds of megabytes', async () => {
-    const large = gzipSync(Buffer.alloc(100 << 20), { strategy: constants.Z_RLE });
+  it('rejects a small file that contains more than 64 MiB', async () => {
+    const large = gzipSync(Buffer.alloc(65 << 20), { strategy: constants.Z_RLE });
     await expect(unpack(large)).rejects.toThrow(`byte 0: expected at most 67108864 bytes in ${large.length} compressed bytes, found more`);
   });
 });

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { matchMessages } from '../../../../src/replay/matching/matchMessages.ts';
+import { byEffort } from '../../../support/thorough.ts';
 import { pairsOf, type RecordPosition, SimulatedRun } from './simulatedRun.ts';
 
 const client = '127.0.0.1:5000';
@@ -86,7 +87,7 @@ describe('matchMessages, on datagrams', () => {
         expect(found.filter((pair) => !expected.includes(pair))).toEqual([]);
         if (isCalm) expect(found.toSorted()).toEqual(expected.toSorted());
       }),
-      { numRuns: 3000 },
+      { numRuns: byEffort(1000, 3000) },
     );
   });
 
