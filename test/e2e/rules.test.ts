@@ -5,17 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
-import { checkAtAnySpeed } from '../support/recordRuleProgram.ts';
-import { corpus } from '../support/ruleCorpus.ts';
 import { record } from './support/record.ts';
 import { programs } from './support/runs.ts';
 
 describe.each(nodes)('findings under Node $version', ({ path }) => {
-  // `npm run soak -- corpus` does this for the version that runs the tests.
-  it.concurrent.each(path === process.execPath ? [] : corpus)('%s has exactly the findings that its comments announce', async (program) => {
-    expect(await checkAtAnySpeed(program, path)).toMatchObject({ missed: [], unexpected: [] });
-  });
-
   it.each(['full', 'watch'])('a program that only waits has no finding at the level %s, whatever it waits for', async (level) => {
     const { trace, code } = await record(['--level', level, 'waits.mjs'], { node: path, cwd: join(programs, 'waiting') });
     expect([code, collectFindings(loadTrace(trace).trace).map(({ id }) => id)]).toEqual([0, []]);

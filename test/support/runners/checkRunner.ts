@@ -79,7 +79,7 @@ export function createProject(folder: string, { header, manifest, hasFeatures }:
 }
 
 /** Lines are sorted and have no times, because both vary between runs. */
-export function resultsOf({ stdout, stderr, code }: Ending, folder: string): { code: number | null; lines: string[]; files: string[] } {
+function resultsOf({ stdout, stderr, code }: Ending, folder: string): { code: number | null; lines: string[]; files: string[] } {
   const output = stripVTControlCharacters(`${stdout.replace(speedHints, '')}\n${stderr}`).replace(
     /(?:Start at|Duration|Time:|duration_ms).*| ?\(?[\d.]+ ?m?s\b\)?|\(node:\d+\)/g,
     '',
