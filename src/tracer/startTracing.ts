@@ -7,7 +7,7 @@ import type { Launch } from './base/takeLaunch.ts';
 import { createTracer } from './createTracer.ts';
 import { asyncCalls } from './features/asyncCalls.ts';
 import { attachedProcess } from './features/attach/installAttached.ts';
-import { outgoingCalls } from './features/calls/installCalls.ts';
+import { outgoingCalls } from './features/calls/outgoingCalls.ts';
 import { workOrigins } from './features/calls/workOrigins.ts';
 import { garbageCollections } from './features/eventLoop/gcSpans.ts';
 import { loopCounters } from './features/eventLoop/loopCounters.ts';
@@ -24,12 +24,16 @@ import { losses } from './features/losses.ts';
 import { failures } from './features/marks/failureMarks.ts';
 import { output } from './features/marks/outputMarks.ts';
 import { performanceMarks } from './features/marks/performanceMarks.ts';
+import { connectAttempts } from './features/messages/connectAttempts.ts';
+import { httpMessages } from './features/messages/httpMessages.ts';
 import { datagrams } from './features/messages/installDatagrams.ts';
-import { portMessages, socketMessages } from './features/messages/installMessages.ts';
+import { http2Messages } from './features/messages/installHttp2.ts';
+import { portMessages } from './features/messages/installPorts.ts';
+import { ipcChannels } from './features/messages/ipcChannels.ts';
+import { socketMessages } from './features/messages/socketMessages.ts';
 import { identity } from './features/nodes/followIdentity.ts';
 import { annotations } from './features/nodes/installAnnotations.ts';
 import { childProcesses } from './features/process/childProcesses.ts';
-import { threadExit } from './features/process/exit.ts';
 import { traits } from './features/process/readVariables.ts';
 import { runFacts } from './features/process/runFacts.ts';
 import { userChanges } from './features/process/userChange.ts';
@@ -38,8 +42,9 @@ import { serverRequests } from './features/requests/requests.ts';
 import { secondResponses } from './features/requests/secondResponses.ts';
 import { retainers } from './features/retainers/retainers.ts';
 import { serviceCommands } from './features/services/installServices.ts';
+import { fileAccesses } from './features/synchronization/fileAccessMarks.ts';
+import { fileWatchers } from './features/synchronization/fileWatchers.ts';
 import { aborts } from './features/synchronization/installAborts.ts';
-import { fileAccesses, fileWatchers } from './features/synchronization/installFileMarks.ts';
 import { sharedMemory } from './features/synchronization/installSynchronization.ts';
 import { testRunners } from './features/tests/installTests.ts';
 import { timerCancels } from './features/timers/timerCancels.ts';
@@ -48,24 +53,31 @@ import type { ModuleScope } from './loading/moduleScope.ts';
 import type { Recorder } from './recording/recorder.ts';
 import { emitterSource } from './sources/emitters.ts';
 import { type Feature, startFeature } from './sources/feature.ts';
+import { fileSource } from './sources/files.ts';
+import { httpSource } from './sources/http.ts';
+import { processSource } from './sources/process.ts';
+import { socketSource } from './sources/sockets.ts';
 import { streamSource } from './sources/streams.ts';
 import { topicOf } from './sources/topics.ts';
 import { webStreamSource } from './sources/webStreams.ts';
 
 /** The listeners of an event are called in this order. */
 const features: readonly Feature[] = [
+  processSource,
+  socketSource,
+  httpSource,
+  fileSource,
   asyncCalls,
   traits,
   runFacts,
-  threadExit,
   userChanges,
   timerCancels,
   output,
   performanceMarks,
   identity,
   annotations,
-  failures,
   testRunners,
+  failures,
   garbageCollections,
   childProcesses,
   sharedMemory,
@@ -73,10 +85,14 @@ const features: readonly Feature[] = [
   fileAccesses,
   aborts,
   workers,
-  serverRequests,
   outgoingCalls,
   portMessages,
   socketMessages,
+  connectAttempts,
+  ipcChannels,
+  httpMessages,
+  http2Messages,
+  serverRequests,
   datagrams,
   serviceCommands,
   openHandles,

@@ -305,6 +305,8 @@ const rows = {
   tracerVersion: { version: 'text' },
   /** So much has a limit of the tracer left out in the thread until now. Replay lists the last count under what is missing. */
   limitReached: { limit: tracerLimits as typeof tracerLimits, count: 'number' },
+  /** The `for await` loop that is running has derived the last promise itself, so it now waits. Replay ends its slice. */
+  loopWaits: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -10,7 +10,7 @@ export const maxNameLength = 40;
 export const maxNamesPerWrite = 64;
 /** Of the calls that have sent a message, the innermost ones are recorded. */
 export const maxPathCalls = 8;
-/** So many stacks the tracer reads for the names of a thread's messages before it slows down. */
+/** The tracer usually reads at least so many stacks for the names of a thread's messages before it slows down. */
 export const stackBurst = 2000;
 /** In `--values` and in `--state`. */
 export const maxValueFields = 16;

@@ -8,6 +8,8 @@ import type { ThreadTasks } from './threadTasks.ts';
 export class Reactions {
   readonly #thread: ThreadTasks;
   readonly #settling: Settling;
+  /** The loop that waits as soon as it has derived one more promise. */
+  #wrappingLoop: StackFrame | undefined;
 
   constructor(thread: ThreadTasks, settling: Settling) {
     this.#thread = thread;
@@ -24,7 +26,17 @@ export class Reactions {
     const isSettled = promises.has(parent) && promises.settleEvent[parent] >= 0;
     const promise = promises.add(parent, creator, nowNs, site, isSettled ? this.#findSubscribeEvent(top, site) : -1);
     if (top.forAwaitSite >= 0 && site === 0) top.awaitCandidates.push(promise);
+    if (top === this.#wrappingLoop) this.#thread.suspendIteration();
     return promise;
+  }
+
+  /** If the iterator has not returned a native promise, V8 first wraps the result in one whose parent is that of the function. */
+  loopWaits(): void {
+    const { stack, tasks } = this.#thread;
+    const { top } = stack;
+    if (top === undefined || top.forAwaitSite < 0) return;
+    if (top.lastAwaited === tasks.promise[top.task]) this.#wrappingLoop = top;
+    else this.#thread.suspendIteration();
   }
 
   /**

@@ -688,6 +688,7 @@ export class ThreadReplay implements Records {
       return this.messages.link(time, observation, () =>
         this.#event(time, eventCode.receive, '', this.messages.transportOf(observation.endpoint)),
       );
+    if (observation?.kind === 'loopWaits') return this.#reactions.loopWaits();
     if (observation?.kind === 'heapSnapshot') this.hasHeapSnapshot = true;
     if (observation?.kind === 'tlsSession') return this.messages.setSession(observation.endpoint, observation.session);
     if (observation === null || this.node.take(observation) || this.#observations === undefined) return;

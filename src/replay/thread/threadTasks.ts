@@ -333,6 +333,11 @@ export class ThreadTasks {
     while ((this.stack.top?.forAwaitSite ?? -1) >= 0) this.#endFrame(this.pop()!);
   }
 
+  /** The function at the top of the stack is known to wait in its `for await`. */
+  suspendIteration(): void {
+    this.#endFrame(this.pop()!);
+  }
+
   /** As {@link suspendIterations}, but only if they have subscribed to a promise. Until then, they may be calling their iterator. */
   suspendAwaitingIterations(): void {
     while ((this.stack.top?.forAwaitSite ?? -1) >= 0 && this.stack.top!.awaitCandidates.length > 0) this.#endFrame(this.pop()!);

@@ -1,12 +1,11 @@
 // Names the messages of a simulated thread with the tracer's namer, so that faults can be tied to them in runs without a trace.
 
-import type { MessageRecorder } from '../../tracer/features/messages/messageRecorder.ts';
-import { MessageNames } from '../../tracer/features/messages/names/messageNames.ts';
+import { MessageNames, type NameRecorder } from '../../tracer/features/messages/names/messageNames.ts';
 import { spelledParts } from '../../tracer/features/messages/names/nameTexts.ts';
 import { nameWrite } from '../../tracer/features/messages/names/nameWrite.ts';
 import { nameInData } from '../../tracer/features/messages/names/packetNames.ts';
 import { nameInValue } from '../../tracer/features/messages/names/valueNames.ts';
-import type { Stream } from '../../tracer/features/messages/streams.ts';
+import type { Stream } from '../../tracer/features/messages/stream.ts';
 import { spelling } from './loadedCode.ts';
 
 const maxLineBytes = 200;
@@ -17,8 +16,8 @@ function keep(name: string): number {
   return 0;
 }
 
-const recorder: Partial<MessageRecorder> = { hasFullDetail: true, clock: { time: 0 }, intern: keep, nameMessage: keep, observe() {} };
-const names = new MessageNames(recorder as MessageRecorder, spelling);
+const recorder: Partial<NameRecorder> = { hasFullDetail: true, clock: { time: 0 }, intern: keep, nameMessage: keep, observe() {} };
+const names = new MessageNames(recorder as NameRecorder, spelling);
 
 /** All of these return an empty text if they find no name. */
 export function nameDatagram(bytes: Uint8Array): string {

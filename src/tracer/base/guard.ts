@@ -57,6 +57,10 @@ export function guarded(
 }
 
 /** Listens to a diagnostics channel of Node.js. */
-export function subscribe(part: Part, name: string, listener: (message: Readonly<Record<string, unknown>>) => unknown): void {
-  channel(name).subscribe((message) => void guarded(part, listener, message as Readonly<Record<string, unknown>>));
+export function subscribe<Message = Readonly<Record<string, unknown>>>(
+  part: Part,
+  name: string,
+  listener: (message: Message) => unknown,
+): void {
+  channel(name).subscribe((message) => void guarded(part, listener, message as Message));
 }

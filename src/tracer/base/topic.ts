@@ -2,7 +2,7 @@
 
 import { guarded, type Part } from './guard.ts';
 
-/** While an event is published, its listeners share one stack. That is null until the first of them needs it. */
+/** The listeners of an event, and of those that it causes, share one stack. That is null until the first of them needs it. */
 export const currentEvent: { stack: readonly object[] | null | undefined } = { stack: undefined };
 
 export class Topic<Args extends unknown[]> {
@@ -15,14 +15,14 @@ export class Topic<Args extends unknown[]> {
   /** A listener that fails does not keep the event from the others. @returns whether any of them has returned true */
   publish(...args: Args): boolean {
     const listeners = this.#listeners;
-    const outer = currentEvent.stack;
+    const isOutermost = currentEvent.stack === undefined;
     let isTrue = false;
-    currentEvent.stack = null;
+    if (isOutermost) currentEvent.stack = null;
     try {
       for (let at = 0; at < listeners.length; at++)
         isTrue = guarded(listeners[at]!.part, listeners[at]!.listener, args[0], args[1], args[2], args[3], args[4]) === true || isTrue;
     } finally {
-      currentEvent.stack = outer;
+      if (isOutermost) currentEvent.stack = undefined;
     }
     return isTrue;
   }

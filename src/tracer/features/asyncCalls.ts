@@ -7,7 +7,7 @@ import { createHookEnabler } from '../tasks/programHooks.ts';
 import { installPromiseHooks } from '../tasks/promiseHooks.ts';
 import { createDebugging } from './debugging/createDebugging.ts';
 import { withObstacles } from './hangs/obstacleProbe.ts';
-import { listenersOf } from './messages/installMessages.ts';
+import { listenersOf } from './messages/listeners.ts';
 import { withFollowedState } from './nodes/followState.ts';
 import { annotationsOf } from './nodes/installAnnotations.ts';
 import { createFullProbes } from './probes/fullProbes.ts';
@@ -21,14 +21,14 @@ export const asyncCalls: Feature = {
   name: 'calls',
   level: 'watch',
   start(tracer) {
-    const { contract, recorder, resources, promises, stallDetector, loading } = tracer;
+    const { contract, recorder, resources, promises, loading } = tracer;
     const levels = levelsOf(tracer);
     const foreignTimers = new ForeignTimers(recorder, resources);
     const suspended = (site: number): void => loading?.unsettled.suspended(site);
-    const full = createFullProbes(recorder, promises, foreignTimers, suspended);
+    const full = createFullProbes(tracer, foreignTimers, suspended);
     const ofLevel = createLevelProbes(recorder, full, levels?.createProbes(suspended) ?? full);
     const probes = { ...ofLevel, l: guarded('calls', createFactProbe, tracer, ofLevel.l) ?? ofLevel.l };
-    const debugging = contract.isDebugged ? createDebugging({ contract, recorder, stallDetector, probes, loading }) : undefined;
+    const debugging = contract.isDebugged ? createDebugging(tracer, probes) : undefined;
     installProbes(debugging?.probes ?? probes, loading?.instrumentBundled);
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),

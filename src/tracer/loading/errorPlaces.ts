@@ -101,6 +101,11 @@ export class ErrorPlaces {
     return { frame: undefined, through };
   }
 
+  /** The frame that has called the tracer or a hook of V8, if it is in user code. */
+  directCaller(): Frame | undefined {
+    return this.#callSites.corrector.directCallerIn(this.#callSites.current());
+  }
+
   /** `isInstrumented`: whether the position is that in the running script, unlike those of {@link callers}. */
   placeOfFrame(frame: Frame, isInstrumented: boolean): ErrorPlace | undefined {
     return this.#placeOf(isInstrumented ? { ...frame, ...this.#files.get(frame.script)?.originalPosition(frame) } : frame, false);

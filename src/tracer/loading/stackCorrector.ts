@@ -76,6 +76,14 @@ export class StackCorrector {
     };
   }
 
+  directCallerIn(sites: readonly object[]): Frame | undefined {
+    for (let at = 0; at < sites.length; at++) {
+      const script = this.#scriptOf(sites[at]!);
+      if (script !== this.tracerFile && script !== 'node:internal/promise_hooks') return this.locateInUserCode(sites[at]!);
+    }
+    return undefined;
+  }
+
   /** Empty if it is anonymous. */
   functionNameOf(site: object): string {
     const name = this.#call('getFunctionName', site);

@@ -12,6 +12,8 @@ export const frameBytes = 65536;
 export interface FrameWriter {
   /** Maximum bytes of records that exist only in memory, and are lost if the process is killed. */
   readonly bufferBytes: number;
+  /** Whether a writer that buffers has been told to write each record at once. */
+  readonly isWritingThrough?: boolean;
   /** Whether there are records that {@link flush} would probably write. False after it has failed. */
   readonly hasUnwritten: boolean;
   /** Offset of the current frame in the file; 0 if it is not in the file and not in the given buffer. */

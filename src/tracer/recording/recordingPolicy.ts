@@ -1,15 +1,12 @@
 // Decides when a thread drops records (recording paused, rate limit) and when it rotates its file, and deletes the oldest files of the run.
 
-import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSegmentFileName, pauseFileName, type RecordingLimits } from '../../model/contract/launch.ts';
 import { expiredFiles, fullFileBytes, maxFileBytes, type SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
 import type { GapReason } from '../../model/vocabulary.ts';
 import { preserveStatValues } from '../base/fstatUnobserved.ts';
+import { readdirSync, statSync } from '../base/originalFs.ts';
 import { removeUnobserved } from '../base/removeUnobserved.ts';
-
-// Captured at startup, because the program may replace the functions of node:fs.
-const file = { list: readdirSync, stat: statSync };
 
 /** Minimum interval between checks whether recording is paused. Only a thread that records something checks: idle programs are not woken. */
 const minCheckIntervalNs = 100e6;
@@ -39,7 +36,7 @@ export class RecordingPolicy {
     if (time >= this.#nextCheckNs) {
       this.#nextCheckNs = time + minCheckIntervalNs;
       this.#checkFolder(() => {
-        this.#isPaused = file.stat(join(this.#folder, pauseFileName), { throwIfNoEntry: false }) !== undefined;
+        this.#isPaused = statSync(join(this.#folder, pauseFileName), { throwIfNoEntry: false }) !== undefined;
       });
     }
     if (this.#isPaused) return 'paused';
@@ -90,10 +87,10 @@ export class RecordingPolicy {
 }
 
 function listFiles(folder: string): readonly SegmentOnDisk[] {
-  return file.list(folder).flatMap((name) => {
+  return readdirSync(folder).flatMap((name) => {
     const parts = parseSegmentFileName(name);
     const path = join(folder, name);
-    const stat = parts === null ? undefined : file.stat(path, { throwIfNoEntry: false });
+    const stat = parts === null ? undefined : statSync(path, { throwIfNoEntry: false });
     return parts === null || stat === undefined ? [] : [{ path, bytes: stat.size, modifiedMs: stat.mtimeMs, ...parts }];
   });
 }

@@ -1,16 +1,12 @@
 // A thread's segment file: keeps it open, appends frames, and reserves space after them, so that a loss can be reported on a full disk.
 
-import { ftruncateSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { frameHeaderBytes, segmentHeader, segmentHeaderBytes } from '../../model/stored/segment.ts';
 import { fstatUnobserved, preserveStatValues } from '../base/fstatUnobserved.ts';
-import { closeSync, readFileSync } from '../base/originalFs.ts';
+import { closeSync, ftruncateSync, readFileSync, writeSync } from '../base/originalFs.ts';
 import { createSegment, type Descriptors, type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';
 import { openUntrusted } from './openUntrusted.ts';
-
-// Captured at startup, because the program may replace the functions of node:fs.
-const file = { stat: fstatUnobserved, truncate: ftruncateSync, write: writeSync };
 
 /** Bytes that are allocated after the last frame of each segment. A disk block, so it usually needs no additional space. */
 export const reservedFileBytes = 4096;
@@ -52,7 +48,7 @@ export class SegmentFile {
   #create(): number {
     if (!isRunFolder(dirname(this.#path), this.#runId)) throw new Error('The run has ended.');
     const descriptor = createSegment(this.#path, this.#descriptors);
-    const { ino, uid, dev } = file.stat(descriptor);
+    const { ino, uid, dev } = fstatUnobserved(descriptor);
     this.identity = { ino, uid };
     this.#device = dev;
     return descriptor;
@@ -61,7 +57,7 @@ export class SegmentFile {
   #isOpen(): boolean {
     if (this.#descriptor < 0) return false;
     try {
-      const { ino, dev, nlink } = file.stat(this.#descriptor);
+      const { ino, dev, nlink } = fstatUnobserved(this.#descriptor);
       if (ino === this.identity.ino && dev === this.#device) {
         if (nlink > 0) return true;
         // The run has ended and its folder was deleted. An open file would keep its disk space.
@@ -126,13 +122,13 @@ export class SegmentFile {
   }
 
   #write(bytes: Uint8Array, start: number): void {
-    for (let at = 0; at < bytes.length; ) at += file.write(this.#descriptor, bytes, at, bytes.length - at, start + at);
+    for (let at = 0; at < bytes.length; ) at += writeSync(this.#descriptor, bytes, at, bytes.length - at, start + at);
   }
 
   /** Releases the space after the last frame, except for the reserved bytes, which become zeros. Never throws. */
   release(): void {
     try {
-      file.truncate(this.#descriptor, this.end === 0 ? 0 : this.end + reservedFileBytes);
+      ftruncateSync(this.#descriptor, this.end === 0 ? 0 : this.end + reservedFileBytes);
       if (this.end > 0) this.#write(zeros, this.end);
     } catch {
       // The disk is full, or the file is not open.
@@ -143,7 +139,7 @@ export class SegmentFile {
   close(): void {
     if (!this.#isOpen()) return;
     try {
-      file.truncate(this.#descriptor, this.end);
+      ftruncateSync(this.#descriptor, this.end);
       this.#descriptors.close(this.#descriptor);
     } catch {
       // Readers ignore the zeros at the end.

@@ -141,7 +141,7 @@ export class SegmentWriter {
 
   /** Whether buffering is suspended. */
   get isWritingThrough(): boolean {
-    return this.#frames instanceof BufferedFrameWriter && this.#frames.isWritingThrough;
+    return this.#frames.isWritingThrough === true;
   }
 
   /** Flushes. From then on, writes each record at once, and tells readers that none can be lost. Does nothing for a mapped file. */

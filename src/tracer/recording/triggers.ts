@@ -1,14 +1,13 @@
 // Reports the events that make the launcher save a trace. The thread only creates a small file, so it never waits for the trace.
 
-import { closeSync, openSync, symlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { type RecordingLimits, textLimit } from '../../model/contract/launch.ts';
 import { type Trigger, type TriggerKind, triggerFileName } from '../../model/contract/triggers.ts';
 import type { Clock } from '../base/clock.ts';
+import { closeSync, openSync, symlinkSync, writeSync } from '../base/originalFs.ts';
 import { removeUnobserved } from '../base/removeUnobserved.ts';
 
 // Captured at startup, because the program may replace them.
-const file = { open: openSync, write: writeSync, close: closeSync, symlink: symlinkSync };
 const { stringify } = JSON;
 
 /** Minimum interval between two reports of one kind, which keeps them cheap if every request is slow. */
@@ -92,19 +91,19 @@ function createReport(path: string, text: string): void {
   try {
     writeReport(path, text);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') file.symlink(text, path);
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') symlinkSync(text, path);
   }
 }
 
 function writeReport(path: string, text: string): void {
-  const descriptor = file.open(path, 'wx', 0o600);
+  const descriptor = openSync(path, 'wx', 0o600);
   try {
-    file.write(descriptor, text);
+    writeSync(descriptor, text);
   } catch (error) {
     // An empty file says that the trigger has saved its trace.
     removeUnobserved(path);
     throw error;
   } finally {
-    file.close(descriptor);
+    closeSync(descriptor);
   }
 }

@@ -1,15 +1,13 @@
 // Completes the segment of a worker that was terminated: its creator writes the records in the worker's buffer, and the last record.
 
-import { closeSync, ftruncateSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { segmentFileName } from '../../model/contract/launch.ts';
 import { type FrameHeader, frameHeaderBytes, readFrameHeader, writeFrameHeader } from '../../model/stored/segment.ts';
 import { RecordWriter } from '../../model/wire/recordWriter.ts';
+import { closeSync, ftruncateSync, readSync, writeSync } from '../base/originalFs.ts';
 import { frameBytes } from './frameWriter.ts';
 import { type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';
 
-// Captured at startup, because the program may replace the functions of node:fs.
-const file = { close: closeSync, read: readSync, truncate: ftruncateSync, write: writeSync };
 /** Undefined if the thread has no shared memory (`--enable-sharedarraybuffer-per-context`). */
 const SharedMemory: typeof SharedArrayBuffer | undefined = globalThis.SharedArrayBuffer;
 
@@ -79,14 +77,14 @@ export class WorkerSegment {
     const descriptor = reopenSegment(path, identity, nodeDescriptors);
     try {
       const buffered = readFrameHeader(this.buffer, 0);
-      if (buffered !== null) file.write(descriptor, this.buffer, 0, frameHeaderBytes + buffered.payloadBytes, frameStart);
+      if (buffered !== null) writeSync(descriptor, this.buffer, 0, frameHeaderBytes + buffered.payloadBytes, frameStart);
       const { end, records } = closeFrames(descriptor, frameStart);
       const last = encodeEnd(time, before.records + records, lost, exitCode);
-      file.write(descriptor, last, 0, last.length, end);
-      file.truncate(descriptor, end + last.length);
+      writeSync(descriptor, last, 0, last.length, end);
+      ftruncateSync(descriptor, end + last.length);
       return true;
     } finally {
-      file.close(descriptor);
+      closeSync(descriptor);
     }
   }
 }
@@ -103,15 +101,15 @@ function closeFrames(descriptor: number, start: number): { readonly end: number;
   const bytes = new Uint8Array(frameHeaderBytes);
   for (let header: FrameHeader | null = null; header?.isOpen !== true; ) {
     bytes.fill(0);
-    file.read(descriptor, bytes, 0, frameHeaderBytes, end);
+    readSync(descriptor, bytes, 0, frameHeaderBytes, end);
     header = readFrameHeader(bytes, 0);
     if (header === null) break;
     const unpaddedEnd = end + frameHeaderBytes + header.payloadBytes;
     const paddedBytes = Math.ceil(header.payloadBytes / 4) * 4;
     if (header.isOpen) {
-      file.write(descriptor, new Uint8Array(4), 0, 4, unpaddedEnd);
+      writeSync(descriptor, new Uint8Array(4), 0, 4, unpaddedEnd);
       writeFrameHeader(bytes, 0, paddedBytes, header.records);
-      file.write(descriptor, bytes, 0, frameHeaderBytes, end);
+      writeSync(descriptor, bytes, 0, frameHeaderBytes, end);
     }
     end += frameHeaderBytes + paddedBytes;
     records += header.records;

@@ -48,7 +48,7 @@ export class EmitterClass {
 
   #isStillNew(resource: Resource): boolean {
     if (resource.held === undefined || resource.subject !== undefined) return false;
-    resource.hasEndedEarly = this.family!.stateOf(resource.held, 0) === closed;
+    resource.hasEndedEarly = this.family!.stateOf(resource.held) === closed;
     if (resource.hasEndedEarly) resource.held = undefined;
     return !resource.hasEndedEarly;
   }

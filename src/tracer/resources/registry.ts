@@ -7,7 +7,7 @@ import { guarded } from '../base/guard.ts';
 import { SafeWeakMap, SafeWeakRef } from '../base/intrinsics.ts';
 import { refuse } from '../base/refusals.ts';
 import { requireStack } from '../base/stackOverflow.ts';
-import { type Moment, Resource, type Watch } from './resource.ts';
+import { type Moment, nextId, Resource, type Watch } from './resource.ts';
 
 /** Resources that have ended make room. */
 const maxWatched = 12_000;
@@ -15,9 +15,17 @@ const maxWatched = 12_000;
 const maxReadsPerTurn = 400;
 const minSweepInterval = 256;
 
+/** An object that is only told apart from others, such as a lock, has its id in place of a resource. */
+const bySubject = new SafeWeakMap<object, Resource | number>();
+
+export function idOf(subject: object): number {
+  if (!bySubject.has(subject)) bySubject.set(subject, nextId());
+  const entry = bySubject.get(subject)!;
+  return typeof entry === 'number' ? entry : entry.id;
+}
+
 export class Registry {
   readonly #clock: { readonly time: number };
-  readonly #bySubject = new SafeWeakMap<object, Resource>();
   readonly #watched: Resource[] = [];
   #untilSweep = minSweepInterval;
   /** A pass reads each resource once, and can take several calls of {@link readStates}. */
@@ -29,15 +37,16 @@ export class Registry {
   }
 
   of(subject: unknown): Resource | undefined {
-    return this.#bySubject.get(subject as object);
+    const entry = bySubject.get(subject as object);
+    return typeof entry === 'object' ? entry : undefined;
   }
 
   /** As {@link of}, but adds the subject if it is new. */
   add(subject: object): Resource {
-    const known = this.#bySubject.get(subject);
-    if (known !== undefined) return known;
-    const resource = new Resource();
-    this.#bySubject.set(subject, resource);
+    const known = bySubject.get(subject);
+    if (typeof known === 'object') return known;
+    const resource = new Resource(known);
+    bySubject.set(subject, resource);
     return resource;
   }
 

@@ -40,10 +40,11 @@ export class ByEvent<Value> {
 }
 
 let lastId = 0;
+export const nextId = (): number => ++lastId;
 
 export class Resource {
   /** All records of the object have this id. */
-  readonly id: number = ++lastId;
+  readonly id: number;
   /** Undefined unless it has been followed since its constructor. */
   createdNs: number | undefined;
   /** Where it was created, where it was last piped into, and where a response was first written to and ended. */
@@ -70,4 +71,8 @@ export class Resource {
   subject: WeakRef<object> | undefined;
   /** The pass in which its state was last read. 0 has it read after this turn. */
   pass = 0;
+
+  constructor(id: number = nextId()) {
+    this.id = id;
+  }
 }

@@ -8,10 +8,12 @@ import { dataProperty } from '../base/properties.ts';
 export interface ResourceState {
   readonly step: ThingStep;
   readonly amount: number;
+  /** What would make a stream hang if it lasted, and how much it has to write. */
+  readonly obstacle?: ObstacleState;
+  readonly backlog?: number;
 }
 
-/** `writes`: how often the subject has been written to. */
-export type ReadState = (subject: object, writes: number) => ResourceState;
+export type ReadState = (subject: object) => ResourceState;
 
 export const idle: ResourceState = { step: 'idle', amount: 0 };
 export const closed: ResourceState = { step: 'close', amount: 0 };
@@ -29,7 +31,7 @@ export interface Fill {
 export const minExcess = 8;
 
 /** The fields used of `ReadableState` and `WritableState`. */
-interface StreamState {
+export interface StreamState {
   readonly length: number;
   readonly highWaterMark: number;
   readonly destroyed: boolean;

@@ -1,16 +1,17 @@
 // Reads the state of three families of streams: those of Node.js and its copies (readable-stream, through2), streamx and minipass.
 
+import type { ThingStep } from '../../model/kinds/thingKinds.ts';
 import { dataProperty, definerOf, getSymbolProperty } from '../base/properties.ts';
 import {
   closed,
   countOfEmitter,
   type Fill,
-  idle,
   isFullAndUnread,
   minExcess,
   type ObstacleState,
   type ReadState,
   type ResourceState,
+  type StreamState,
   streamState,
 } from './states.ts';
 
@@ -19,9 +20,6 @@ export type Side = '_readableState' | '_writableState';
 export interface Family {
   /** Undefined unless the buffer is far above its mark. Runs after each write that returns false. */
   excessOf(stream: object, side: Side): Fill | undefined;
-  /** What is waiting to be written. */
-  backlogOf(stream: object): number;
-  obstacleOf(stream: object): ObstacleState;
   readonly stateOf: ReadState;
 }
 
@@ -46,44 +44,47 @@ const node: Family = {
     if (!(length > minExcess * highWaterMark)) return undefined;
     return { size: length, mark: highWaterMark, isObjects: objectMode, isReadable: side === '_readableState' };
   },
-  backlogOf: (stream) => streamState(stream, '_writableState')?.length ?? 0,
-  obstacleOf(stream) {
-    const state = streamState(stream, '_writableState');
-    const output = streamState(stream, '_readableState');
-    if (state === undefined || state.finished || state.destroyed || output?.destroyed) return 'done';
-    if (!state.writing) return 'none';
-    // The last write harms only code that waits for the end. Each pipe adds a listener of both events.
-    const isAwaited = state.ended && countOfEmitter(stream, 'finish') > countOfEmitter(stream, 'unpipe');
-    const stuck = isAwaited || state.bufferedRequestCount ? 'stuckWrite' : 'none';
-    if (output === undefined) return stuck;
-    // A transform stream keeps the callback until its output is read. The two sides of other duplex streams are independent.
-    const isTransforming = dataProperty(dataProperty(stream, '_transformState'), 'transforming');
-    const held = getSymbolProperty(stream, 'kCallback');
-    if (isTransforming === undefined && held === undefined) return 'none';
-    // One that was read in part is usually meant to be. zlib also keeps the callback within a chunk.
-    if (output.length >= output.highWaterMark && output.length > 0)
-      return isFullAndUnread(stream) && !output.dataEmitted ? 'unreadTransform' : 'none';
-    return isTransforming === true || held === null ? stuck : 'none';
-  },
 };
 
 /** The amount is in bytes; 0 for objects. */
-function stateOfNodeStream(stream: object, writes: number): ResourceState {
+function stateOfNodeStream(stream: object): ResourceState {
   const output = streamState(stream, '_readableState');
   const input = streamState(stream, '_writableState');
   if (output?.destroyed || input?.destroyed || ((output?.endEmitted ?? true) && (input?.finished ?? true))) return closed;
-  if (output !== undefined && output.length > 0 && output.flowing !== true && !hasListener(stream, 'readable')) {
-    const amount = output.objectMode ? 0 : output.length;
-    if (!hasListener(stream, 'data')) return { step: 'unread', amount };
-    // A pipe pauses its source while its target is full, which is the state of the target.
-    if (!output.pipes?.length) return { step: 'paused', amount };
-  }
-  if (input?.writing) return { step: 'writing', amount: input.objectMode ? 0 : input.length };
+  const step = stepOfOutput(stream, output) ?? stepOfInput(stream, input);
+  const buffer = step === 'writing' ? input : step === 'unread' || step === 'paused' ? output : undefined;
+  const obstacle = input === undefined || input.finished ? 'done' : input.writing ? obstacleOfWrite(stream, input, output) : 'none';
+  return { step, amount: buffer === undefined || buffer.objectMode ? 0 : buffer.length, obstacle, backlog: input?.length ?? 0 };
+}
+
+function stepOfOutput(stream: object, output: StreamState | undefined): ThingStep | undefined {
+  if (!output?.length || output.flowing === true || hasListener(stream, 'readable')) return undefined;
+  if (!hasListener(stream, 'data')) return 'unread';
+  // A pipe pauses its source while its target is full, which is the state of the target.
+  return output.pipes?.length ? undefined : 'paused';
+}
+
+function stepOfInput(stream: object, input: StreamState | undefined): ThingStep {
+  if (input?.writing) return 'writing';
   const descriptor = dataProperty(stream, 'fd');
-  if (typeof descriptor === 'number') return descriptor > 2 ? { step: 'open', amount: 0 } : idle;
+  if (typeof descriptor === 'number') return descriptor > 2 ? 'open' : 'idle';
   // A socket is listed with the handles, and nobody ends the output of a worker.
-  const isOwn = !('setTimeout' in stream) && getSymbolProperty(stream, 'kPort') === undefined;
-  return writes > 0 && input?.ended === false && isOwn ? { step: 'unended', amount: 0 } : idle;
+  return input?.ended === false && !('setTimeout' in stream) && getSymbolProperty(stream, 'kPort') === undefined ? 'unended' : 'idle';
+}
+
+function obstacleOfWrite(stream: object, input: StreamState, output: StreamState | undefined): ObstacleState {
+  // The last write harms only code that waits for the end. Each pipe adds a listener of both events.
+  const isAwaited = input.ended && countOfEmitter(stream, 'finish') > countOfEmitter(stream, 'unpipe');
+  const stuck = isAwaited || input.bufferedRequestCount ? 'stuckWrite' : 'none';
+  if (output === undefined) return stuck;
+  // A transform stream keeps the callback until its output is read. The two sides of other duplex streams are independent.
+  const isTransforming = dataProperty(dataProperty(stream, '_transformState'), 'transforming');
+  const held = getSymbolProperty(stream, 'kCallback');
+  if (isTransforming === undefined && held === undefined) return 'none';
+  // One that was read in part is usually meant to be. zlib also keeps the callback within a chunk.
+  if (output.length >= output.highWaterMark && output.length > 0)
+    return isFullAndUnread(stream) && !output.dataEmitted ? 'unreadTransform' : 'none';
+  return isTransforming === true || held === null ? stuck : 'none';
 }
 
 interface StreamxState {
@@ -95,10 +96,13 @@ interface StreamxState {
 
 const streamx: Family = {
   stateOf(stream) {
-    const output = (stream as Sides<StreamxState | null>)._readableState;
+    const { _readableState: output, _writableState: input } = stream as Sides<StreamxState | null>;
     if ((stream as { destroyed: boolean }).destroyed) return closed;
     const hasReader = output?.pipeTo || hasListener(stream, 'data') || hasListener(stream, 'readable');
-    return output?.buffered && !hasReader ? { step: 'unread', amount: 0 } : idle;
+    const transform = dataProperty(stream, '_transformState');
+    // It keeps a chunk there while its output is full.
+    const obstacle = transform === undefined || hasReader ? 'done' : dataProperty(transform, 'data') === null ? 'none' : 'unreadTransform';
+    return { step: output?.buffered && !hasReader ? 'unread' : 'idle', amount: 0, obstacle, backlog: input?.buffered ?? 0 };
   },
   // It counts each object as 1024 bytes.
   excessOf(stream, side) {
@@ -106,16 +110,6 @@ const streamx: Family = {
     if (!(buffered > minExcess * highWaterMark)) return undefined;
     const unit = buffered === queue.length * 1024 ? 1024 : 1;
     return { size: buffered / unit, mark: Math.ceil(highWaterMark / unit), isObjects: unit > 1, isReadable: side === '_readableState' };
-  },
-  backlogOf: (stream) => (stream as Sides<StreamxState | null>)._writableState?.buffered ?? 0,
-  obstacleOf(stream) {
-    const transform = dataProperty(stream, '_transformState');
-    if (transform === undefined || (stream as { destroyed: boolean }).destroyed) return 'done';
-    const hasReader =
-      (stream as Sides<StreamxState>)._readableState.pipeTo || hasListener(stream, 'data') || hasListener(stream, 'readable');
-    if (hasReader) return 'done';
-    // It keeps a chunk there while its output is full.
-    return dataProperty(transform, 'data') === null ? 'none' : 'unreadTransform';
   },
 };
 
@@ -131,22 +125,16 @@ interface Minipass {
 /** It has no mark: every write returns false unless the stream flows. */
 const minipass: Family = {
   stateOf(stream) {
-    const { bufferLength, objectMode, flowing, destroyed, emittedEnd } = stream as Minipass;
+    const { bufferLength, objectMode, flowing, paused, destroyed, emittedEnd } = stream as Minipass;
     if (destroyed || emittedEnd) return closed;
-    return bufferLength > 0 && !flowing && !hasListener(stream, 'readable')
-      ? { step: 'unread', amount: objectMode ? 0 : bufferLength }
-      : idle;
+    const isUnread = bufferLength > 0 && !flowing && !hasListener(stream, 'readable');
+    const obstacle = flowing || paused ? 'done' : isUnread && hasListener(stream, 'drain') ? 'unreadTransform' : 'none';
+    return { step: isUnread ? 'unread' : 'idle', amount: isUnread && !objectMode ? bufferLength : 0, obstacle, backlog: bufferLength };
   },
   excessOf(stream) {
     const { bufferLength, objectMode, paused } = stream as Minipass;
     // Filling one before it gets its reader is its normal use.
     return paused && bufferLength > minExcess ? { size: bufferLength, mark: 0, isObjects: objectMode, isReadable: false } : undefined;
-  },
-  backlogOf: (stream) => (stream as Minipass).bufferLength,
-  obstacleOf(stream) {
-    const { bufferLength, flowing, paused, destroyed } = stream as Minipass;
-    if (flowing || paused || destroyed) return 'done';
-    return bufferLength > 0 && hasListener(stream, 'drain') && !hasListener(stream, 'readable') ? 'unreadTransform' : 'none';
   },
 };
 

@@ -11,6 +11,9 @@ import { type Share, Shares, StackBudget } from './stackBudget.ts';
 /** The innermost frames in user code. They are undefined if the budget has refused the stack, and empty if it has no user code. */
 export type UserFrames = readonly Frame[] | undefined;
 
+/** It stands for a refused stack where undefined means that none was asked for. */
+export const refusedFrames: readonly Frame[] = [];
+
 /** Most stacks without user code come from the routine of a server, so they use up their share sooner. */
 const costWithoutUserCode = 4;
 
@@ -35,6 +38,13 @@ export class UserStacks {
     const frames = this.places?.callers(count);
     this.#budget.use(share, frames?.length === 0 ? costWithoutUserCode : 1);
     return frames;
+  }
+
+  /** For a caller that reads the stack itself. @returns whether it may */
+  take(share: Share): boolean {
+    if (!this.#budget.hasRoom(share, this.#recorder.clock.time)) return refuse('stacks') ?? false;
+    this.#budget.use(share, 1);
+    return true;
   }
 
   /** The line of the user's code that is running, or that is `depth` calls further out; 0 if unknown. Each key has a small share. */

@@ -10,7 +10,7 @@ export function webStateOf(object: unknown, field: string): unknown {
 }
 
 /** A stream with a reader counts as idle: nothing shows whether that reader is slow or has stopped. */
-export const stateOfWebStream: ReadState = (stream, writes) => {
+export const stateOfWebStream: ReadState = (stream) => {
   const state = webStateOf(stream, 'state');
   if (state === 'readable') {
     const queue = webStateOf(webStateOf(stream, 'controller'), 'queue') as { readonly length: number };
@@ -19,7 +19,7 @@ export const stateOfWebStream: ReadState = (stream, writes) => {
   if (state !== 'writable' && state !== 'erroring') return closed;
   if (hasRequest(stream, 'inFlightWriteRequest')) return { step: 'writing', amount: 0 };
   const isEnding = hasRequest(stream, 'closeRequest') || hasRequest(stream, 'inFlightCloseRequest');
-  return writes > 0 && !isEnding ? { step: 'unended', amount: 0 } : idle;
+  return isEnding ? idle : { step: 'unended', amount: 0 };
 };
 
 function hasRequest(writable: object, field: string): boolean {

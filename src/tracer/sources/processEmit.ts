@@ -1,7 +1,11 @@
 // Observes the exit of a thread, its unhandled rejections and its signals through process.emit, without adding listeners.
 
+import { guarded } from '../base/guard.ts';
 import { util } from '../base/nodeUtil.ts';
 import { observe } from '../base/patch.ts';
+import type { Recorder } from '../recording/recorder.ts';
+import type { Tracer } from './feature.ts';
+import { topicOf } from './topics.ts';
 
 type Emit = (this: unknown, ...args: unknown[]) => unknown;
 
@@ -27,33 +31,14 @@ export function hasFinished(): boolean {
   return isFinished;
 }
 
-export interface ProcessEvents {
-  /** Whether {@link ProcessEvents.onIdle} should be called. */
-  needsIdleEvent(): boolean;
-  /** The event loop is empty, and the program has no `beforeExit` listener that could schedule more work. */
-  onIdle(): void;
-  /** Called once, before the `exit` listeners. */
-  onExiting(): void;
-  /** All `exit` listeners have run, and no more user code will. Not called after `process.exit`. */
-  onExited(code: unknown): void;
-  /** Called before the program's own `unhandledRejection` listeners. Without any, the rejection becomes an uncaught exception instead. */
-  onUnhandledRejection(reason: unknown, promise: unknown): void;
-  /** The promise of an unhandled rejection has got a handler. */
-  onRejectionHandled(promise: unknown): void;
-  /** Called before the program's listeners. Signals without listeners are not reported. */
-  onSignal(name: string): void;
-  /** Called before a listener is added to `process` in the main thread. */
-  onListener(event: unknown): void;
-}
-
 /**
  * Node.js emits these events with `process.emit`. The program could count additional listeners, so `emit` becomes an accessor on the
  * prototype of `process` instead. The program gets the original function, or the one that it has assigned (as signal-exit does).
  * C++ code, which reads `emit` when the event loop is empty, gets a wrapper; it is recognized by the otherwise empty stack.
  * If the program listens for unhandled rejections, every reader gets a wrapper. So does Node.js when it starts to listen for a signal.
  */
-export function installProcessEmit(events: ProcessEvents): void {
-  const isReadForSignal = watchSignalListening(events);
+export function installProcessEmit(tracer: Tracer): void {
+  const isReadForSignal = watchSignalListening();
   const inherited = Object.getPrototypeOf(Object.getPrototypeOf(process)) as { readonly emit: Emit };
   let assigned: Emit | undefined;
   let wasExiting = false;
@@ -62,16 +47,16 @@ export function installProcessEmit(events: ProcessEvents): void {
     enumerable: true, // as the property that it hides
     get: () => {
       const current = assigned ?? inherited.emit;
-      if (isReadForSignal()) return withSignalEvent(current, events);
+      if (isReadForSignal()) return withSignalEvent(current);
       if (isExiting()) {
-        if (!wasExiting) events.onExiting();
+        if (!wasExiting) guarded('the process', tracer.recorder.endLastTurn);
         wasExiting = true;
         if (!isReadByNative()) return current;
         isFinished = true;
-        return withExitedEvent(current, events);
+        return withExitedEvent(current, tracer);
       }
-      if (events.needsIdleEvent() && isReadByNative()) return withIdleEvent(current, events);
-      return internals._events.unhandledRejection === undefined ? current : withRejectionEvent(current, events);
+      if (tracer.loading?.unsettled.hasSuspended && isReadByNative()) return withIdleEvent(current, tracer);
+      return internals._events.unhandledRejection === undefined ? current : withRejectionEvent(current);
     },
     set: (emit: Emit) => {
       assigned = wrappedEmits.get(emit) ?? emit;
@@ -83,7 +68,7 @@ export function installProcessEmit(events: ProcessEvents): void {
  * For the first listener of a signal, a `newListener` listener of Node.js binds `process.emit` to a new handle.
  * @returns a function that says whether this is that read of `emit`
  */
-function watchSignalListening(events: ProcessEvents): () => boolean {
+function watchSignalListening(): () => boolean {
   let isAboutToRead = false;
   const listeners = internals._events.newListener;
   // A single listener is stored without an array.
@@ -95,10 +80,10 @@ function watchSignalListening(events: ProcessEvents): () => boolean {
     isAboutToRead = false;
     return was;
   };
-  observe('failures', owner, String(key), {
+  observe('the process', owner, String(key), {
     raisesLimit: true,
     before(_self, args) {
-      events.onListener(args[0]);
+      topicOf('processListening').publish(args[0]);
       isAboutToRead = true;
     },
     // The event may not be a signal, or have a handle already.
@@ -107,10 +92,10 @@ function watchSignalListening(events: ProcessEvents): () => boolean {
   return takeFlag;
 }
 
-function withSignalEvent(emit: Emit, events: ProcessEvents): Emit {
+function withSignalEvent(emit: Emit): Emit {
   if (typeof emit !== 'function') return emit;
   return function emitSignal(this: unknown, ...args: unknown[]): unknown {
-    events.onSignal(args[0] as string);
+    topicOf('signalReceived').publish(args[0] as string);
     return Reflect.apply(emit, this, args);
   };
 }
@@ -126,15 +111,15 @@ const wrappedEmits = new WeakMap<Emit, Emit>();
 /** The program's own `emit` can call a wrapper that it has saved. Only the outermost wrapper reports the rejection. */
 let isEmittingRejection = false;
 
-function withRejectionEvent(emit: Emit, events: ProcessEvents): Emit {
+function withRejectionEvent(emit: Emit): Emit {
   // The program can assign any value.
   if (typeof emit !== 'function') return emit;
   const known = rejectionWrappers.get(emit);
   if (known !== undefined) return known;
   function emitRejection(this: unknown, ...args: unknown[]): unknown {
-    if (args[0] === 'rejectionHandled') events.onRejectionHandled(args[1]);
+    if (args[0] === 'rejectionHandled') topicOf('rejectionHandled').publish(args[1]);
     if (args[0] !== 'unhandledRejection' || isEmittingRejection) return Reflect.apply(emit, this, args);
-    events.onUnhandledRejection(args[1], args[2]);
+    topicOf('unhandledRejection').publish(args[1], args[2]);
     isEmittingRejection = true;
     try {
       return Reflect.apply(emit, this, args);
@@ -147,20 +132,28 @@ function withRejectionEvent(emit: Emit, events: ProcessEvents): Emit {
   return emitRejection;
 }
 
-function withIdleEvent(emit: Emit, events: ProcessEvents): Emit {
+function withIdleEvent(emit: Emit, { loading }: Tracer): Emit {
   return function emitThenIdle(this: unknown, ...args: unknown[]): unknown {
     const hasListener = internals._events.beforeExit !== undefined;
     const result: unknown = Reflect.apply(emit, this, args);
-    if (args[0] === 'beforeExit' && !hasListener) events.onIdle();
+    if (args[0] === 'beforeExit' && !hasListener) loading?.unsettled.print();
     return result;
   };
 }
 
-function withExitedEvent(emit: Emit, events: ProcessEvents): Emit {
+function withExitedEvent(emit: Emit, { recorder, readStates }: Tracer): Emit {
   return function emitThenEnd(this: unknown, ...args: unknown[]): unknown {
     const result: unknown = Reflect.apply(emit, this, args);
     // Not reached if a listener throws: that is an uncaught exception, which ends the thread in another way.
-    if (args[0] === 'exit') events.onExited(args[1]);
+    if (args[0] !== 'exit') return result;
+    guarded('the process', readStates, 'finished');
+    endRecording(recorder, process.exitCode ?? args[1]);
     return result;
   };
+}
+
+/** Writes the thread's last record. `exitCode`: as passed to `process.exit`, or undefined. */
+export function endRecording(recorder: Recorder, exitCode: unknown): void {
+  const code = Number(exitCode ?? process.exitCode ?? 0);
+  guarded('the process', () => recorder.end(Number.isInteger(code) ? code : 1));
 }

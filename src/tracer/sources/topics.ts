@@ -1,14 +1,15 @@
 // The events that features can listen to.
 
-import type { IncomingMessage } from 'node:http';
 import type { Worker } from 'node:worker_threads';
 import type { Site } from '../../model/facts/sites.ts';
-import type { ThingStep } from '../../model/kinds/thingKinds.ts';
+import type { FileMode, ThingStep } from '../../model/kinds/thingKinds.ts';
 import { createObject } from '../base/intrinsics.ts';
 import { Topic } from '../base/topic.ts';
 import type { EmitterClass } from '../resources/emitterClass.ts';
+import type { Exchange, HttpCall } from '../resources/httpMessages.ts';
 import type { Moment, Resource } from '../resources/resource.ts';
 import type { Fill } from '../resources/states.ts';
+import type { WriteMethod } from './writeSizes.ts';
 
 /** The arguments of each event. An event with a resource is published only for objects that the registry follows. */
 export interface Events {
@@ -55,12 +56,56 @@ export interface Events {
   /** The transform stream with this readable side has got a writer. */
   webTransformFed: [readable: object];
 
-  /** An HTTP server has received the header of a request, and the clock has been read. */
-  requestReceived: [handle: object, request: IncomingMessage];
+  /** An HTTP server has received the header of a request. */
+  requestReceived: [handle: object, exchange: Exchange, timeNs: number];
+  responseSent: [exchange: Exchange];
+  callCreated: [call: HttpCall];
+  /** It has got a connection. Only undici gives the text of its header. */
+  callSent: [call: HttpCall, header: unknown];
+  /** The header of a response has been parsed. undici also reports those with a status below 200. */
+  callResponded: [call: HttpCall, rawHeaders?: readonly unknown[]];
+  /** `error` is undefined if the last byte of the response has been parsed. */
+  callEnded: [call: HttpCall, error?: unknown];
+
+  listenCalled: [server: object, options: unknown];
+  serverListening: [server: object];
+  socketConnecting: [socket: object];
+  /** A socket is about to pass a chunk, or a list of chunks, to its handle. It does that again if it is still connecting. */
+  socketWriting: [socket: object, isList: boolean, data: unknown, encoding: unknown];
+  handleWriting: [handle: object, method: WriteMethod, data: unknown, areBuffers: boolean];
+  handleOpened: [handle: object, descriptor: number];
+  /** The call that connects a Unix socket has returned. */
+  pipeConnected: [handle: object, path: string, calledNs: number];
   /** The handle of a socket, pipe or server is about to be closed. */
   handleClosing: [handle: object];
+  /** It is about to be closed, reset or shut down. */
+  handleEnding: [handle: object];
+
+  /** All paths are absolute. `descriptor` is a number only if the file was opened synchronously. */
+  fileOpened: [path: string, flags: number, descriptor: unknown];
+  fileClosing: [descriptor: number];
+  /** One call starts to read or write a whole file, or to rename one to this path. A listener returns true to learn of its success. */
+  fileAccessing: [path: string, mode: FileMode];
+  fileAccessed: [path: string, mode: FileMode];
+  /** A chunk was written to the descriptor of a standard stream, or an asynchronous call is about to write it. */
+  descriptorWritten: [stream: 'stdout' | 'stderr', chunk: unknown];
+
+  /** The program ends the thread with `process.exit`, although that may have had more to do. */
+  exitCalled: [];
+  abortCalled: [];
+  /** These three come before the program's listeners. A rejection without a listener is an uncaught exception. */
+  uncaughtException: [error: unknown, isRejection: boolean];
+  unhandledRejection: [reason: unknown, promise: unknown];
+  rejectionHandled: [promise: unknown];
+  /** The `process` of the main thread is about to get a listener. */
+  processListening: [event: unknown];
+  /** Only a signal that has a listener is reported. */
+  signalReceived: [name: string];
+
   /** A TCP connection is about to be closed, reset or shut down. `key`: see `tcpIdentity`. */
   connectionEnding: [handle: object, key: string];
+  /** The same happens to a TCP handle that has not connected. */
+  attemptEnding: [handle: object];
   /** An outgoing call has got its record at level `full`. */
   callStarted: [];
   workerCreated: [worker: Worker, options: unknown];

@@ -20,28 +20,10 @@ export type BeforeCallback = (timeNs: number) => void;
 
 export type EarlierResource = (asyncId: number, resource: object) => void;
 
-export interface AsyncResources {
-  /** While this is false, no listener is called, and {@link lastAsyncId} does not change. */
-  readonly isEnabled: boolean;
-  /** Increases when the hook is disabled, and when it is enabled again. */
-  readonly interruptions: number;
-  /** Async id of the newest resource that the tracer did not create itself. */
-  readonly lastAsyncId: number;
-  /** The resource whose callback is running. */
-  current(): object;
-  /** Calls `listener` for every new resource of these types. */
-  onInit(part: Part, types: readonly string[], listener: ResourceInit): void;
-  /** Calls `listener` at the first callback of each resource of Node.js that may have been in use while the hook was disabled. */
-  onEarlier(listener: EarlierResource): void;
-  /** Calls `before` at the start of every callback of this resource, with the time of the `asyncBefore` record, until {@link unwatch}. */
-  watch(asyncId: number, before: BeforeCallback): void;
-  unwatch(asyncId: number): void;
-}
-
 /** Minimum interval between two checks of the recording policy. A busy server starts a callback every few microseconds. */
 const checkIntervalNs = 100_000;
 
-export class RecordedResources implements AsyncResources {
+export class RecordedResources {
   readonly #recorder: Recorder;
   readonly #stallDetector: StallDetector;
   readonly #types: ResourceTypeTable;
@@ -50,11 +32,14 @@ export class RecordedResources implements AsyncResources {
   readonly own: OwnResources = new OwnResources();
   /** Is called at the end of each callback, and before each one for the sake of the promise reactions that have run in between. */
   betweenCallbacks: (() => void) | undefined;
+  /** Async id of the newest resource that the tracer did not create itself. */
   lastAsyncId = 0;
   /** How many callbacks the event loop has started while the hook was enabled. */
   callbacks = 0;
+  /** While this is false, no listener is called, and {@link lastAsyncId} does not change. */
   isEnabled = false;
   readonly #hook = this.#createHook();
+  /** Increases when the hook is disabled, and when it is enabled again. */
   interruptions = 0;
   /** Resources with a lower async id were created before the hook was last enabled. 0 if it has missed none. */
   #firstSeenId = 0;
@@ -146,10 +131,12 @@ export class RecordedResources implements AsyncResources {
     for (const type of types) this.#types.listen(part, type, listener);
   }
 
+  /** Calls `listener` at the first callback of each resource of Node.js that may have been in use while the hook was disabled. */
   onEarlier(listener: EarlierResource): void {
     this.#onEarlier = listener;
   }
 
+  /** Calls `before` at the start of every callback of this resource, with the time of the `asyncBefore` record, until {@link unwatch}. */
   watch(asyncId: number, before: BeforeCallback): void {
     this.#watched.set(asyncId, before);
   }

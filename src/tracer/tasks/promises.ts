@@ -19,6 +19,8 @@ const expected = { anything: 0, continuation: 1, continuationOfPromise: 2, hidde
 type Expected = (typeof expected)[keyof typeof expected];
 
 export class Promises {
+  /** Is called after the record of a promise that has a parent, but no site. */
+  onDerived: (() => void) | undefined;
   readonly #recorder: Recorder;
   readonly #stallDetector: StallDetector;
   #expected: Expected = expected.anything;
@@ -120,8 +122,10 @@ export class Promises {
 
   /** Records a new promise with its parent and creation site. @returns its id */
   #recordCreation(parent: Promise<unknown> | undefined): number {
+    const hasSite = this.#recorder.creationSite !== 0;
     const writer = this.#recorder.beginCreation();
     writer.promise(parent === undefined ? 0 : PromiseStamp.of(parent));
+    if (!hasSite) this.onDerived?.();
     return writer.promises;
   }
 

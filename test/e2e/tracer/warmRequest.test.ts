@@ -46,3 +46,10 @@ it('a warm request takes a known number of wrapper calls, stacks and records', a
     records: 40,
   });
 });
+
+it('the features that need the line of an outgoing call share one stack', async () => {
+  const call = `const before = work.stacks;
+require('node:diagnostics_channel').channel('undici:request:create').publish({ request: { method: 'GET', origin: 'http://test', path: '/' } });
+console.log(String(work.stacks - before));`;
+  expect((await runWithChangedTracer(withCounters, call)).stdout).toBe('1\n');
+});

@@ -1,19 +1,20 @@
 // The identity of locks.
 
 import { expect, it } from 'vitest';
-import { LockIds } from '../../../src/tracer/features/synchronization/lockIds.ts';
+import { lockIdAt } from '../../../src/tracer/features/synchronization/lockIds.ts';
+import { Registry } from '../../../src/tracer/resources/registry.ts';
 
-it('a lock has the same id in a variable, a property and a map', () => {
-  const ids = new LockIds();
+it('a lock has the same id in a variable, a property, a map and the registry', () => {
   const lock = {};
   const paths = [[lock], [{ lock }, ['lock']], [new Map([[7, lock]]), [{ id: 7 }, ['id']]], [{}]];
-  expect(paths.map((path) => ids.idAt(path))).toEqual([1, 1, 1, 2]);
+  const ids = paths.map((path) => lockIdAt(path));
+  const { id } = new Registry({ time: 0 }).add(lock);
+  expect(ids).toEqual([id, id, id, id + 1]);
 });
 
 it('identifying a lock runs no getter and no proxy trap', () => {
-  const ids = new LockIds();
   const fail = (): never => expect.unreachable();
   for (const owner of [Object.defineProperty({}, 'a', { get: fail }), new Proxy({}, { get: fail, getOwnPropertyDescriptor: fail })]) {
-    expect(new Set(['a', 'a', 'b'].map((key) => ids.idAt([owner, [key]]))).size).toBe(2);
+    expect(new Set(['a', 'a', 'b'].map((key) => lockIdAt([owner, [key]]))).size).toBe(2);
   }
 });

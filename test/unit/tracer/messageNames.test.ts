@@ -5,12 +5,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ChosenFields } from '../../../src/model/contract/chosenFields.ts';
 import { lineStarts } from '../../../src/model/source/lines.ts';
-import type { MessageRecorder } from '../../../src/tracer/features/messages/messageRecorder.ts';
-import { MessageNames } from '../../../src/tracer/features/messages/names/messageNames.ts';
+import { MessageNames, type NameRecorder } from '../../../src/tracer/features/messages/names/messageNames.ts';
 import { nameWrite } from '../../../src/tracer/features/messages/names/nameWrite.ts';
 import { nameOfPublication } from '../../../src/tracer/features/messages/names/publicationNames.ts';
 import { nameInValue } from '../../../src/tracer/features/messages/names/valueNames.ts';
-import type { Stream } from '../../../src/tracer/features/messages/streams.ts';
+import type { Stream } from '../../../src/tracer/features/messages/stream.ts';
 
 /** These tests are about where a name is in a message, so the source spells all but a few texts. spelledNames.test.ts has the rule. */
 const spells = (text: string) => !/48213|7f3a/.test(text);
@@ -24,7 +23,7 @@ function namesIn(writes: readonly (string | Buffer | number)[], start = 0, chose
   const nameMessage = (name: string, end: number) => found.push(`${name} ${offset + (end || bytes)}`);
   const observe = (kind: string, _site: number, fields: { name: string; values: string; end: number }) =>
     kind === 'messageName' && nameMessage(fields.name + fields.values, fields.end);
-  const names = new MessageNames({ ...thorough, nameMessage, observe, intern: String } as unknown as MessageRecorder, spelling, chosen);
+  const names = new MessageNames({ ...thorough, nameMessage, observe, intern: String } as unknown as NameRecorder, spelling, chosen);
   for (const data of writes) {
     bytes = typeof data === 'number' ? data : Buffer.byteLength(data);
     if (bytes > 0 && typeof data !== 'number') nameWrite(names, stream, data, false, offset, bytes);
@@ -58,7 +57,7 @@ const framings: Record<string, readonly [start: string, wrap: (value: object) =>
 };
 
 it('a call that only wraps its argument is named after that argument, each time', () => {
-  const names = new MessageNames(thorough as unknown as MessageRecorder, spelling);
+  const names = new MessageNames(thorough as unknown as NameRecorder, spelling);
   const calls = [
     ['msg', { type: 'vote' }],
     ['msg', { type: 'beat' }],
@@ -178,7 +177,7 @@ describe('in a stream', () => {
 });
 
 describe('in a value', () => {
-  const names = () => new MessageNames(thorough as unknown as MessageRecorder, spelling);
+  const names = () => new MessageNames(thorough as unknown as NameRecorder, spelling);
   const fail = () => expect.unreachable();
 
   it('runs no getter and no trap', () => {
@@ -192,7 +191,7 @@ describe('in a value', () => {
   it('has the shapes of JSON, and lists the keys that are no secrets', () => {
     const keys: string[] = [];
     const observe = (_kind: string, _site: number, { name }: { name: string }) => keys.push(name);
-    const known = new MessageNames({ hasFullDetail: true, observe } as unknown as MessageRecorder, spelling);
+    const known = new MessageNames({ hasFullDetail: true, observe } as unknown as NameRecorder, spelling);
     const body = Object.defineProperty({ tipo: 'voto', apiToken: 'x', user48213: 1 }, 'term', { get: fail, enumerable: true });
     const messages = [{ from: 1, body }, { type: 2 }, 'PING 1', '{"type":"text"}', { data: new Proxy({}, { ownKeys: fail }) }];
     expect([messages.map((each) => nameInValue(each, known)), keys]).toEqual([
@@ -202,7 +201,7 @@ describe('in a value', () => {
   });
 
   it('at level watch, only the usual fields are read, and no stack', () => {
-    const watched = Object.assign(new MessageNames({ hasFullDetail: false } as MessageRecorder, spelling), { senders: { path: fail } });
+    const watched = Object.assign(new MessageNames({ hasFullDetail: false } as NameRecorder, spelling), { senders: { path: fail } });
     const messages = [{ kind: 'vote' }, { body: { type: 'nested' } }, 'PING'];
     expect(messages.map((each) => watched.orSender(nameInValue(each, watched), 0))).toEqual(['vote', '', '']);
   });
@@ -237,7 +236,7 @@ describe('in a value', () => {
 });
 
 it('a publication is named after its content, or else its channel', () => {
-  const names = new MessageNames(thorough as unknown as MessageRecorder, spelling, {});
+  const names = new MessageNames(thorough as unknown as NameRecorder, spelling, {});
   expect(['{"type":"vote"}', '{"id":1}', 'private'].map((payload) => nameOfPublication('room', payload, names))).toEqual([
     'vote',
     'room',

@@ -6,13 +6,12 @@ import { join } from 'node:path';
 import { serialize } from 'node:v8';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
-import type { MessageRecorder } from '../../../src/tracer/features/messages/messageRecorder.ts';
-import { MessageNames } from '../../../src/tracer/features/messages/names/messageNames.ts';
+import { MessageNames, type NameRecorder } from '../../../src/tracer/features/messages/names/messageNames.ts';
 import { nameWrite } from '../../../src/tracer/features/messages/names/nameWrite.ts';
 import { ProgramSource } from '../../../src/tracer/features/messages/names/programSource.ts';
 import { nameOfPublication } from '../../../src/tracer/features/messages/names/publicationNames.ts';
 import { nameInValue } from '../../../src/tracer/features/messages/names/valueNames.ts';
-import type { Stream } from '../../../src/tracer/features/messages/streams.ts';
+import type { Stream } from '../../../src/tracer/features/messages/stream.ts';
 
 const files = {
   'app.js': `// Log in as commented.
@@ -92,7 +91,7 @@ function recordedBy(send: Send, chosen = {}): string {
   const recorded: unknown[] = [];
   const keep = (...values: unknown[]) => recorded.push(values);
   const recorder = { hasFullDetail: true, clock: { time: 0 }, observe: keep, nameMessage: keep, intern: keep };
-  keep(send(new MessageNames(recorder as unknown as MessageRecorder, source, chosen)));
+  keep(send(new MessageNames(recorder as unknown as NameRecorder, source, chosen)));
   return JSON.stringify(recorded);
 }
 

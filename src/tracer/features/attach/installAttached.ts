@@ -1,6 +1,5 @@
 // The parts of the tracer for a process that was already running: instruments loaded code, notes what is missing, and detaches.
 
-import { existsSync } from 'node:fs';
 import type { Debugger, Session } from 'node:inspector';
 import { basename, dirname, join } from 'node:path';
 import { clearInterval, setInterval } from 'node:timers';
@@ -10,13 +9,12 @@ import type { Edit, Instrumentation } from '../../../model/source/edits.ts';
 import { applyEdits } from '../../../model/source/edits.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import { guarded } from '../../base/guard.ts';
+import { existsSync } from '../../base/originalFs.ts';
 import type { Loading } from '../../loading/installLoading.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 import type { RecordedResources } from '../../tasks/asyncResources.ts';
 
-// Captured at startup, because the program may replace it.
-const exists = existsSync;
 /** A rare duration, like that of the flush timer. */
 const checkIntervalMs = 97;
 const maxNames = 10;
@@ -42,7 +40,8 @@ export const attachedProcess: Feature = {
 function installAttached({ contract, recorder, resources, loading }: Tracer): void {
   const { attached, folder, preload } = contract;
   if (attached === undefined) return;
-  const isDetached = (): boolean => exists(join(folder, detachFileName)) || !exists(folder) || !exists(`/proc/${attached.launcher}`);
+  const isDetached = (): boolean =>
+    existsSync(join(folder, detachFileName)) || !existsSync(folder) || !existsSync(`/proc/${attached.launcher}`);
   detachWhen(isDetached, recorder, resources);
   if (attached.program !== process.pid) return;
   recorder.note(

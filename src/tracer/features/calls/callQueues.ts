@@ -1,6 +1,7 @@
 // Records when many outgoing calls wait for a connection of an agent or pool.
 
 import { SafeWeakRef } from '../../base/intrinsics.ts';
+import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { RecentValues } from '../sharedState/recentValues.ts';
 import type { ReadSize } from './queueSizes.ts';
@@ -38,6 +39,7 @@ export class CallQueues {
     this.#byOwner.set(owner, queue);
     if (this.#queues.length === maxQueues) this.#queues = this.#queues.filter(({ peak }, at) => peak >= minLength || at >= maxQueues / 2);
     if (this.#queues.length < maxQueues) this.#queues.push(queue);
+    else refuse('objects');
     measure(queue);
   }
 

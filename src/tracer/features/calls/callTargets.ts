@@ -1,6 +1,8 @@
 // Records which outgoing calls repeat a failed or an open one. Their URLs stay in memory, and the trace gets only a number for each.
 
+import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { HttpCall } from '../../resources/httpMessages.ts';
 import { RecentValues } from '../sharedState/recentValues.ts';
 
 export interface Target {
@@ -22,8 +24,9 @@ export class CallTargets {
   }
 
   /** To be called right after the record of the call's start. */
-  open(key: string, startNs: number): Target | undefined {
-    if (key.length > maxKeyLength) return undefined;
+  open({ method, host, path, bodyLength }: HttpCall, startNs: number): Target | undefined {
+    const key = `${method} ${host} ${path} ${typeof bodyLength === 'number' ? bodyLength : ''}`;
+    if (key.length > maxKeyLength) return refuse('details');
     const target = this.#targets.get(key) ?? this.#targets.set(key, { id: ++this.#lastId, hasFailed: false, openNs: 0 });
     if (target.hasFailed || target.openNs !== 0)
       this.#recorder.observe('callRepeated', 0, { target: target.id, openNs: target.openNs }, true);
@@ -36,7 +39,8 @@ export class CallTargets {
     this.#recorder.observe('callFailed', 0, { callNs, target: target.id });
   }
 
-  close(target: Target, callNs: number): void {
+  close(target: Target, callNs: number, hasFailed: boolean): void {
+    if (hasFailed) this.fail(target, callNs);
     if (target.openNs === callNs) target.openNs = 0;
   }
 }

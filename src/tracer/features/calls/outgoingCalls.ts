@@ -1,23 +1,19 @@
 // Records each HTTP request of a client as an activity, from its creation until the end of its response.
 
 import { statusOf } from '../../../model/wire/responses.ts';
+import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Activity, ActivityResult } from '../../recording/activity.ts';
-import type { Recorder } from '../../recording/recorder.ts';
+import type { HttpCall } from '../../resources/httpMessages.ts';
+import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { topicOf } from '../../sources/topics.ts';
 import { createNameLimit, normalizePath, urlPathOf } from '../requests/frameworkRoutes.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
+import { CallQueues } from './callQueues.ts';
 import { CallTargets, type Target } from './callTargets.ts';
+import { followUndiciPools, queuedInAgent } from './queueSizes.ts';
 
-export interface Destination {
-  readonly method: string;
-  /** With the port, unless that is the default. */
-  readonly host: string;
-  /** With the query string. */
-  readonly path: string;
-}
-
-interface Call extends Destination {
+interface Call {
   readonly startNs: number;
   /** Undefined for a call over the budget. */
   readonly activity: Activity | undefined;
@@ -30,79 +26,56 @@ const slowNs = 100e6;
 const timeoutStatus = 408;
 const rateLimitStatus = 429;
 
-/** `request`: the object that stands for a call in its client. */
-export class OutgoingCalls {
-  readonly #recorder: Recorder;
-  readonly #calls = new WeakMap<object, Call>();
-  readonly #targets: CallTargets;
-  readonly #name = createNameLimit();
-  readonly #budget = new RequestBudget(() =>
-    this.#recorder.note('Under load, the lanes of outgoing calls show only slow or failed calls, and samples of the others.'),
+export const outgoingCalls: Feature = { name: 'outgoing calls', level: 'watch', start: recordCalls };
+
+function recordCalls({ recorder }: Tracer): Listening {
+  const calls = new SafeWeakMap<HttpCall, Call>();
+  const [targets, queues, limitName] = [new CallTargets(recorder), new CallQueues(recorder), createNameLimit()];
+  const budget = new RequestBudget(() =>
+    recorder.note('Under load, the lanes of outgoing calls show only slow or failed calls, and samples of the others.'),
   );
-  readonly #lateBudget = new RequestBudget(() => this.#recorder.note('Some slow or failed outgoing calls are missing from their lanes.'));
-
-  constructor(recorder: Recorder) {
-    this.#recorder = recorder;
-    this.#targets = new CallTargets(recorder);
-  }
-
-  /** `length`: of its body, if known. Returns the time of its start; 0 if it has no record. */
-  start(request: object, { method, host, path }: Destination, length: unknown): number {
-    const recorder = this.#recorder;
-    const isRecorded = this.#budget.take(recorder.now(), !recorder.hasFullDetail);
-    const activity = isRecorded ? recorder.startActivity('outgoing', this.#nameOf({ method, host, path })) : undefined;
-    const startNs = recorder.clock.time;
-    if (isRecorded && recorder.hasFullDetail) topicOf('callStarted').publish();
-    // Only level `full` has the causes that show whether a call is a retry.
-    const key = isRecorded && recorder.hasFullDetail && `${method} ${host} ${path} ${typeof length === 'number' ? length : ''}`;
-    this.#calls.set(request, {
-      method,
-      host,
-      path,
-      startNs,
-      activity,
-      target: key ? this.#targets.open(key, startNs) : undefined,
-      status: 0,
-    });
-    return isRecorded ? startNs : 0;
-  }
-
-  /** It has got a connection, and was written to it. */
-  send(request: object): void {
-    const call = this.#recorder.hasFullDetail ? this.#calls.get(request) : undefined;
-    if (call?.activity !== undefined) this.#recorder.observe('callSent', 0, { callNs: call.startNs });
-  }
-
-  /** The header of its response has arrived. */
-  respond(request: object, status: number): void {
-    const call = this.#calls.get(request);
-    if (call === undefined) return;
-    call.status = statusOf(status);
-    if (call.activity !== undefined) this.#recorder.begin().activityStatus(call.activity.id, call.status);
-    if (call.activity !== undefined && this.#recorder.hasFullDetail) this.#recorder.observe('callAnswered', 0, { callNs: call.startNs });
-    if (call.target !== undefined && isFailure(status)) this.#targets.fail(call.target, call.startNs);
-  }
-
-  /** `error`: undefined if the response is complete. */
-  end(request: object, error?: unknown): void {
-    const call = this.#calls.get(request);
-    if (call === undefined) return;
-    this.#calls.delete(request);
-    const recorder = this.#recorder;
-    const result = resultOf(call.status, error === undefined ? '' : nameOfError(error));
-    const hasFailed = result.outcome === 'failed';
-    if (call.target !== undefined) {
-      if (hasFailed) this.#targets.fail(call.target, call.startNs);
-      this.#targets.close(call.target, call.startNs);
-    }
-    const isLate = (): boolean => (hasFailed || recorder.now() - call.startNs > slowNs) && this.#lateBudget.take(recorder.clock.time);
-    const activity = call.activity ?? (isLate() ? recorder.startActivity('outgoing', this.#nameOf(call), call.startNs) : undefined);
-    if (activity !== undefined) recorder.endActivity(activity, result);
-  }
-
-  #nameOf({ method, host, path }: Destination): string {
-    return this.#name(method, host + normalizePath(urlPathOf(path)));
-  }
+  const lateBudget = new RequestBudget(() => recorder.note('Some slow or failed outgoing calls are missing from their lanes.'));
+  const startActivity = ({ method, host, path }: HttpCall, startNs?: number): Activity =>
+    recorder.startActivity('outgoing', limitName(method, host + normalizePath(urlPathOf(path))), startNs);
+  followUndiciPools((pool, host, read) => queues.add(pool, host, read));
+  return {
+    callCreated(http) {
+      // At level `watch`, a client may do nothing else that reads the clock.
+      if (http.upgrade) return void (recorder.hasFullDetail || recorder.now());
+      const activity = budget.take(recorder.now(), !recorder.hasFullDetail) ? startActivity(http) : undefined;
+      const startNs = recorder.clock.time;
+      // Only level `full` has the causes that show whether a call is a retry.
+      const hasCause = activity !== undefined && recorder.hasFullDetail;
+      if (hasCause) topicOf('callStarted').publish();
+      calls.set(http, { startNs, activity, target: hasCause ? targets.open(http, startNs) : undefined, status: 0 });
+      if (http.limitedAgent) queues.add(http.limitedAgent, http.host, queuedInAgent);
+      queues.onCall(http.host, activity === undefined ? 0 : startNs);
+    },
+    callSent(http) {
+      const call = recorder.hasFullDetail ? calls.get(http) : undefined;
+      if (call?.activity !== undefined) recorder.observe('callSent', 0, { callNs: call.startNs });
+    },
+    callResponded(http) {
+      const call = calls.get(http);
+      if (call === undefined || (http.client === 'undici' && http.status < 200)) return;
+      call.status = statusOf(http.status);
+      if (call.activity !== undefined) recorder.begin().activityStatus(call.activity.id, call.status);
+      if (call.activity !== undefined && recorder.hasFullDetail) recorder.observe('callAnswered', 0, { callNs: call.startNs });
+      if (call.target !== undefined && isFailure(http.status)) targets.fail(call.target, call.startNs);
+    },
+    callEnded(http, error) {
+      const call = calls.get(http);
+      if (call === undefined) return;
+      calls.delete(http);
+      const result = resultOf(call.status, error === undefined ? '' : nameOfError(error));
+      const hasFailed = result.outcome === 'failed';
+      if (call.target !== undefined) targets.close(call.target, call.startNs, hasFailed);
+      const isLate = (): boolean => (hasFailed || recorder.now() - call.startNs > slowNs) && lateBudget.take(recorder.clock.time);
+      if (call.activity !== undefined || isLate()) recorder.endActivity(call.activity ?? startActivity(http, call.startNs), result);
+    },
+    afterActivity: () => queues.recordChanges(),
+    beforeEnd: () => queues.recordChanges(),
+  };
 }
 
 function isFailure(status: number): boolean {

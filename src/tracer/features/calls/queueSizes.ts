@@ -4,6 +4,7 @@ import { EventEmitter } from 'node:events';
 import { guarded, subscribe } from '../../base/guard.ts';
 import { apply, defineProperty, getPrototypeOf } from '../../base/intrinsics.ts';
 import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
+import { refuse } from '../../base/refusals.ts';
 
 export type ReadSize = (owner: object) => number;
 
@@ -31,7 +32,8 @@ export function followUndiciPools(add: (owner: object, host: string, read: ReadS
     const host = String(dataProperty(connectParams, 'host'));
     const count = searches.get(host) ?? (searches.size < maxHosts ? 0 : maxSearchesPerHost);
     const client = getSymbolProperty(socket as object, 'client');
-    if (count === maxSearchesPerHost || typeof client !== 'object' || client === null) return;
+    if (count === maxSearchesPerHost) return refuse('details');
+    if (typeof client !== 'object' || client === null) return;
     searches.set(host, count + 1);
     findEmitters(client, (emitters) => {
       const pool = emitters.find((each) => typeof getSymbolProperty(each, 'queued') === 'number');

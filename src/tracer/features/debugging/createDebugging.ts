@@ -3,26 +3,17 @@
 import { performance } from 'node:perf_hooks';
 import { isMainThread, threadId } from 'node:worker_threads';
 import type { DebugQueries } from '../../../model/contract/debugging.ts';
-import type { LaunchContract } from '../../../model/contract/launch.ts';
 import { httpMarks, type Transport, transports } from '../../../model/vocabulary.ts';
 import type { Records } from '../../../model/wire/records.ts';
-import { sequels } from '../../../model/wire/responses.ts';
-import type { Loading } from '../../loading/installLoading.ts';
-import type { Recorder } from '../../recording/recorder.ts';
-import type { StallDetector } from '../../tasks/stallDetector.ts';
-import { subscribeToHeaders } from '../messages/httpNames.ts';
+import { responseTo, sequels } from '../../../model/wire/responses.ts';
+import type { Tracer } from '../../sources/feature.ts';
+import { topicOf } from '../../sources/topics.ts';
+import { nameOfCall } from '../messages/httpMessages.ts';
+import { withoutSecrets } from '../messages/httpNames.ts';
 import type { Probes } from '../probes/probes.ts';
 import { DebuggedTasks } from './debuggedTasks.ts';
 import { createDebugProbes } from './debugProbes.ts';
 import { Pauses } from './pauses.ts';
-
-interface Dependencies {
-  readonly contract: LaunchContract;
-  readonly recorder: Recorder;
-  readonly stallDetector: StallDetector;
-  readonly probes: Probes;
-  readonly loading: Loading | undefined;
-}
 
 interface Debugging extends Pick<DebuggedTasks, 'extendHooks'> {
   readonly probes: Probes;
@@ -30,7 +21,7 @@ interface Debugging extends Pick<DebuggedTasks, 'extendHooks'> {
   installPauses(): void;
 }
 
-export function createDebugging({ contract, recorder, stallDetector, probes, loading }: Dependencies): Debugging {
+export function createDebugging({ contract, recorder, stallDetector, loading }: Tracer, probes: Probes): Debugging {
   const { pid } = process;
   const tasks = new DebuggedTasks(probes, recorder);
   const pauses = new Pauses(recorder, stallDetector);
@@ -94,8 +85,11 @@ function watchMessages(writer: Records): DebugQueries['hasReceived'] {
     if (isNew && httpMarks[mark]?.endsWith('Received'))
       last = { transport: transportOf[endpoint] === 'http2' ? 'http2' : 'http', httpName };
   });
-  subscribeToHeaders((httpName) => {
-    last = { transport: 'http', httpName };
+  topicOf('requestReceived').listen('a debugged program', (_handle, { request }) => {
+    last = { transport: 'http', httpName: `${request.method} ${withoutSecrets(request.url)}` };
+  });
+  topicOf('callResponded').listen('a debugged program', (call) => {
+    if (call.client === 'node:http' && call.socket) last = { transport: 'http', httpName: responseTo(nameOfCall(call), call.status).name };
   });
   return (transport, name) => {
     const matches = last?.transport === transport && (last.httpName ?? name) === name;

@@ -1,6 +1,5 @@
 // Finds the user code that creates each handle and timer.
 
-import { subscribe } from '../../base/guard.ts';
 import { hasOwn } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
@@ -25,19 +24,6 @@ export const openHandles: Feature = {
     const capture = (type: string): UserFrames => stacks.capture(shares.of(type), 2);
     /** The origins of the servers that listen, by async id. */
     const servers = new Map<number, readonly Frame[]>();
-    // With a host name, `listen` creates the handle later, without user code on the stack.
-    subscribe(name, 'tracing:net.server.listen:asyncStart', ({ server }) => {
-      registry.add(server as object).origin = capture('server');
-    });
-    subscribe(name, 'tracing:net.server.listen:asyncEnd', ({ server }) => {
-      const handle = dataProperty(server, '_handle') as Handle;
-      const frames = registry.of(server)?.origin ?? [];
-      // The server of a cluster's worker has no handle of its own.
-      if (handle.getAsyncId === undefined) return;
-      // Without the async hook, nothing tells when it is closed.
-      if (resources.isEnabled || servers.size < maxServersAtWatch) servers.set(handle.getAsyncId(), frames);
-      handles.add('server', frames, handle);
-    });
     resources.onInit(name, Object.keys(kindsOfHandles), (_asyncId, type, handle, trigger) => {
       // Node.js announces a socket again, in a wrapper, when it reuses it.
       if (!('hasRef' in handle)) return;
@@ -54,6 +40,19 @@ export const openHandles: Feature = {
       else if (!isShort && isReferenced(timer)) handles.add(kind, capture(kind), timer);
     });
     return {
+      // With a host name, `listen` creates the handle later, without user code on the stack.
+      listenCalled(server) {
+        registry.add(server).origin = capture('server');
+      },
+      serverListening(server) {
+        const handle = dataProperty(server, '_handle') as Handle;
+        const frames = registry.of(server)?.origin ?? [];
+        // The server of a cluster's worker has no handle of its own.
+        if (handle.getAsyncId === undefined) return;
+        // Without the async hook, nothing tells when it is closed.
+        if (resources.isEnabled || servers.size < maxServersAtWatch) servers.set(handle.getAsyncId(), frames);
+        handles.add('server', frames, handle);
+      },
       childCreated: ({ origin }, child) => handles.add('child', origin, child),
       handleClosing: (handle) => hasOwn(handle, 'onconnection') && servers.delete((handle as Handle).getAsyncId!()),
       statesRead: (moment) => moment === 'turn' && handles.recordReleased(),

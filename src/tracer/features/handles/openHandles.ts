@@ -2,7 +2,7 @@
 
 import type { HandleKind } from '../../../model/kinds/handleKinds.ts';
 import type { Part } from '../../base/guard.ts';
-import { countLackingLine } from '../../base/refusals.ts';
+import { countLackingLine, refuse } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import { type Handle, remotePortOf, stateOf } from '../../resources/handleState.ts';
 import { type Moment, Resource, type Watch } from '../../resources/resource.ts';
@@ -74,7 +74,7 @@ export class OpenHandles {
   add(kind: HandleKind, origin: Origin | undefined, handle: object, isShortTimeout = false): void {
     const { registry } = this.#tracer;
     const group = origin === undefined ? undefined : this.#groupOf(kind, origin);
-    if (isShortTimeout && group!.members >= maxShortTimeouts) return;
+    if (isShortTimeout && group!.members >= maxShortTimeouts) return refuse('repeats');
     // No other feature asks for a timer, so it need not be found again.
     const resource = kind === 'timeout' || kind === 'interval' ? new Resource() : registry.add(handle);
     if (typeof origin !== 'number') resource.origin = origin;

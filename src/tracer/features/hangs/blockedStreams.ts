@@ -1,6 +1,7 @@
 // Watches streams and child processes for a write that never completes, and for an output that nobody reads.
 
 import { Share } from '../../resources/stackBudget.ts';
+import { closed } from '../../resources/states.ts';
 import { stateOfOutput } from '../../resources/webStreamStates.ts';
 import { classOf } from '../../sources/emitterClasses.ts';
 import type { Feature } from '../../sources/feature.ts';
@@ -36,9 +37,8 @@ export const blockedStreams: Feature = {
 };
 
 const stateOfWrites: ReadObstacle = (stream, obstacle) => {
-  const { family } = classOf(stream);
-  const backlog = family?.backlogOf(stream) ?? 0;
+  const { obstacle: state = 'done', backlog = 0 } = classOf(stream).family?.stateOf(stream) ?? closed;
   obstacle.hasProgressed ||= backlog < obstacle.backlog;
   obstacle.backlog = backlog;
-  return family?.obstacleOf(stream) ?? 'done';
+  return state;
 };

@@ -68,6 +68,7 @@ export class Duties {
     this.#repeats[site] = (this.#repeats[site] ?? 0) + 1;
     if (this.#repeats[site] <= maxRepeatsPerSite)
       this.#recorder.observe('callbackRepeated', site, { earlierSource: earlier < 0 ? -earlier : earlier, hadError: earlier < 0 });
+    else refuse('repeats');
   }
 
   /** `[name, exit, error, set, owner, key, isCounter, offset]`. `offset`: of the statement that has set a word; otherwise −1. */

@@ -6,7 +6,7 @@ import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty, isObject } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
-import { type Path, valueAt } from '../synchronization/lockIds.ts';
+import { evaluate, type Operand } from '../sharedState/operands.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
 import { Duties } from './duties.ts';
 import { stateOfServerResponse } from './obstacleStates.ts';
@@ -34,7 +34,7 @@ export function withObstacles(probeLock: LockProbe, tracer: Tracer): LockProbe {
       if (kind !== 'unansweredRequest' && kind !== 'responseKept') duties.probe(site, kind, operands as unknown[]);
       // The rules for obstacles need full detail.
       else if (recorder.hasFullDetail)
-        watchResponse(site, kind === 'responseKept', valueAt(operands[1] as Path), (operands as readonly unknown[]).length > 2);
+        watchResponse(site, kind === 'responseKept', evaluate(operands[1] as Operand), (operands as readonly unknown[]).length > 2);
     } catch (error) {
       fail('obstacles', error);
     }

@@ -4,7 +4,7 @@ import type { ThingKind, ThingStep } from '../../../model/kinds/thingKinds.ts';
 import type { Part } from '../../base/guard.ts';
 import { createObject } from '../../base/intrinsics.ts';
 import { classNameOf } from '../../base/properties.ts';
-import { countLackingLine } from '../../base/refusals.ts';
+import { countLackingLine, refuse } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import type { Resource, Watch } from '../../resources/resource.ts';
 import { closed, idle, type ReadState, type ResourceState } from '../../resources/states.ts';
@@ -68,7 +68,8 @@ export class History implements Watch {
 
   /** Counts a call, and returns whether it would get a record. */
   takes(step: ThingStep): boolean {
-    return (step !== 'write' || this.#writes++ < maxWrites) && this.#events < maxEvents && this.#state !== closed;
+    const hasRoom = (step !== 'write' || this.#writes++ < maxWrites) && this.#events < maxEvents;
+    return (hasRoom || (refuse('details') ?? false)) && this.#state !== closed;
   }
 
   step(step: ThingStep, frame?: Frame, detail = '', amount = 0): void {
@@ -102,8 +103,10 @@ export class History implements Watch {
     if (subject === undefined && this.#state !== closed && this.#kind !== 'listeners' && !this.#resource.hasEndedEarly) return false;
     // At level `watch`, states have no records, and readers rely on none after it.
     if (!recorder.hasFullDetail) this.#state = closed;
-    const state = subject === undefined || this.#state === closed ? closed : this.#read(subject, this.#writes);
-    const isLasting = state !== closed && state !== idle;
+    const read = subject === undefined || this.#state === closed ? closed : this.#read(subject);
+    // A stream that nothing was written to needs no end.
+    const state = read.step === 'unended' && this.#writes === 0 ? idle : read;
+    const isLasting = state !== closed && state.step !== 'idle';
     if (isLasting && !this.#isDescribed) {
       if (this.#recordHandOver === undefined) omit(this.#tracer, subject!);
       else recorder.clock.keepingReading(() => this.#describe(subject!, '', this.#resource.createdNs ?? 0));

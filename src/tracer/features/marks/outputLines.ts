@@ -2,6 +2,7 @@
 
 import { textLimit } from '../../../model/contract/launch.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
+import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 
 /** Maximum number of lines recorded per write, in case a program writes a whole file to stdout. */
@@ -35,6 +36,7 @@ export class OutputLines {
     lines[0] = this.#incompleteLine + lines[0];
     this.#incompleteLine = rest.slice(0, maxColoredLength);
     if (lines.length === text.split('\n', maxLinesPerWrite + 1).length) lines.pop();
+    else refuse('details');
     for (let index = 0; index < lines.length; index++) this.#recorder.mark(this.#kind, visibleStart(lines[index]!));
   }
 }

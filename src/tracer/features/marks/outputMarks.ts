@@ -1,17 +1,13 @@
 // Records console calls and other output to stdout and stderr as marks, each line once.
 
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
-import { bindingWithoutWarning } from '../../base/bindingWithoutWarning.ts';
 import { guarded } from '../../base/guard.ts';
 import { apply, defineProperty } from '../../base/intrinsics.ts';
 import { intercept, type Method, observe, printAs, withPropertiesOf } from '../../base/patch.ts';
 import { symbolOf } from '../../base/properties.ts';
 import { lowerLimit, raiseLimit } from '../../base/stackTraceLimit.ts';
-import type { Feature, Tracer } from '../../sources/feature.ts';
+import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { OutputLines, type OutputStream, visibleStart } from './outputLines.ts';
-
-/** Receives each chunk that was written, or that an asynchronous call is about to write. */
-type OnWrite = (name: OutputStream, chunk: unknown, encoding?: unknown) => void;
 
 type Report = (self: unknown, chunk: unknown, encoding: unknown) => void;
 
@@ -21,8 +17,8 @@ export const output: Feature = { name: 'output', level: 'watch', start: installO
  * Takes console lines from the internal method to which the console passes its formatted text, so that `console.log` itself needs no
  * patch. Observes other output at the streams, or at the descriptors if it bypasses them.
  */
-function installOutputMarks({ recorder, contract }: Tracer): void {
-  if (!contract.recordsOutput) return;
+function installOutputMarks({ recorder, contract }: Tracer): Listening | undefined {
+  if (!contract.recordsOutput) return undefined;
   let consoleDepth = 0;
   const writeMethod = symbolOf(console, 'kWriteToConsole');
   if (writeMethod !== undefined) {
@@ -41,53 +37,13 @@ function installOutputMarks({ recorder, contract }: Tracer): void {
     if (consoleDepth === 0) lines[name].add(chunk, encoding);
   };
   observeStandardStreams(onWrite);
-  observeDescriptors(onWrite);
-}
-
-/**
- * Observes writes to the descriptors of stdout and stderr: by streams of redirected output, and by loggers that bypass the streams. Uses no
- * `for…of`, because the program may have replaced the array iterator.
- */
-function observeDescriptors(onWrite: OnWrite): void {
-  const binding = bindingWithoutWarning('fs');
-  /** An asynchronous write has a request. It is assumed to write everything, because its buffers may have been reused when it completes. */
-  const after = (name: string, requestAt: number, report: (stream: OutputStream, args: readonly unknown[], bytes: number) => void): void =>
-    observe('output', binding, name, {
-      raisesLimit: true,
-      after(_self, args, result) {
-        const bytes = args[requestAt] === undefined && typeof result === 'number' ? result : Number.POSITIVE_INFINITY;
-        if (args[0] === 1 || args[0] === 2) report(args[0] === 1 ? 'stdout' : 'stderr', args, bytes);
-      },
-    });
-  // descriptor, bytes, offset, length, position, request
-  after('writeBuffer', 5, (stream, args, bytes) => onWrite(stream, slice(args[1], Number(args[2]), Math.min(Number(args[3]), bytes))));
-  // descriptor, chunks, position, request
-  after('writeBuffers', 3, (stream, args, bytes) => {
-    const chunks = args[1] as readonly Uint8Array[];
-    for (let index = 0, remaining = bytes; index < chunks.length && remaining > 0; index++) {
-      const { byteLength } = chunks[index]!;
-      onWrite(stream, slice(chunks[index], 0, Math.min(byteLength, remaining)));
-      remaining -= byteLength;
-    }
-  });
-  // descriptor, text, position, encoding, request
-  after('writeString', 4, (stream, args, bytes) => {
-    const all = Buffer.from(args[1] as string, args[3] as BufferEncoding);
-    onWrite(stream, slice(all, 0, Math.min(all.byteLength, bytes)));
-  });
-  // descriptor or path, text, flags, mode. Writes the whole text or throws.
-  after('writeFileUtf8', 4, (stream, args) => onWrite(stream, args[1]));
-}
-
-function slice(chunk: unknown, offset: number, length: number): Uint8Array {
-  const { buffer, byteOffset } = chunk as Uint8Array;
-  return new Uint8Array(buffer, byteOffset + offset, length);
+  return { descriptorWritten: onWrite };
 }
 
 /**
  * Observes writes to process.stdout and process.stderr, unless these are files.
  * Calls `onWrite` before each chunk is written. Starts to observe a stream when the program first accesses it, because accessing
- * it opens it. Files are observed by `observeDescriptors`, because their streams write to the descriptor immediately.
+ * it opens it. Files are reported by `descriptorWritten`, because their streams write to the descriptor immediately.
  */
 function observeStandardStreams(onWrite: (name: OutputStream, chunk: unknown, encoding: unknown) => void): void {
   const streams: Partial<Record<OutputStream, unknown>> = {};

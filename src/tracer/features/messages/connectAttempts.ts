@@ -1,36 +1,36 @@
 // Follows the TCP connections that this thread opens. One that is refused is recorded as a message that did not arrive.
 
-import { guarded, subscribe } from '../../base/guard.ts';
-import { observe } from '../../base/patch.ts';
+import { subscribe } from '../../base/guard.ts';
 import { dataProperty, ownerOf } from '../../base/properties.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
+import { defineEndpoint, noPorts } from './endpoints.ts';
 import { recordHttp, withoutSecrets } from './httpNames.ts';
-import { defineEndpoint, type MessageRecorder, noPorts } from './messageRecorder.ts';
-import type { MessageNames } from './names/messageNames.ts';
+import { namesOf } from './names/naming.ts';
 import { nameInData, nameInHttp } from './names/packetNames.ts';
 import { formatAddress } from './socketIdentity.ts';
 
 /** Enough for the header of a request and the start of its body. */
 const maxChunks = 8;
 
-/** Returns the function to call before a TCP handle that is not connected is closed. */
-export function followConnects(recorder: MessageRecorder, names: MessageNames | undefined): (handle: object) => void {
+export const connectAttempts: Feature = { name: 'refused connections', level: 'watch', start: followConnects };
+
+function followConnects(tracer: Tracer): Listening {
+  const [{ recorder }, names] = [tracer, namesOf(tracer)];
   /** undici reports each request that waited for such a socket. */
   const ofUndici = new WeakSet<object>();
   let isUndiciConnecting = false;
   subscribe('messages', 'undici:client:beforeConnect', () => {
     isUndiciConnecting = true;
   });
-  const onConnect = (socket: object): void => {
-    if (isUndiciConnecting) ofUndici.add(socket);
-    else names?.senders?.remember(socket, true);
-    isUndiciConnecting = false;
-  };
-  observe('messages', process.getBuiltinModule('node:net').Socket.prototype, 'connect', { before: onConnect, raisesLimit: true });
-  subscribe('messages', 'undici:request:error', ({ request, error }) => {
-    if (recorder.hasFullDetail) recordRefusal(recorder, error, request);
-  });
-  return (handle) =>
-    guarded('messages', () => {
+  return {
+    socketConnecting(socket) {
+      if (isUndiciConnecting) ofUndici.add(socket);
+      else names?.senders?.remember(socket, true);
+      isUndiciConnecting = false;
+    },
+    callEnded: ({ client, request }, error) => client === 'undici' && error !== undefined && recordRefusal(recorder, error, request),
+    attemptEnding(handle) {
       const socket = ownerOf(handle) as object;
       const error = (dataProperty(socket, '_readableState') as { readonly errored?: unknown } | undefined)?.errored;
       const request = dataProperty(socket, '_httpMessage');
@@ -38,7 +38,8 @@ export function followConnects(recorder: MessageRecorder, names: MessageNames | 
       const data = pendingChunks(socket);
       names.begin();
       names.record(request ? nameInHttp(data, 1, names) : names.orSender(nameInData(data, names), 0, socket), 0);
-    });
+    },
+  };
 }
 
 /** The start of what Node.js has kept to write after the connection: a chunk, or a list of objects with one each. */
@@ -53,7 +54,7 @@ function pendingChunks(socket: object): readonly unknown[] {
 }
 
 /** `request`: that of node:http or undici, if there is one. Returns false if the error is another one. */
-function recordRefusal(recorder: MessageRecorder, error: unknown, request: unknown): boolean {
+function recordRefusal(recorder: Recorder, error: unknown, request: unknown): boolean {
   const address = refusedAddress(error);
   if (address === '' || !recorder.hasFullDetail) return false;
   const time = recorder.now();

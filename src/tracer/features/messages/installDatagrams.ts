@@ -3,8 +3,10 @@
 import { guarded } from '../../base/guard.ts';
 import { getPrototypeOf } from '../../base/intrinsics.ts';
 import { intercept, type Observer, observe } from '../../base/patch.ts';
-import type { Feature, Tracer } from '../../sources/feature.ts';
-import { defineEndpoint, type MessageRecorder, noPorts } from './messageRecorder.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
+import { observeClassOf } from '../../sources/sockets.ts';
+import { defineEndpoint, noPorts } from './endpoints.ts';
 import { DatagramNames } from './names/datagramNames.ts';
 import { namesOf } from './names/naming.ts';
 import { type Address, formatAddress } from './socketIdentity.ts';
@@ -20,7 +22,7 @@ const maxPeers = 65_536;
 export const datagrams: Feature = { name: 'datagrams', level: 'watch', start: installDatagrams };
 
 /** Records every UDP socket that is created after this call. */
-function installDatagrams(tracer: Tracer): void {
+function installDatagrams(tracer: Tracer): Listening {
   const [{ recorder, resources }, messageNames] = [tracer, namesOf(tracer)];
   const names = messageNames && new DatagramNames(messageNames);
   const sockets = new WeakMap<object, DatagramSocket>();
@@ -32,15 +34,16 @@ function installDatagrams(tracer: Tracer): void {
     observeHandles(getPrototypeOf(handle), sockets, recorder, names);
     names?.patch(process.getBuiltinModule('node:dgram').Socket.prototype);
   });
+  return { handleClosing: (handle) => sockets.get(handle)?.recordClose() };
 }
 
 /** A UDP socket, with one endpoint per peer address. */
 class DatagramSocket {
   readonly #handle: DatagramHandle;
-  readonly #recorder: MessageRecorder;
+  readonly #recorder: Recorder;
   readonly #endpoints = new Map<string, number>();
 
-  constructor(handle: DatagramHandle, recorder: MessageRecorder) {
+  constructor(handle: DatagramHandle, recorder: Recorder) {
     this.#handle = handle;
     this.#recorder = recorder;
   }
@@ -84,7 +87,7 @@ function addressOf(handle: DatagramHandle, which: 'getsockname' | 'getpeername')
 
 type Sockets = WeakMap<object, DatagramSocket>;
 
-function observeHandles(prototype: object, sockets: Sockets, recorder: MessageRecorder, names: DatagramNames | undefined): void {
+function observeHandles(prototype: object, sockets: Sockets, recorder: Recorder, names: DatagramNames | undefined): void {
   let sentNs = 0;
   const onBind: Observer = { after: (handle, _args, result) => result === 0 && sockets.get(handle)?.recordBind() };
   /** The arguments of `send`: request, buffers, buffer count, port and address (unless connected), whether there is a callback. */
@@ -105,7 +108,7 @@ function observeHandles(prototype: object, sockets: Sockets, recorder: MessageRe
   observe('datagrams', prototype, 'bind6', onBind);
   observe('datagrams', prototype, 'send', onSend);
   observe('datagrams', prototype, 'send6', onSend);
-  observe('datagrams', getPrototypeOf(prototype), 'close', { before: (handle) => sockets.get(handle)?.recordClose() });
+  observeClassOf(prototype, recorder);
   // Only the handle's `onmessage` callback receives the sender's address. It is replaced before the first datagram can arrive.
   const replaced = new WeakSet<object>();
   observe('datagrams', prototype, 'recvStart', {

@@ -7,15 +7,17 @@ import { subscribe } from '../../base/guard.ts';
 import { getPrototypeOf } from '../../base/intrinsics.ts';
 import { type Observer, observe } from '../../base/patch.ts';
 import { dataProperty, getSymbolProperty, ownerOf } from '../../base/properties.ts';
-import type { AsyncResources } from '../../tasks/asyncResources.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
+import { noPorts } from './endpoints.ts';
 import { recordHttp, withoutSecrets } from './httpNames.ts';
-import type { FollowedStreams } from './installStreams.ts';
-import type { MessageRecorder } from './messageRecorder.ts';
-import { noPorts } from './messageRecorder.ts';
 import { grpcAnswerOf, grpcMethodOf } from './names/grpcNames.ts';
 import type { MessageNames } from './names/messageNames.ts';
+import { namesOf } from './names/naming.ts';
 import { tcpIdentity } from './socketIdentity.ts';
-import type { Stream, StreamHandle, Streams } from './streams.ts';
+import type { Stream, StreamHandle } from './stream.ts';
+import type { Streams } from './streams.ts';
+import { streamsOf } from './streams.ts';
 import { recordTlsSession } from './tlsSession.ts';
 
 /** The fields used of Node's Http2Stream. */
@@ -24,12 +26,10 @@ interface Http2Stream {
   readonly session?: object;
 }
 
-export function installHttp2(
-  { streams, patch }: FollowedStreams,
-  recorder: MessageRecorder,
-  resources: AsyncResources,
-  names: MessageNames | undefined,
-): void {
+export const http2Messages: Feature = { name: 'the messages of HTTP2', level: 'watch', start: installHttp2 };
+
+function installHttp2(tracer: Tracer): void {
+  const [{ recorder, resources }, streams, names] = [tracer, streamsOf(tracer), namesOf(tracer)];
   const headers = new Http2Names(streams, recorder, names);
   /** The HTTP/2 session takes over the socket. From then on its streams are recorded instead. */
   const onConsume: Observer = { before: (_session, args) => streams.of(args[0]!) && streams.unfollow(streams.of(args[0]!)!) };
@@ -41,7 +41,6 @@ export function installHttp2(
   );
   resources.onInit('messages', ['HTTP2STREAM'], (asyncId, _type, handle) => {
     if (!isPatched) {
-      patch(handle);
       observe('messages', getPrototypeOf(handle), 'destroy', onDestroy);
       observe('messages', getPrototypeOf(handle), 'trailers', onTrailers);
     }
@@ -54,13 +53,13 @@ export function installHttp2(
 /** Names the messages of HTTP/2 streams. The side that opens a stream sends the request: the client, or the server for a push. */
 class Http2Names {
   readonly #streams: Streams;
-  readonly #recorder: MessageRecorder;
+  readonly #recorder: Recorder;
   readonly #requests = new WeakMap<object, string>();
   readonly #names: MessageNames | undefined;
   /** By stream of gRPC: the method. */
   readonly #methods = new WeakMap<object, string>();
 
-  constructor(streams: Streams, recorder: MessageRecorder, names: MessageNames | undefined) {
+  constructor(streams: Streams, recorder: Recorder, names: MessageNames | undefined) {
     this.#names = names;
     this.#streams = streams;
     this.#recorder = recorder;

@@ -5,15 +5,17 @@ import type { StdioStream } from '../../../model/wire/nodePorts.ts';
 import { guarded } from '../../base/guard.ts';
 import { workerThreads } from '../../base/nodeModules.ts';
 import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
+import type { Recorder } from '../../recording/recorder.ts';
 import type { Listening } from '../../sources/feature.ts';
-import { defineEndpoint, type MessageRecorder, type SharedMemoryTracker } from './messageRecorder.ts';
+import type { SharedBuffers } from '../synchronization/sharedBuffers.ts';
+import { defineEndpoint } from './endpoints.ts';
 import { asyncIdOf, type Ports } from './ports.ts';
 import { followMainThread, followNewWorker } from './threadMessages.ts';
 import { portsWithin, transferredPorts } from './transferList.ts';
 import { followStdio, requestedStdio } from './workerStdio.ts';
 
 /** The creator's side. */
-export function followWorkers(ports: Ports, recorder: MessageRecorder, memory: SharedMemoryTracker): Listening['workerCreated'] {
+export function followWorkers(ports: Ports, recorder: Recorder, memory: SharedBuffers | undefined): Listening['workerCreated'] {
   const followStdioOf = (worker: Worker, options: unknown): void => {
     const port = getSymbolProperty(worker, 'kPort');
     const streams = requestedStdio(options);
@@ -28,7 +30,7 @@ export function followWorkers(ports: Ports, recorder: MessageRecorder, memory: S
     const newPorts = ports.takeNewPorts();
     if (workerThreads.isMainThread) followNewWorker(worker.threadId, newPorts, port, ports, recorder);
     followStdioOf(worker, options);
-    memory.startingWorker(worker.threadId, dataProperty(options, 'workerData'));
+    memory?.startingWorker(worker.threadId, dataProperty(options, 'workerData'));
     const transferred = transferredPorts(dataProperty(options, 'transferList'));
     if (transferred.length === 0) return;
     const moved = ports.release(transferred);
@@ -38,7 +40,7 @@ export function followWorkers(ports: Ports, recorder: MessageRecorder, memory: S
 }
 
 /** The worker's side, where the ports were created before the tracer started. */
-export function followParent(ports: Ports, recorder: MessageRecorder): void {
+export function followParent(ports: Ports, recorder: Recorder): void {
   const { parentPort, threadId, workerData } = workerThreads;
   if (parentPort === null || asyncIdOf(parentPort) === 0) return;
   followMainThread(threadId, asyncIdOf(parentPort), ports, recorder);
@@ -51,6 +53,6 @@ export function followParent(ports: Ports, recorder: MessageRecorder): void {
 }
 
 /** The worker's side of its standard streams. `port`: Node's internal port, which also received the message to load the program. */
-export function followOwnStdio(ports: Ports, port: object, streams: readonly StdioStream[], recorder: MessageRecorder): void {
+export function followOwnStdio(ports: Ports, port: object, streams: readonly StdioStream[], recorder: Recorder): void {
   followStdio(port, defineEndpoint(recorder, 'workerStdio', `${workerThreads.threadId}c`), streams, ports, recorder);
 }

@@ -3,6 +3,7 @@
 import type { createHmac } from 'node:crypto';
 import type { LinkKind, LinkRole } from '../../../model/kinds/linkKinds.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import { shared, type Tracer } from '../../sources/feature.ts';
 
 // Captured at startup, because the program may replace it.
 const { getBuiltinModule } = process;
@@ -40,3 +41,5 @@ export class Links {
     if (key !== 0 && endpoint !== 0 && offset >= 0) this.#recorder.observe('link', 0, { link, role, endpoint, offset, key, name }, true);
   }
 }
+
+export const linksOf: (tracer: Tracer) => Links = shared(({ recorder, contract }) => new Links(recorder, contract.linkSecret));

@@ -7,6 +7,7 @@ import { util } from '../../base/nodeUtil.ts';
 import { ReturnsItsArgument } from '../../base/promiseStamp.ts';
 import { ownerOf, symbolOf } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import { shared, type Tracer } from '../../sources/feature.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
 
 /** The fields used of Node's `EventEmitter` and `Readable`. */
@@ -103,3 +104,5 @@ export class Listeners {
     if (site !== 0) this.#recorder.begin().listener(site);
   }
 }
+
+export const listenersOf: (tracer: Tracer) => Listeners = shared(({ recorder }) => new Listeners(recorder));

@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { fstatUnobserved } from '../../base/fstatUnobserved.ts';
 import { statSync } from '../../base/originalFs.ts';
 import { ownerOf } from '../../base/properties.ts';
-import type { Identity, StreamHandle } from './streams.ts';
+import type { Identity, StreamHandle } from './stream.ts';
 
 const isWindows = process.platform === 'win32';
 const pipeType = 0o10000;

@@ -2,13 +2,14 @@
 
 import { noListener } from '../../../model/wire/nodePorts.ts';
 import { processHandles } from '../../base/bindingWithoutWarning.ts';
+import type { Recorder } from '../../recording/recorder.ts';
 import type { PortListener } from '../../sources/portEvents.ts';
+import { defineEndpoint, noPorts } from './endpoints.ts';
 import type { Listeners } from './listeners.ts';
-import { defineEndpoint, type MessageRecorder, noPorts } from './messageRecorder.ts';
 
 /** Only ports with an endpoint are recorded; most of Node's internal ports have none. */
 export class Ports implements PortListener {
-  readonly #recorder: MessageRecorder;
+  readonly #recorder: Recorder;
   readonly listeners: Listeners;
   /** The ports whose sends are recorded. */
   readonly #endpoints = new WeakMap<object, number>();
@@ -21,7 +22,7 @@ export class Ports implements PortListener {
   /** A port that the tracer can't access until it sends or receives a message. */
   #expectedPort: { readonly asyncId: number; readonly endpoint: number } | undefined;
 
-  constructor(recorder: MessageRecorder, listeners: Listeners) {
+  constructor(recorder: Recorder, listeners: Listeners) {
     this.#recorder = recorder;
     this.listeners = listeners;
   }

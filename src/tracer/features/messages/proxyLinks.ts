@@ -2,14 +2,13 @@
 
 import type { IncomingMessage } from 'node:http';
 import type { LinkRole } from '../../../model/kinds/linkKinds.ts';
-import { subscribe } from '../../base/guard.ts';
-import { onResponseEnd } from '../../sources/responseEnd.ts';
+import { shared, type Tracer } from '../../sources/feature.ts';
 import { parentInHeader, parentInRawHeaders } from '../requests/traceContext.ts';
-import type { HttpListener } from './httpNames.ts';
 import type { Links } from './links.ts';
-import type { Stream, Streams } from './streams.ts';
+import { linksOf } from './links.ts';
+import type { Stream } from './stream.ts';
 
-interface Exchange {
+interface Linked {
   readonly key: number;
   /** Part of the keys of the response, because a proxy can answer by itself, as with 504. 0 until there is one. */
   status: number;
@@ -19,15 +18,16 @@ const keyRange = 2 ** 52;
 /** The last byte of a response has its own key, because its body can take many reads. */
 const endOfResponse = 1000;
 
-export class ProxyLinks implements HttpListener {
-  readonly #links: Links;
-  readonly #streamOf: Streams['of'];
-  /** By the object of a request that has a `traceparent`. Created for the first one, which saves a lookup in other programs. */
-  #exchanges: WeakMap<object, Exchange> | undefined;
+export const proxyLinksOf: (tracer: Tracer) => ProxyLinks = shared((tracer) => new ProxyLinks(linksOf(tracer)));
 
-  constructor(links: Links, streamOf: Streams['of']) {
+/** `request` is the object that stands for a request in node:http or undici, and `offset` that of the first byte of a message. */
+export class ProxyLinks {
+  readonly #links: Links;
+  /** By the object of a request that has a `traceparent`. Created for the first one, which saves a lookup in other programs. */
+  #exchanges: WeakMap<object, Linked> | undefined;
+
+  constructor(links: Links) {
     this.#links = links;
-    this.#streamOf = streamOf;
   }
 
   requestSent(request: object, header: unknown, stream: Stream, offset: number): void {
@@ -36,10 +36,9 @@ export class ProxyLinks implements HttpListener {
   }
 
   /** To be called when the header has been parsed. */
-  requestReceived(request: IncomingMessage): void {
+  requestReceived(request: IncomingMessage, stream: Stream | undefined): void {
     const exchange = this.#add(request, parentInRawHeaders(request.rawHeaders));
-    const stream = exchange && this.#streamOfMessage(request);
-    if (stream !== undefined) this.#record(exchange!, 'take', stream, stream.handle.bytesRead - 1);
+    if (exchange && stream) this.#record(exchange, 'take', stream, stream.handle.bytesRead - 1);
   }
 
   responseSent(request: object, status: number, stream: Stream, offset: number): void {
@@ -47,6 +46,15 @@ export class ProxyLinks implements HttpListener {
     if (exchange === undefined) return;
     exchange.status = status;
     this.#record(exchange, 'put', stream, offset);
+  }
+
+  get isUsed(): boolean {
+    return this.#exchanges !== undefined;
+  }
+
+  responseFinished(request: object, stream: Stream | undefined): void {
+    const exchange = this.#exchanges?.get(request);
+    if (exchange?.status && stream) this.#record(exchange, 'put', stream, stream.handle.bytesWritten - 1, endOfResponse);
   }
 
   responseReceived(request: object, status: number, stream: Stream): void {
@@ -63,37 +71,16 @@ export class ProxyLinks implements HttpListener {
     this.#record(exchange, 'take', stream, stream.handle.bytesRead - 1, endOfResponse);
   }
 
-  #add(request: object, parent: string | undefined): Exchange | undefined {
+  #add(request: object, parent: string | undefined): Linked | undefined {
     const key = parent === undefined ? 0 : this.#links.keyOf(parent);
     if (key === 0) return undefined;
-    if (this.#exchanges === undefined) this.#followResponses();
     const exchange = { key, status: 0 };
     this.#exchanges ??= new WeakMap();
     this.#exchanges.set(request, exchange);
     return exchange;
   }
 
-  /** Those of node:http. */
-  #followResponses(): void {
-    subscribe('messages', 'http.server.response.finish', ({ request }) => {
-      const exchange = this.#exchanges?.get(request as object);
-      const stream = exchange?.status ? this.#streamOfMessage(request as IncomingMessage) : undefined;
-      if (stream !== undefined) this.#record(exchange!, 'put', stream, stream.handle.bytesWritten - 1, endOfResponse);
-    });
-    subscribe('messages', 'http.client.response.finish', ({ request, response }) => {
-      const stream = this.#exchanges?.has(request as object) ? this.#streamOfMessage(response as IncomingMessage) : undefined;
-      if (stream === undefined) return;
-      this.responseReceived(request as object, (response as IncomingMessage).statusCode!, stream);
-      onResponseEnd(request as object, response as IncomingMessage, () => this.responseEnded(request as object, stream));
-    });
-  }
-
-  #streamOfMessage({ socket }: IncomingMessage): Stream | undefined {
-    const handle = (socket as { readonly _handle?: object | null } | null)?._handle;
-    return handle ? this.#streamOf(handle) : undefined;
-  }
-
-  #record({ key, status }: Exchange, role: LinkRole, stream: Stream, offset: number, part = 0): void {
+  #record({ key, status }: Linked, role: LinkRole, stream: Stream, offset: number, part = 0): void {
     this.#links.record('proxy', role, stream.endpoint, offset, (key + status + part) % keyRange);
   }
 }

@@ -1,6 +1,6 @@
 // Creates the keys of TCP sockets from their two addresses, from which replay matches both ends of a connection.
 
-import type { Identity, StreamHandle } from './streams.ts';
+import type { Identity, StreamHandle } from './stream.ts';
 
 export interface Address {
   readonly address?: string;

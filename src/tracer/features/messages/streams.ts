@@ -1,99 +1,41 @@
 // Records the bytes that sockets and pipes of this thread write and read, by offset in the stream.
 
-import type { Transport } from '../../../model/vocabulary.ts';
 import { fail } from '../../base/guard.ts';
-import type { AsyncResources } from '../../tasks/asyncResources.ts';
-import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
-import type { Framing, WriteFormat } from './names/framings.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { shared, type Tracer } from '../../sources/feature.ts';
+import { observeClassOf } from '../../sources/sockets.ts';
+import type { RecordedResources } from '../../tasks/asyncResources.ts';
+import { defineEndpoint } from './endpoints.ts';
+import { HttpNames } from './httpNames.ts';
+import { type Listeners, listenersOf } from './listeners.ts';
+import { PipeIdentities } from './pipeIdentity.ts';
+import { proxyLinksOf } from './proxyLinks.ts';
+import { tcpIdentity } from './socketIdentity.ts';
+import { type Identity, Stream, type StreamHandle } from './stream.ts';
 import { recordTlsSession } from './tlsSession.ts';
 
-/** Node's internal handle of a socket or pipe. */
-export interface StreamHandle {
-  readonly bytesRead: number;
-  readonly bytesWritten: number;
-  readonly fd?: number;
-  /** Of a TLS handle: that of its socket. */
-  readonly _parent?: Partial<StreamHandle> | null;
-  getAsyncId(): number;
-}
-
-export interface Identity {
-  readonly transport: Transport;
-  readonly key: string;
-}
-
-export interface Stream {
-  readonly handle: StreamHandle;
-  /** The endpoint's id; 0 until the stream is identified. */
-  endpoint: number;
-  /** The endpoint of Node's internal messages on an IPC channel; 0 until there is one. */
-  internalEndpoint: number;
-  /** Null until it is known. */
-  identity: Identity | null;
-  /** Whether it is a TLS connection whose session has yet to be recorded. */
-  lacksSession: boolean;
-  /** The number of bytes read, according to the records written so far. */
-  read: number;
-  /** The value of `AsyncResources.interruptions` for which `read` is valid; -1 if there is none. */
-  interruptions: number;
-  /** The HTTP message to which the last write belonged. */
-  httpMessage: object | undefined;
-  /** Whether the name of the response to `httpMessage` has been recorded. */
-  isResponseNamed: boolean;
-  /** The offset of the first byte read after `httpMessage` started. */
-  responseStart: number;
-  /** Finds the messages in its writes. Undefined before the first one. */
-  framing: Framing | WriteFormat | undefined;
-  /** The offset up to which `framing` has seen the bytes. */
-  namedUntil: number;
-  /** Async ids whose callbacks are observed. */
-  readonly watched: number[];
-}
-
-/** Determines the identity of a handle in use. Null if it is not known yet, or the handle is not recorded. */
-export type Identify = (handle: StreamHandle) => Identity | null;
-
-/**
- * Called before a write or read is recorded. Records written by the listener must use `timeNs`, because a later time would
- * delay the records that follow.
- */
-export interface StreamListener {
-  writing(stream: Stream, start: number, timeNs: number): void;
-  /** Also called before the stream is closed. */
-  read(stream: Stream, timeNs: number): void;
-}
-
-interface DataListeners {
-  /** Called before a read is recorded. */
-  beforeData(handle: StreamHandle): void;
-}
+export const streamsOf: (tracer: Tracer) => Streams = shared((tracer) => new Streams(tracer));
 
 export class Streams {
-  readonly #recorder: MessageRecorder;
-  readonly #resources: AsyncResources;
-  readonly #identify: Identify;
-  readonly #listener: StreamListener;
-  readonly #userListeners: DataListeners;
+  readonly #recorder: Recorder;
+  readonly #resources: RecordedResources;
+  readonly pipes: PipeIdentities;
+  readonly #http: HttpNames;
+  readonly #userListeners: Listeners;
   readonly #streams = new WeakMap<object, Stream>();
   /** Saves a lookup for each write of a server. */
   #hasChannel = false;
 
-  constructor(
-    recorder: MessageRecorder,
-    resources: AsyncResources,
-    identify: Identify,
-    listener: StreamListener,
-    userListeners: DataListeners,
-  ) {
-    this.#recorder = recorder;
-    this.#resources = resources;
-    this.#identify = identify;
-    this.#listener = listener;
-    this.#userListeners = userListeners;
+  constructor(tracer: Tracer) {
+    this.#recorder = tracer.recorder;
+    this.#resources = tracer.resources;
+    this.pipes = new PipeIdentities(tracer.contract.externalPipes ?? []);
+    this.#http = new HttpNames(tracer.recorder, proxyLinksOf(tracer));
+    this.#userListeners = listenersOf(tracer);
   }
 
-  of(handle: object): Stream | undefined {
-    return this.#streams.get(handle);
+  of(handle: object | null | undefined): Stream | undefined {
+    return this.#streams.get(handle!);
   }
 
   /** Undefined unless the handle is an IPC channel. */
@@ -102,23 +44,19 @@ export class Streams {
     return stream?.identity?.transport === 'ipc' ? stream : undefined;
   }
 
-  /** Records the writes of a handle that may have been used before. */
-  add(handle: StreamHandle): Stream {
-    const stream: Stream = {
-      handle,
-      endpoint: 0,
-      internalEndpoint: 0,
-      identity: null,
-      lacksSession: false,
-      read: 0,
-      interruptions: -1,
-      httpMessage: undefined,
-      isResponseNamed: false,
-      responseStart: 0,
-      framing: undefined,
-      namedUntil: 0,
-      watched: [],
-    };
+  /** As {@link of}, but adds a TCP or TLS socket that was opened while the async hook was disabled. */
+  adopt(handle: object): Stream | undefined {
+    const known = this.#streams.get(handle);
+    const type = known === undefined ? handle.constructor.name : '';
+    if ((type !== 'TCP' && type !== 'TLSWrap') || tcpIdentity(handle as StreamHandle, 'tcp') === null) return known;
+    const stream = this.#add(handle as StreamHandle);
+    stream.kind = type === 'TCP' ? 'tcp' : 'tls';
+    return stream;
+  }
+
+  #add(handle: StreamHandle): Stream {
+    const stream = new Stream(handle);
+    observeClassOf(handle, this.#recorder);
     this.#streams.set(handle, stream);
     return stream;
   }
@@ -126,7 +64,7 @@ export class Streams {
   /** Records a handle whose callbacks run under `asyncId`. A handle can have several async ids. */
   follow(handle: StreamHandle, asyncId: number): Stream {
     const known = this.#streams.get(handle);
-    const stream = known ?? this.add(handle);
+    const stream = known ?? this.#add(handle);
     if (known === undefined) stream.interruptions = this.#resources.interruptions;
     else this.#skipUnobserved(stream);
     if (stream.watched.includes(asyncId)) return stream;
@@ -164,7 +102,7 @@ export class Streams {
     if (!(bytes > 0) || !this.ensureIdentified(stream)) return -1;
     this.#skipUnobserved(stream);
     const start = stream.handle.bytesWritten;
-    this.#listener.writing(stream, start, timeNs);
+    this.#http.writing(stream, start, timeNs);
     this.#recorder.begin().write(timeNs, internal ? this.#internalEndpoint(stream) : stream.endpoint, start, bytes);
     return start;
   }
@@ -194,7 +132,7 @@ export class Streams {
     if (stream.endpoint === 0 && !(isCounted && this.ensureIdentified(stream))) return;
     this.#skipUnobserved(stream);
     const time = this.#recorder.now();
-    this.#listener.read(stream, time);
+    this.#http.read(stream, time);
     this.#recorder.begin().endpointClosed(time, stream.endpoint);
   }
 
@@ -205,7 +143,7 @@ export class Streams {
       const { bytesRead } = stream.handle;
       const start = stream.read;
       if (!(bytesRead > start) || !this.ensureIdentified(stream)) return;
-      this.#listener.read(stream, timeNs);
+      this.#http.read(stream, timeNs);
       stream.read = bytesRead;
       this.#userListeners.beforeData(stream.handle);
       this.#recorder.begin().read(timeNs, stream.endpoint, start, bytesRead - start);
@@ -218,8 +156,9 @@ export class Streams {
   ensureIdentified(stream: Stream): boolean {
     if (stream.lacksSession) stream.lacksSession = !recordTlsSession(this.#recorder, stream.endpoint, stream.handle);
     if (stream.endpoint !== 0) return true;
-    const identity = stream.identity ?? this.#identify(stream.handle);
-    if (identity === null) return false;
+    const { kind, handle } = stream;
+    const identity = stream.identity ?? (kind === 'pipe' ? this.pipes.identify(handle) : kind && tcpIdentity(handle, kind));
+    if (!identity) return false;
     stream.identity = identity;
     stream.endpoint = defineEndpoint(this.#recorder, identity.transport, identity.key);
     if (identity.transport === 'tcp' || identity.transport === 'tls' || identity.transport === 'unix')

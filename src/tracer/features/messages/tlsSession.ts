@@ -1,7 +1,7 @@
 // Records a number that both ends of a TLS connection know, by which replay pairs them through a relay that hides their addresses.
 
 import { attempt } from '../../../model/attempt.ts';
-import type { MessageRecorder } from './messageRecorder.ts';
+import type { Recorder } from '../../recording/recorder.ts';
 
 interface TlsHandle {
   exportKeyingMaterial?(bytes: number, label: string, context: undefined): Buffer;
@@ -16,7 +16,7 @@ const bytes = 6;
 const sessions = new WeakMap<object, number>();
 
 /** Returns false if the handshake has not finished yet. Takes about 10 µs, and does nothing unless the handle is of TLS. */
-export function recordTlsSession(recorder: MessageRecorder, endpoint: number, handle: object): boolean {
+export function recordTlsSession(recorder: Recorder, endpoint: number, handle: object): boolean {
   const tls = handle as TlsHandle;
   if (typeof tls.exportKeyingMaterial !== 'function') return true;
   if (tls.getFinished?.() == null || tls.getPeerFinished?.() == null) return false;

@@ -4,8 +4,8 @@ import { encodeStdio, isStdioStream, nodeInternal, type StdioStream } from '../.
 import { guarded } from '../../base/guard.ts';
 import { intercept } from '../../base/patch.ts';
 import { dataProperty } from '../../base/properties.ts';
-import type { MessageRecorder } from './messageRecorder.ts';
-import { noPorts } from './messageRecorder.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { noPorts } from './endpoints.ts';
 import type { Ports } from './ports.ts';
 
 /** The streams that these worker options pass to the creator. Node forwards the others to the streams of the process. */
@@ -14,13 +14,7 @@ export function requestedStdio(options: unknown): readonly StdioStream[] {
 }
 
 /** `port`: Node's internal port on this side. All its messages are recorded, because replay matches them by order. */
-export function followStdio(
-  port: object,
-  endpoint: number,
-  streams: readonly StdioStream[],
-  ports: Ports,
-  recorder: MessageRecorder,
-): void {
+export function followStdio(port: object, endpoint: number, streams: readonly StdioStream[], ports: Ports, recorder: Recorder): void {
   ports.watchReceives(port, endpoint);
   intercept(port, 'postMessage', (target, self, args) => {
     const time = recorder.now();

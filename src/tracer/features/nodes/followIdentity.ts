@@ -3,8 +3,8 @@
 import { isMainThread } from 'node:worker_threads';
 import type { FieldsOf } from '../../../model/facts/observations.ts';
 import { maskText } from '../../../model/texts/secrets.ts';
-import { subscribe } from '../../base/guard.ts';
 import { dataProperty } from '../../base/properties.ts';
+import { refuse } from '../../base/refusals.ts';
 import { readTitle } from '../../recording/describeThread.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { type Address, formatAddress } from '../messages/socketIdentity.ts';
@@ -25,25 +25,6 @@ export const identity: Feature = {
 function followIdentity({ recorder, contract }: Tracer): Listening {
   const addresses: FieldsOf<'listening'>[] = [];
   const withOwnPort = new WeakSet<object>();
-  subscribe('nodes', 'tracing:net.server.listen:asyncStart', ({ server, options }) => {
-    const port = dataProperty(options, 'port');
-    if (port && port !== '0') withOwnPort.add(server as object);
-    else withOwnPort.delete(server as object);
-  });
-  subscribe('nodes', 'tracing:net.server.listen:asyncEnd', ({ server }) => {
-    if (addresses.length === maxAddresses) return;
-    const path = dataProperty(server, '_pipeName');
-    const handle = dataProperty(server, '_handle') as ServerHandle;
-    const bound: Address = {};
-    if (typeof path !== 'string') handle.getsockname?.(bound);
-    // A cluster gives all its workers the same port, and a handle with its own `close`.
-    const isAssigned = bound.port !== undefined && !Object.hasOwn(handle, 'close') && !withOwnPort.has(server as object);
-    const address = typeof path === 'string' ? path : bound.port === undefined ? '' : formatAddress(bound);
-    if (address === '') return;
-    addresses[addresses.length] = { address, isAssigned };
-    recorder.observe('listening', 0, { address, isAssigned });
-  });
-
   const initialTitle = readTitle();
   let title: unknown = initialTitle;
   const record = (isRepeated: boolean): void => {
@@ -53,5 +34,27 @@ function followIdentity({ recorder, contract }: Tracer): Listening {
     if (title !== before && typeof title === 'string' && title.length <= maxTitleLength)
       recorder.observe('processTitle', 0, { title: maskText(title) });
   };
-  return { checkpoint: () => record(true), afterActivity: () => record(false), beforeEnd: () => record(false) };
+  return {
+    listenCalled(server, options) {
+      const port = dataProperty(options, 'port');
+      if (port && port !== '0') withOwnPort.add(server);
+      else withOwnPort.delete(server);
+    },
+    serverListening(server) {
+      if (addresses.length === maxAddresses) return refuse('details');
+      const path = dataProperty(server, '_pipeName');
+      const handle = dataProperty(server, '_handle') as ServerHandle;
+      const bound: Address = {};
+      if (typeof path !== 'string') handle.getsockname?.(bound);
+      // A cluster gives all its workers the same port, and a handle with its own `close`.
+      const isAssigned = bound.port !== undefined && !Object.hasOwn(handle, 'close') && !withOwnPort.has(server);
+      const address = typeof path === 'string' ? path : bound.port === undefined ? '' : formatAddress(bound);
+      if (address === '') return;
+      addresses[addresses.length] = { address, isAssigned };
+      recorder.observe('listening', 0, { address, isAssigned });
+    },
+    checkpoint: () => record(true),
+    afterActivity: () => record(false),
+    beforeEnd: () => record(false),
+  };
 }

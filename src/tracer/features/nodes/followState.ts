@@ -4,7 +4,7 @@ import { factProbes, type StateClaim } from '../../../model/source/factProbes.ts
 import type { NodeState } from '../../../model/trace/nodes.ts';
 import { guarded } from '../../base/guard.ts';
 import { getOwnPropertyDescriptor, hasOwn, isProxy } from '../../base/intrinsics.ts';
-import { type Path, valueAt } from '../synchronization/lockIds.ts';
+import { evaluate, type Operand } from '../sharedState/operands.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
 import { scalarOf } from './readAnnotation.ts';
 
@@ -12,8 +12,8 @@ import { scalarOf } from './readAnnotation.ts';
 type Operands = readonly [
   result: unknown,
   position: number,
-  holder: Path | 'result' | 'variable',
-  value: Path | 'result' | 'field',
+  holder: Operand | 'result' | 'variable',
+  value: Operand | 'result' | 'field',
   claim: StateClaim,
   target: string,
 ];
@@ -62,7 +62,7 @@ export function withFollowedState(
 
   function assign(site: number, { 0: result, 1: position, 2: holderPath, 3: valuePath, 4: claim, 5: target }: Operands): void {
     const field = followed[position]!;
-    const holder = holderPath === 'variable' ? holderPath : holderPath === 'result' ? result : valueAt(holderPath);
+    const holder = holderPath === 'variable' ? holderPath : holderPath === 'result' ? result : evaluate(holderPath);
     if (holderPath !== 'variable' && Object(holder) !== holder) return;
     if (claim === 'candidate' || claim === 'nextCandidate') return addCandidate(field, holder as object, target, site, claim);
     if (claim === 'alias' || (claim === 'onlyAlias' && field.evidence === 'direct')) {

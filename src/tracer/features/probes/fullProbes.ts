@@ -4,10 +4,15 @@ import { ranSinceReading } from '../../base/clock.ts';
 import { getPrototypeOf, isProxy } from '../../base/intrinsics.ts';
 import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Tracer } from '../../sources/feature.ts';
 import type { Promises } from '../../tasks/promises.ts';
+import { createStateProbes } from '../sharedState/stateProbes.ts';
 import { Aggregates } from '../synchronization/aggregates.ts';
+import { createLockProbe } from '../synchronization/lockProbe.ts';
 import type { ForeignTimers } from '../timers/foreignTimers.ts';
-import { createSharedProbes, type Probes, rootTask } from './probes.ts';
+import { createCallbackProbes } from './callbackProbes.ts';
+import { followLoopWaits } from './loopWaits.ts';
+import { type Probes, rootTask } from './probes.ts';
 
 const { getOwnPropertyNames } = Object;
 /** Bounds the cost in a hot loop. Sites whose ids differ by a multiple of `counters` share the limit. */
@@ -17,13 +22,10 @@ const counters = 0x10000;
 const startCounters = 256;
 
 /** @param topLevelSuspended - called with each site where top-level code suspends */
-export function createFullProbes(
-  recorder: Recorder,
-  promises: Promises,
-  timers: ForeignTimers,
-  topLevelSuspended: (site: number) => void,
-): Probes {
-  const clock = recorder.clock;
+export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevelSuspended: (site: number) => void): Probes {
+  const { recorder, promises } = tracer;
+  const { clock } = recorder;
+  const startLoop = followLoopWaits(tracer);
   /** Whether the running coroutine is about to return an object, which may be a thenable. */
   let returnsObject = false;
   /** Sets the clock to the time at which the running task resumed. */
@@ -44,7 +46,30 @@ export function createFullProbes(
   };
   const aggregates = new Aggregates(recorder);
   return Object.freeze({
-    ...createSharedProbes(recorder, topLevelSuspended),
+    ...createStateProbes(recorder),
+    ...createCallbackProbes(recorder),
+    e(site: number): number {
+      clock.now(ranSinceReading.instant);
+      clock.ran = ranSinceReading.program;
+      return recorder.enter(site);
+    },
+    b(site: number): number {
+      clock.now(ranSinceReading.instant);
+      clock.ran = ranSinceReading.instant;
+      return recorder.enter(site);
+    },
+    y<T>(task: number, value: T): T {
+      recorder.begin().resumeYield(clock.read(), task);
+      return value;
+    },
+    f<T>(task: number, site: number, value: T): T {
+      if (task === rootTask) topLevelSuspended(site);
+      recorder.begin().forAwait(clock.read(), task, site);
+      if (value !== undefined) startLoop(site);
+      return value;
+    },
+    l: createLockProbe(recorder),
+    m: rootTask,
     x(task: number): void {
       clock.now(ranSinceReading.instant);
       recorder.creationSite = 0;

@@ -1,11 +1,9 @@
-// The probes that instrumented source calls: their interface, and those that need no promises.
+// The probes that instrumented source calls: their interface, and the global that holds them.
 
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
-import { ranSinceReading } from '../../base/clock.ts';
-import type { Recorder } from '../../recording/recorder.ts';
-import { createStateProbes, type StateProbes } from '../sharedState/stateProbes.ts';
-import { createLockProbe, type LockProbe } from '../synchronization/lockProbe.ts';
-import { type CallbackProbes, createCallbackProbes } from './callbackProbes.ts';
+import type { StateProbes } from '../sharedState/stateProbes.ts';
+import type { LockProbe } from '../synchronization/lockProbe.ts';
+import type { CallbackProbes } from './callbackProbes.ts';
 
 /** Task id of a thread's top-level code. */
 export const rootTask = 1;
@@ -50,39 +48,6 @@ export interface Probes extends StateProbes, CallbackProbes {
   readonly l: LockProbe;
   /** Task id of the thread's top-level code, which has no variable for it. */
   readonly m: typeof rootTask;
-}
-
-/** @param topLevelSuspended - called with each site where top-level code suspends */
-export function createSharedProbes(
-  recorder: Recorder,
-  topLevelSuspended: (site: number) => void,
-): Pick<Probes, keyof StateProbes | keyof CallbackProbes | 'e' | 'b' | 'y' | 'f' | 'l' | 'm'> {
-  const clock = recorder.clock;
-  return {
-    ...createStateProbes(recorder),
-    ...createCallbackProbes(recorder),
-    e(site: number): number {
-      clock.now(ranSinceReading.instant);
-      clock.ran = ranSinceReading.program;
-      return recorder.enter(site);
-    },
-    b(site: number): number {
-      clock.now(ranSinceReading.instant);
-      clock.ran = ranSinceReading.instant;
-      return recorder.enter(site);
-    },
-    y<T>(task: number, value: T): T {
-      recorder.begin().resumeYield(clock.read(), task);
-      return value;
-    },
-    f<T>(task: number, site: number, value: T): T {
-      if (task === rootTask) topLevelSuspended(site);
-      recorder.begin().forAwait(clock.read(), task, site);
-      return value;
-    },
-    l: createLockProbe(recorder),
-    m: rootTask,
-  };
 }
 
 /** Defines the global through which instrumented source calls the probes. `v` instruments code for `eval`: see loading/bundles.ts. */

@@ -4,6 +4,7 @@ import { isMainThread } from 'node:worker_threads';
 import type { CutStream } from '../../../model/kinds/handleKinds.ts';
 import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import { channelOf } from '../messages/ipcChannels.ts';
 
 /** The fields used of Node's internal handles of streams. */
 interface Handle {
@@ -35,8 +36,4 @@ export function recordCutWrites(recorder: Recorder, site: number): void {
     add(standardStreams[system.fd ?? 0] ?? 'socket', system.writeQueueSize + Math.max(0, waiting));
   });
   (Object.keys(bytes) as CutStream[]).forEach((stream) => void recorder.observe('writeCutOff', site, { stream, bytes: bytes[stream]! }));
-}
-
-function channelOf(owner: object): Handle | undefined {
-  return (getSymbolProperty(owner, 'kChannelHandle') ?? undefined) as Handle | undefined;
 }

@@ -1,16 +1,14 @@
 // Keeps the flight recorder working when a program that runs as root changes to another user: gives the folder of the run to that user.
 
-import { chownSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { attempt } from '../../../model/attempt.ts';
 import { isWritableByOthers } from '../../../model/contract/fileModes.ts';
 import { preserveStatValues } from '../../base/fstatUnobserved.ts';
-import { writeSync } from '../../base/originalFs.ts';
+import { chownSync, statSync, writeSync } from '../../base/originalFs.ts';
 import { observe } from '../../base/patch.ts';
 import type { Feature } from '../../sources/feature.ts';
 
 // Captured at startup, because the program may replace them.
-const file = { chown: chownSync, stat: statSync };
 const { geteuid, seteuid } = process;
 
 /** @param note - records in the trace why the folder was kept */
@@ -34,11 +32,11 @@ function giveFolder(folder: string, user: number | string): string | null {
   const traces = dirname(folder);
   if (!reachesFolder) return `user ${uid} can't enter ${traces}; allow it with chmod o+x, also for the folders above`;
   // The user could otherwise replace the folder by a link, which the supervisor would follow as root.
-  if (isWritableByOthers(file.stat(traces).mode)) return `other users can write to ${traces}; forbid it with chmod go-w`;
-  const owner = file.stat(folder).uid;
+  if (isWritableByOthers(statSync(traces).mode)) return `other users can write to ${traces}; forbid it with chmod go-w`;
+  const owner = statSync(folder).uid;
   if (owner !== 0 && owner !== uid) return `another process of the run has changed to user ${owner}`;
   try {
-    file.chown(folder, uid, -1);
+    chownSync(folder, uid, -1);
     return null;
   } catch (error) {
     return `${folder} can't be given to user ${uid} (${(error as NodeJS.ErrnoException).code})`;
@@ -58,7 +56,7 @@ function tryUser(user: number | string, folder: string): { readonly uid: number;
 /** Not `existsSync`, which checks for the real user. */
 function isReachable(path: string): boolean {
   try {
-    return file.stat(path).isDirectory();
+    return statSync(path).isDirectory();
   } catch {
     return false;
   }

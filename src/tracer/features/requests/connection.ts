@@ -1,17 +1,10 @@
 // Stores the open requests of a connection in private fields of its handle, which is faster than a `WeakMap`.
 
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import { ReturnsItsArgument } from '../../base/promiseStamp.ts';
 import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
 import type { Activity } from '../../recording/activity.ts';
-
-/** The message of Node's diagnostics channels. */
-export interface Exchange {
-  readonly request: IncomingMessage;
-  readonly response: ServerResponse;
-  readonly socket: { readonly _handle?: object | null };
-  readonly server: object;
-}
+import type { Exchange } from '../../resources/httpMessages.ts';
 
 export interface OpenRequest {
   /** Of its activity. Its calls are recorded with it, also while it has no record itself. */

@@ -1,14 +1,15 @@
 // Records each request to an HTTP/1 server as an activity, from its headers until its response is sent or its connection closes.
 
 import { statusOf } from '../../../model/wire/responses.ts';
-import { subscribe } from '../../base/guard.ts';
 import { dataProperty, ownerOf } from '../../base/properties.ts';
+import { refuse } from '../../base/refusals.ts';
 import type { Activity, ActivityResult } from '../../recording/activity.ts';
 import { claim } from '../../recording/claim.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Exchange } from '../../resources/httpMessages.ts';
+import { refusedFrames } from '../../resources/userStacks.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
-import { topicOf } from '../../sources/topics.ts';
-import { Connection, type Exchange, type OpenRequest } from './connection.ts';
+import { Connection, type OpenRequest } from './connection.ts';
 import { createNameLimit, FrameworkRoutes, normalizePath, urlPathOf } from './frameworkRoutes.ts';
 import { OmittedRequests, RequestBudget } from './requestBudget.ts';
 import { traceIdOf } from './traceContext.ts';
@@ -20,14 +21,14 @@ const verySlowNs = 500e6;
 /** Limits the checks of open requests to about 0.2% of the time. */
 const intervalPerConnectionNs = 50_000;
 
-const requestReceived = topicOf('requestReceived');
-
 export const serverRequests: Feature = {
   name: 'requests',
   level: 'watch',
   start(tracer) {
     const requests = new Requests(tracer);
     return {
+      requestReceived: (handle, exchange, timeNs) => requests.start(handle, exchange, timeNs),
+      responseSent: (exchange) => requests.finish(exchange),
       afterActivity: () => requests.checkOpen(),
       handleClosing: (handle) => requests.closing(handle),
       beforeEnd: () => requests.end(),
@@ -55,8 +56,6 @@ class Requests {
     this.#tracer = tracer;
     this.#recorder = tracer.recorder;
     this.#omitted = new OmittedRequests(tracer.recorder);
-    subscribe('requests', 'http.server.request.start', (message) => this.#start(message as unknown as Exchange));
-    subscribe('requests', 'http.server.response.finish', (message) => this.#finish(message as unknown as Exchange));
   }
 
   /** To be called before the last record of the thread. */
@@ -73,6 +72,7 @@ class Requests {
     Connection.forEachOldest(({ exchange, activity, startNs }) => {
       if (activity === undefined || exchange.server !== ownerOf(handle)) return;
       const response = this.#tracer.registry.of(exchange.response);
+      if (response?.written === refusedFrames) refuse('lines');
       const writeSource = this.#tracer.stacks.siteOf(response?.written?.[0]);
       this.#recorder.observe('serverClosing', response?.handler ?? 0, { requestNs: startNs, writeSource });
     });
@@ -129,13 +129,9 @@ class Requests {
     return this.#recorder.startActivity('request', name, open.startNs, open.id);
   }
 
-  #start(exchange: Exchange): void {
-    const { request, socket } = exchange;
-    const handle = socket._handle;
-    if (!handle) return;
+  start(handle: object, exchange: Exchange, startNs: number): void {
+    const { request } = exchange;
     const recorder = this.#recorder;
-    const startNs = recorder.now();
-    requestReceived.publish(handle, request);
     const activity = this.#budget.take(startNs, !recorder.hasFullDetail) ? this.#startNow(request) : undefined;
     const id = activity?.id ?? ++recorder.lastActivity;
     claim(recorder, id, activity !== undefined);
@@ -146,7 +142,7 @@ class Requests {
     return this.#recorder.startActivity('request', this.#provisionalName(method!, normalizePath(urlPathOf(url!))));
   }
 
-  #finish({ request, socket }: Exchange): void {
+  finish({ request, socket }: Exchange): void {
     const open = socket._handle && Connection.take(socket._handle, request);
     if (open) this.#end(open, true);
   }

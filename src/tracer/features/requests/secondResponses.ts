@@ -6,6 +6,7 @@ import { dataProperty } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import { Share } from '../../resources/stackBudget.ts';
+import { refusedFrames } from '../../resources/userStacks.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 
 interface Message {
@@ -53,7 +54,7 @@ function observeResponses({ recorder, registry, stacks }: Tracer): void {
   };
   const onWrite = (message: Message): void => {
     if (registry.of(message)?.written === undefined && isResponse(message))
-      registry.add(message).written = stacks.capture(shares.write) ?? [];
+      registry.add(message).written = stacks.capture(shares.write) ?? refusedFrames;
   };
   const { OutgoingMessage, ServerResponse } = process.getBuiltinModule('node:http');
   const options = { needsFullDetail: true, raisesLimit: true };

@@ -1,6 +1,5 @@
 // Records what retains the pending promises: when the process ends or is stopped while calls wait, and on request.
 
-import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import type { Worker } from 'node:worker_threads';
@@ -16,7 +15,7 @@ import {
 } from '../../../model/contract/holders.ts';
 import { guarded, subscribe } from '../../base/guard.ts';
 import { workerThreads } from '../../base/nodeModules.ts';
-import { renameSync, writeFileSync } from '../../base/originalFs.ts';
+import { readdirSync, renameSync, writeFileSync } from '../../base/originalFs.ts';
 import { removeUnobserved } from '../../base/removeUnobserved.ts';
 import type { StopWatcher } from '../../recording/mapping.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
@@ -27,7 +26,7 @@ import { pipeSnapshot } from './pipeSnapshot.ts';
 /** No wait of a younger process has lasted long. */
 const minAgeNs = 1e9;
 // Captured at startup, because the program may replace them.
-const [listFolder, heapStatistics] = [readdirSync, getHeapStatistics];
+const heapStatistics = getHeapStatistics;
 const { hrtime, pid } = process;
 const readNs = hrtime.bigint;
 
@@ -45,6 +44,8 @@ class Retainers {
   readonly #parts: Tracer;
   readonly #startNs = readNs();
   readonly #catchSignals: ReturnType<StopWatcher['watchStops']>;
+  /** A parent that has forked this process may give it little time to end, as Jest does. */
+  readonly #isForked: boolean;
   #catchesStops = false;
   #catchesRequests = false;
   /** A worker would run on during the snapshot of a stop, so there is none while one exists. The thread of module hooks is one too. */
@@ -54,6 +55,7 @@ class Retainers {
     this.#parts = parts;
     const onSignal = (isStop: boolean, sender: number): void => (isStop ? this.#onStop(sender) : this.#onRequest());
     const parent = parts.contract.takesHeapSnapshot === true && this.#isTraced(process.ppid) ? process.ppid : 0;
+    this.#isForked = parent !== 0 && process.connected === true;
     this.#catchSignals = parts.addon?.watchStops(onSignal, parent);
     if (parts.contract.takesHeapSnapshot !== true) return;
     subscribe('holders', 'worker_threads', ({ worker }) => {
@@ -80,7 +82,7 @@ class Retainers {
 
   /** To be called when the thread has run out of work, before its last record. */
   onFinished(): void {
-    if (this.#parts.contract.takesHeapSnapshot === true && this.#hasWaits) this.#record(maxAutomaticHeapBytes);
+    if (this.#parts.contract.takesHeapSnapshot === true && this.#hasWaits && !this.#isForked) this.#record(maxAutomaticHeapBytes);
   }
 
   /** A part of the program that ends this process must not have to wait for it. */
@@ -118,7 +120,7 @@ class Retainers {
   }
 
   #isTraced(other: number): boolean {
-    return other !== 0 && listFolder(this.#parts.contract.folder).some((name) => name.startsWith(`${other}-`));
+    return other !== 0 && readdirSync(this.#parts.contract.folder).some((name) => name.startsWith(`${other}-`));
   }
 
   /** At the clock's last reading. */

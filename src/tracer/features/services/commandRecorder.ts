@@ -5,8 +5,9 @@ import { observationTypes } from '../../../model/facts/observations.ts';
 import { type CommandStep, commandRoles, commandSteps, type Service, services } from '../../../model/kinds/serviceKinds.ts';
 import { minBlockedNs } from '../../../model/trace/commands.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Tracer } from '../../sources/feature.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
-import type { AnswerEnd } from './answerEnd.ts';
+import { AnswerEnd } from './answerEnd.ts';
 import { type Statement, unnamed } from './decoder.ts';
 import type { Polls } from './polls.ts';
 
@@ -58,12 +59,12 @@ export class CommandRecorder {
   readonly #names: Record<Service, Map<string, number>> = { Postgres: new Map(), MySQL: new Map(), Redis: new Map(), MongoDB: new Map() };
   #commands = 0;
 
-  constructor(recorder: Recorder, polls: Polls, answerEnd: AnswerEnd, recordsNames: boolean, currentSite: (key: string) => number) {
+  constructor({ recorder, contract, stacks, hasProgramHooks }: Tracer, polls: Polls) {
     this.#recorder = recorder;
     this.#polls = polls;
-    this.#answerEnd = answerEnd;
-    this.#recordsNames = recordsNames;
-    this.#currentSite = currentSite;
+    this.#answerEnd = new AnswerEnd(recorder, hasProgramHooks);
+    this.#recordsNames = contract.recordsNames === true;
+    this.#currentSite = stacks.currentSite;
     const note = 'Under load, the lanes of services show only slow or failed commands, transactions, and samples of the others.';
     this.#budget = new RequestBudget(() => recorder.note(note), { perSecond: 1000, burst: 100_000 });
     this.#lateBudget = new RequestBudget(() => recorder.note('Some slow or failed commands are missing from the lanes of services.'));

@@ -6,12 +6,12 @@ import { observe } from '../../base/patch.ts';
 import { dataProperty, symbolOf } from '../../base/properties.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 import { HandleStamp } from '../messages/handleStamp.ts';
-import { linksOf, socketsOf } from '../messages/installMessages.ts';
+import { linksOf } from '../messages/links.ts';
 import { namesOf } from '../messages/names/naming.ts';
 import { nameOfPublication } from '../messages/names/publicationNames.ts';
 import { tcpIdentity } from '../messages/socketIdentity.ts';
-import type { StreamHandle } from '../messages/streams.ts';
-import { AnswerEnd } from './answerEnd.ts';
+import type { StreamHandle } from '../messages/stream.ts';
+import { streamsOf } from '../messages/streams.ts';
 import { CommandRecorder } from './commandRecorder.ts';
 import type { Conversation } from './decoder.ts';
 import { Polls } from './polls.ts';
@@ -31,7 +31,11 @@ export const serviceCommands: Feature = {
   start(tracer) {
     const services = new Services(tracer);
     tracer.polling = services;
-    return { afterActivity: (hasTurned) => services.recordSlow(hasTurned), beforeEnd: () => services.recordSlow(false) };
+    return {
+      socketWriting: (socket, isList, data, encoding) => services.writing(socket as NodeSocket, isList, data, encoding),
+      afterActivity: (hasTurned) => services.recordSlow(hasTurned),
+      beforeEnd: () => services.recordSlow(false),
+    };
   },
 };
 
@@ -46,27 +50,17 @@ class Services {
 
   constructor(parts: Tracer) {
     this.#parts = parts;
-    const { recorder, stacks, hasProgramHooks } = parts;
-    const names = namesOf(parts);
-    this.#commands = new CommandRecorder(
-      recorder,
-      this.#polls,
-      new AnswerEnd(recorder, hasProgramHooks),
-      names !== undefined,
-      stacks.currentSite,
-    );
-    observe<NodeSocket>('services', process.getBuiltinModule('node:net').Socket.prototype, '_writeGeneric', {
-      before: (socket, { 0: isList, 1: data, 2: encoding }) => {
-        const known = HandleStamp.of<ServiceConnection>(socket._handle);
-        // Node.js repeats the call when the socket has connected.
-        if (known === undefined && !socket.connecting) this.#onFirstWrite(socket, isList === true, data, encoding);
-        else if (known === undefined && !socket._httpMessage) names?.senders?.remember(socket, false);
-        else if (known?.isDecoding) {
-          recorder.now();
-          visitWrittenBytes(isList === true, data, encoding, known);
-        }
-      },
-    });
+    this.#commands = new CommandRecorder(parts, this.#polls);
+  }
+
+  writing(socket: NodeSocket, isList: boolean, data: unknown, encoding: unknown): void {
+    const known = HandleStamp.of<ServiceConnection>(socket._handle);
+    if (known === undefined && !socket.connecting) this.#onFirstWrite(socket, isList, data, encoding);
+    else if (known === undefined && !socket._httpMessage) namesOf(this.#parts)?.senders?.remember(socket, false);
+    else if (known?.isDecoding) {
+      this.#parts.recorder.now();
+      visitWrittenBytes(isList, data, encoding, known);
+    }
   }
 
   /**
@@ -124,7 +118,7 @@ class Services {
     const names = namesOf(this.#parts);
     const key = tcpIdentity(handle, 'tcp')?.key ?? '';
     const link: Conversation['link'] = (kind, role, offset, parts) => {
-      const endpoint = resources.isEnabled ? (socketsOf(this.#parts).streams.of(handle)?.endpoint ?? 0) : 0;
+      const endpoint = resources.isEnabled ? (streamsOf(this.#parts).of(handle)?.endpoint ?? 0) : 0;
       if (endpoint === 0) return;
       const name = kind === 'publication' && names !== undefined ? nameOfPublication(parts[0]!, parts[1]!, names) : '';
       links.record(kind, role, endpoint, offset, apply(links.keyOf, links, parts), name || `${protocol.service} ${kind}`);

@@ -1,10 +1,12 @@
 // Records work that runs with another store of an `AsyncLocalStorage` than the code that handed it over.
 
 import { type ContextStep, contextSteps } from '../../../model/kinds/accessKinds.ts';
-import { apply } from '../../base/intrinsics.ts';
+import { SafeWeakMap, SafeWeakRef } from '../../base/intrinsics.ts';
 import { isObject } from '../../base/properties.ts';
+import { refuse } from '../../base/refusals.ts';
 import { SiteBudgets } from '../../base/siteBudgets.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import { idOf } from '../../resources/registry.ts';
 import { currentAsyncId, storeOf } from '../../tasks/asyncResources.ts';
 import { evaluate, nameValue, type Operand, peek } from './operands.ts';
 import { QueuedJobs } from './queuedJobs.ts';
@@ -30,10 +32,6 @@ interface Caller {
 const maxRecordsPerSecond = 20;
 const maxJobs = 16;
 const maxStorages = 4;
-// Captured at startup, because the program may replace them.
-const Reference = WeakRef;
-const { deref } = WeakRef.prototype;
-
 export class Contexts {
   readonly #recorder: Recorder;
   readonly #records: SiteBudgets;
@@ -44,9 +42,7 @@ export class Contexts {
   /** The last ones that were created, as a ring. */
   readonly #storages: WeakRef<object>[] = [];
   #created = 0;
-  /** The ids of the storages that were entered. */
-  readonly #entered = new RecentValues<number>();
-  #enteredCount = 0;
+  readonly #entered = new SafeWeakMap<object, number>();
   readonly #emptyReads: SiteBudgets;
   /** The last callback that may read the store in another file. Its context matters only if it does. */
   #suspect: (Handover & { readonly store: string; readonly asyncId: number }) | undefined;
@@ -66,7 +62,8 @@ export class Contexts {
     const value = storeOf(storage);
     const store = nameValue(value);
     if (store === '' && value !== undefined) return;
-    if (step === 'create') this.#storages[this.#created++ % maxStorages] = new Reference(storage as object);
+    if (step === 'create' && this.#created >= maxStorages) refuse('details');
+    if (step === 'create') this.#storages[this.#created++ % maxStorages] = new SafeWeakRef(storage as object);
     else if (step === 'work') this.#reportWork(site, storage, evaluate(report[2] as Operand), store, isImplied);
     else if (step === 'enter') this.#reportEntry(site, storage as object);
     else if (step === 'read') this.#reportRead(site, storage, store);
@@ -78,12 +75,12 @@ export class Contexts {
   }
 
   get #newestStorage(): unknown {
-    return this.#created === 0 ? undefined : apply(deref, this.#storages[(this.#created - 1) % maxStorages], []);
+    return this.#created === 0 ? undefined : this.#storages[(this.#created - 1) % maxStorages]!.deref();
   }
 
   #reportQueued(site: number, report: ContextReport): void {
     for (let index = 0; index < this.#storages.length; index++)
-      this.#queued.add(report[1][0] as number, apply(deref, this.#storages[index], []), evaluate(report[2] as Operand), site);
+      this.#queued.add(report[1][0] as number, this.#storages[index]!.deref(), evaluate(report[2] as Operand), site);
   }
 
   #reportWork(site: number, storage: unknown, job: unknown, store: string, isImplied: boolean): void {
@@ -108,14 +105,14 @@ export class Contexts {
   /** Only a trace with all tasks shows for which request a later read is. */
   #reportEntry(site: number, storage: object): void {
     if (!this.#recorder.hasFullDetail) return;
-    const name = nameValue(storage);
-    const id = this.#entered.get(name) ?? this.#entered.set(name, ++this.#enteredCount);
+    const id = idOf(storage);
+    this.#entered.set(storage, id);
     // A reading of the clock would make a callback that is called at once look as if it had waited.
     this.#recorder.observe('storeEntered', site, { storage: id }, true);
   }
 
   #reportRead(site: number, storage: unknown, store: string): void {
-    const id = store === '' && this.#recorder.hasFullDetail ? this.#entered.get(nameValue(storage)) : undefined;
+    const id = store === '' && this.#recorder.hasFullDetail ? this.#entered.get(storage as object) : undefined;
     if (id !== undefined && this.#emptyReads.take(site)) this.#recorder.observe('storeEmpty', site, { storage: id }, true);
     const suspect = this.#suspect;
     if (suspect === undefined || storage !== this.#newestStorage) return;
@@ -132,6 +129,7 @@ export class Contexts {
       if (isObject(job)) this.#storeByJob.set(nameValue(job), store);
       return;
     }
+    if (count > maxJobs) refuse('details');
     for (let index = 0; index < count && index < maxJobs; index++) {
       this.#compare({ site, step: 'batch', expected: this.#storeByJob.get(nameValue(peek(jobs, index))) }, store);
     }

@@ -1,20 +1,21 @@
 // Evaluates the operands of probes without running code of the program, and names values without keeping them alive.
 
+import { attempt } from '../../../model/attempt.ts';
 import { apply, getOwnPropertyDescriptor, hasOwn } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
 import { isObject } from '../../base/properties.ts';
+import { idOf } from '../../resources/registry.ts';
 
 /** A value, followed by the operands of the keys that lead from it to the result. */
 export type Operand = readonly unknown[];
 
-// Captured at startup, because the program may replace them.
+// Captured at startup, because the program may replace it.
 const getEntry = Map.prototype.get;
-const { get: getId, set: setId } = WeakMap.prototype;
 
 /** Undefined if a getter, a proxy or a prototype is in the way. */
-export function evaluate(operand: Operand): unknown {
+export function evaluate(operand: Operand, read: typeof peek = peek): unknown {
   let value = operand.length === 0 ? undefined : operand[0];
-  for (let index = 1; index < operand.length; index++) value = peek(value, evaluate(operand[index] as Operand));
+  for (let index = 1; index < operand.length; index++) value = read(value, evaluate(operand[index] as Operand, read));
   return value;
 }
 
@@ -22,18 +23,17 @@ export function peek(owner: unknown, key: unknown): unknown {
   if (!isObject(owner) || util.types.isProxy(owner)) return undefined;
   if (util.types.isMap(owner)) return apply(getEntry, owner, [key]);
   // V8 formats the stack of an error when it is first read.
-  const property = isObject(key) || key === 'stack' ? undefined : getOwnPropertyDescriptor(owner, key as PropertyKey);
+  if (isObject(key) || key === 'stack') return undefined;
+  // An export of a module throws until it is initialized.
+  const property = attempt(() => getOwnPropertyDescriptor(owner, key as PropertyKey));
   return property !== undefined && hasOwn(property, 'value') ? property.value : undefined;
 }
 
-const ids = new WeakMap<object, string>();
-let idCount = 0;
 const maxNameLength = 1024;
 
 /** Equal values have equal names. Empty for unknown values, symbols and long strings. Names are never recorded. */
 export function nameValue(value: unknown): string {
   if (value === undefined || value === null || typeof value === 'symbol') return '';
   if (!isObject(value)) return typeof value === 'string' && value.length > maxNameLength ? '' : `=${value}`;
-  if (apply(getId, ids, [value]) === undefined) apply(setId, ids, [value, `#${++idCount}`]);
-  return apply(getId, ids, [value]);
+  return `#${idOf(value)}`;
 }

@@ -1,10 +1,13 @@
 // A dictionary of bounded size, which uses no methods that the program can replace.
 
+import { createObject } from '../../base/intrinsics.ts';
+import { refuse } from '../../base/refusals.ts';
+
 const maxEntries = 4096;
 
 /** Forgets everything when it is full. */
 export class RecentValues<Value> {
-  #values = createDictionary<Value>();
+  #values: Record<string, Value | undefined> = createObject(null);
   #size = 0;
 
   get(key: string): Value | undefined {
@@ -13,14 +16,11 @@ export class RecentValues<Value> {
 
   set(key: string, value: Value): Value {
     if (this.#values[key] === undefined && ++this.#size > maxEntries) {
-      this.#values = createDictionary();
+      refuse('details');
+      this.#values = createObject(null);
       this.#size = 1;
     }
     this.#values[key] = value;
     return value;
   }
-}
-
-function createDictionary<Value>(): Record<string, Value | undefined> {
-  return { __proto__: null as never };
 }

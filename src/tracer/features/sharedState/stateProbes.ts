@@ -1,7 +1,7 @@
 // The probes of shared state and of async context.
 
 import { contextSteps } from '../../../model/kinds/accessKinds.ts';
-import { fail } from '../../base/guard.ts';
+import { guarded } from '../../base/guard.ts';
 import { SiteBudgets } from '../../base/siteBudgets.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { type AccessReport, Conflicts } from './conflicts.ts';
@@ -24,12 +24,7 @@ export function createStateProbes(recorder: Recorder): StateProbes {
   const reportingTo =
     <Report>(receiver: { report(site: number, report: Report): void }) =>
     (site: number, report: Report): Report => {
-      try {
-        receiver.report(site, report);
-      } catch (error) {
-        // An export of a module can't be read before it is initialized.
-        if (!(error instanceof ReferenceError)) fail('shared state', error);
-      }
+      guarded('shared state', () => receiver.report(site, report));
       return report;
     };
   const reportContext = reportingTo(new Contexts(recorder));

@@ -3,13 +3,13 @@
 import { readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { attempt } from '../../../model/attempt.ts';
 import { fstatUnobserved, preserveStatValues } from '../../base/fstatUnobserved.ts';
+import { modeOf } from '../../sources/fileModes.ts';
 
 // Captured at startup, because the program may replace them.
 const [readFile, readLink, realPath, stat] = [readFileSync, readlinkSync, realpathSync.native, statSync];
 
 /** The maximum number of paths that are looked up in the file system for one descriptor. */
 const maxComparedPaths = 8;
-const accessModes = 3;
 
 /** All methods throw if the descriptor is not open. */
 export interface DescriptorPaths {
@@ -27,7 +27,7 @@ const fromProc: DescriptorPaths = {
   },
   isReadOnly(descriptor) {
     const flags = /^flags:\s*([0-7]+)/m.exec(readFile(`/proc/self/fdinfo/${descriptor}`, 'latin1'))?.[1] ?? '';
-    return opensForReading(Number.parseInt(flags, 8));
+    return modeOf(Number.parseInt(flags, 8)) === 'read';
   },
 };
 
@@ -45,11 +45,6 @@ const byInode: DescriptorPaths = {
 
 export function descriptorPathsOn(platform: NodeJS.Platform): DescriptorPaths {
   return platform === 'linux' ? fromProc : byInode;
-}
-
-/** `flags`: as for `open`. */
-export function opensForReading(flags: number): boolean {
-  return (flags & accessModes) === 0;
 }
 
 function findAmongFirst(paths: ReadonlyMap<string, unknown>, matches: (path: string) => boolean): string | undefined {

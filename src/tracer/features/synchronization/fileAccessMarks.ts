@@ -2,8 +2,7 @@
 //
 // A mark is recorded when a file is closed or gets its final name, because all data has been read or written by then.
 
-import { constants } from 'node:fs';
-import { sep } from 'node:path';
+import { dirname, sep } from 'node:path';
 import { attempt } from '../../../model/attempt.ts';
 import type { FileMode } from '../../../model/kinds/thingKinds.ts';
 import { maskUrls } from '../../../model/texts/secrets.ts';
@@ -11,15 +10,16 @@ import { isInPackage } from '../../../model/userCode.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
 import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import { absolutePath } from './absolutePath.ts';
-import { descriptorPathsOn, opensForReading } from './descriptorPaths.ts';
+import { Share } from '../../resources/stackBudget.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
+import { modeOf } from '../../sources/fileModes.ts';
+import { descriptorPathsOn } from './descriptorPaths.ts';
 
 // Captured at startup, because the program may replace it.
 const OwnMap = Map;
-const { O_APPEND, O_EXCL, O_TRUNC } = constants;
 const descriptorPaths = descriptorPathsOn(process.platform);
 
-/** The maximum number of marks per thread. Further file accesses are not observed, so they have no overhead. */
+/** The maximum number of marks per thread. */
 const maxMarks = 10_000;
 /** The maximum number of open files to keep track of, including those that could not be opened. With more, all are forgotten. */
 const maxOpen = 1000;
@@ -46,7 +46,21 @@ interface OpenFile {
   readonly isRead: boolean;
 }
 
-export class FileAccessMarks {
+export const fileAccesses: Feature = {
+  name: 'files',
+  level: 'watch',
+  start(tracer) {
+    const marks = new FileAccessMarks(tracer);
+    return {
+      fileOpened: (file, flags, descriptor) => marks.opened(file, modeOf(flags), descriptor),
+      fileClosing: (descriptor) => marks.closing(descriptor),
+      fileAccessing: (file, mode) => marks.begin(file, mode),
+      fileAccessed: (file, mode) => marks.mark(mode === 'read' ? read : written, file),
+    };
+  },
+};
+
+class FileAccessMarks {
   readonly #recorder: Recorder;
   readonly #foreignFolders: readonly string[];
   /** Files opened synchronously, by descriptor. */
@@ -59,26 +73,18 @@ export class FileAccessMarks {
   /** The number of consecutive closed descriptors that matched none of `#openPaths`. */
   #misses = 0;
 
-  /** @param ownFolders - the tracer's own folders, which are ignored */
-  constructor(recorder: Recorder, ownFolders: readonly string[], currentSite: () => number) {
-    this.#currentSite = currentSite;
+  constructor({ recorder, stacks, contract }: Tracer) {
+    const share = new Share();
+    this.#currentSite = () => stacks.currentSite(share);
     this.#recorder = recorder;
-    this.#foreignFolders = [...ownFolders.map((folder) => folder + sep), ...foreignFolders];
+    this.#foreignFolders = [contract.folder + sep, contract.cache + sep, dirname(contract.preload) + sep, ...foreignFolders];
   }
 
-  /** Whether file accesses are recorded at the moment. If not, no method needs to be called. */
-  get isRecording(): boolean {
-    return !this.#recorder.isSuppressed && ((this.#marks < maxMarks && this.#opens < 2 * maxMarks) || (refuse('files') ?? false));
-  }
-
-  /** To be called when a file is opened. `path`: as passed by the program; `descriptor`: a number if the file was opened synchronously. */
-  opened(path: unknown, flags: unknown, descriptor: unknown): void {
-    const isRead = opensForReading(Number(flags));
-    const file = this.#userPath(path, isRead);
-    if (file === undefined) return;
-    this.#recordOpen(file, modeOf(Number(flags)));
+  opened(file: string, mode: FileMode, descriptor: unknown): void {
+    if (!this.begin(file, mode)) return;
+    const isRead = mode === 'read';
     if (typeof descriptor === 'number') {
-      if (this.#openFiles.size >= maxOpen) this.#openFiles.clear();
+      if (this.#openFiles.size >= maxOpen) forget(this.#openFiles);
       this.#openFiles.set(descriptor, { file, isRead });
       return;
     }
@@ -86,17 +92,16 @@ export class FileAccessMarks {
     if (isRead) counts.reads++;
     else counts.writes++;
     this.#openPaths.set(file, counts);
-    if (this.#openPaths.size > maxOpen) this.#openPaths.clear();
+    if (this.#openPaths.size > maxOpen) forget(this.#openPaths);
   }
 
   /** To be called before a descriptor is closed. */
-  closing(descriptor: unknown): void {
-    if (typeof descriptor !== 'number') return;
+  closing(descriptor: number): void {
     const openFile = this.#openFiles.get(descriptor);
     if (openFile !== undefined) this.#openFiles.delete(descriptor);
     // If native code closed the file without Node, its descriptor may have been reused for another file.
     if (openFile !== undefined && (this.#openPaths.size === 0 || this.#isStillOpen(openFile.file, descriptor))) {
-      return this.#mark(openFile.isRead ? read : written, openFile.file);
+      return this.mark(openFile.isRead ? read : written, openFile.file);
     }
     if (this.#openPaths.size === 0) return;
     // It throws for a descriptor that is not open.
@@ -109,7 +114,7 @@ export class FileAccessMarks {
     if (isRead) counts.reads--;
     else counts.writes--;
     if (counts.reads + counts.writes <= 0) this.#openPaths.delete(file);
-    this.#mark(isRead ? read : written, file);
+    this.mark(isRead ? read : written, file);
   }
 
   /** After many misses, the remaining paths are forgotten: probably they could not be opened. */
@@ -119,33 +124,21 @@ export class FileAccessMarks {
     this.#openPaths.clear();
   }
 
-  /** To be called when one call starts to read or write a complete file, or to rename one to this path. @returns what to call if it succeeds */
-  accessing(path: unknown, mode: FileMode): () => void {
-    const file = this.#userPath(path, mode === 'read');
-    if (file !== undefined) this.#recordOpen(file, mode);
-    return () => this.#mark(mode === 'read' ? read : written, file);
-  }
-
-  #recordOpen(file: string, mode: FileMode): void {
-    if (!this.#recorder.hasFullDetail) return;
+  /** @returns false for files that are ignored, such as modules */
+  begin(file: string, mode: FileMode): boolean {
+    if ((mode === 'read' && isLoaderFile(file)) || isInPackage(file)) return false;
+    for (let index = 0; index < this.#foreignFolders.length; index++) if (file.startsWith(this.#foreignFolders[index]!)) return false;
+    if (this.#marks >= maxMarks || this.#opens >= 2 * maxMarks) return refuse('files') ?? false;
+    if (!this.#recorder.hasFullDetail) return true;
     this.#opens++;
     this.#recorder.observe('fileOpened', this.#currentSite(), { path: maskUrls(file), mode });
+    return true;
   }
 
-  #mark(kind: number, file: string | undefined): void {
-    if (file === undefined) return;
-    this.#marks++;
+  mark(kind: number, file: string): void {
+    if (this.#marks++ >= maxMarks) return refuse('files');
     const name = maskUrls(file);
     this.#recorder.begin(name.length).mark(this.#recorder.now(), kind, name);
-  }
-
-  /** The absolute path; undefined for files that are ignored, such as modules. */
-  #userPath(path: unknown, isRead: boolean): string | undefined {
-    if (typeof path !== 'string') return undefined;
-    const file = absolutePath(path);
-    if ((isRead && isLoaderFile(file)) || isInPackage(file)) return undefined;
-    for (let index = 0; index < this.#foreignFolders.length; index++) if (file.startsWith(this.#foreignFolders[index]!)) return undefined;
-    return file;
   }
 
   /** Whether the descriptor still refers to the file. True if that can't be found out. */
@@ -158,11 +151,9 @@ export class FileAccessMarks {
   }
 }
 
-/** `flags`: as for `open`. A file that must not exist has no other writer. */
-export function modeOf(flags: number): FileMode {
-  if (opensForReading(flags)) return 'read';
-  if (flags & O_APPEND) return 'append';
-  return flags & O_TRUNC && !(flags & O_EXCL) ? 'replace' : 'update';
+function forget(open: Map<unknown, unknown>): void {
+  refuse('details');
+  open.clear();
 }
 
 function isLoaderFile(file: string): boolean {

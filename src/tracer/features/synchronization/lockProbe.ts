@@ -6,7 +6,8 @@ import { PromiseStamp } from '../../base/promiseStamp.ts';
 import { refuse } from '../../base/refusals.ts';
 import { SiteBudgets } from '../../base/siteBudgets.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import { LockIds, type Path } from './lockIds.ts';
+import type { Operand } from '../sharedState/operands.ts';
+import { lockIdAt } from './lockIds.ts';
 
 /** `kind`: code in `factProbes`. `operands`: the value of the probed expression and, for some kinds, the path to the lock. */
 export type LockProbe = (site: number, kind: number, operands: readonly unknown[]) => readonly unknown[];
@@ -16,7 +17,6 @@ const maxKeptPerSecond = 200;
 const { isPromise } = util.types;
 
 export function createLockProbe(recorder: Recorder): LockProbe {
-  const ids = new LockIds();
   const keptBudgets = new SiteBudgets(recorder.clock, maxKeptPerSecond);
   let count = 0;
   return (site, code, operands) => {
@@ -30,7 +30,7 @@ export function createLockProbe(recorder: Recorder): LockProbe {
     if (count === maxObservations) return refuse('locks') ?? operands;
     const recordsPromise = kind === 'jobQueued' || kind === 'jobReturned' || kind === 'leaseRequested' || kind === 'nestedJobQueued';
     const promise = recordsPromise && isPromise(value) ? PromiseStamp.of(value) : 0;
-    recorder.observe(kind, site, { lock: operands.length > 1 ? ids.idAt(operands[1] as Path) : 0, promise });
+    recorder.observe(kind, site, { lock: operands.length > 1 ? lockIdAt(operands[1] as Operand) : 0, promise });
     if (++count === maxObservations) recorder.observe('lockLimitReached', 0, {});
     return operands;
   };

@@ -5,8 +5,10 @@
 
 import type * as workerThreads from 'node:worker_threads';
 import { guarded } from '../../base/guard.ts';
+import { apply } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
 import { observeNew } from '../../base/patch.ts';
+import { getterOf } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 
 // Captured at startup. SharedArrayBuffer can be missing (`--enable-sharedarraybuffer-per-context`): the rest of the tracer must still work.
@@ -30,9 +32,9 @@ interface SharedBuffersFound {
  */
 const maxVisited = 200;
 
-type Getter = (this: unknown) => unknown;
-const bufferOfArray = getter(Object.getPrototypeOf(Int8Array.prototype) as object, 'buffer');
-const bufferOfDataView = getter(DataView.prototype, 'buffer');
+const [forEachOfMap, forEachOfSet] = [Map.prototype.forEach, Set.prototype.forEach];
+const bufferOfArray = getterOf(Object.getPrototypeOf(Int8Array.prototype) as object, 'buffer');
+const bufferOfDataView = getterOf(DataView.prototype, 'buffer');
 
 export class SharedBuffers {
   readonly #recorder: Recorder;
@@ -110,10 +112,6 @@ export class SharedBuffers {
   }
 }
 
-function getter(owner: object, name: string): Getter {
-  return Object.getOwnPropertyDescriptor(owner, name)!.get as Getter;
-}
-
 /**
  * Finds the SharedArrayBuffers in a value that is about to be cloned, without running code of the program. Returns each buffer once, in
  * breadth-first order, which is the same for a value and its clone. O(objects), up to `maxVisited`.
@@ -150,14 +148,15 @@ class Walk implements SharedBuffersFound {
     else if (types.isSharedArrayBuffer(item)) this.buffers.push(item);
     else if (types.isTypedArray(item)) this.enqueue(Reflect.apply(bufferOfArray, item, []));
     else if (types.isDataView(item)) this.enqueue(Reflect.apply(bufferOfDataView, item, []));
-    else if (types.isMap(item)) this.#enqueueAll(mapEntries(item));
-    else if (types.isSet(item)) this.#enqueueAll(setValues(item));
+    else if (types.isMap(item)) apply(forEachOfMap, item, [this.#enqueueEntry]);
+    else if (types.isSet(item)) apply(forEachOfSet, item, [this.#enqueueEntry]);
     else if (!types.isAnyArrayBuffer(item) && !types.isDate(item) && !types.isRegExp(item)) this.#enqueueProperties(item);
   }
 
-  #enqueueAll(values: readonly unknown[]): void {
-    for (let index = 0; index < values.length && this.isComplete; index++) this.enqueue(values[index]);
-  }
+  readonly #enqueueEntry = (value: unknown, key: unknown): void => {
+    if (this.isComplete) this.enqueue(key);
+    if (this.isComplete) this.enqueue(value);
+  };
 
   #enqueueProperties(item: object): void {
     const isList = Array.isArray(item);
@@ -174,20 +173,4 @@ class Walk implements SharedBuffersFound {
       else this.enqueue(property.value);
     }
   }
-}
-
-// Captured at startup, because the program may replace them.
-const forEachOfMap = Map.prototype.forEach;
-const forEachOfSet = Set.prototype.forEach;
-
-function mapEntries(map: ReadonlyMap<unknown, unknown>): readonly unknown[] {
-  const entries: unknown[] = [];
-  Reflect.apply(forEachOfMap, map, [(value: unknown, key: unknown) => void entries.push(key, value)]);
-  return entries;
-}
-
-function setValues(set: ReadonlySet<unknown>): readonly unknown[] {
-  const values: unknown[] = [];
-  Reflect.apply(forEachOfSet, set, [(value: unknown) => void values.push(value)]);
-  return values;
 }

@@ -2,7 +2,6 @@
 
 import { EventEmitter } from 'node:events';
 import type { Recorder } from '../../recording/recorder.ts';
-import { shared, type Tracer } from '../../sources/feature.ts';
 
 type FailureEvent = 'uncaughtException' | 'unhandledRejection';
 
@@ -46,5 +45,3 @@ export class ExpectedErrors {
     if (id !== undefined) this.#recorder.observe('rejection', 0, { id, isHandled: true });
   }
 }
-
-export const expectedErrorsOf: (tracer: Tracer) => ExpectedErrors = shared(({ recorder }) => new ExpectedErrors(recorder));

@@ -5,7 +5,7 @@
 import { fileURLToPath } from 'node:url';
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
 import type { ErrorPlace } from '../../loading/errorPlaces.ts';
-import type { AsyncResources } from '../../tasks/asyncResources.ts';
+import type { RecordedResources } from '../../tasks/asyncResources.ts';
 import { beforeCall } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 
@@ -24,7 +24,7 @@ interface NodeTest {
   asyncId(): number;
 }
 
-export function watchNodeTest(resources: AsyncResources, tests: TestRecorder): void {
+export function watchNodeTest(resources: RecordedResources, tests: TestRecorder): void {
   let isPatched = false;
   resources.onInit('tests', ['Test'], (_asyncId, _type, root) => {
     const prototype = Object.getPrototypeOf(root) as object;

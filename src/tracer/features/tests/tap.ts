@@ -3,7 +3,7 @@
 import { basename, resolve } from 'node:path';
 import { guarded } from '../../base/guard.ts';
 import type { ErrorPlace } from '../../loading/errorPlaces.ts';
-import type { AsyncResources } from '../../tasks/asyncResources.ts';
+import type { RecordedResources } from '../../tasks/asyncResources.ts';
 import { beforeCall, observeProperty } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 
@@ -34,7 +34,7 @@ interface TapTest {
 /** By error: the test that has failed with it. The error of a teardown also goes to the parent of that test. */
 const failedWith = new WeakMap<object, TapTest>();
 
-export function watchTap(resources: AsyncResources, tests: TestRecorder): void {
+export function watchTap(resources: RecordedResources, tests: TestRecorder): void {
   const thrown = new WeakMap<TapTest, readonly unknown[]>();
   let isPatched = false;
   resources.onInit('tests', ['tap.TAP', 'tap.Test'], (asyncId, _type, resource) =>

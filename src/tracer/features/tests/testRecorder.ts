@@ -10,8 +10,9 @@ import type { Loading } from '../../loading/installLoading.ts';
 import type { Activity } from '../../recording/activity.ts';
 import { claim } from '../../recording/claim.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import { ErrorSites } from '../../resources/errorSites.ts';
-import type { AsyncResources } from '../../tasks/asyncResources.ts';
+import type { ErrorSites } from '../../resources/errorSites.ts';
+import type { Tracer } from '../../sources/feature.ts';
+import type { RecordedResources } from '../../tasks/asyncResources.ts';
 import type { ExpectedErrors } from './expectedErrors.ts';
 import { type Compared, failureText } from './failureText.ts';
 
@@ -28,26 +29,20 @@ type Definition = ErrorPlace | Error | undefined;
 /** Tests are identified by the runner's own objects. Records are flushed at once, because runners kill their workers. */
 export class TestRecorder {
   readonly #recorder: Recorder;
-  readonly #resources: AsyncResources;
+  readonly #resources: RecordedResources;
   readonly #placeOf: Loading['placeOf'];
   readonly #expected: ExpectedErrors;
   readonly #recordsMessages: boolean;
   readonly #sites: ErrorSites;
   readonly #running = new WeakMap<object, Activity>();
 
-  constructor(
-    recorder: Recorder,
-    resources: AsyncResources,
-    placeOf: Loading['placeOf'],
-    expected: ExpectedErrors,
-    recordsMessages: boolean,
-  ) {
+  constructor({ recorder, resources, loading, contract, stacks }: Tracer, expected: ExpectedErrors) {
     this.#expected = expected;
     this.#recorder = recorder;
     this.#resources = resources;
-    this.#placeOf = placeOf;
-    this.#recordsMessages = recordsMessages;
-    this.#sites = new ErrorSites(recorder);
+    this.#placeOf = loading!.placeOf;
+    this.#recordsMessages = contract.recordsOutput;
+    this.#sites = stacks.sites;
   }
 
   /**

@@ -3,7 +3,7 @@
 import type { Site } from '../../../model/facts/sites.ts';
 import { SiteBudgets } from '../../base/siteBudgets.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import type { AsyncResources } from '../../tasks/asyncResources.ts';
+import type { RecordedResources } from '../../tasks/asyncResources.ts';
 
 /** Methods with these names, such as that of a socket, are no timers. */
 const globalTimer = /^(?:(?:globalThis|global|window)\.)?set(?:Timeout|Interval|Immediate)$/;
@@ -18,7 +18,7 @@ export class ForeignTimers {
   #expected = 0;
   #calledNs = -0;
 
-  constructor(recorder: Recorder, resources: AsyncResources) {
+  constructor(recorder: Recorder, resources: RecordedResources) {
     this.#recorder = recorder;
     this.#budgets = new SiteBudgets(recorder.clock, maxRecordsPerSecond);
     resources.onInit('timers', ['Timeout', 'Immediate'], () => {

@@ -1,17 +1,16 @@
 // Changes the level of a running thread, at moments when none of the program's async functions is running.
 
-import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { attempt } from '../../../model/attempt.ts';
 import { type LookReason, lookFileName, lookReasons } from '../../../model/contract/levels.ts';
 import { preserveStatValues } from '../../base/fstatUnobserved.ts';
+import { statSync } from '../../base/originalFs.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Detail, LevelPolicy } from './levelPolicy.ts';
 import type { Sampler } from './sampler.ts';
 import type { Turns } from './turns.ts';
 
-// Captured at startup, because the program may replace them.
-const stat = statSync;
+// Captured at startup, because the program may replace it.
 const wallClockMs = Date.now;
 
 /** Minimum interval between two checks for a request of the user. Only an active thread checks: idle programs are not woken. */
@@ -84,7 +83,7 @@ export class LevelSwitch {
     this.#nextCheckNs = time + checkIntervalNs;
     attempt(() =>
       preserveStatValues(() => {
-        const untilMs = stat(this.#lookFile, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+        const untilMs = statSync(this.#lookFile, { throwIfNoEntry: false })?.mtimeMs ?? 0;
         this.#parts.policy.demandedUntilNs = time + (untilMs - wallClockMs()) * 1e6;
       }),
     );

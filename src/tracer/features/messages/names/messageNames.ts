@@ -5,10 +5,12 @@ import type { RecordedOrigin } from '../../../../model/kinds/nameOrigins.ts';
 import { maskUrls } from '../../../../model/texts/secrets.ts';
 import { maxNameLength, maxSeenFields, type NodeState } from '../../../../model/trace/nodes.ts';
 import { Budget } from '../../../base/budget.ts';
-import type { MessageRecorder } from '../messageRecorder.ts';
+import type { Recorder } from '../../../recording/recorder.ts';
 import { type Field, Fields, noRank } from './fields.ts';
 import { KnownNames, keywordOf, type Spelling, spelledName } from './nameTexts.ts';
 import type { Senders } from './senders.ts';
+
+export type NameRecorder = Pick<Recorder, 'clock' | 'hasFullDetail' | 'observe' | 'intern' | 'nameMessage' | 'announceMessage'>;
 
 /** An array that starts with so many texts is a list of data. */
 export const textsOfList = 3;
@@ -37,7 +39,7 @@ export class MessageNames {
   readonly headBytes: number;
   /** Undefined if stacks can't be read. */
   senders: Senders | undefined;
-  readonly #recorder: MessageRecorder;
+  readonly #recorder: NameRecorder;
   readonly #topics = new KnownNames(null);
   readonly #spelling: Spelling;
   readonly #valueFields: readonly string[];
@@ -52,7 +54,7 @@ export class MessageNames {
   #origin: RecordedOrigin | undefined;
   #values: ({ readonly json: string; readonly place: number } | undefined)[] | undefined;
 
-  constructor(recorder: MessageRecorder, spelling: Spelling, chosen: ChosenFields = {}) {
+  constructor(recorder: NameRecorder, spelling: Spelling, chosen: ChosenFields = {}) {
     this.#recorder = recorder;
     this.#spelling = spelling;
     this.fields = new Fields(chosen, spelling);

@@ -1,8 +1,9 @@
 // Records the names of the messages in a write to a socket, a pipe or an IPC channel.
 
 import { ownerOf } from '../../../base/properties.ts';
+import { refuse } from '../../../base/refusals.ts';
 import { isService } from '../handleStamp.ts';
-import type { Stream } from '../streams.ts';
+import type { Stream } from '../stream.ts';
 import { type Chunk, Framing, type WriteFormat } from './framings.ts';
 import type { MessageNames } from './messageNames.ts';
 import { startsMqtt } from './mqttNames.ts';
@@ -36,7 +37,8 @@ export function nameWrite(names: MessageNames, stream: Stream, data: unknown, ar
   }
   if (!names.isThorough || stream.framing === 'none') return names.record(name, 0);
   if (stream.framing === 'http') {
-    if (bytes > maxHttpBytes || !names.readsBodies) return;
+    if (bytes > maxHttpBytes) return;
+    if (!names.readsBodies) return refuse('details');
     const ofBody = nameInHttp(data, step, names);
     if (ofBody === '') names.noteNamelessBody();
     return names.record(ofBody, 0);

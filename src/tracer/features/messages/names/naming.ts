@@ -32,7 +32,7 @@ export const namesOf: (tracer: Tracer) => MessageNames | undefined = shared((tra
   const { recorder, contract, stacks } = tracer;
   const source = programSourceOf(tracer);
   const names = source && new MessageNames(recorder, source, contract);
-  if (names && stacks.places) names.senders = new Senders(recorder, stacks.places);
+  if (names && stacks.places) names.senders = new Senders(tracer, stacks.places);
   return names;
 });
 

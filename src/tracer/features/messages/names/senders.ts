@@ -1,19 +1,18 @@
 // Finds the calls in the user's code that send a message, within a budget. Replay names the message after one of them.
 
-import { maxNameLength, maxPathCalls, stackBurst } from '../../../../model/trace/nodes.ts';
-import { Budget } from '../../../base/budget.ts';
+import { maxNameLength, maxPathCalls } from '../../../../model/trace/nodes.ts';
+import { refuse } from '../../../base/refusals.ts';
 import type { ErrorPlaces } from '../../../loading/errorPlaces.ts';
 import type { Frame } from '../../../loading/stackCorrector.ts';
 import type { Recorder } from '../../../recording/recorder.ts';
-import { ErrorSites } from '../../../resources/errorSites.ts';
+import { Share } from '../../../resources/stackBudget.ts';
+import type { UserStacks } from '../../../resources/userStacks.ts';
+import type { Tracer } from '../../../sources/feature.ts';
 import { type CallText, readCall } from './callText.ts';
 import { isIdentifier } from './nameTexts.ts';
 
-/** A stack takes some tens of microseconds. After a burst, one is read per interval. */
-const shared = { burst: stackBurst, intervalNs: 10e6 };
-/** Each class of sizes has a further budget, so that a flood of heartbeats does not take the stack of a vote. */
-const perSize = { burst: 5, intervalNs: 1e9, classes: 31 };
-const forConnections = { burst: 500, intervalNs: 20e6 };
+/** Each class of sizes has a further share, so that a flood of heartbeats does not take the stack of a vote. */
+const sizeClasses = 31;
 /** Further calls and paths are not recorded. */
 const maxKnown = 1000;
 
@@ -35,23 +34,23 @@ interface Earlier {
 export class Senders {
   readonly #recorder: Recorder;
   readonly #places: ErrorPlaces;
-  readonly #sites: ErrorSites;
-  readonly #shared = new Budget(shared.burst, shared.intervalNs);
-  readonly #bySize = Array.from({ length: perSize.classes }, () => new Budget(perSize.burst, perSize.intervalNs));
-  readonly #forConnections = new Budget(forConnections.burst, forConnections.intervalNs);
+  readonly #stacks: UserStacks;
+  readonly #shared = new Share('huge');
+  readonly #bySize = Array.from({ length: sizeClasses }, () => new Share('small'));
+  readonly #forConnections = new Share('huge');
   readonly #calls = new Map<string, Call>();
   readonly #paths = new Set<string>();
   readonly #earlier = new WeakMap<object, Earlier>();
 
-  constructor(recorder: Recorder, places: ErrorPlaces) {
+  constructor({ recorder, stacks }: Tracer, places: ErrorPlaces) {
     this.#recorder = recorder;
     this.#places = places;
-    this.#sites = new ErrorSites(recorder);
+    this.#stacks = stacks;
   }
 
   /** To be called when a socket starts to connect, or when Node.js keeps a write until it has connected. */
   remember(socket: object, isConnect: boolean): void {
-    if (this.#recorder.hasFullDetail && this.#forConnections.take(this.#recorder.clock.time))
+    if (this.#recorder.hasFullDetail && this.#stacks.take(this.#forConnections))
       this.#earlier.set(socket, { frames: this.#places.callers(maxPathCalls), isConnect });
   }
 
@@ -60,8 +59,7 @@ export class Senders {
    * @param socket - for its first write, which Node.js may have put off
    */
   path(bytes: number, socket?: object): string {
-    const { time } = this.#recorder.clock;
-    if (!this.#shared.take(time) && !this.#bySize[bytes % perSize.classes]?.take(time)) return '';
+    if (!this.#stacks.take(this.#shared) && !this.#stacks.take(this.#bySize[bytes % sizeClasses] ?? this.#shared)) return '';
     const earlier = socket && this.#earlier.get(socket);
     const { frames, entry } = earlier?.isConnect === false ? { ...earlier, entry: '' } : this.#places.callersAndEntry(maxPathCalls);
     const calls: Call[] = [];
@@ -69,7 +67,7 @@ export class Senders {
     if (earlier?.isConnect && (entry.startsWith('afterConnect') || frames.length === 0)) this.#addCalls(calls, earlier.frames, 0);
     const path = describePath(calls);
     if (this.#paths.size < maxKnown) this.#paths.add(path);
-    return this.#paths.has(path) ? path : '';
+    return this.#paths.has(path) ? path : (refuse('details') ?? '');
   }
 
   /** `payloads`: how many arguments of the innermost call are the message, and not its address. */
@@ -95,7 +93,7 @@ export class Senders {
     const offset = start < 0 ? -1 : start + frame.column - 1;
     const text = readCall(source, offset < 0 ? source.length : offset, payloads || Infinity);
     const owner = place !== undefined && isIdentifier(place.name, 0) ? place.name.slice(0, maxNameLength) : '';
-    const site = place === undefined ? 0 : this.#sites.siteOf(place);
+    const site = place === undefined ? 0 : this.#stacks.sites.siteOf(place);
     return { ...text, ...(payloads === 0 && { builds: false, builder: '' }), site, script: frame.script, offset, owner };
   }
 }

@@ -1,7 +1,7 @@
 // The path of a file as its user writes it.
 
 import { resolve } from 'node:path';
-import { attempt } from '../../../model/attempt.ts';
+import { attempt } from '../../model/attempt.ts';
 
 // Captured at startup, because the program may replace it.
 const currentFolder: () => string = process.cwd.bind(process);

@@ -1,0 +1,116 @@
+// The source of the accesses of files, which it observes in Node's internal `fs` binding that all APIs for files use.
+
+import { constants } from 'node:fs';
+import { attempt } from '../../model/attempt.ts';
+import type { FileMode } from '../../model/kinds/thingKinds.ts';
+import { absolutePath } from '../base/absolutePath.ts';
+import { bindingWithoutWarning } from '../base/bindingWithoutWarning.ts';
+import { guarded } from '../base/guard.ts';
+import { accessSync, existsSync } from '../base/originalFs.ts';
+import { observe } from '../base/patch.ts';
+import { dataProperty } from '../base/properties.ts';
+import type { RecordedResources } from '../tasks/asyncResources.ts';
+import type { Feature, Tracer } from './feature.ts';
+import { modeOf } from './fileModes.ts';
+import { observeStandardDescriptors } from './standardDescriptors.ts';
+import { topicOf } from './topics.ts';
+
+const fs = process.getBuiltinModule('node:fs');
+
+interface FileBinding {
+  readonly FileHandle: { readonly prototype: object };
+  /** Only in newer versions of Node, which read or write a file with a single request. */
+  readonly ReadFileJob?: { readonly prototype: object };
+  readonly WriteFileJob?: { readonly prototype: object };
+}
+
+/** It returns what to call with the result, unless the call throws. */
+type OnCall = (self: object, args: readonly unknown[]) => ((result: unknown) => void) | undefined;
+
+export const fileSource: Feature = { name: 'the file system', level: 'watch', start: observeFiles };
+
+/** @returns what to call if the access succeeds */
+function accessing(path: unknown, mode: FileMode): (() => void) | undefined {
+  const file = typeof path === 'string' && absolutePath(path);
+  return file && topicOf('fileAccessing').publish(file, mode) ? () => topicOf('fileAccessed').publish(file, mode) : undefined;
+}
+
+function closing(descriptor: unknown): undefined {
+  if (typeof descriptor === 'number') topicOf('fileClosing').publish(descriptor);
+}
+
+function observeFiles({ recorder, resources, contract }: Tracer): void {
+  const binding = bindingWithoutWarning('fs') as FileBinding;
+  if (contract.recordsOutput) observeStandardDescriptors(binding);
+  const around = (owner: object | undefined, name: string, listener: OnCall): void => {
+    // These functions run no code of the program, so their calls don't nest.
+    let onResult: ReturnType<OnCall>;
+    observe('the file system', owner, name, {
+      raisesLimit: true,
+      before(self, args) {
+        onResult = undefined;
+        if (!recorder.isSuppressed) onResult = listener(self, args);
+      },
+      after(_self, _args, result) {
+        const pending = onResult;
+        onResult = undefined;
+        pending?.(result);
+      },
+    });
+  };
+  const opens: OnCall = (_self, args) => (result) =>
+    typeof args[0] === 'string' && topicOf('fileOpened').publish(absolutePath(args[0]), Number(args[1]), result);
+  around(binding, 'open', opens);
+  around(binding, 'openFileHandle', opens);
+  around(binding, 'close', (_self, args) => closing(args[0]));
+  around(binding.FileHandle.prototype, 'close', (handle) => closing(Reflect.get(handle, 'fd')));
+  around(binding, 'readFileUtf8', (_self, args) => accessing(args[0], 'read'));
+  around(binding, 'writeFileUtf8', (_self, args) => accessing(args[0], writeModeOf(args[2])));
+  around(binding, 'copyFile', (_self, args) => (args[3] === undefined ? accessing(args[1], 'rename') : undefined));
+  around(binding, 'rename', (_self, args) => {
+    if (args[2] !== undefined && !fileExists(args[0])) return undefined;
+    const onDone = accessing(args[1], 'rename');
+    return args[2] === undefined || !onDone ? onDone : () => onCompletion(resources, () => fileExists(args[0]) || onDone());
+  });
+  around(binding.ReadFileJob?.prototype, 'run', (_self, args) => {
+    const onDone = accessing(args[0], 'read');
+    return onDone && (() => onCompletion(resources, () => isAccessible(constants.R_OK, args[0]) && onDone()));
+  });
+  // A job gets its flags in its constructor, which `node:fs` has taken from the binding before it could be patched.
+  let jobMode: FileMode = 'update';
+  for (const owner of binding.WriteFileJob === undefined ? [] : [fs, fs.promises])
+    around(owner, 'writeFile', (_self, args) => {
+      const flag = dataProperty(args[2], 'flag') ?? 'w';
+      jobMode = flag === 'w' ? 'replace' : flag === 'a' ? 'append' : 'update';
+      return () => {
+        jobMode = 'update';
+      };
+    });
+  around(binding.WriteFileJob?.prototype, 'run', (_self, args) => {
+    const onDone = accessing(args[0], jobMode);
+    return onDone && (() => onCompletion(resources, () => isAccessible(constants.W_OK, args[0]) && onDone()));
+  });
+}
+
+function writeModeOf(flags: unknown): FileMode {
+  return typeof flags === 'number' && modeOf(flags) !== 'read' ? modeOf(flags) : 'update';
+}
+
+/** Calls `act` when the request that was just created completes, even if it fails. The request is the newest async resource. */
+function onCompletion(resources: RecordedResources, act: () => unknown): void {
+  if (!resources.isEnabled) return;
+  const id = resources.lastAsyncId;
+  resources.watch(id, () => {
+    resources.unwatch(id);
+    guarded('the file system', () => void act());
+  });
+}
+
+function fileExists(path: unknown): boolean {
+  return typeof path === 'string' && existsSync(path);
+}
+
+function isAccessible(purpose: number, path: unknown): boolean {
+  if (typeof path !== 'string') return false;
+  return attempt(() => accessSync(path, purpose) === undefined) === true;
+}
