@@ -17,6 +17,7 @@ import { runNpm } from './npmEnvironment.mjs';
 const soaks = {
   installation: {},
   'rules/corpus': {},
+  'rules/crowds': {},
   'rules/levels': {},
   'explore/conformance': { RUNS: '400' },
   nodes: { TEST_THOROUGH: 'false' },

@@ -25,8 +25,12 @@ const spansOf = (lines: readonly Line[], kind: string): readonly Line[] =>
 const overlapNs = (a: Line, b: Line): number => Math.min(Number(a.endNs), Number(b.endNs)) - Math.max(Number(a.startNs), Number(b.startNs));
 
 /** `talk` sends requests to the server. */
-async function serve(node: string, talk: (get: (path: string) => Promise<unknown>, folder: string) => Promise<unknown>): Promise<Trace> {
-  const { child, folder, trace } = startDirectly(node, join(programs, 'levels/server.mjs'), { level: 'watch' });
+async function serve(
+  node: string,
+  talk: (get: (path: string) => Promise<unknown>, folder: string) => Promise<unknown>,
+  thresholds = {},
+): Promise<Trace> {
+  const { child, folder, trace } = startDirectly(node, join(programs, 'levels/server.mjs'), { level: 'watch', thresholds });
   const port = Number(String((await once(child.stdout, 'data'))[0]));
   const get = (path: string): Promise<unknown> => fetch(`http://127.0.0.1:${port}${path}`, { headers: { connection: 'close' } });
   await talk(get, folder);
@@ -34,15 +38,22 @@ async function serve(node: string, talk: (get: (path: string) => Promise<unknown
   return trace;
 }
 
+/** On a busy machine, the start of the server can stall and cause a look. */
+const withoutAutomaticLooks = { lookNs: 0 };
+
 describe.each(nodes)('a server under Node $version', ({ path }) => {
   it('records the first request after a demand for a closer look in full detail, although it was idle', async () => {
-    const trace = await serve(path, async (get, folder) => {
-      await get('/before');
-      await setTimeout(100);
-      lookCloser(folder, 3600e9);
-      await setTimeout(100);
-      await get('/after');
-    });
+    const trace = await serve(
+      path,
+      async (get, folder) => {
+        await get('/before');
+        await setTimeout(100);
+        lookCloser(folder, 3600e9);
+        await setTimeout(100);
+        await get('/after');
+      },
+      withoutAutomaticLooks,
+    );
     const lines = linesOf(trace);
     const look = spansOf(lines, 'look').find(({ name }) => name === 'on demand')!;
     const [before, after] = spansOf(lines, 'request');

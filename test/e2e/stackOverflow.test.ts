@@ -12,9 +12,7 @@ describe('after stack overflows that the program catches', () => {
   it.each<readonly [string, string]>([['full', 'mapped'], ['watch', 'mapped'], ...onlyThorough(['full', 'buffered'])])(
     'the recording at level %s (%s) continues, and counts the lost records',
     async (level, writeMode) => {
-      // The stack traces of the thousands of errors would take most of the time at level `full`.
-      const flags = ['--stack-size=200', `--stack-trace-limit=${level === 'full' ? 0 : 10}`];
-      const args = ['--level', level, '--write-mode', writeMode, '--', process.execPath, ...flags, 'overflow.mjs'];
+      const args = ['--level', level, '--write-mode', writeMode, '--', process.execPath, '--stack-size=200', 'overflow.mjs'];
       const ending = await record(args, { node: process.execPath });
       expect(ending).toMatchObject({ stdout: `${'RangeError\n'.repeat(7)}done\n`, code: 0 });
       const { trace } = loadTrace(ending.trace);

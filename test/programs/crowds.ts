@@ -1,4 +1,4 @@
-// Uses 10,000 objects of one kind without a fault. The soak test `rules` runs this before the example of each rule.
+// Uses 10,000 objects of one kind without a fault. The soak test `crowds` runs this before the example of each rule.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { channel } from 'node:diagnostics_channel';

@@ -9,8 +9,8 @@ export const tracerLimits = [
   'locks', // a use of a lock has no record
   'files', // an access of a file has no record
   'stacks', // a stack was not read. If that can cost a finding, it also counts as `lines`
-  'repeats',
-  'details', // a line that has been checked or recorded many times was skipped
+  'repeats', // a line that has been checked or recorded many times was skipped
+  'details', // a detail was omitted, such as the fifth write to a stream or the name of a message
 ] as const;
 
 export type TracerLimit = (typeof tracerLimits)[number];
