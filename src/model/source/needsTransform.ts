@@ -38,10 +38,11 @@ const notErasable = new RegExp(
 );
 
 /** Decorators and auto-accessors, which no version of Node.js runs. Does not match the tags of doc comments. */
-const decorator = /(?:^|[(,;}=]|\{\s|\b(?:export|default|static|abstract|public|private|protected)\s)[ \t]*@[\w$(]|\baccessor\s+[\w$#['"]/m;
+const decorator = /@(?<=(?:^|[(,;}=]|\{\s|\b(?:export|default|static|abstract|public|private|protected)\s)[ \t]*@)[\w$(]/m;
+const accessor = /\baccessor\s+[\w$#['"]/;
 
 export function mayHaveDecorators(source: string): boolean {
-  return decorator.test(source);
+  return decorator.test(source) || accessor.test(source);
 }
 
 /**

@@ -45,8 +45,9 @@ function folderOf(firstPath: unknown): string | undefined {
   return firstPath.endsWith(ending) ? firstPath.slice(0, -ending.length) || sep : firstPath;
 }
 
-/** The last group is set if the import has attributes. */
-const specifiers = /(?:\bfrom\s*|\bimport\s*\(?\s*|\brequire\s*\(\s*)(['"])([^'"\n]+)\1(\s*(?:with\b|,))?/g;
+/** The last group is set if the import has attributes. No group is set for a tag of JSDoc, whose `import('./a')` is only a type. */
+const specifiers =
+  /\n[ \t]*(?:\/\*)?\* @\w+ \{[^*\n]*|(?:\bfrom\s*|\bimport\s*\(?\s*|\brequire\s*\(\s*)(['"])([^'"\n]+)\1(\s*(?:with\b|,))?/g;
 const computedImport = /\bimport\s*\(\s*(?:[^\s'"]|['"][^'"\n]*['"]\s*\+)/;
 
 export class ImportResolution {
@@ -87,7 +88,7 @@ export class ImportResolution {
     const preferSource = isTypeScript ? this.#preferSource : undefined;
     for (const [text, , specifier = '', attributes] of source.matchAll(specifiers)) {
       const isRequire = text.startsWith('require');
-      if (isRequire && preferSource === undefined && !specifier.startsWith('#')) continue;
+      if (specifier === '' || (isRequire && preferSource === undefined && !specifier.startsWith('#'))) continue;
       if (isTypeScript && !isRequire && specifier.endsWith('.json') && attributes === undefined) return true;
       if (
         specifier.startsWith('.') &&

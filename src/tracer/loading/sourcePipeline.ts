@@ -107,14 +107,10 @@ export class SourcePipeline implements PrepareDependencies {
     this.#triggers.beforeSource(source);
     if (request.sourceMap !== undefined) this.#instrumenting.files.addSeparateMap(path, url, request.sourceMap);
     let isInstrumented = !this.#isCoverageCollected();
-    const code = this.#attempt(
-      path,
-      () => instrument(request, this.#instrumenting),
-      source,
-      () => {
-        isInstrumented = false;
-      },
-    );
+    const onFailure = (): void => {
+      isInstrumented = false;
+    };
+    const code = this.#attempt(path, () => instrument(request, this.#instrumenting), source, onFailure);
     this.#dependencies.onFile?.(isInstrumented);
     if (code === undefined) this.#instrumenting.files.addUnedited(path, url, source);
     return code;
