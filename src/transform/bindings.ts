@@ -36,7 +36,8 @@ export function findBindings(tree: TreeIndex): Bindings {
   // The decorators of parameters are left out.
   for (const { node } of withoutSubtrees<IndexedPath>(paths, ({ parent }) => parent!.type === 'Identifier')) {
     if (is(node, 'CallExpression')) {
-      const [event, listener] = node.arguments;
+      const event = node.arguments[0];
+      const listener = node.arguments[1];
       if (listener && is(event, 'StringLiteral') && event.value === 'message') messageListeners.push(listener);
     } else if (isFunction(node)) {
       const name = is(node, 'FunctionDeclaration') ? node.id : node.key;
@@ -51,7 +52,8 @@ export function findBindings(tree: TreeIndex): Bindings {
   }
   const values = new Map<string, Node[]>();
   for (const [target, value] of all) {
-    const [name, module] = [nameOfTarget(target), requiredModule(value)];
+    const name = nameOfTarget(target);
+    const module = requiredModule(value);
     if (name !== '' && !values.get(name)?.push(value)) values.set(name, [value]);
     if (name === 'onmessage') messageListeners.push(value);
     if (module === undefined) continue;

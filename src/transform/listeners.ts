@@ -11,7 +11,8 @@ const events = /^(?:message|data|connection)$/;
 /** For `port.on('message', listener)` and `createServer(listener)`. */
 export function planListenerProbe({ callee, arguments: args }: CallNode, walk: Walk): void {
   const method = lastSegment(callee)?.name ?? '';
-  const [event, second] = args;
+  const event = args[0];
+  const second = args[1];
   if (method === 'createServer' && args.length > 0) plan(args.at(-1)!, args.at(-1)!, `${calleeName(callee)}(…)`, walk);
   else if (second !== undefined && listens.test(method) && is(event, 'StringLiteral') && events.test(event.value))
     plan(second, second, `${calleeName(callee)}('${event.value}', …)`, walk);

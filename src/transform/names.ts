@@ -116,6 +116,7 @@ export interface NamedPart {
 
 /** `c` for `a.b.c` and for `(0, a.c)`. */
 export function lastSegment(expression: Node): NamedPart | null {
+  if (is(expression, 'Identifier')) return { name: expression.name, at: expression };
   const node = is(unwrap(expression), 'SequenceExpression') ? withoutReceiver(expression) : expression;
   if (is(node, 'Identifier')) return { name: node.name, at: node };
   if (node.type === 'ThisExpression') return { name: 'this', at: node };

@@ -23,7 +23,8 @@ export function findPackageCallbacks(tree: TreeIndex, source: string, bindings: 
   const names = new Map<Node, string>();
   if (![...bindings.imports.values()].some(({ module }) => isPackage(module))) return names;
   for (const { node: call } of tree.all('CallExpression', 'NewExpression')) {
-    if (call.arguments.length === 0 || !comesFromPackage(call, bindings, maxDerivations)) continue;
+    if (!call.arguments.some((each) => mayHoldFunction(unwrap(each), bindings)) || !comesFromPackage(call, bindings, maxDerivations))
+      continue;
     const add = (node: Node, parent: Node): void => {
       const values = is(node, 'Identifier') && !bindings.parameters.has(node.name) ? (bindings.values.get(node.name) ?? []) : [node];
       const [callback] = values;
@@ -38,6 +39,12 @@ export function findPackageCallbacks(tree: TreeIndex, source: string, bindings: 
     }
   }
   return names;
+}
+
+function mayHoldFunction(argument: Node, { values }: Bindings): boolean {
+  if (!is(argument, 'Identifier')) return isFunction(argument) || is(argument, 'ObjectExpression');
+  const value = values.get(argument.name)?.[0];
+  return value !== undefined && isFunction(value);
 }
 
 /** A function without calls and loops, such as a comparator or a selector, stays as it is. */

@@ -214,7 +214,26 @@ export function forEachChild(node: Node, visit: (child: Node) => void): void {
       return;
     case 'StringLiteral':
     case 'NumericLiteral':
+    case 'BooleanLiteral':
+    case 'NullLiteral':
     case 'ThisExpression':
+      return;
+    case 'VariableDeclarator':
+      visit(known.id);
+      if (known.init) visit(known.init);
+      return;
+    case 'VariableDeclaration':
+      for (let at = 0; at < known.declarations.length; at++) visit(known.declarations[at]!);
+      return;
+    case 'IfStatement':
+      visit(known.test);
+      visit(known.consequent);
+      if (known.alternate) visit(known.alternate);
+      return;
+    case 'AwaitExpression':
+    case 'ReturnStatement':
+    case 'UnaryExpression':
+      if (known.argument) visit(known.argument);
       return;
     case 'MemberExpression':
       visit(known.object);
@@ -266,7 +285,9 @@ const erasedTypes: ReadonlySet<string> = new Set([
 
 /** Whether type stripping removes the whole node. */
 export function isErased(node: Node): boolean {
-  return erasedTypes.has(node.type) || (node as { readonly declare?: boolean }).declare === true;
+  const { type } = node;
+  if (type === 'Identifier' || type === 'MemberExpression' || type === 'CallExpression') return false;
+  return erasedTypes.has(type) || (node as { readonly declare?: boolean }).declare === true;
 }
 
 /** Removes parentheses and type operators around an expression. JavaScript looks through them to name an anonymous function. */

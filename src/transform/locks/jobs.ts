@@ -32,15 +32,21 @@ interface NamedJob {
 }
 
 /** An async function of this file that is the first argument, as in `limit(load, page)` and `limit(async function () {…})`. */
-function namedJobOf({ arguments: [first] }: CallNode, { bindings, isLibrary }: Walk): NamedJob | undefined {
+function namedJobOf(call: CallNode, { bindings, isLibrary }: Walk): NamedJob | undefined {
+  const first = call.arguments[0];
   const { parameters, imports } = bindings;
   const isOwn = is(first, 'Identifier') && !parameters.has(first.name) && !imports.has(first.name);
   const values = isOwn ? bindings.values.get(first.name) : [first];
+  if (!values?.some(isAsync)) return undefined;
   // `{ load }` is a further binding of the name.
-  const [job, other] = values?.filter((each) => !is(each, 'Identifier')) ?? [];
+  const [job, other] = values.filter((each) => !is(each, 'Identifier'));
   if (other !== undefined || job === undefined || !isFunction(job) || !job.async || job.generator || isLibrary(job)) return undefined;
   const start = is(job.body, 'BlockStatement') ? startOf(job.body) : job.body;
   return start ? { name: is(first, 'Identifier') ? first.name : `function at ${job.start}`, start } : undefined;
+}
+
+function isAsync(node: Node | undefined): boolean {
+  return node !== undefined && isFunction(node) && node.async;
 }
 
 /** The function does not know its lock, and other code may call it too. The reader of the trace pairs requests and calls by `callback`. */

@@ -33,7 +33,7 @@ export function planLease(call: LockCall, request: Node, grant: Node, walk: Walk
 
 /** `pool.acquire().then((client) => …)` and `pool.connect((error, client) => …)` */
 export function planCallbackLease(node: CallNode, walk: Walk): void {
-  const [callback] = node.arguments;
+  const callback = node.arguments[0];
   if (node.type !== 'CallExpression' || !is(callback, 'ArrowFunctionExpression', 'FunctionExpression')) return;
   const outer = describeCall(node, walk);
   const isChained = outer.method === 'then' && is(outer.receiver, 'CallExpression');

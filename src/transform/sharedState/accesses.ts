@@ -83,9 +83,10 @@ export function writeAt(path: Path): Write | undefined {
   const { node } = path;
   if (is(node, 'CallExpression')) return writingCall(node, path);
   if (!is(node, 'AssignmentExpression', 'UpdateExpression')) return undefined;
-  const [target, value] = is(node, 'UpdateExpression') ? [node.argument] : [node.left, unwrap(node.right)];
+  const target = is(node, 'UpdateExpression') ? node.argument : node.left;
+  const value = is(node, 'UpdateExpression') ? undefined : unwrap(node.right);
   const place = placeAt(unwrap(target), path);
-  return place && { ...place, target, operator: node.operator, value };
+  return place && { path, owner: place.owner, name: place.name, keys: place.keys, target, operator: node.operator, value };
 }
 
 function writingCall(node: NodeOf<'CallExpression'>, path: Path): Write | undefined {

@@ -15,6 +15,7 @@ export function usesOf(origin: Path, steps: readonly Path[]): readonly Path[] {
     hasSuspended ||= suspends(step);
     if (is(step.node, 'Identifier') && names.has(step.node.name) && !isAssigned(step)) uses.push(step);
     const { targets, value } = definitionAt(step);
+    if (targets.length === 0) continue;
     const derives = uses.some((use) => contains(value, use.node) && !isSentAway(use, value!, isFunction(step.node)));
     for (const name of targets) {
       if (derives) names.add(name);
@@ -31,7 +32,7 @@ export function usesOfParameters({ node }: Path, steps: readonly Path[]): readon
   for (const step of steps) {
     if (is(step.node, 'Identifier') && names.has(step.node.name)) uses.push(step);
     const { targets, value } = definitionAt(step);
-    if (isAnyIn(uses, value)) for (const name of targets) names.add(name);
+    if (targets.length > 0 && isAnyIn(uses, value)) for (const name of targets) names.add(name);
   }
   return uses;
 }

@@ -3,15 +3,15 @@
 import { hasWord } from '../../model/words.ts';
 import { is, isFunction, unwrap } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
-import { inserts, isCall, placeAt, readAt, type Write, writeAt } from './accesses.ts';
+import { inserts, isCall, placeAt, type Write, writeAt } from './accesses.ts';
 import { startsWork } from './classify.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
 import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, receiverOf, suspends } from './flows.ts';
 import { guardAt } from './guards.ts';
 import { findMiddlewareState } from './middlewareState.ts';
-import { type FlowsByName, findLateResult, findOverwrite, handlesMessages } from './overwrites.ts';
+import { type FlowsByName, findLateResult, findOverwrite, handlesMessages, replacesValue } from './overwrites.ts';
 import { consumerOf, contains, type Path, scopeOf, statementOf } from './paths.ts';
-import { isSamePlace } from './places.ts';
+import { readsPlace } from './places.ts';
 import { checksSharedState, findStaleRead, type Hazard, isShared, stepsBefore } from './staleReads.ts';
 
 /** Longer functions are no simple initializers or setters. */
@@ -48,15 +48,22 @@ function mayWrite({ type }: IndexedPath): boolean {
 
 function canInterleave(flow: Flow): boolean {
   const writesFile = ({ node }: Path): boolean => is(node, 'CallExpression') && lastNameOfNode(node.callee) === 'writeFileSync';
-  return flow.canSuspend || handlesMessages(flow) || flow.calls.some(writesFile);
+  return flow.firstSuspension < flow.steps.length || handlesMessages(flow) || flow.calls.some(writesFile);
 }
 
 function hazardsAt(index: number, flow: Flow, functions: FlowsByName): readonly Hazard[] {
   const write = sharedWriteAt(flow.steps[index]!, flow);
   if (write === undefined) return findCalleeWrite(index, flow, functions);
+  const canBeStale = mayFollowRead(write, index, flow);
+  if (!canBeStale && !replacesValue(write, flow)) return findCalleeWrite(index, flow, functions);
   const steps = stepsBefore(index, flow);
-  const stale = findStaleRead(write, steps, flow) ?? findSizeCheck(write, steps, flow);
+  const stale = canBeStale ? (findStaleRead(write, steps, flow) ?? findSizeCheck(write, steps, flow)) : undefined;
   return stale === undefined ? [...findOverwrite(write, steps, flow, functions), ...findCalleeWrite(index, flow, functions)] : [stale];
+}
+
+/** Whether other code can have run between an earlier step and the write. Other processes can run at any time. */
+function mayFollowRead(write: Write, index: number, { firstSuspension }: Flow): boolean {
+  return firstSuspension < index || lastNameOfNode(write.target).endsWith('Sync');
 }
 
 /** Accesses of different families are assumed to reach different places. */
@@ -85,7 +92,8 @@ function findCalleeWrite(index: number, flow: Flow, functions: FlowsByName): rea
   const path = flow.steps[index]!;
   const call = is(path.node, 'AwaitExpression') ? path.node.argument : path.node;
   if (!is(path.parent?.node, 'ExpressionStatement') || !is(call, 'CallExpression')) return [];
-  const [callee, receiver] = [functions.get(qualifiedCallee(call)), receiverOf(call.callee)];
+  const callee = functions.get(qualifiedCallee(call));
+  const receiver = receiverOf(call.callee);
   if (!callee || callee === flow || callee.steps.length > maxCalleeSteps || (receiver && !is(receiver, 'ThisExpression'))) return [];
   const isVisible = (write: Write): boolean => (is(write.owner, 'ThisExpression') ? receiver !== undefined : isInScope(write, path));
   for (const write of blindWrites(callee).filter(isVisible).slice(0, maxWrites)) {
@@ -123,7 +131,7 @@ function followsWork({ path }: Write, steps: readonly Path[]): boolean {
 }
 
 function isSetter(write: Write, { root, steps }: Flow): boolean {
-  if (hasWord(write.name, 'lastWins') || steps.some((step) => suspends(step) || isSamePlace(readAt(step), write))) return false;
+  if (hasWord(write.name, 'lastWins') || steps.some((step) => suspends(step) || readsPlace(step, write))) return false;
   return isAnyIn(usesOfParameters(root, steps), write.value);
 }
 
@@ -134,7 +142,7 @@ function isSetter(write: Write, { root, steps }: Flow): boolean {
 function findSizeCheck(write: Write, steps: readonly Path[], flow: Flow): Hazard | undefined {
   if (write.owner === undefined || write.name !== '()' || !/^(?:push|add)$/.test(write.operator)) return undefined;
   const increment = { ...write, name: write.operator === 'push' ? 'length' : 'size', keys: [], operator: '++' };
-  const check = steps.findLast((step) => isSamePlace(readAt(step), increment));
+  const check = steps.findLast((step) => readsPlace(step, increment));
   if (check === undefined || !isUpperLimit(check, write)) return undefined;
   const hazard = findStaleRead({ ...increment, target: check.node }, steps, flow);
   return hazard?.kind === 'act' ? hazard : undefined;

@@ -21,8 +21,8 @@ export interface Flow {
   /** The steps that are calls, and those that are assignments. */
   readonly calls: IndexedPath<NodeOf<'CallExpression'>>[];
   readonly assignments: Path[];
-  /** Whether one of the steps {@link suspends}. */
-  canSuspend: boolean;
+  /** The index of the first step that {@link suspends}; infinite if there is none. */
+  firstSuspension: number;
 }
 
 const stepTypes: ReadonlySet<string> = new Set([
@@ -39,7 +39,9 @@ export function findFlows(file: FlowFile): readonly Flow[] {
     const body = bodyOf(path);
     if (body === undefined || file.isLibrary(path.node)) return;
     const inner =
-      flow !== undefined && continuesCaller(path) ? flow : { file, root: path, steps: [], calls: [], assignments: [], canSuspend: false };
+      flow !== undefined && continuesCaller(path)
+        ? flow
+        : { file, root: path, steps: [], calls: [], assignments: [], firstSuspension: Infinity };
     if (inner === flow) addStep(path, flow);
     else flows.push(inner);
     visit(body, inner);
@@ -67,7 +69,7 @@ function addStep(path: IndexedPath, flow: Flow | undefined): void {
   flow.steps.push(path);
   if (path.type === 'CallExpression') flow.calls.push(path as Flow['calls'][number]);
   else if (path.type === 'AssignmentExpression') flow.assignments.push(path);
-  else flow.canSuspend ||= suspends(path);
+  else if (flow.firstSuspension === Infinity && suspends(path)) flow.firstSuspension = flow.steps.length - 1;
 }
 
 function isPropertyName(identifier: Node, parent: Node): boolean {

@@ -46,12 +46,12 @@ function registersHook(call: Node): boolean {
 
 /** The assignments of data from the parameters to module-level variables. */
 function globalWrites({ root, steps, assignments }: Flow): readonly Write[] {
-  if (assignments.length === 0 || steps.length > maxSteps) return [];
+  if (assignments.length === 0 || steps.length > maxSteps || (root.node as FunctionNode).params.length === 0) return [];
   return assignments
     .flatMap((step) => (is(step.parent?.node, 'ExpressionStatement') && writeAt(step)) || [])
     .filter(({ operator, keys, target, path, value }) => {
       const name = operator === '=' && keys.length === 0 ? describeExpression(target) : 'this';
-      const [variable] = name.split('.');
+      const variable = name.split('.', 1)[0];
       if (variable === 'this' || !is(scopeOf(variable!, path)?.node, 'Program')) return false;
       return isAnyIn(usesOfParameters(root, steps), value) && !hasWordPart(name, 'lastWins') && !holdsNewest(name, calledAs(root));
     });

@@ -3,26 +3,30 @@
 import { hasWord, hasWordPart } from '../../model/words.ts';
 import { onlyExpression } from '../awaits/pauses.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
-import { readAt, type Write } from './accesses.ts';
+import type { Write } from './accesses.ts';
 import { empties } from './classify.ts';
 import { isAnyIn, usesOf, usesOfParameters } from './dataFlow.ts';
 import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, receiverOf, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
 import { closest, consumerOf, contains, isLoop, type Path, scopeOf, statementOf } from './paths.ts';
-import { describeExpression, isSamePlace } from './places.ts';
+import { describeExpression, readsPlace } from './places.ts';
 import { checksSharedState, type Hazard, isShared, maxSteps } from './staleReads.ts';
 
 /** See `calledAs`. */
 export type FlowsByName = ReadonlyMap<string, Flow>;
 
+export function replacesValue({ operator, keys }: Write, flow: Flow): boolean {
+  return operator === '=' || (operator === 'set' && keys.length > 0 && handlesMessages(flow));
+}
+
 /** `steps`: those before the write. */
 export function findOverwrite(write: Write, steps: readonly Path[], flow: Flow, functions: FlowsByName): readonly Hazard[] {
-  const { operator, target, value, keys } = write;
+  if (!replacesValue(write, flow)) return [];
+  const { target, value } = write;
   const root = steps.find(({ node }) => contains(target, node));
-  const isReplaced = operator === '=' || (operator === 'set' && keys.length > 0 && handlesMessages(flow));
-  if (!isReplaced || root === undefined || !isShared(root, flow) || hasWordPart(describeExpression(target), 'lastWins')) return [];
+  if (root === undefined || !isShared(root, flow) || hasWordPart(describeExpression(target), 'lastWins')) return [];
   const uses = usesOfParameters(flow.root, steps);
-  if (!(isAnyIn(uses, value) || empties(write)) || steps.some((step) => isSamePlace(readAt(step), write))) return [];
+  if (!(isAnyIn(uses, value) || empties(write)) || steps.some((step) => readsPlace(step, write))) return [];
   const use = belongsToCall(write, flow) ? findReadBack(write, flow, functions) : undefined;
   if (use !== undefined) return [{ kind: 'lend', access: write }, use];
   if (empties(write) || checksSharedState(steps, write, flow)) return [];
@@ -35,9 +39,7 @@ function belongsToCall(write: Write, { root, steps }: Flow): boolean {
   const { name, keys, path } = write;
   if (empties(write)) {
     const index = (steps as readonly Path[]).indexOf(path);
-    return steps
-      .slice(index, index + maxSteps)
-      .some((step) => lastNameOfNode(step.parent?.node) === 'push' && isSamePlace(readAt(step), write));
+    return steps.slice(index, index + maxSteps).some((step) => lastNameOfNode(step.parent?.node) === 'push' && readsPlace(step, write));
   }
   return keys.length === 0 && !holdsNewest(name, calledAs(root));
 }
@@ -64,7 +66,7 @@ export function findReadBack(write: Write, { steps }: Flow, functions: FlowsByNa
   const later = steps.slice(index + 1, index + maxSteps);
   const suspension = later.findIndex(suspends);
   const variable = write.owner === undefined ? write.name : lastNameOfNode(write.owner);
-  const isRead = (step: Path) => isSamePlace(readAt(step), write) && scopeOf(variable, step) === scopeOf(variable, write.path);
+  const isRead = (step: Path) => readsPlace(step, write) && scopeOf(variable, step) === scopeOf(variable, write.path);
   const readsAt = (step: Path) => [step, ...(functions.get(qualifiedCallee(step.node))?.steps.slice(0, maxSteps) ?? [])].filter(isRead);
   const readers = suspension < 0 ? [] : later.slice(suspension).filter((step) => readsAt(step).length > 0);
   const path = readers.find((each) => !contains(statementOf(each).node, later[suspension]!.node));

@@ -2,7 +2,7 @@
 
 import { entryOf } from '../../model/entryOf.ts';
 import { boundNames, declarationOf, declaredNames, variableNames } from '../declarations.ts';
-import { is, isErased, isFunction, type Node, unwrap } from '../syntax.ts';
+import { is, isErased, isFunction, isFunctionType, type Node, unwrap } from '../syntax.ts';
 
 export interface Path {
   readonly node: Node;
@@ -57,19 +57,25 @@ export function reaches(path: Path, { node: later, parent }: Path): boolean {
 
 /** In CommonJS, a compiler turns an exported variable into a property of `exports`. */
 const commonJsNames = ['exports', 'module'];
+const blockScopes: ReadonlySet<string> = new Set([
+  ...['BlockStatement', 'Program', 'SwitchStatement', 'CatchClause'],
+  ...['ForStatement', 'ForOfStatement', 'ForInStatement'],
+]);
 const namesByScope = new WeakMap<Node, ReadonlySet<string>>();
 
 /** The block, function or loop that declares a variable; undefined for a global, which can be a getter. */
 export function scopeOf(name: string, path: Path): Path | undefined {
-  return closest(path, (node) => isScope(node) && entryOf(namesByScope, node, () => new Set(namesIn(node))).has(name));
+  let at: Path | undefined = path;
+  while (at !== undefined && !(isScope(at.node) && namesOf(at.node).has(name))) at = at.parent;
+  return at;
 }
 
-function isScope(node: Node): boolean {
-  return (
-    is(node, 'BlockStatement', 'Program', 'SwitchStatement', 'CatchClause') ||
-    is(node, 'ForStatement', 'ForOfStatement', 'ForInStatement') ||
-    isFunction(node)
-  );
+function namesOf(scope: Node): ReadonlySet<string> {
+  return entryOf(namesByScope, scope, () => new Set(namesIn(scope)));
+}
+
+function isScope({ type }: Node): boolean {
+  return blockScopes.has(type) || isFunctionType(type);
 }
 
 function namesIn(node: Node): readonly string[] {

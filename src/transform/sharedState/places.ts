@@ -1,7 +1,7 @@
 // Identifies, compares and names the places that accesses reach.
 
 import { is, type Node, unwrap } from '../syntax.ts';
-import type { Access } from './accesses.ts';
+import { type Access, isCall, readAt } from './accesses.ts';
 import { lastNameOfNode } from './flows.ts';
 import { keyOperands, literalOperand, operandOf } from './operands.ts';
 import type { Path } from './paths.ts';
@@ -32,6 +32,14 @@ function isModule(node: Node): boolean {
 export function isSamePlace(access: Access | undefined, write: Access): boolean {
   if (access?.name !== write.name) return false;
   return placeOperands({ ...access, keys: access.keys.slice(0, write.keys.length) }) === placeOperands(write);
+}
+
+/** Whether a step reads the place of a write. Most steps differ from it in their kind or name, and need no closer look. */
+export function readsPlace(step: Path, write: Access): boolean {
+  const { node } = step;
+  if (is(node, 'CallExpression') !== isCall(write)) return false;
+  if (is(node, 'Identifier', 'MemberExpression') && lastNameOfNode(node) !== write.name) return false;
+  return isSamePlace(readAt(step), write);
 }
 
 /** `cache[…]`. Keys are omitted, because a literal can be a secret. */

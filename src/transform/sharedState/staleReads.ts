@@ -9,7 +9,7 @@ import { definitionAt, isAnyIn, usesOf } from './dataFlow.ts';
 import { type Flow, lastNameOfNode, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
 import { closest, contains, isLoop, type Path, reaches, scopeOf, statementOf } from './paths.ts';
-import { isSamePlace, placeOperands } from './places.ts';
+import { isSamePlace, placeOperands, readsPlace } from './places.ts';
 
 /** An access that gets a probe. */
 export interface Hazard {
@@ -24,7 +24,7 @@ export function findStaleRead(write: Write, steps: readonly Path[], flow: Flow):
   // Other processes can run at any time.
   const isBlocking = lastNameOfNode(write.target).endsWith('Sync');
   const suspension = isBlocking ? steps.length : steps.findLastIndex(suspends);
-  const reads = steps.filter((step) => isSamePlace(readAt(step), write));
+  const reads = steps.filter((step) => readsPlace(step, write));
   if (reads.length === 0 || checksSharedState(steps.slice(suspension + 1), write, flow)) return undefined;
   const fresh = reads.filter((read) => steps.indexOf(read) > suspension).flatMap((read) => usesOf(read, steps));
   if (fresh.some(isInCondition)) return undefined;
