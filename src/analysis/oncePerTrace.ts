@@ -8,5 +8,6 @@ export function oncePerTrace<Result extends object, Tables extends object = Trac
   compute: (trace: Tables) => Result,
 ): (trace: Tables) => Result {
   const results = new WeakMap<Tables, Result>();
-  return (trace) => entryOf(results, trace, () => compute(trace));
+  const add = (trace: Tables): Result => entryOf(results, trace, () => compute(trace));
+  return (trace) => results.get(trace) ?? add(trace);
 }

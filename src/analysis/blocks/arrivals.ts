@@ -29,6 +29,7 @@ const arrivalsByThread = oncePerTrace((trace) => {
 export function arrivalsIn(trace: Trace, block: SliceIndex, toNs: Nanoseconds = trace.slices.endNs.at(block)): readonly EventIndex[] {
   const startNs = trace.slices.startNs.at(block);
   const own = arrivalsByThread(trace)[threadOfSlice(trace, block)];
+  if (own.length === 0) return own;
   const countUntil = (atNs: Nanoseconds): number => countBefore(own.length, (at) => trace.events.timeNs.at(own[at]) < atNs);
   const end = countUntil(Math.max(toNs, startNs + 1));
   return own.slice(Math.max(countUntil(startNs), end - maxArrivals), end);

@@ -52,6 +52,7 @@ export function nextInBlock(trace: Trace, slice: SliceIndex): SliceIndex {
 
 /** The block that contains a slice, or the one `offset` places later on its thread; −1 if there is none. */
 export function blockOf(trace: Trace, slice: SliceIndex, offset = 0): SliceIndex {
+  if (offset === 0 && trace.slices.depth[slice] === 0) return slice;
   const own = blocksOf(trace)[threadOfSlice(trace, slice)];
   return own[countBefore(own.length, (at) => own[at] <= slice) - 1 + offset] ?? -1;
 }

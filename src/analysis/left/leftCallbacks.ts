@@ -69,8 +69,9 @@ function droppedPromises({ trace, timeOf, hasThings }: Moment): readonly Left[] 
   const returned = awaitedDirectly(trace);
   const bySource = new Map<SourceIndex, Calls>();
   for (let task = 0; task < tasks.count; task++) {
-    const [source, thread, startNs] = [tasks.source[task], tasks.thread[task], tasks.createdNs.at(task)];
+    const source = tasks.source[task];
     if (tasks.kind[task] !== taskCode['async function'] || !factsAt(trace, source).isPackageCallback || tasks.lastWait[task] < 0) continue;
+    const [thread, startNs] = [tasks.thread[task], tasks.createdNs.at(task)];
     if (!hasThings(thread) || startNs > timeOf(thread) || (tasks.isObserved[task] === 1 && !returned.has(task))) continue;
     if (!isCalledAtOnce(trace, task) && spans.kind[ownerOf(trace, task)?.span ?? -1] === spanCode.request) continue;
     const calls = bySource.get(source) ?? { first: task, isReturned: returned.has(task), count: 0, untilNs: 0, hasOverlapped: false };

@@ -29,8 +29,9 @@ function leftTimers({ trace, timeOf, hasThings, hasLaterThings, hasLasted }: Mom
     hasThings(tasks.thread[first]) ? { count } : translatableText('At least {0}', { count });
   const bySource = new Map<SourceIndex, { readonly first: TaskIndex; count: number; lasting: number }>();
   for (let task = 0; task < tasks.count; task++) {
+    if (!timerCodes.has(tasks.kind[task])) continue;
     const [thread, source] = [tasks.thread[task], tasks.source[task]];
-    if (source === 0 || !timerCodes.has(tasks.kind[task]) || !hasLaterThings(thread)) continue;
+    if (source === 0 || !hasLaterThings(thread)) continue;
     if (tasks.createdNs.at(task) > timeOf(thread) || tasks.settledNs.at(task) <= timeOf(thread)) continue;
     const alike = bySource.get(source) ?? bySource.set(source, { first: task, count: 0, lasting: 0 }).get(source)!;
     alike.count++;

@@ -3,7 +3,7 @@
 import { entryOf } from '../../model/entryOf.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { PathStep } from './pathSteps.ts';
-import type { StepList } from './stepList.ts';
+import type { Label, StepList } from './stepList.ts';
 
 /** One or more steps in which the same code did the same. */
 export interface PathPart extends Pick<PathStep, 'what' | 'name' | 'location'> {
@@ -49,12 +49,14 @@ export function condensePath(path: StepList, refine: (step: PathStep) => Partial
   const isLong = ({ ns }: PathPart): boolean => ns >= minNs;
   const parts: PathPart[] = [];
   let short = new PartSums<PathPart>();
-  for (const step of path) {
-    const { what, name, location, startNs, endNs } = step;
-    const part = { what, name, location, ns: endNs - startNs };
-    if (part.ns < minNs) short.add(keyOf(part), part);
+  const keys = new Map<Label, string>();
+  for (let position = 0; position < path.length; position++) {
+    const label = path.labelAt(position);
+    const part = { what: label.what, name: label.name, location: label.location, ns: path.durationAt(position) };
+    const key = entryOf(keys, label, () => keyOf(part));
+    if (part.ns < minNs) short.add(key, part);
     else {
-      parts.push(...short.list().filter(isLong), { ...part, ...refine(step) });
+      parts.push(...short.list().filter(isLong), { ...part, ...refine(path.stepAt(position)) });
       short = new PartSums();
     }
   }

@@ -144,6 +144,11 @@ export class PathSearch {
     const trace = this.#trace;
     const { slices } = trace;
     const thread = threadOfSlice(trace, block);
+    if (nextInBlock(trace, block) < 0 && slices.startNs.at(block) < this.#nowNs) {
+      // Most blocks are a single slice.
+      this.#cost += costOfStep + costOfRow;
+      return this.#addSlice(block, thread, Math.max(sinceNs, slices.startNs.at(block)));
+    }
     const parts = partsOf(trace, block, this.#nowNs);
     const count = parts.length / 2;
     const startOf = (at: number): Nanoseconds => {
@@ -154,12 +159,12 @@ export class PathSearch {
     const first = Math.max(0, count - Math.max(1, this.#maxSteps - this.steps.length));
     if (first > 0) this.#fromNs = Math.max(this.#fromNs, startOf(first));
     this.#cost += count * costOfStep + Math.ceil(count / 2) * costOfRow;
-    for (let at = count - 1; at >= first; at--) {
-      const index = parts.at(2 * at);
-      const label = labelOfCode(trace, slices.task[index], this.#chain);
-      this.#add('ran', label, thread, { kind: 'slice', index }, Math.max(sinceNs, startOf(at)));
-    }
+    for (let at = count - 1; at >= first; at--) this.#addSlice(parts.at(2 * at), thread, Math.max(sinceNs, startOf(at)));
     parts.clear();
+  }
+
+  #addSlice(index: SliceIndex, thread: ThreadIndex, sinceNs: Nanoseconds): void {
+    this.#add('ran', labelOfCode(this.#trace, this.#trace.slices.task[index], this.#chain), thread, { kind: 'slice', index }, sinceNs);
   }
 
   /** `blockEndNs`: the end of the block that started the work. An `await` in that block has given it no head start, however slow the block was. */

@@ -10,23 +10,24 @@ import { type PathStep, rowKinds, stepKinds, type WaitChain } from './pathSteps.
 
 type NewStep = Omit<PathStep, 'location' | 'isGuess'> & { readonly source: SourceIndex };
 
+export type Label = Pick<PathStep, 'what' | 'name' | 'location'>;
+
 /** Is filled from the end of the path, and read from its start. */
 export class StepList implements Iterable<PathStep> {
   readonly #trace: Trace;
-  readonly #what = new PagedColumn(Int8Array);
+  /** Index into {@link #labels}. */
+  readonly #label = new PagedColumn(Int32Array);
   readonly #thread = new PagedColumn(Uint16Array);
-  readonly #source = new PagedColumn(Int32Array);
   /** −1 without a row. */
   readonly #rowKind = new PagedColumn(Int8Array);
   readonly #rowIndex = new PagedColumn(Int32Array);
-  /** Index into {@link #names}. */
-  readonly #name = new PagedColumn(Int32Array);
   /** Index into {@link #chains}, which has one entry for consecutive steps with the same chain. */
   readonly #chain = new PagedColumn(Int32Array);
   readonly #startNs = new PagedColumn(Float64Array);
   readonly #endNs = new PagedColumn(Float64Array);
-  readonly #names: string[] = [];
-  readonly #indexOfName = new Map<string, number>();
+  readonly #labels: Label[] = [];
+  /** By name, then by a number for the source and the kind of step. */
+  readonly #indexOfLabel = new Map<string, Map<number, number>>();
   readonly #chains: (WaitChain | null)[] = [];
   readonly #guesses = new Set<number>();
   readonly #locations = new Map<SourceIndex, SourceLocation | null>();
@@ -36,16 +37,14 @@ export class StepList implements Iterable<PathStep> {
   }
 
   get length(): number {
-    return this.#what.length;
+    return this.#label.length;
   }
 
   prepend({ what, name, source, thread, startNs, endNs, row, chain }: NewStep): void {
-    this.#what.push(stepKinds.indexOf(what));
+    this.#label.push(this.#intern(what, name, source));
     this.#thread.push(thread);
-    this.#source.push(source);
     this.#rowKind.push(row === null ? -1 : rowKinds.indexOf(row.kind));
     this.#rowIndex.push(row?.index ?? -1);
-    this.#name.push(entryOf(this.#indexOfName, name, () => this.#names.push(name) - 1));
     if (chain !== this.#chains.at(-1)) this.#chains.push(chain);
     this.#chain.push(this.#chains.length - 1);
     this.#startNs.push(startNs);
@@ -62,20 +61,42 @@ export class StepList implements Iterable<PathStep> {
     return this.length === 0 ? 0 : this.#endNs.at(0) - this.#startNs.at(this.length - 1);
   }
 
+  /** Steps with the same kind, name and source share one object. */
+  labelAt(position: number): Label {
+    return this.#labels[this.#label.at(this.length - 1 - position)];
+  }
+
+  durationAt(position: number): Nanoseconds {
+    const at = this.length - 1 - position;
+    return this.#endNs.at(at) - this.#startNs.at(at);
+  }
+
+  stepAt(position: number): PathStep {
+    const at = this.length - 1 - position;
+    const { what, name, location } = this.labelAt(position);
+    const step = {
+      what,
+      name,
+      location,
+      thread: this.#thread.at(at),
+      startNs: this.#startNs.at(at),
+      endNs: this.#endNs.at(at),
+      row: this.#rowKind.at(at) < 0 ? null : { kind: rowKinds[this.#rowKind.at(at)], index: this.#rowIndex.at(at) },
+      chain: this.#chains[this.#chain.at(at)],
+    };
+    return this.#guesses.has(at) ? { ...step, isGuess: true } : step;
+  }
+
   *[Symbol.iterator](): Generator<PathStep> {
-    for (let at = this.length - 1; at >= 0; at--) {
-      const step = {
-        what: stepKinds[this.#what.at(at)],
-        name: this.#names[this.#name.at(at)],
-        location: this.#locationOf(this.#source.at(at)),
-        thread: this.#thread.at(at),
-        startNs: this.#startNs.at(at),
-        endNs: this.#endNs.at(at),
-        row: this.#rowKind.at(at) < 0 ? null : { kind: rowKinds[this.#rowKind.at(at)], index: this.#rowIndex.at(at) },
-        chain: this.#chains[this.#chain.at(at)],
-      };
-      yield this.#guesses.has(at) ? { ...step, isGuess: true } : step;
-    }
+    for (let position = 0; position < this.length; position++) yield this.stepAt(position);
+  }
+
+  #intern(what: PathStep['what'], name: string, source: SourceIndex): number {
+    const key = source * stepKinds.length + stepKinds.indexOf(what);
+    const known = this.#indexOfLabel.get(name)?.get(key);
+    if (known !== undefined) return known;
+    entryOf(this.#indexOfLabel, name, () => new Map()).set(key, this.#labels.length);
+    return this.#labels.push({ what, name, location: this.#locationOf(source) }) - 1;
   }
 
   #locationOf(source: SourceIndex): SourceLocation | null {

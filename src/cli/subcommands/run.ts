@@ -14,6 +14,7 @@ import { RecordCount } from '../../host/runFolder/countRecords.ts';
 import type { RunPaths } from '../../host/runFolder/runFolder.ts';
 import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
 import { exitLike } from '../../host/system/endings.ts';
+import { asShortWork } from '../../host/system/shortWork.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
@@ -115,7 +116,7 @@ async function tryExportPage(html: string, trace: string, installation: Installa
 async function tryReport(result: RunWithTrace, page: string | null, { flags, values }: ParsedOptions): Promise<void> {
   try {
     const { reportRun } = await import('../summary/runReport.ts');
-    reportRun(result, page, flags.has('json'), process.stderr, values.get('level'));
+    asShortWork(() => reportRun(result, page, flags.has('json'), process.stderr, values.get('level')));
   } catch (error) {
     printNotice(`cannot print the summary: ${describe(error)}; the trace is ${result.trace}`);
   }

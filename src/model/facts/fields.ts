@@ -60,8 +60,19 @@ export class Fields {
 
   /** Adds all fields to `into`. A name that this release does not know is undefined. */
   decode<Into extends object>(stored: readonly StoredValue[], ids: Ids, into: Into): Into {
-    for (let at = 0; at < this.names.length; at++) Reflect.set(into, this.names[at]!, decodeValue(this.types[at]!, stored[at], ids));
+    const fields = into as Record<string, unknown>;
+    for (let at = 0; at < this.names.length; at++) fields[this.names[at]!] = decodeValue(this.types[at]!, stored[at], ids);
     return into;
+  }
+
+  /** Returns only the fields that are set. */
+  decodeSparse(stored: readonly StoredValue[], ids: Ids): object {
+    const fields: Record<string, unknown> = {};
+    for (let at = 0; at < stored.length && at < this.names.length; at++) {
+      const value = stored[at] && decodeValue(this.types[at]!, stored[at], ids);
+      if (value) fields[this.names[at]!] = value;
+    }
+    return fields;
   }
 }
 

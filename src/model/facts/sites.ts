@@ -103,7 +103,7 @@ export const siteFields: Fields = new Fields(types);
 
 /** Has only the facts that are set. */
 export function decodeSiteFacts(values: readonly StoredValue[]): SiteFacts {
-  return Object.fromEntries(Object.entries(siteFields.decode(values, { site: Number, promise: Number }, {})).filter(([, value]) => value));
+  return siteFields.decodeSparse(values, { site: Number, promise: Number });
 }
 
 export interface Site extends SiteFacts {

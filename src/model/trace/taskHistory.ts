@@ -70,6 +70,9 @@ export function openWaitOf({ tasks, waits }: Trace, task: TaskIndex): WaitIndex 
 
 /** The task's last slice that started at or before `atNs`; −1 if there is none. */
 export function lastSliceBy(trace: Trace, task: TaskIndex, atNs: Nanoseconds): SliceIndex {
+  // Most tasks run only once or twice, and need no list.
+  const last = trace.tasks.lastSlice[task]!;
+  if (last >= 0 && trace.slices.startNs.at(last) <= atNs) return last;
   const own = slicesOf(trace, task);
   return own[countBefore(own.length, (at) => trace.slices.startNs.at(own[at]!) <= atNs) - 1] ?? -1;
 }
@@ -82,6 +85,8 @@ export function firstSliceAfter(trace: Trace, task: TaskIndex, atNs: Nanoseconds
 
 /** The task's last wait that ended at or before `atNs`; −1 if there is none. */
 export function lastWaitEndedBy(trace: Trace, task: TaskIndex, atNs: Nanoseconds): WaitIndex {
+  const last = trace.tasks.lastWait[task]!;
+  if (last >= 0 && trace.waits.endNs.at(last) <= atNs) return last;
   const own = waitsOf(trace, task);
   // The end of an open wait is NaN, which compares false.
   return own[countBefore(own.length, (at) => trace.waits.endNs.at(own[at]!) <= atNs) - 1] ?? -1;

@@ -6,7 +6,7 @@ import type { SliceTable, SpanTable, TaskTable } from '../../model/trace/trace.t
 type Slices = Omit<SliceTable, 'previous'>;
 
 /** Sets the `task` of every stall: −1 if no task is known to have run during the stall. O(slices × log slices + stalls). */
-export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'thread'>, slices: Slices): void {
+export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'count' | 'thread'>, slices: Slices): void {
   const stalls = new Uint32Array(spans.count).map((_, span) => span).filter((span) => spans.kind[span] === spanCode.stall);
   if (stalls.length === 0) return;
   stalls.sort((a, b) => spans.thread[a] - spans.thread[b] || spans.startNs.at(a) - spans.startNs.at(b));
@@ -21,8 +21,9 @@ export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'thread'>, 
     if (known === undefined) threads.set(thread, { firstStall: firstEndingAfter(spans, stalls, thread, -1), ran: [slice] });
     else known.ran.push(slice);
   }
+  const ranNs = new Float64Array(tasks.count);
   for (const { firstStall, ran } of threads.values()) {
-    const blame = new StallBlame(spans, stalls, firstStall);
+    const blame = new StallBlame(spans, stalls, firstStall, ranNs);
     visitSelfTimes(slices, ran, (task, fromNs, toNs) => blame.add(task, fromNs, toNs));
     blame.finish();
   }
@@ -72,9 +73,12 @@ class StallBlame {
   readonly #thread: number;
   /** Index in `#stalls` of the stall that {@link #ranNs} is for. */
   #at: number;
-  readonly #ranNs = new Map<number, number>();
+  /** By task. It is zero for all but {@link #tasks}. */
+  readonly #ranNs: Float64Array;
+  #tasks: number[] = [];
 
-  constructor(spans: SpanTable, stalls: Uint32Array, first: number) {
+  constructor(spans: SpanTable, stalls: Uint32Array, first: number, ranNs: Float64Array) {
+    this.#ranNs = ranNs;
     this.#spans = spans;
     this.#stalls = stalls;
     this.#thread = spans.thread[stalls[first]];
@@ -88,7 +92,10 @@ class StallBlame {
       const stall = this.#stalls[this.#at];
       if (stall === undefined || thread[stall] !== this.#thread || startNs.at(stall) >= toNs) return;
       const length = Math.min(toNs, endNs.at(stall)) - Math.max(fromNs, startNs.at(stall));
-      if (length > 0) this.#ranNs.set(task, (this.#ranNs.get(task) ?? 0) + length);
+      if (length > 0) {
+        if (this.#ranNs[task] === 0) this.#tasks.push(task);
+        this.#ranNs[task] += length;
+      }
       if (endNs.at(stall) > toNs) return;
     }
   }
@@ -102,8 +109,14 @@ class StallBlame {
     if (stall === undefined || this.#spans.thread[stall] !== this.#thread) return;
     const { startNs, endNs, waitedNs } = this.#spans;
     const minimumNs = (endNs.at(stall) - startNs.at(stall) + waitedNs[stall]) / 2;
-    const [busiest] = [...this.#ranNs].sort(([, a], [, b]) => b - a);
-    if (busiest !== undefined && busiest[1] >= minimumNs) this.#spans.task[stall] = busiest[0];
-    this.#ranNs.clear();
+    let longestNs = 0;
+    for (const task of this.#tasks) {
+      if (this.#ranNs[task] > longestNs && this.#ranNs[task] >= minimumNs) {
+        longestNs = this.#ranNs[task];
+        this.#spans.task[stall] = task;
+      }
+      this.#ranNs[task] = 0;
+    }
+    this.#tasks = [];
   }
 }

@@ -143,7 +143,7 @@ function stallTotals(parts: readonly ThreadPart[], threads: readonly ThreadTotal
     const { tasks, groups } = part.replay.state;
     blameStalls(
       spans,
-      { thread: new Uint16Array(tasks.length) },
+      { count: tasks.length, thread: new Uint16Array(tasks.length) },
       viewColumns(threads[thread].slices.kept, 'task', 'startNs', 'endNs', 'depth'),
     );
     return Array.from(spans.task, (task, span) => ({
