@@ -18,7 +18,7 @@ export interface Program {
 }
 
 const connections = 8;
-const requestsPerConnection = 200;
+const requestsPerConnection = 250;
 /** These need few other packages, and listen only on the loopback interface. */
 const testFiles = ['404s', 'decorator', 'hooks-async', 'route-prefix'];
 
@@ -26,7 +26,8 @@ export const programs: Readonly<Record<'server' | 'build' | 'tests', Program>> =
   server: {
     args: () => ['server.cjs'],
     async work(stdout) {
-      const port = Number(String((await once(stdout, 'data'))[0]));
+      const port = String((await once(stdout, 'data'))[0]).trim();
+      assert.match(port, /^\d+$/);
       const agent = new Agent({ keepAlive: true });
       const request = async (path: string): Promise<string> =>
         text((await once(get({ host: '127.0.0.1', port, path, agent }), 'response'))[0]);

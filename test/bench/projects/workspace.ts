@@ -11,7 +11,7 @@ const ownPackages = [
   '@11ty/eleventy',
   'fastify',
 ];
-export const pageCount = 800;
+export const pageCount = 1000;
 
 /** Installs the packages of a folder in tools/, and returns its path. */
 export function ensureTools(name: string): string {

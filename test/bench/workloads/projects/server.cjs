@@ -42,3 +42,5 @@ app.get('/stop', async (_request, response) => {
 app.use(RED.httpNode);
 RED.events.once('flows:started', () => server.listen(0, '127.0.0.1', () => console.log(String(server.address().port))));
 RED.start();
+// It must not outlive a benchmark that has failed.
+setTimeout(() => process.exit(1), 300_000).unref();
