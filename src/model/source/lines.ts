@@ -3,6 +3,10 @@
 /** The offset of the start of each line. */
 export function lineStarts(source: string): number[] {
   const starts = [0];
+  if (!source.includes('\r') && !source.includes('\u2028') && !source.includes('\u2029')) {
+    for (let at = source.indexOf('\n'); at >= 0; at = source.indexOf('\n', at + 1)) starts.push(at + 1);
+    return starts;
+  }
   // Without a regular expression, whose last match the traced program could read.
   for (let at = 0; at < source.length; at++) {
     const unit = source.charCodeAt(at);
