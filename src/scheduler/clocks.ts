@@ -4,7 +4,7 @@ import os from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { virtualUptimeKey } from '../model/schedule/lockstep.ts';
 import type { Random } from '../model/schedule/random.ts';
-import { intercept } from '../tracer/base/patch.ts';
+import { intercept, interceptNew } from '../tracer/base/patch.ts';
 import type { Internals } from './internals.ts';
 import { replaceCalendars } from './otherClocks/calendars.ts';
 import { replaceUserTiming } from './otherClocks/userTiming.ts';
@@ -59,11 +59,10 @@ export class Clocks {
   #replaceGlobals(globals: Pick<typeof globalThis, 'Date' | 'Math'>): void {
     const RealDate = globals.Date;
     intercept(RealDate, 'now', () => this.#now());
-    globals.Date = new Proxy(RealDate, {
-      construct: (target, args, newTarget) => Reflect.construct(target, args.length > 0 ? args : [this.#now()], newTarget),
-      apply: () => new RealDate(this.#now()).toString(),
-    });
-    RealDate.prototype.constructor = globals.Date;
+    interceptNew(globals, 'Date', (target, args, newTarget) =>
+      Reflect.construct(target, args.length > 0 ? args : [this.#now()], newTarget),
+    );
+    intercept(globals, 'Date', () => new RealDate(this.#now()).toString());
     replaceCalendars(globals, () => this.#now());
     intercept(globals.Math, 'random', (random) => this.#started?.random() ?? random());
   }

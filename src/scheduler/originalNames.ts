@@ -2,7 +2,7 @@
 
 import { isAbsolute, join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { intercept, type Method } from '../tracer/base/patch.ts';
+import { intercept, interceptNew, type Method } from '../tracer/base/patch.ts';
 import type { Internals } from './internals.ts';
 
 /** Takes the source of a script and its path or URL, and returns the source to compile. */
@@ -67,20 +67,12 @@ function renameImported({ module }: Internals, rename: Rename): void {
 /** Test runners compile files themselves. Functions such as `runInThisContext` don't use the exported `Script`, but do use its base class. */
 function renameInVm(rename: Rename): void {
   const vm = process.getBuiltinModule('node:vm');
-  const renaming = (type: new (...args: never[]) => object, nameOf: (second: unknown) => unknown): object =>
-    new Proxy(type, {
-      construct: (_, [source, ...rest], target) => Reflect.construct(type, [rename(source, nameOf(rest[0])), ...rest], target),
-    });
-  Object.setPrototypeOf(
-    vm.Script,
-    renaming(Object.getPrototypeOf(vm.Script), (file) => file),
-  );
-  if (vm.SourceTextModule !== undefined)
-    Reflect.set(
-      vm,
-      'SourceTextModule',
-      renaming(vm.SourceTextModule, (options) => Object(options).identifier),
+  const renaming = (owner: object, name: string, nameOf: (second: unknown) => unknown): unknown =>
+    interceptNew(owner, name, (type, [source, ...rest], target) =>
+      Reflect.construct(type, [rename(source, nameOf(rest[0])), ...rest], target),
     );
+  Object.setPrototypeOf(vm.Script, renaming({ base: Object.getPrototypeOf(vm.Script) }, 'base', (file) => file) as object);
+  renaming(vm, 'SourceTextModule', (options) => Object(options).identifier);
   intercept(vm, 'compileFunction', (compile, self, [source, ...rest]) =>
     compile.call(self, rename(source, Object(rest[1]).filename), ...rest),
   );

@@ -54,7 +54,8 @@ import type { Recorder } from './recording/recorder.ts';
 import { emitterSource } from './sources/emitters.ts';
 import { type Feature, startFeature } from './sources/feature.ts';
 import { fileSource } from './sources/files.ts';
-import { httpSource } from './sources/http.ts';
+import { httpClientSource } from './sources/httpClients.ts';
+import { httpServerSource } from './sources/httpServers.ts';
 import { processSource } from './sources/process.ts';
 import { socketSource } from './sources/sockets.ts';
 import { streamSource } from './sources/streams.ts';
@@ -65,7 +66,8 @@ import { webStreamSource } from './sources/webStreams.ts';
 const features: readonly Feature[] = [
   processSource,
   socketSource,
-  httpSource,
+  httpServerSource,
+  httpClientSource,
   fileSource,
   asyncCalls,
   traits,

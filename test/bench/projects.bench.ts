@@ -56,7 +56,11 @@ async function measureProgram(name: Name, workspace: string): Promise<readonly B
   const chosen = variants.filter((variant) => variant === 'alone' || selected(variants).includes(variant));
   const fillingCaches = chosen.filter((variant) => variant.endsWith('warm'));
   await measureAll(name, fillingCaches, workspace);
-  const runs = await measureAll(name, Array.from({ length: rounds }, () => chosen).flat(), workspace);
+  const runs = await measureAll(
+    name,
+    Array.from({ length: rounds }, (_, round) => (round % 2 === 0 ? chosen : chosen.toReversed())).flat(),
+    workspace,
+  );
   const other = runs.find(({ work }) => work !== runs[0].work);
   if (other !== undefined) throw new Error(`The work differs. ${runs[0].variant}: ${runs[0].work}; ${other.variant}: ${other.work}`);
   return resultsOf(name, runs);

@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 export const root: string = join(import.meta.dirname, '../..');
-export const referenceName: string = process.env.BENCH_BASE ?? '108ee9d4';
+export const referenceName: string = process.env.BENCH_BASE ?? '98e7869a';
 
 /** The folder of the checkout. A commit is built once, in build/reference. */
 export function referenceBuild(): string {

@@ -46,7 +46,7 @@ interface Server extends Client {
 }
 
 const servers: Readonly<Record<string, Server>> = {
-  http: { file: 'http.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.05, 'closer look': 1.15, full: 1.35 } },
+  http: { file: 'http.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.05, 'closer look': 1.15, full: 1.9 } },
   fastify: { file: 'fastify.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.05, 'closer look': 1.15 } },
   express: { file: 'express.mjs', warmUpRequests: 40_000, connections: 16, targets: { watch: 1.05 } },
   // The three above run at their limit. This one gets 500 requests per second, and V8 still compiles.

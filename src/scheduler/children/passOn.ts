@@ -5,7 +5,7 @@ import type { WorkerOptions } from 'node:worker_threads';
 import { withoutPreload, withPreload } from '../../model/contract/nodeOptions.ts';
 import { startedByUserVariable } from '../../model/schedule/contract.ts';
 import { refusesScheduler } from '../../model/schedule/unseenPrograms.ts';
-import { intercept, type Method } from '../../tracer/base/patch.ts';
+import { intercept, interceptNew, type Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
 
 /** The options of the native calls that start a process. */
@@ -59,9 +59,9 @@ export function passToProcess(spawned: Spawned, inheritance: Inheritance, isStar
 
 export function passToWorkers(inheritance: Inheritance): void {
   const threads = process.getBuiltinModule('node:worker_threads');
-  threads.Worker = new Proxy(threads.Worker, {
-    construct: (Class, [file, options], newTarget) => Reflect.construct(Class, [file, withScheduler(options, inheritance)], newTarget),
-  });
+  interceptNew(threads, 'Worker', (Class, [file, options], newTarget) =>
+    Reflect.construct(Class, [file, withScheduler(options as WorkerOptions | undefined, inheritance)], newTarget),
+  );
 }
 
 /** A worker with its own `env` or `execArgv` reads its preloads from its environment, instead of inheriting them. */

@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { fileURLToPath } from 'node:url';
-import { intercept } from '../../tracer/base/patch.ts';
+import { intercept, interceptNew } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
 
 interface DatabaseListener {
@@ -22,13 +22,11 @@ export function watchDatabases({ binding }: Internals, { onOpen, onWritable }: D
     if (path && !readOnly.has(database)) onWritable?.(path);
     onOpen?.(database, Database);
   };
-  sqlite.DatabaseSync = new Proxy(Database, {
-    construct(target, args, newTarget) {
-      const database = Reflect.construct(target, args, newTarget) as DatabaseSync;
-      if ((args[1] as Methods | undefined)?.readOnly === true) readOnly.add(database);
-      if (database.isOpen) noteOpen(database);
-      return database;
-    },
+  interceptNew(sqlite, 'DatabaseSync', (target, args, newTarget) => {
+    const database = Reflect.construct(target, args, newTarget) as DatabaseSync;
+    if ((args[1] as Methods | undefined)?.readOnly === true) readOnly.add(database);
+    if (database.isOpen) noteOpen(database);
+    return database;
   });
   intercept(Database.prototype, 'open', (open, database, args) => {
     Reflect.apply(open, database, args);

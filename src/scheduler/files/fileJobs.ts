@@ -1,7 +1,7 @@
 // Observes the native jobs in which newer versions of Node.js write a whole file or copy a whole folder.
 
 import fs from 'node:fs';
-import { intercept, type Method } from '../../tracer/base/patch.ts';
+import { intercept, interceptNew, type Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
 
 /** `note` gets the arguments of the constructor when a job starts, or those of `run` if the constructor was out of reach. */
@@ -9,12 +9,10 @@ export function beforeJob(files: Methods, name: string, note: (args: unknown[]) 
   const Job = files[name] as (new (...args: unknown[]) => object) | undefined;
   if (Job === undefined) return;
   const argumentsOf = new WeakMap<object, unknown[]>();
-  files[name] = new Proxy(Job, {
-    construct(_Job, args) {
-      const job = new Job(...args);
-      argumentsOf.set(job, args);
-      return job;
-    },
+  interceptNew(files, name, (_Job, args) => {
+    const job = new Job(...args);
+    argumentsOf.set(job, args);
+    return job;
   });
   intercept(Job.prototype, 'run', (run, job, args) => {
     const known = argumentsOf.get(job) ?? args;

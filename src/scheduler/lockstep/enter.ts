@@ -3,7 +3,7 @@
 import { getEnvironmentData, isMainThread } from 'node:worker_threads';
 import { type Membership, membershipVariable } from '../../model/schedule/lockstep.ts';
 import type { Random } from '../../model/schedule/random.ts';
-import { intercept, type Method } from '../../tracer/base/patch.ts';
+import { intercept, interceptNew, type Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
 import { type ReplaceBeneath, reserveBeneath } from './beneath.ts';
 
@@ -89,16 +89,14 @@ export function enter(membership: Membership, internals: Internals): Member {
 
 /** This job serves `randomBytes`, `randomInt`, `randomUUID` and `getRandomValues`. The real one fills a byte that nobody reads. */
 function seedRandomBytes(crypto: Methods, replacements: Replacements): void {
-  crypto.RandomBytesJob = new Proxy(crypto.RandomBytesJob as new (...args: unknown[]) => object, {
-    construct(Job, args) {
-      const { random } = replacements;
-      if (random === undefined) return new Job(...args);
-      const [mode, target, offset, size] = args as [unknown, ArrayBuffer | ArrayBufferView, number, number];
-      const bytes = ArrayBuffer.isView(target)
-        ? new Uint8Array(target.buffer, target.byteOffset + offset, size)
-        : new Uint8Array(target, offset, size);
-      for (let at = 0; at < size; at++) bytes[at] = random() * 256;
-      return new Job(mode, new Uint8Array(1), 0, 1);
-    },
+  interceptNew(crypto, 'RandomBytesJob', (Job, args) => {
+    const { random } = replacements;
+    if (random === undefined) return new Job(...args);
+    const [mode, target, offset, size] = args as [unknown, ArrayBuffer | ArrayBufferView, number, number];
+    const bytes = ArrayBuffer.isView(target)
+      ? new Uint8Array(target.buffer, target.byteOffset + offset, size)
+      : new Uint8Array(target, offset, size);
+    for (let at = 0; at < size; at++) bytes[at] = random() * 256;
+    return new Job(mode, new Uint8Array(1), 0, 1);
   });
 }

@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { isMainThread, MessagePort, parentPort, setEnvironmentData, type Worker, type WorkerOptions } from 'node:worker_threads';
 import { type Membership, membershipVariable } from '../../model/schedule/lockstep.ts';
-import { intercept } from '../../tracer/base/patch.ts';
+import { intercept, interceptNew } from '../../tracer/base/patch.ts';
 import { withScheduler } from '../children/passOn.ts';
 import type { Operation } from '../operations.ts';
 import { nameValue } from './messageNamer.ts';
@@ -26,8 +26,8 @@ export class Workers {
 
   constructor(world: World) {
     this.#world = world;
-    const threads = process.getBuiltinModule('node:worker_threads') as unknown as { Worker: WorkerClass };
-    threads.Worker = new Proxy(threads.Worker, { construct: (Class, args, newTarget) => this.#construct(Class, args, newTarget) });
+    const threads = process.getBuiltinModule('node:worker_threads');
+    interceptNew(threads, 'Worker', (Class, args, newTarget) => this.#construct(Class as WorkerClass, args, newTarget));
     for (const name of ['postMessage', 'close'])
       intercept(MessagePort.prototype, name, (call, port, args) => {
         if (this.hasOthers) world.line.tell({ kind: 'posted' });

@@ -145,7 +145,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
       const file = files.get(name);
       return file?.loaded.hasShiftedMap ? undefined : file?.columnEdits;
     },
-    instrumentForThread: (source) => attempt(() => pipeline.instrumentForThread(source)),
+    instrumentForThread: (source) => pipeline.instrumentForThread(source),
     instrumentPart: (request, select) => pipeline.instrumentPart(request, select),
     instrumentBundled(source) {
       const url = attempt(() => findUserScriptName(source));

@@ -146,7 +146,7 @@ export class SourcePipeline implements PrepareDependencies {
 
   /** @throws SyntaxError if the source does not parse */
   instrumentForThread(source: string): Handover | undefined {
-    return this.#dependencies.withoutRecording(() => instrumentForThread(source, this.#instrumenting));
+    return this.#attempt('[worker eval]', () => instrumentForThread(source, this.#instrumenting), source);
   }
 
   /** @throws SyntaxError if the source does not parse */

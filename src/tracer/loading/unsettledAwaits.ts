@@ -87,8 +87,8 @@ export class UnsettledAwaits {
   print(): void {
     // `process.mainModule` is set if the entry point is CommonJS, which has no top-level await.
     if (process.exitCode !== undefined || process.mainModule !== undefined || this.#areHooksRegistered || !areWarningsOn) return;
-    attempt(() => {
-      const entry = pathToFileURL(realpathSync(process.argv[1] ?? '')).href;
+    guarded('functions', () => {
+      const entry = attempt(() => pathToFileURL(realpathSync(process.argv[1] ?? '')).href) ?? '';
       if (!this.#urls.has(entry)) return;
       const latest = this.#latestSites();
       const resumeRecording = this.#suppressRecording();

@@ -20,7 +20,7 @@ export function onResponseEnd(request: object, response: IncomingMessage, listen
     parser[key] = original;
     const result = apply(original, this, args);
     // After a broken connection, the parser is used again for another message.
-    if (response.complete) guarded('HTTP', listener);
+    if (response.complete) guarded('HTTP clients', listener);
     return result;
   };
 }

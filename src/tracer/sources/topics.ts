@@ -59,6 +59,8 @@ export interface Events {
   /** An HTTP server has received the header of a request. */
   requestReceived: [handle: object, exchange: Exchange, timeNs: number];
   responseSent: [exchange: Exchange];
+  /** A method of a response, or of a request of node:http, is about to be called. `header` stands for all that set headers. */
+  responding: [message: { readonly finished: boolean }, method: 'write' | 'end' | 'header', data: unknown];
   callCreated: [call: HttpCall];
   /** It has got a connection. Only undici gives the text of its header. */
   callSent: [call: HttpCall, header: unknown];
@@ -66,6 +68,10 @@ export interface Events {
   callResponded: [call: HttpCall, rawHeaders?: readonly unknown[]];
   /** `error` is undefined if the last byte of the response has been parsed. */
   callEnded: [call: HttpCall, error?: unknown];
+  /** The next socket that connects is one of undici. */
+  undiciConnecting: [];
+  undiciConnected: [socket: object, host: string];
+  webSocketOpened: [localHost: unknown, localPort: unknown];
 
   listenCalled: [server: object, options: unknown];
   serverListening: [server: object];

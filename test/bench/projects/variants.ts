@@ -53,6 +53,8 @@ export async function measure(program: Program, variant: Variant, workspace: str
   });
   const ended = Promise.all([once(child, 'close'), text(child.stderr)]).then(([[code], errors]) => {
     if (code !== 0) throw new Error(`The variant "${variant}" ended with code ${code}: ${errors}`);
+    if (/Tracing of .* failed|not instrumented|cannot print the summary/.test(errors))
+      throw new Error(`The variant "${variant}" has not done all its work: ${errors}`);
   });
   const [work] = await Promise.all([program.work(child.stdout, output), ended]);
   const [user, system, peakKiB] = readFileSync(times, 'utf8').split(' ').map(Number);

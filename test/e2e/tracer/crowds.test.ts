@@ -98,3 +98,29 @@ it('a file is read without a call of the program’s own process.cwd', async () 
   const { header } = await traceOf("process.cwd = () => { process.exitCode = 3; }; require('node:fs').readFileSync('app.cjs');");
   expect(header.ended.code).toBe(0);
 });
+
+it('two writes are seen to overlap among 1,100 reads that fail and 30 files that are ignored', async () => {
+  const trace = await traceOf(`const fs = require('node:fs');
+for (const text of ['first', 'second']) fs.promises.writeFile('state.json', text);
+for (let count = 0; count < 30; count++) fs.closeSync(fs.openSync(__filename));
+for (let count = 0; count < 1100; count++) fs.open('missing' + count, () => {});`);
+  expect(createCheckReport(trace, null).findings.map(({ rule }) => rule)).toContain('overlapping-writes');
+});
+
+it('WebSockets whose handshake has failed are let go', async () => {
+  const { header } = await traceOf(`require('node:v8').setFlagsFromString('--expose-gc');
+const server = require('node:http').createServer((request, response) => response.writeHead(503, { connection: 'close' }).end());
+const connect = () => new Promise((resolve) => {
+  new WebSocket('ws://127.0.0.1:' + server.address().port).onerror = ({ target }) => resolve(new WeakRef(target));
+});
+server.listen(0, '127.0.0.1', async () => {
+  const sockets = [await connect(), await connect(), await connect()];
+  server.close();
+  for (let round = 0; round < 50 && sockets[1].deref(); round++) {
+    await require('node:timers/promises').setTimeout(100);
+    require('node:vm').runInNewContext('gc')();
+  }
+  process.exitCode = sockets[1].deref() ? 3 : 0;
+});`);
+  expect(header.ended.code).toBe(0);
+});

@@ -27,6 +27,14 @@ const rulesByCrowd = {
   tests: ['test-failed'],
 };
 
+/** Only these rules may lose their finding, and only to this limit. */
+const allowedLimits = {
+  'close-waits': 'lines to find from stacks',
+  'late-listener': 'emitters, streams and handles',
+  'never-settled': 'emitters, streams and handles',
+  'overlapping-writes': 'accesses of files',
+};
+
 export async function* soak() {
   const copy = makeFolder();
   for (const name of ['locks', 'rules', 'crowds.ts']) cpSync(join(programs, name), join(copy, name), { recursive: true });
@@ -50,6 +58,6 @@ async function checkBehindCrowd(program, folder) {
     ({ location }) =>
       location?.file.endsWith('example.ts') && announcedIn(program).some((text) => text.startsWith(`${location.line}: ${rule}:`)),
   );
-  const limit = trace.header.gaps.find((text) => text.includes('reached its limit'));
+  const limit = trace.header.gaps.find((text) => rule in allowedLimits && text.includes(allowedLimits[rule]));
   return { text: `${rule} behind ${crowd}: ${isKept ? 'found' : (limit ?? 'missed')}`, hasPassed: isKept || limit !== undefined };
 }

@@ -18,3 +18,9 @@ it('identifying a lock runs no getter and no proxy trap', () => {
     expect(new Set(['a', 'a', 'b'].map((key) => lockIdAt([owner, [key]]))).size).toBe(2);
   }
 });
+
+it('a lock is known below a field named stack, and by a long key', () => {
+  const lock = {};
+  expect(lockIdAt([{ stack: lock }, ['stack']])).toBe(lockIdAt([lock]));
+  expect(new Set(['a', 'a', 'b'].map((key) => lockIdAt([lock, [key.padStart(250)]]))).size).toBe(2);
+});

@@ -37,7 +37,8 @@ export class CallQueues {
     if (this.#queues.includes(queue)) return;
     queue.callNs = this.#lastCallNs.get(host) ?? 0;
     this.#byOwner.set(owner, queue);
-    if (this.#queues.length === maxQueues) this.#queues = this.#queues.filter(({ peak }, at) => peak >= minLength || at >= maxQueues / 2);
+    if (this.#queues.length === maxQueues)
+      this.#queues = this.#queues.filter(({ peak }, at) => peak >= minLength || at >= maxQueues / 2 || refuse('details'));
     if (this.#queues.length < maxQueues) this.#queues.push(queue);
     else refuse('objects');
     measure(queue);

@@ -37,8 +37,8 @@ function recordCalls({ recorder }: Tracer): Listening {
   const lateBudget = new RequestBudget(() => recorder.note('Some slow or failed outgoing calls are missing from their lanes.'));
   const startActivity = ({ method, host, path }: HttpCall, startNs?: number): Activity =>
     recorder.startActivity('outgoing', limitName(method, host + normalizePath(urlPathOf(path))), startNs);
-  followUndiciPools((pool, host, read) => queues.add(pool, host, read));
   return {
+    undiciConnected: followUndiciPools((pool, host, read) => queues.add(pool, host, read)),
     callCreated(http) {
       // At level `watch`, a client may do nothing else that reads the clock.
       if (http.upgrade) return void (recorder.hasFullDetail || recorder.now());

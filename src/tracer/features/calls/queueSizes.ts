@@ -1,10 +1,11 @@
 // Reads how many calls wait for a connection in an `http.Agent`, or in a pool or client of undici.
 
 import { EventEmitter } from 'node:events';
-import { guarded, subscribe } from '../../base/guard.ts';
+import { guarded } from '../../base/guard.ts';
 import { apply, defineProperty, getPrototypeOf } from '../../base/intrinsics.ts';
 import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
+import type { Listening } from '../../sources/feature.ts';
 
 export type ReadSize = (owner: object) => number;
 
@@ -26,12 +27,11 @@ const maxHosts = 100;
 const { deleteProperty, get } = Reflect;
 
 /** The calls in the queue of a pool are on no channel, and a client does not refer to its pool. But the pool repeats its event `connect`. */
-export function followUndiciPools(add: (owner: object, host: string, read: ReadSize) => void): void {
+export function followUndiciPools(add: (owner: object, host: string, read: ReadSize) => void): Listening['undiciConnected'] {
   const searches = new Map<string, number>();
-  subscribe('outgoing calls', 'undici:client:connected', ({ connectParams, socket }) => {
-    const host = String(dataProperty(connectParams, 'host'));
+  return (socket, host) => {
     const count = searches.get(host) ?? (searches.size < maxHosts ? 0 : maxSearchesPerHost);
-    const client = getSymbolProperty(socket as object, 'client');
+    const client = getSymbolProperty(socket, 'client');
     if (count === maxSearchesPerHost) return refuse('details');
     if (typeof client !== 'object' || client === null) return;
     searches.set(host, count + 1);
@@ -40,7 +40,7 @@ export function followUndiciPools(add: (owner: object, host: string, read: ReadS
       if (pool === undefined) add(client, host, queuedInClient);
       else if (getSymbolProperty(pool, 'connections')) add(pool, host, queuedInPool);
     });
-  });
+  };
 }
 
 /** Patches `emit` of all dispatchers until the client's next call of it has returned, which follows at once. */

@@ -1,6 +1,5 @@
 // Follows the TCP connections that this thread opens. One that is refused is recorded as a message that did not arrive.
 
-import { subscribe } from '../../base/guard.ts';
 import { dataProperty, ownerOf } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
@@ -20,10 +19,10 @@ function followConnects(tracer: Tracer): Listening {
   /** undici reports each request that waited for such a socket. */
   const ofUndici = new WeakSet<object>();
   let isUndiciConnecting = false;
-  subscribe('messages', 'undici:client:beforeConnect', () => {
-    isUndiciConnecting = true;
-  });
   return {
+    undiciConnecting() {
+      isUndiciConnecting = true;
+    },
     socketConnecting(socket) {
       if (isUndiciConnecting) ofUndici.add(socket);
       else names?.senders?.remember(socket, true);

@@ -1,16 +1,16 @@
 // Marks the requests and responses of HTTP/1 in the streams of their sockets. `HttpNames` finds those of node:http in its writes.
 
 import type { Socket } from 'node:net';
-import { responseTo } from '../../../model/wire/responses.ts';
-import { subscribe } from '../../base/guard.ts';
+import { type ResponseFacts, responseTo } from '../../../model/wire/responses.ts';
 import type { HttpCall } from '../../resources/httpMessages.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { recordHttp, upgradeOf, withoutSecrets } from './httpNames.ts';
 import { proxyLinksOf } from './proxyLinks.ts';
-import type { Address } from './socketIdentity.ts';
 import type { Stream } from './stream.ts';
 import { streamsOf } from './streams.ts';
 import { watchedHttpOf } from './watchedHttp.ts';
+
+type ResponsePlace = Pick<Stream, 'endpoint' | 'responseStart'>;
 
 export const httpMessages: Feature = { name: 'HTTP messages', level: 'watch', start: markMessages };
 
@@ -20,17 +20,15 @@ function markMessages(tracer: Tracer): Listening {
   const ofUndici = new WeakMap<HttpCall, Stream>();
   const streamOf = (call: HttpCall): Stream | undefined =>
     call.client === 'undici' ? ofUndici.get(call) : streams.of(call.socket?._handle);
-  const markResponse = (call: HttpCall, status: number, protocol: string): void => {
-    const { endpoint, responseStart } = ofUndici.get(call)!;
-    recordHttp(recorder, recorder.now(), endpoint, 'responseReceived', responseStart, responseTo(nameOfCall(call), status, protocol));
-  };
-  /** The calls that open a WebSocket, by their local address. */
-  const upgrades = new Map<string, HttpCall>();
-  subscribe<{ address: Address }>('HTTP messages', 'undici:websocket:open', ({ address: { address, port } }) => {
-    const call = upgrades.get(`${address}:${port}`);
-    if (upgrades.delete(`${address}:${port}`)) markResponse(call!, 101, 'websocket');
-  });
+  const markResponse = ({ endpoint, responseStart }: ResponsePlace, response: ResponseFacts): void =>
+    recordHttp(recorder, recorder.now(), endpoint, 'responseReceived', responseStart, response);
+  /** The handshakes of WebSockets, by local address. Those that fail stay, so an entry must not refer to its call. */
+  const upgrades = new Map<string, ResponsePlace & { readonly name: string }>();
   return {
+    webSocketOpened(host, port) {
+      const upgrade = upgrades.get(`${host}:${port}`)!;
+      if (upgrades.delete(`${host}:${port}`)) markResponse(upgrade, responseTo(upgrade.name, 101, 'websocket'));
+    },
     requestReceived(handle, { request }) {
       watched.onRequest(handle);
       if (resources.isEnabled || watched.isRecording) proxies.requestReceived(request, streams.of(handle));
@@ -45,12 +43,18 @@ function markMessages(tracer: Tracer): Listening {
       stream.responseStart = stream.read;
       recordHttp(recorder, recorder.now(), stream.endpoint, 'requestSent', socket.bytesWritten, nameOfCall(call));
       proxies.requestSent(call.request, header, stream, socket.bytesWritten);
-      if (call.upgrade === 'websocket') upgrades.set(`${socket.localAddress}:${socket.localPort}`, call);
+      if (call.upgrade === 'websocket')
+        upgrades.set(`${socket.localAddress}:${socket.localPort}`, {
+          endpoint: stream.endpoint,
+          responseStart: stream.read,
+          name: nameOfCall(call),
+        });
     },
     callResponded(call, rawHeaders) {
       watched.onResponse(call);
       const stream = streamOf(call);
-      if (ofUndici.has(call)) markResponse(call, call.status, call.status === 101 ? upgradeOf(rawHeaders) : '');
+      if (ofUndici.has(call))
+        markResponse(stream!, responseTo(nameOfCall(call), call.status, call.status === 101 ? upgradeOf(rawHeaders) : ''));
       if (stream !== undefined) proxies.responseReceived(call.request, call.status, stream);
     },
     callEnded(call, error) {

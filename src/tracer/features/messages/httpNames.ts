@@ -25,7 +25,7 @@ interface OutgoingMessage {
   readonly res?: { readonly statusCode?: number; readonly rawHeaders?: readonly string[] } | null;
 }
 
-interface Answered {
+interface NamedExchange {
   readonly method: string | undefined;
   readonly url: string | undefined;
   readonly status: number;
@@ -41,7 +41,7 @@ export class HttpNames {
   readonly #recorder: Recorder;
   readonly #proxies: ProxyLinks;
   /** The last exchange of a server, because building and flattening its two names takes longer than recording them. */
-  #last: Answered | undefined;
+  #last: NamedExchange | undefined;
 
   constructor(recorder: Recorder, proxies: ProxyLinks) {
     this.#proxies = proxies;
@@ -56,7 +56,7 @@ export class HttpNames {
     stream.httpMessage = message;
     stream.isResponseNamed = false;
     if (message.statusCode !== undefined) {
-      const { request, response } = this.#answered(message.req?.method, urlOf(message.req), message.statusCode);
+      const { request, response } = this.#nameExchange(message.req?.method, urlOf(message.req), message.statusCode);
       // Pipelined requests arrive together, and only the offset of the first one is known.
       if (stream.read > stream.responseStart)
         recordHttp(this.#recorder, timeNs, stream.endpoint, 'requestReceived', stream.responseStart, request);
@@ -69,7 +69,7 @@ export class HttpNames {
     stream.responseStart = stream.read;
   }
 
-  #answered(method: string | undefined, url: string | undefined, status: number): Answered {
+  #nameExchange(method: string | undefined, url: string | undefined, status: number): NamedExchange {
     const last = this.#last;
     if (last !== undefined && last.url === url && last.method === method && last.status === status) return last;
     const request = `${method} ${withoutSecrets(url)}`;

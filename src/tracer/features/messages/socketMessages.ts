@@ -15,7 +15,7 @@ import type { StreamHandle } from './stream.ts';
 import { type Streams, streamsOf } from './streams.ts';
 import { watchedHttpOf } from './watchedHttp.ts';
 
-export const socketMessages: Feature = { name: 'sockets and pipes', level: 'watch', start: recordSockets };
+export const socketMessages: Feature = { name: 'messages', level: 'watch', start: recordSockets };
 
 function recordSockets(tracer: Tracer): Listening {
   const { recorder, resources } = tracer;

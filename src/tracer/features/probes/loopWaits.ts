@@ -14,6 +14,7 @@ const maxStacksPerLoop = 16;
 export function followLoopWaits({ recorder, promises, stacks }: Tracer): (site: number) => void {
   const shares = new Shares('small', 200);
   const isLoop: Record<string, boolean> = createObject(null);
+  const lines: Record<number, string> = createObject(null);
   let share = new Share();
   /** A loop over a generator can start a further loop before it waits. */
   let openLoops = 0;
@@ -32,9 +33,9 @@ export function followLoopWaits({ recorder, promises, stacks }: Tracer): (site: 
   };
   return (site) => {
     share = shares.of(`${site}`);
-    const line = runningLine();
-    if (line === '') return;
-    isLoop[line] = true;
+    lines[site] ||= runningLine();
+    if (lines[site] === '') return;
+    isLoop[lines[site]] = true;
     openLoops++;
     stacksLeft = maxStacksPerLoop;
     promises.onDerived = () => guarded('calls', check);

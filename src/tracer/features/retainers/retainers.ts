@@ -31,7 +31,7 @@ const { hrtime, pid } = process;
 const readNs = hrtime.bigint;
 
 export const retainers: Feature = {
-  name: 'holders',
+  name: 'retainers',
   level: 'full',
   start(tracer) {
     if (!workerThreads.isMainThread) return;
@@ -58,7 +58,7 @@ class Retainers {
     this.#isForked = parent !== 0 && process.connected === true;
     this.#catchSignals = parts.addon?.watchStops(onSignal, parent);
     if (parts.contract.takesHeapSnapshot !== true) return;
-    subscribe('holders', 'worker_threads', ({ worker }) => {
+    subscribe('retainers', 'worker_threads', ({ worker }) => {
       this.#workers.push(worker as Worker);
       this.update();
     });
@@ -101,7 +101,7 @@ class Retainers {
     const file = join(this.#parts.contract.folder, snapshotRequestName(pid));
     // Throws if something else has sent the signal.
     renameSync(file, file + takenSuffix);
-    guarded('holders', () => this.#between(maxHeapBytes));
+    guarded('retainers', () => this.#between(maxHeapBytes));
     removeUnobserved(file + takenSuffix);
   }
 

@@ -22,8 +22,7 @@ export function evaluate(operand: Operand, read: typeof peek = peek): unknown {
 export function peek(owner: unknown, key: unknown): unknown {
   if (!isObject(owner) || util.types.isProxy(owner)) return undefined;
   if (util.types.isMap(owner)) return apply(getEntry, owner, [key]);
-  // V8 formats the stack of an error when it is first read.
-  if (isObject(key) || key === 'stack') return undefined;
+  if (isObject(key)) return undefined;
   // An export of a module throws until it is initialized.
   const property = attempt(() => getOwnPropertyDescriptor(owner, key as PropertyKey));
   return property !== undefined && hasOwn(property, 'value') ? property.value : undefined;

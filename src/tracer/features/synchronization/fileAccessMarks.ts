@@ -21,9 +21,9 @@ const descriptorPaths = descriptorPathsOn(process.platform);
 
 /** The maximum number of marks per thread. */
 const maxMarks = 10_000;
-/** The maximum number of open files to keep track of, including those that could not be opened. With more, all are forgotten. */
+/** The maximum number of open files to keep track of, including those that could not be opened. */
 const maxOpen = 1000;
-/** The number of consecutive closed descriptors without a matching path after which all paths are forgotten. */
+/** The number of consecutive closed descriptors without a matching path after which paths are forgotten. */
 const maxMisses = 20;
 
 const read = codeOf(markKinds, 'fs.read');
@@ -84,7 +84,10 @@ class FileAccessMarks {
     if (!this.begin(file, mode)) return;
     const isRead = mode === 'read';
     if (typeof descriptor === 'number') {
-      if (this.#openFiles.size >= maxOpen) forget(this.#openFiles);
+      if (this.#openFiles.size >= maxOpen) {
+        refuse('files');
+        this.#openFiles.clear();
+      }
       this.#openFiles.set(descriptor, { file, isRead });
       return;
     }
@@ -92,7 +95,7 @@ class FileAccessMarks {
     if (isRead) counts.reads++;
     else counts.writes++;
     this.#openPaths.set(file, counts);
-    if (this.#openPaths.size > maxOpen) forget(this.#openPaths);
+    if (this.#openPaths.size > maxOpen) this.#forgetPaths();
   }
 
   /** To be called before a descriptor is closed. */
@@ -121,7 +124,14 @@ class FileAccessMarks {
   #recordMiss(): void {
     if (++this.#misses < maxMisses) return;
     this.#misses = 0;
-    this.#openPaths.clear();
+    this.#forgetPaths();
+  }
+
+  /** Nothing reports that an asynchronous `open` has failed. A lost write can cost a finding, so writes stay while they can be found. */
+  #forgetPaths(): void {
+    const paths = this.#openPaths;
+    paths.forEach(({ writes }, path) => void (writes === 0 && paths.delete(path) && refuse('details')));
+    paths.forEach((_, path) => void (paths.size > descriptorPaths.maxPaths && paths.delete(path) && refuse('files')));
   }
 
   /** @returns false for files that are ignored, such as modules */
@@ -149,11 +159,6 @@ class FileAccessMarks {
       return true;
     }
   }
-}
-
-function forget(open: Map<unknown, unknown>): void {
-  refuse('details');
-  open.clear();
 }
 
 function isLoaderFile(file: string): boolean {

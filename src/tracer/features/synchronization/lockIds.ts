@@ -3,9 +3,11 @@
 import { createObject } from '../../base/intrinsics.ts';
 import { isObject } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
+import { contentKey } from '../../loading/contentKey.ts';
 import { idOf } from '../../resources/registry.ts';
 import { evaluate, type Operand, peek } from '../sharedState/operands.ts';
 
+/** A longer key is kept as its hash. */
 const maxKeyLength = 200;
 /** They stand for what can't be read, such as the result of `lockFor(name)`. Their keys name an object and its key. */
 const placeholders: Record<string, object | undefined> = createObject(null);
@@ -20,7 +22,9 @@ export function lockIdAt(operand: Operand): number {
 function readOrStandIn(owner: unknown, key: unknown): unknown {
   const value = peek(owner, key);
   if (value != null || !isObject(owner) || typeof key === 'symbol') return value;
-  const name = isObject(key) ? `${idOf(owner)}#${idOf(key)}` : `${idOf(owner)}.${key}`;
-  if (placeholders[name] === undefined && name.length <= maxKeyLength && sparePlaceholders-- > 0) placeholders[name] = {};
+  const name = isObject(key)
+    ? `${idOf(owner)}#${idOf(key)}`
+    : `${idOf(owner)}.${typeof key === 'string' && key.length > maxKeyLength ? contentKey(key) : key}`;
+  if (placeholders[name] === undefined && sparePlaceholders-- > 0) placeholders[name] = {};
   return placeholders[name] ?? refuse('locks');
 }

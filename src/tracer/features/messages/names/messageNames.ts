@@ -10,7 +10,9 @@ import { type Field, Fields, noRank } from './fields.ts';
 import { KnownNames, keywordOf, type Spelling, spelledName } from './nameTexts.ts';
 import type { Senders } from './senders.ts';
 
-export type NameRecorder = Pick<Recorder, 'clock' | 'hasFullDetail' | 'observe' | 'intern' | 'nameMessage' | 'announceMessage'>;
+export type NameRecorder = Pick<Recorder, 'hasFullDetail' | 'observe' | 'intern' | 'nameMessage' | 'announceMessage'> & {
+  readonly clock: { readonly time: number };
+};
 
 /** An array that starts with so many texts is a list of data. */
 export const textsOfList = 3;

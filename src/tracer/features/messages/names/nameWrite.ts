@@ -37,8 +37,7 @@ export function nameWrite(names: MessageNames, stream: Stream, data: unknown, ar
   }
   if (!names.isThorough || stream.framing === 'none') return names.record(name, 0);
   if (stream.framing === 'http') {
-    if (bytes > maxHttpBytes) return;
-    if (!names.readsBodies) return refuse('details');
+    if (bytes > maxHttpBytes || !names.readsBodies) return refuse('details');
     const ofBody = nameInHttp(data, step, names);
     if (ofBody === '') names.noteNamelessBody();
     return names.record(ofBody, 0);

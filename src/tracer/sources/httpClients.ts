@@ -1,16 +1,16 @@
-// The source of the events of HTTP/1: the servers and clients of node:http, and undici, which implements `fetch`.
+// The source of the events of HTTP/1 clients: node:http, and undici, which implements `fetch`.
 
 import type { IncomingMessage } from 'node:http';
 import { subscribe } from '../base/guard.ts';
 import { SafeWeakMap } from '../base/intrinsics.ts';
 import { dataProperty, getSymbolProperty } from '../base/properties.ts';
 import type { Recorder } from '../recording/recorder.ts';
-import type { Exchange, HttpCall } from '../resources/httpMessages.ts';
+import type { HttpCall } from '../resources/httpMessages.ts';
 import type { Feature } from './feature.ts';
 import { onResponseEnd } from './responseEnd.ts';
 import { topicOf } from './topics.ts';
 
-const name = 'HTTP';
+const name = 'HTTP clients';
 
 /** The fields used of Node's ClientRequest. */
 interface ClientRequest {
@@ -36,16 +36,10 @@ interface UndiciRequest {
 /** Keeps the time for each check of open requests small. */
 const intervalPerRequestNs = 50_000;
 
-export const httpSource: Feature = {
+export const httpClientSource: Feature = {
   name,
   level: 'watch',
   start({ recorder }) {
-    const [received, sent] = [topicOf('requestReceived'), topicOf('responseSent')];
-    subscribe<Exchange>(name, 'http.server.request.start', (exchange) => {
-      const handle = exchange.socket._handle;
-      if (handle) received.publish(handle, exchange, recorder.now());
-    });
-    subscribe<Exchange>(name, 'http.server.response.finish', (exchange) => sent.publish(exchange));
     const checkOpen = followNodeClients(recorder);
     followUndici();
     return { afterActivity: checkOpen, beforeEnd: checkOpen };
@@ -109,6 +103,13 @@ function followUndici(): void {
       if (!calls.has(request)) calls.set(request, describeUndiciCall(request));
       listener(calls.get(request)!, message);
     });
+  subscribe(name, 'undici:client:beforeConnect', () => topicOf('undiciConnecting').publish());
+  subscribe(name, 'undici:client:connected', ({ socket, connectParams }) =>
+    topicOf('undiciConnected').publish(socket as object, String(dataProperty(connectParams, 'host'))),
+  );
+  subscribe(name, 'undici:websocket:open', ({ address }) =>
+    topicOf('webSocketOpened').publish(dataProperty(address, 'address'), dataProperty(address, 'port')),
+  );
   on('undici:request:create', (call) => topicOf('callCreated').publish(call));
   on('undici:client:sendHeaders', (call, { socket, headers }) => {
     call.socket = socket as HttpCall['socket'];
