@@ -1,35 +1,14 @@
 // Live traces on the timeline page: new lanes appear, the view follows or pauses, and selection and collapsed lanes are kept.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { tailRun } from '../../src/host/runFolder/tailRun.ts';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
-import type { RecordedRun } from '../../src/model/stored/recordedRun.ts';
 import { LiveTrace } from '../../src/viewmodel/live/liveTrace.ts';
 import { isThorough } from '../support/thorough.ts';
+import { storedFolder } from '../support/vscode/stored.ts';
 import { buildLivePage, openLive, timing } from './support/openLive.ts';
 import { createUiFixture, type UiFixture, waitForPaint, windowText } from './support/openPage.ts';
-
-/** Runs two async functions for two seconds, at least 100 times, and until the file `enough` exists, and starts a worker after one second. */
-const program = `
-import { existsSync } from 'node:fs';
-import { Worker } from 'node:worker_threads';
-const sleep = (ms) => new Promise((resume) => setTimeout(resume, ms));
-async function fetchPage(n) { await sleep(8); for (let i = 0; i < 2e5; i++); await sleep(4); return n; }
-async function saveBatch(n) { await sleep(3); return n; }
-const end = Date.now() + 2000;
-setTimeout(() => new Worker(new URL('data:text/javascript,' + encodeURIComponent(
-  "let n = 0; const timer = setInterval(() => { if (++n > 60) clearInterval(timer); }, 20);")), { name: 'parser' }), 1000);
-for (let round = 0; round < 100 || Date.now() < end || !existsSync(new URL('enough', import.meta.url)); round++)
-  await Promise.all([fetchPage(1), fetchPage(2), saveBatch(3)]);
-async function hang() { await new Promise(() => {}); }
-void hang();
-`;
 
 const screenshotFolder = process.env.LIVE_SHOTS;
 async function takeScreenshot(page: Page, name: string): Promise<void> {
@@ -39,79 +18,34 @@ async function takeScreenshot(page: Page, name: string): Promise<void> {
 describe('live timeline', () => {
   let fixture: UiFixture;
   let file: string;
-  let trace: string;
-  let run: RecordedRun;
+  const run = readRecordedRun(join(storedFolder, 'crawl.ctrace'));
   beforeAll(async () => {
     fixture = await createUiFixture();
     file = await buildLivePage(fixture.folder);
-    await writeFile(join(fixture.folder, 'crawl.mjs'), program);
-    trace = join(fixture.folder, 'crawl.ctrace');
   });
   afterAll(() => fixture.stop());
 
   it('shows the lanes of a running program, and later that it has ended, with its findings', async () => {
-    const folder = `${trace}-run`;
-    const stopFile = join(fixture.folder, 'enough');
-    await rm(stopFile, { force: true });
-    // Buffered recording writes many frames, which the other tests deliver in parts.
-    const cliArguments = ['run', '--quiet', '--write-mode', 'buffered', '--out', trace, join(fixture.folder, 'crawl.mjs')];
-    const traced = spawn(process.execPath, ['dist/cli.cjs', ...cliArguments]);
-    const exited = once(traced, 'exit');
-    onTestFinished(() => void traced.kill());
-    while (!existsSync(join(folder, 'run.json'))) await new Promise((resume) => setTimeout(resume, 5));
-    let live: LiveTrace | null = null;
-    let firstFlushAtMs = 0;
-    let startedAtMs = 0;
-    const begun = new Promise<LiveTrace>((resolve) => {
-      tailRun(folder, (update) => {
-        if (update.kind === 'manifest') {
-          startedAtMs = Date.parse(update.manifest.startedAt);
-          live ??= new LiveTrace(update.manifest, timing);
-          resolve(live);
-        } else if (update.kind === 'frames') {
-          firstFlushAtMs ||= Date.now();
-          live?.push(update.segment, update.frames);
-        } else if (update.kind === 'present') live?.observe(update.present);
-        else if (update.kind === 'end') {
-          if (update.how === 'gone') live?.endAs(readRecordedRun(trace));
-          else if (update.manifest !== null) live?.end(update.manifest, update.cut);
-        }
-      });
-    });
-    const { page, pageErrors } = await openLive(fixture, file, await begun);
-    await page.waitForSelector('[role=treeitem]');
-    const lanesAtMs = Date.now();
-    expect(traced.exitCode).toBeNull();
+    const { page, grow, end, pageErrors } = await openPartialRun(0.3);
     await page.getByRole('treeitem', { name: /fetchPage/ }).waitFor();
     // The rows can be one update ahead of the status.
     await expect.poll(() => page.locator('.status .recording').textContent()).toMatch(/^recording \d.*s · [\d,]+ events$/);
     expect(await page.locator('[data-command=follow]').getAttribute('aria-pressed')).toBe('true');
     await takeScreenshot(page, '1-live');
+    await grow(1);
     await page
       .getByRole('treeitem', { name: /parser/ })
       .first()
       .waitFor();
-    expect(traced.exitCode).toBeNull();
     await takeScreenshot(page, '2-worker');
-    await writeFile(stopFile, '');
-    await exited;
+    end();
     await page.locator('.status .recording').waitFor({ state: 'hidden' });
     await waitForPaint(page);
     expect(await page.locator('.status .counts').textContent()).toContain('2 threads');
     expect(await page.locator('[data-command=follow]').isVisible()).toBe(false);
     await page.getByRole('button', { name: 'hang never settled' }).first().waitFor();
     await takeScreenshot(page, '3-ended');
-    const ages = (await page.evaluate(() => (window as unknown as { paints: { durationNs: number; atMs: number }[] }).paints))
-      .map(({ durationNs, atMs }) => atMs - startedAtMs - durationNs / 1e6)
-      .slice(1, -1)
-      .sort((a, b) => a - b);
-    const middle = ages[Math.floor(ages.length / 2)];
-    console.log(
-      `event to pixel: newest event ${ages[0].toFixed(0)}–${ages.at(-1)!.toFixed(0)} ms old when painted, median ${middle.toFixed(0)} ms, ${ages.length} updates; first lanes ${lanesAtMs - firstFlushAtMs} ms after the first flush was read, page start included`,
-    );
-    expect(ages.length).toBeGreaterThan(0);
     expect(pageErrors).toEqual([]);
-    run = readRecordedRun(trace);
   });
 
   /** Opens the first part of the recorded run, as a fraction. `grow` delivers more frames and waits until they are painted. */

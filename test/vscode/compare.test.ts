@@ -1,10 +1,10 @@
 // Comparing two runs in the editor.
 
-import { writeFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { commandLine, run } from '../e2e/support/runs.ts';
-import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { addStoredRun, storedFolder } from '../support/vscode/stored.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
@@ -15,24 +15,11 @@ useSharedWorkbench((shared) => {
   workbench = shared;
 });
 
-const program = `const replies = [1, 20].map((ms) => new Promise((resolve) => setTimeout(resolve, ms)));
-async function deposit(reply) {
-  await reply;
-  process.exitCode = 1;
-}
-async function withdraw(reply) {
-  await reply;
-  process.exitCode = 0;
-}
-if (process.env.UNLUCKY) replies.reverse();
-await Promise.all([deposit(replies[0]), withdraw(replies[1])]);
-`;
-
 it('Compare Traces… shows a swap, which leads to its source line and to its wait in a timeline', async () => {
   const { page } = workbench;
-  writeFileSync(join(workspace, 'bank.mjs'), program);
-  for (const UNLUCKY of ['1', ''])
-    await run(process.execPath, [commandLine, 'run', 'bank.mjs'], { cwd: workspace, env: { ...process.env, UNLUCKY } });
+  cpSync(join(storedFolder, 'programs/bank.mjs'), join(workspace, 'bank.mjs'));
+  for (const name of ['lucky', 'unlucky']) addStoredRun(workspace, name);
+  await workbench.execute('traceConcurrency.refreshRuns');
   await workbench.command('Trace Concurrency: Compare Traces…');
   for (const prompt of ['Select the first run', 'Select the run to compare with']) {
     await page.getByPlaceholder(prompt).waitFor();
@@ -50,8 +37,6 @@ it('Compare Traces… shows a swap, which leads to its source line and to its wa
 
 it('Compare… in the header of a timeline asks only for the other run', async () => {
   const { page } = workbench;
-  await closeEditors(workbench);
-  await workbench.command('Trace Concurrency: Open Latest Timeline');
   await (await workbench.timeline()).getByRole('button', { name: 'Compare…' }).click();
   await page.getByPlaceholder('Select the run to compare with').waitFor();
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'bank.mjs' }).first().click();

@@ -40,7 +40,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 it('stops at a breakpoint in the source, and the timeline shows its task', async () => {
   await toggleBreakpoint(workbench, 7);
-  await workbench.command('Debug Current File with Timeline');
+  await workbench.begin('traceConcurrency.debugCurrentFile');
   const timeline = await workbench.timeline('.debug-bar li:first-child:has-text("Service.start")');
   await timeline.getByRole('group', { name: 'Paused thread' }).filter({ hasText: 'service.ts:7' }).waitFor();
   await workbench.page.locator('.debug-call-stack .monaco-list-row', { hasText: /service\.ts\s*7:5/ }).waitFor();

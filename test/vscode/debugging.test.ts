@@ -1,12 +1,12 @@
-// Debugging with the timeline, with the JavaScript debugger of VS Code.
+// The journey of debugging, live, with the JavaScript debugger of VS Code.
 
-import { copyFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
 import { pick, toggleBreakpoint } from '../support/vscode/debugging.ts';
 import { root } from '../support/vscode/server.ts';
-import { closeEditors, configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -18,7 +18,6 @@ let timeline: Frame;
 useSharedWorkbench(async (shared) => {
   workbench = shared;
   copyFileSync(join(root, 'test/fixtures/debugged.ts'), join(workspace, 'debugged.ts'));
-  writeFileSync(join(workspace, 'short.js'), 'async function short() {\n  debugger;\n}\nshort();\n');
   // VS Code opens the Debug Console by itself only for the first session of a window.
   await configure(workbench, { 'debug.internalConsoleOptions': 'openOnSessionStart' });
   await workbench.open('debugged.ts');
@@ -89,7 +88,7 @@ describe('a debug session', () => {
   });
 
   it('breaks only in the selected task, and shows why it waited and who awaits it', async () => {
-    await workbench.chooseFromMenu(rowsOf('debug-breakpoints', '13:42'), 'Remove Breakpoint');
+    await toggleBreakpoint(workbench, 13);
     await selectBySearch('reserve', 'reserve #4');
     await addBreakpoint('Break only in this task', 8);
     await press('F5');
@@ -141,32 +140,5 @@ describe('a debug session', () => {
     await timeline.locator('.debug-bar').waitFor({ state: 'hidden' });
     await timeline.locator('.status .counts').waitFor();
     expect(await timeline.locator('.view').innerText()).not.toContain('was not traced');
-  });
-});
-
-describe('recording in the debugger', () => {
-  it('shows the original JavaScript, and creates a new run at a restart', async () => {
-    await closeEditors(workbench);
-    await workbench.open('short.js');
-    await workbench.command('Debug Current File with Timeline');
-    await waitForStop('short');
-    expect(await workbench.page.locator('.part.editor').innerText()).not.toContain('__tc$');
-    await press('Control+Shift+F5');
-    await waitForTraces(2);
-    await waitFor(() => timeline.isDetached(), 'the new timeline to replace the old one');
-    await waitForStop('short');
-    await press('F5');
-    await waitForTraces(3);
-  });
-
-  it('includes JavaScript Debug Terminals if the setting is on', async () => {
-    await configure(workbench, { 'traceConcurrency.recordDebugSessions': true });
-    await workbench.command('Debug: JavaScript Debug Terminal');
-    await workbench.page.locator('.terminal-wrapper.active textarea').focus();
-    await workbench.page.keyboard.insertText(`"${process.execPath}" short.js`);
-    await workbench.page.keyboard.press('Enter');
-    await waitForStop('short');
-    await press('F5');
-    await waitForTraces(4);
   });
 });

@@ -1,4 +1,5 @@
 // Make This Test Fail: from the code lens to the story, the timelines, the debugger and the proof of a fix.
+// The results of the two long searches are stored.
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -6,7 +7,8 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { programs } from '../e2e/support/runs.ts';
 import { isThorough } from '../support/thorough.ts';
-import { configure, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, configure, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { withStoredSearch } from '../support/vscode/storedSearch.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
@@ -23,8 +25,10 @@ it('Make This Test Fail explains a race, shows both runs, replays the failure, a
   cpSync(join(programs, 'flakyBank'), folder, { recursive: true });
   await configure(workbench, { 'traceConcurrency.explore.runs': 10 });
   await workbench.open('bank.test.js');
-  await page.locator('.codelens-decoration a', { hasText: 'Make This Test Fail' }).click();
-  const result = await workbench.timeline('text=It fails in this order');
+  const result = await withStoredSearch(workbench, 'race', async () => {
+    await page.locator('.codelens-decoration a', { hasText: 'Make This Test Fail' }).click();
+    return workbench.timeline('text=It fails in this order');
+  });
   expect(await result.locator('ol a').allInnerTexts()).toEqual([
     'readFile (bank.js:4) reads the file',
     'writeFile (bank.js:5) writes the file',
@@ -41,7 +45,7 @@ it('Make This Test Fail explains a race, shows both runs, replays the failure, a
   await result.locator('ol a').last().click();
   await page.locator('.part.statusbar').getByText('Ln 5, Col').waitFor();
 
-  await page.locator('.part.panel').getByText('B: bank.test-failing').waitFor();
+  await page.locator('.part.panel').getByText('B: race-failing').waitFor();
   await workbench.takeScreenshot('explore-comparison');
   await page.getByRole('button', { name: 'Close Comparison' }).click();
   await result.getByText('Replay Schedule', { exact: true }).click();
@@ -57,22 +61,27 @@ it('Make This Test Fail explains a race, shows both runs, replays the failure, a
     expect(stdout).toContain('The same failure, in the same order');
   } else await offer.getByRole('button', { name: 'Install' }).waitFor();
 
+  await closeEditors(workbench);
+  await workbench.open('bank.js');
   await result.getByText('Debug This Failure').click();
   await page.locator('.debug-call-stack .monaco-list-row', { hasText: 'deposit' }).first().waitFor();
   await workbench.timeline('.debug-bar li:first-child:has-text("deposit")');
   await page.locator('.statusbar-item:has(.codicon-record)').waitFor();
   await workbench.takeScreenshot('explore-debugging');
-  // Each of the two deposits stops at both lines.
+  await workbench.execute('workbench.debug.viewlet.action.removeAllBreakpoints');
   await waitFor(async () => {
     if (await page.locator('.repl').getByText('The same failure, in the same order').isVisible()) return true;
     await page.locator('.debug-toolbar').getByRole('button', { name: 'Continue' }).click({ timeout: 2000 });
     return false;
   }, 'the failure in the debug console');
 
+  await closeEditors(workbench);
   const test = join(folder, 'bank.test.js');
   writeFileSync(test, readFileSync(test, 'utf8').replace('await setTimeout(20)', 'await first'));
-  await workbench.command('Trace Concurrency: Search Again');
-  const fixed = await workbench.timeline('text=No failure in 10 schedules');
+  const fixed = await withStoredSearch(workbench, 'fixedRace', async () => {
+    await workbench.command('Trace Concurrency: Search Again');
+    return workbench.timeline('text=No failure in 10 schedules');
+  });
   await fixed.getByText('Try 1,000 More').click();
   const progress = await workbench.waitForNotification(/tried \d+ of 1,000 schedules/);
   await workbench.takeScreenshot('explore-no-failure');
@@ -91,10 +100,10 @@ it('Make This Test Fail is in the menus of a test that another extension lists, 
   await configure(workbench, { 'traceConcurrency.explore.runs': 3 });
   await workbench.open('listed.test.cjs');
   await page.locator('.view-line', { hasText: 'broken' }).click();
-  await workbench.command('Add Test Item at Cursor');
+  await workbench.execute('test.addTestItem');
   await expect.poll(() => workbench.listMenuItems(page.locator('.testing-run-glyph'))).toContain('Make This Test Fail');
   await page.locator('.view-line', { hasText: 'passes' }).click();
-  await workbench.command('Testing: Focus on Test Explorer View');
+  await workbench.execute('workbench.view.testing.focus');
   await workbench.chooseFromMenu(page.locator('.test-explorer .monaco-list-row', { hasText: 'listed test' }), 'Make This Test Fail');
   const result = await workbench.timeline('text=It failed every time');
   expect(await result.locator('body').innerText()).toMatch(/^throws\n.*Error: broken.*It also fails without the scheduler/s);

@@ -1,10 +1,11 @@
-// A simulated cluster in the editor: step by step, again with another fault, and a search.
+// A simulated cluster in the editor: step by step, again with another fault, and the stored result of a search.
 
 import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { root } from '../support/vscode/server.ts';
 import { closeEditors, configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { withStoredSearch } from '../support/vscode/storedSearch.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
@@ -34,7 +35,7 @@ it('a cluster is taken step by step, runs again without a message, and is broken
   mkdirSync(join(workspace, 'takeover'));
   cpSync(join(root, 'test/fixtures/takeover.cjs'), join(workspace, 'takeover/takeover.cjs'));
   const cluster = { name: 'takeover', start: ['node takeover.cjs 0', 'node takeover.cjs 1'], cwd: 'takeover' };
-  await configure(workbench, { 'traceConcurrency.clusters': [cluster] });
+  await configure(workbench, { 'traceConcurrency.clusters': [cluster], 'traceConcurrency.explore.runs': 10 });
 
   await start('Run Step by Step…', true);
   const steps = await workbench.timeline('.step-buttons');
@@ -69,8 +70,10 @@ it('a cluster is taken step by step, runs again without a message, and is broken
   const input = workbench.page.locator('.quick-input-widget');
   await input.getByText('pauses of nodes').click();
   await workbench.takeScreenshot('faults-kinds');
-  await input.getByRole('button', { name: 'OK' }).click();
-  const story = await workbench.timeline('text=Found a failure in');
+  const story = await withStoredSearch(workbench, 'takeover', async () => {
+    await input.getByRole('button', { name: 'OK' }).click();
+    return workbench.timeline('text=Found a failure in');
+  });
   expect(await story.locator('li').first().innerText()).toContain('pauses');
   const failing = await workbench.timeline('.faults');
   await workbench.takeScreenshot('faults-found');

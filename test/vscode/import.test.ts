@@ -3,7 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { addStoredRun } from '../support/vscode/stored.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
@@ -20,7 +21,7 @@ it('opens a log as text, and imports it by Open With', async () => {
   const { page } = workbench;
   await workbench.open('hosts.log');
   await expect.poll(() => page.locator('.editor-instance .view-lines').innerText()).toContain('pong');
-  await workbench.command('View: Reopen Editor With...');
+  await workbench.begin('workbench.action.reopenWithEditor');
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Import as Concurrency Trace' }).click();
   await page.locator('.tab.active[data-resource-name="hosts.log.ctrace"]').waitFor();
   await workbench.waitForNotification('was guessed');
@@ -30,11 +31,10 @@ it('opens a log as text, and imports it by Open With', async () => {
 
 it('imports a file that is dropped on the Runs view', async () => {
   const { page } = workbench;
-  await workbench.open('two words.ts');
-  await workbench.command('Trace Concurrency: Run Current File');
-  // The timeline moves the tabs when it opens, and the end of the run replaces its row.
-  await workbench.timeline('text=ended normally');
-  await page.locator('.statusbar-item', { hasText: 'two words.ts' }).waitFor({ state: 'detached' });
+  // An analysis of the trace would replace its row during the drag.
+  await configure(workbench, { 'traceConcurrency.findings': 'never' });
+  addStoredRun(workspace, 'words');
+  await workbench.execute('traceConcurrency.refreshRuns');
   await workbench.open('dropped.log');
   const run = (await workbench.runs()).filter({ hasText: 'two words.ts' }).first();
   await run.waitFor();

@@ -1,50 +1,38 @@
 // The extension right after it was installed into a running remote window: its commands, its page, its manual and its keys.
 
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { isThorough } from '../support/thorough.ts';
 import { keysToReadDefaults, platforms, readDefaultKeys } from '../support/vscode/defaultKeys.ts';
-import { packExtension } from '../support/vscode/packedExtension.ts';
-import { root } from '../support/vscode/server.ts';
+import type { FirstSight } from '../support/vscode/installInWindow.ts';
+import { installedFolderOf, root } from '../support/vscode/server.ts';
+import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
-const workspace = mkdtempSync(join(tmpdir(), 'installation-'));
 let workbench: Workbench;
-
-beforeAll(async () => {
+let firstSight: FirstSight;
+useSharedWorkbench((shared, sight) => {
+  workbench = shared;
+  firstSight = sight;
   cpSync(join(root, 'test/programs/flakyBank'), workspace, { recursive: true });
-  cpSync(packExtension(), join(workspace, 'extension.vsix'));
-  workbench = await openWorkbench(
-    workspace,
-    { keybindings: keysToReadDefaults, opensWalkthrough: true },
-    process.env.SCREENSHOTS === undefined ? 'lean' : 'default',
-  );
-  await workbench.page.setViewportSize({ width: 1440, height: 900 });
-  await workbench.open('bank.test.js');
-  await workbench.chooseFromMenu(workbench.page.locator('.monaco-list-row', { hasText: 'extension.vsix' }), 'Install Extension VSIX');
-  await workbench.page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').waitFor();
-});
-
-afterAll(async () => {
-  await workbench?.stop();
-  rmSync(workspace, { recursive: true, force: true });
 });
 
 describe('after an installation into a running window', () => {
-  it('shows the walkthrough beside the open file, with no step completed', async () => {
-    await workbench.page.locator('.getting-started-step.expanded', { hasText: 'Run the Sample' }).waitFor();
-    expect(await workbench.page.locator('.complete[data-done-step-id*="trace-concurrency"]').count()).toBe(0);
-    await workbench.page.locator('.editor-group-container.active .tab.active', { hasText: 'bank.test.js' }).waitFor();
+  it('shows the walkthrough beside the open file, with no step completed', () => {
+    expect(firstSight).toEqual({
+      expandedStep: expect.stringContaining('Run the Sample'),
+      completedSteps: 0,
+      activeTab: expect.stringContaining('report.ts'),
+    });
   });
 
   it('offers the commands for the open file without a reload', async () => {
     const { page } = workbench;
-    // An open palette keeps its list, and the installation can still move the focus away from the file.
+    // An open palette keeps its list, and the extension can still be reading the file.
     const titles = async (): Promise<string> => {
       await workbench.open('bank.test.js');
       await page.keyboard.press('F1');
@@ -54,8 +42,8 @@ describe('after an installation into a running window', () => {
       await page.keyboard.press('Escape');
       return text;
     };
-    for (const title of ['Run Current File', 'Debug Current File', 'Run Test at Cursor']) await expect.poll(titles).toContain(title);
-    await expect.poll(titles).not.toContain('Open Latest Timeline');
+    const commands = ['Run Current File', 'Debug Current File', 'Run Test at Cursor', 'Open Latest Timeline'];
+    await expect.poll(() => titles().then((text) => commands.filter((title) => !text.includes(title)))).toEqual(['Open Latest Timeline']);
     await expect.poll(() => workbench.listMenuItems(page.locator('.view-line').first())).toContain('Make This Test Fail');
   });
 
@@ -69,8 +57,16 @@ describe('after an installation into a running window', () => {
     await expect.poll(loaded).toEqual([true, true]);
     await workbench.takeScreenshot('manual-picture');
   });
+});
 
-  if (isThorough) {
+// The sample would complete steps of the walkthrough in the shared window.
+if (isThorough)
+  describe('in a VS Code of its own', () => {
+    beforeAll(async () => {
+      workbench = await openWorkbench(workspace, { extension: installedFolderOf(workbench.server), keybindings: keysToReadDefaults });
+      return () => workbench.stop();
+    });
+
     it('has a page that starts with the sample, and has no picture or link that needs an address', async () => {
       await workbench.command('Extensions: Show Installed Extensions');
       await workbench.page.locator('.extension-list-item', { hasText: 'Trace Concurrency' }).locator('.name').first().click();
@@ -104,5 +100,4 @@ describe('after an installation into a running window', () => {
       expect(keys).toContain(platform === 'macOS' ? 'cmd+k f5' : 'ctrl+k f5');
       expect(all.filter((each) => !isOwn(each) && keys.includes(each.key))).toEqual([]);
     });
-  }
-});
+  });

@@ -1,41 +1,40 @@
 // Merging runs, and pulling them from a store, in the editor.
 
-import { writeFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { it, vi } from 'vitest';
-import { commandLine, run } from '../e2e/support/runs.ts';
-import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { root } from '../support/vscode/server.ts';
+import { closeEditors, configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { addStoredRun } from '../support/vscode/stored.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
 let workbench: Workbench;
-let startedAt: string;
 useSharedWorkbench(async (shared) => {
   workbench = shared;
-  startedAt = new Date().toISOString();
-  for (const name of ['left', 'right']) {
-    writeFileSync(join(workspace, `${name}.mjs`), `async function ${name}Work() { await null; }\nawait ${name}Work();`);
-    await run(process.execPath, [commandLine, 'run', '--store', 'store', '--store-all', `${name}.mjs`], {
-      cwd: workspace,
-    });
-  }
+  for (const name of ['words', 'report']) addStoredRun(workspace, name);
+  cpSync(join(root, 'test/fixtures/releases/108ee9d4/store'), join(workspace, 'store'), { recursive: true });
+  // The Runs view would analyze each trace.
+  await configure(workbench, { 'traceConcurrency.findings': 'never' });
+  await workbench.execute('traceConcurrency.refreshRuns');
 });
 
-async function expectBothPrograms(tab: string): Promise<void> {
+async function expectPrograms(tab: string, ...programs: readonly string[]): Promise<void> {
   await workbench.page.locator('.tab.active', { hasText: tab }).waitFor();
   const timeline = await workbench.timeline();
-  for (const hasText of ['left.mjs', 'right.mjs']) await timeline.locator('.labels .row', { hasText }).first().waitFor();
+  for (const hasText of programs) await timeline.locator('.labels .row', { hasText }).first().waitFor();
 }
 
 it('Merge Traces… opens one timeline of the selected runs', async () => {
   const { page } = workbench;
   await workbench.chooseFromRunsMenu('Merge Traces…');
   await page.getByPlaceholder('Select the runs to merge').waitFor();
-  for (const hasText of ['left.mjs', 'right.mjs']) await page.locator('.quick-input-list .monaco-list-row', { hasText }).first().click();
+  for (const hasText of ['two words.ts', 'report.ts'])
+    await page.locator('.quick-input-list .monaco-list-row', { hasText }).first().click();
   await page.locator('.quick-input-widget .monaco-button', { hasText: 'OK' }).click();
-  await expectBothPrograms('merged');
+  await expectPrograms('merged', 'two words.ts', 'report.ts');
   await workbench.takeScreenshot('merged');
 });
 
@@ -45,11 +44,11 @@ it('Pull from Store… asks for a store and a time, and opens what it has', asyn
   await workbench.chooseFromRunsMenu('Pull from Store…');
   for (const [hasText, answer] of [
     ['The folder of the store', 'store'],
-    ['A trace id, or a time', startedAt],
+    ['A trace id, or a time', '2026-12-28T12:21:36Z'],
   ]) {
     await page.locator('.quick-input-widget', { hasText }).waitFor();
     await page.locator('.quick-input-widget input[type="text"]').fill(answer);
     await page.keyboard.press('Enter');
   }
-  await expectBothPrograms('pulled');
+  await expectPrograms('pulled', 'shop.mjs');
 });

@@ -5,9 +5,10 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { pick, toggleBreakpoint } from '../support/vscode/debugging.ts';
 import { root } from '../support/vscode/server.ts';
-import { closeEditors, configure, runKey, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
-import { timeoutMs } from '../support/vscode/waitFor.ts';
+import { closeEditors, configure, runFile, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
+import { tracesIn } from '../support/vscode/workspaceFiles.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
@@ -28,7 +29,7 @@ useSharedWorkbench(async (shared) => {
 const press = (key: string): Promise<void> => workbench.page.locator('.part.statusbar').press(key);
 
 it('a run opens in the Messages view, which grows with it', async () => {
-  await press(runKey);
+  await runFile(workbench, 'election.mjs');
   const view = await workbench.timeline('.message-names li:has-text("80")');
   await workbench.takeScreenshot('messages-live');
   writeFileSync(join(workspace, 'go'), '');
@@ -36,7 +37,7 @@ it('a run opens in the Messages view, which grows with it', async () => {
 });
 
 it('a violated invariant is a problem that leads to its cut, and from there to its line', async () => {
-  await workbench.command('Problems: Focus on Problems View');
+  await workbench.execute('workbench.panel.markers.view.focus');
   const problem = workbench.page.locator('.markers-panel .monaco-list-row', { hasText: 'oneLeader' }).first();
   await problem.locator('a', { hasText: 'Show in Timeline' }).click();
   const view = await workbench.timeline('.cut-table');
@@ -63,10 +64,10 @@ it('the view is still loaded after its tab was hidden, and a command switches it
   await (await workbench.timeline('.cut-table')).getByRole('button', { name: 'Real time' }).click();
   const before = await workbench.timeline('[aria-pressed=true]:text("Real time")');
   await workbench.open('safety.ts');
-  await workbench.command('View: Join All Editor Groups');
+  await workbench.execute('workbench.action.joinAllGroups');
   await workbench.command('Trace Concurrency: Switch Between Timeline and Messages');
   await workbench.timeline('.view:not(.covered):not([aria-busy])');
-  await workbench.command('Trace Concurrency: Switch Between Timeline and Messages');
+  await workbench.execute('traceConcurrency.switchView');
   expect((await workbench.timeline('[aria-pressed=true]:text("Real time")')) === before).toBe(true);
 });
 
@@ -108,7 +109,8 @@ it('values are chosen from the fields that were seen, a state in the source, and
   await workbench.waitForNotification('Values: term, granted. States: none.');
   await closeEditors(workbench);
   await workbench.open('peer.js');
-  await page.locator('.view-line span span', { hasText: 'phase' }).click({ button: 'right' });
+  // The middle of this line is in the word `phase`.
+  await page.locator('.view-line > span', { hasText: 'phase' }).click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Show in Messages' }).hover();
   await workbench.takeScreenshot('messages-show-state');
   await page.keyboard.press('Enter');
@@ -136,16 +138,28 @@ it('Export names the values and states, and a state can be taken back', async ()
   await workbench.clearNotifications();
 });
 
-it('under the debugger, it shows the messages up to each stop', async () => {
+it('a JavaScript Debug Terminal is recorded if the setting is on, and the view shows the messages up to each stop', async () => {
   await closeEditors(workbench);
   await workbench.open('election.mjs');
   await toggleBreakpoint(workbench, 23);
-  await press('F5');
-  await pick(workbench, 'Node.js with Timeline');
+  const before = tracesIn(workspace).length;
+  await configure(workbench, { 'traceConcurrency.recordDebugSessions': true });
+  await workbench.execute('extension.js-debug.createDebuggerTerminal');
+  await waitFor(
+    () =>
+      workbench.evaluate(({ window }, command) => {
+        const terminal = window.terminals.find(({ name }) => name.includes('Debug Terminal'));
+        terminal?.sendText(command);
+        return terminal !== undefined;
+      }, `"${process.execPath}" election.mjs`),
+    'the terminal',
+  );
   const view = await workbench.timeline('.message-names li:has-text("✕ 1")');
   await view.locator('.debug-bar').waitFor();
   expect(await view.locator('.message-names').innerText()).not.toContain('voteReply');
   await workbench.takeScreenshot('messages-debugger');
   await press('F10');
   await view.locator('.message-names li', { hasText: 'voteReply' }).waitFor();
+  await press('F5');
+  await waitFor(() => tracesIn(workspace).length === before + 1, 'the trace');
 });

@@ -1,13 +1,13 @@
 // Error messages: for unsupported Node versions, programs that fail to start, and damaged, deleted or invalid traces.
 
-import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { onlyThorough } from '../support/thorough.ts';
 import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
-import { root } from '../support/vscode/server.ts';
-import { closeEditors, configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { installedFolderOf, root } from '../support/vscode/server.ts';
+import { closeEditors, configure, runFile, useSharedWorkbench, withoutTimeline, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { copyRelocated, storedFolder, storedProject } from '../support/vscode/stored.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -19,18 +19,13 @@ useSharedWorkbench((shared) => {
   workbench = shared;
   cpSync(join(workspace, 'report.ts'), join(workspace, 'broken.ctrace'));
   writeFileSync(join(workspace, 'empty.ctrace'), '');
-  const cliArguments = ['run', '--quiet', '--out', join(workspace, 'given.ctrace'), 'two words.ts'];
-  execFileSync(process.execPath, [join(root, 'dist/cli.cjs'), ...cliArguments], { cwd: workspace, stdio: 'ignore' });
-  writeFileSync(join(workspace, 'wrong words.ts'), 'const half: string = ;\n');
-  const whole = readFileSync(join(workspace, 'given.ctrace'));
-  writeFileSync(join(workspace, 'half.ctrace'), whole.subarray(0, whole.length - 40));
+  copyRelocated(join(storedFolder, 'words.ctrace'), join(workspace, 'given.ctrace'), storedProject, workspace);
 });
 
 describe('error messages', () => {
   it('reports a missing Node executable and does not try another one', async () => {
     await configure(workbench, { 'traceConcurrency.node': '/no/such/node' });
-    await workbench.open('two words.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
+    await runFile(workbench, 'two words.ts');
     expect(await (await workbench.waitForNotification('No supported Node.js')).innerText()).toContain(
       '/no/such/node: not a Node.js executable',
     );
@@ -41,9 +36,8 @@ describe('error messages', () => {
   it('reports that the configured Node is too old, and offers to choose another', async () => {
     const old = join(workspace, 'old-node');
     writeFileSync(old, '#!/bin/sh\necho v18.20.4\n', { mode: 0o755 });
-    await configure(workbench, { 'traceConcurrency.node': old });
-    await workbench.open('slow.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
+    await configure(workbench, { ...withoutTimeline, 'traceConcurrency.node': old });
+    await runFile(workbench, 'slow.ts');
     const toast = workbench.page.locator('.notification-toast', { hasText: 'No supported Node.js' });
     await toast.waitFor();
     const message = await toast.innerText();
@@ -58,16 +52,26 @@ describe('error messages', () => {
     await workbench.waitForNotification(`Node.js ${process.versions.node}`);
     await workbench.clearNotifications();
     expect(readFileSync(join(workspace, '.vscode', 'settings.json'), 'utf8')).toContain(process.execPath);
-    await workbench.open('two words.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
+    await runFile(workbench, 'two words.ts');
     await waitFor(() => tracesIn(workspace).length === 1, 'the trace');
     await closeEditors(workbench);
+  });
+
+  it('one click replaces a Node.js that is too old, names the new one, and runs the program', async () => {
+    const old = join(workspace, 'old-node');
+    writeFileSync(old, '#!/bin/sh\necho v20.11.0\n', { mode: 0o755 });
+    await configure(workbench, { ...withoutTimeline, 'traceConcurrency.node': old });
+    await runFile(workbench, 'two words.ts');
+    await workbench.page.locator('.notification-toast .monaco-button', { hasText: /^Use Node\.js \d/ }).click();
+    await workbench.waitForNotification('Traced programs now run with Node.js');
+    await waitFor(() => tracesIn(workspace).length === 2, 'the trace');
+    expect(readFileSync(join(workspace, '.vscode', 'settings.json'), 'utf8')).not.toContain(old);
   });
 
   it('refers to the terminal if a program can’t be started', async () => {
     const settings = { 'traceConcurrency.node': process.execPath, 'traceConcurrency.environment': { PATH: '/no/such/folder' } };
     await configure(workbench, settings);
-    await workbench.command('Trace Concurrency: Run npm Script');
+    await workbench.begin('traceConcurrency.runNpmScript');
     await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'greet' }).click();
     expect(await (await workbench.waitForNotification('No trace was recorded')).innerText()).toContain(
       'No trace was recorded for npm run greet. See the terminal for details.',
@@ -75,44 +79,14 @@ describe('error messages', () => {
     const timeline = await workbench.timeline('[data-state=unreadable]');
     expect(await timeline.locator('.box').innerText()).toMatch(/No trace was recorded[\s\S]*See the terminal/);
     await workbench.takeScreenshot('not-started');
-    await configure(workbench, {});
-    await closeEditors(workbench);
-  });
-
-  it('shows the error of a program that fails immediately', async () => {
-    await workbench.open('wrong words.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
-    const timeline = await workbench.timeline('.headline:has-text("Expression expected")');
-    await timeline.locator('.status .outcome', { hasText: 'exit code 1' }).waitFor();
-    await workbench.takeScreenshot('failed-program');
-    await closeEditors(workbench);
-  });
-
-  it('opens the first part of a truncated trace and reports what is missing', async () => {
-    await workbench.open('half.ctrace');
-    const timeline = await workbench.timeline('.notice');
-    expect(await timeline.locator('.notice').innerText()).toMatch(/damaged|missing|cut/);
-    await timeline.locator('.labels .row').first().waitFor();
-    await workbench.takeScreenshot('half');
-    await closeEditors(workbench);
-  });
-
-  it('restores the timeline after its webview was reloaded', async () => {
-    await workbench.open('given.ctrace');
-    const before = await workbench.timeline();
-    await before.locator('.labels .row', { hasText: 'greet' }).waitFor();
-    await workbench.command('Developer: Reload Webviews');
-    await waitFor(() => before.isDetached(), 'the webview to close');
-    await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
+    await workbench.clearNotifications();
     await closeEditors(workbench);
   });
 
   it('reports if the worker that reads a trace exits, and offers to open the trace again', async ({ onTestFinished }) => {
-    const extensions = join(workbench.server.home, 'extensions');
-    const installed = readdirSync(extensions).find((name) => name.startsWith('trace-concurrency'))!;
     const triggerFile = join(workspace, 'deadly');
     const exitOnTrigger = `setInterval(() => require('node:fs').existsSync(${JSON.stringify(triggerFile)}) && process.exit(7), 50);`;
-    const worker = join(extensions, installed, 'dist/timelineWorker.cjs');
+    const worker = join(installedFolderOf(workbench.server), 'dist/timelineWorker.cjs');
     onTestFinished(() => cpSync(join(root, 'dist/timelineWorker.cjs'), worker));
     appendFileSync(worker, `\n${exitOnTrigger}\n`);
     await workbench.open('given.ctrace');
@@ -124,6 +98,24 @@ describe('error messages', () => {
     rmSync(triggerFile);
     await timeline.locator('.retry').click();
     await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
+  });
+
+  it('restores the timeline after its webview was reloaded', async () => {
+    const before = await workbench.timeline();
+    await before.locator('.labels .row', { hasText: 'greet' }).waitFor();
+    await workbench.execute('workbench.action.webview.reloadWebviewAction');
+    await waitFor(() => before.isDetached(), 'the webview to close');
+    await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
+  });
+
+  it('keeps showing a deleted trace until it is opened again', async () => {
+    const timeline = await workbench.timeline();
+    rmSync(join(workspace, 'given.ctrace'));
+    await selectWithKeys(timeline, 'greet');
+    await closeEditors(workbench);
+    await workbench.execute('workbench.action.reopenClosedEditor');
+    const again = await workbench.timeline('[data-state=unreadable]');
+    expect(await again.locator('.box').innerText()).toMatch(/no such file[\s\S]*run the program again/);
     await closeEditors(workbench);
   });
 
@@ -136,16 +128,5 @@ describe('error messages', () => {
     expect(await timeline.locator('.box').innerText()).toMatch(expected);
     await workbench.takeScreenshot(name);
     await closeEditors(workbench);
-  });
-
-  it('keeps showing a deleted trace until it is opened again', async () => {
-    await workbench.open('given.ctrace');
-    const timeline = await workbench.timeline();
-    rmSync(join(workspace, 'given.ctrace'));
-    await selectWithKeys(timeline, 'greet');
-    await closeEditors(workbench);
-    await workbench.command('View: Reopen Closed Editor');
-    const again = await workbench.timeline('[data-state=unreadable]');
-    expect(await again.locator('.box').innerText()).toMatch(/no such file[\s\S]*run the program again/);
   });
 });

@@ -6,7 +6,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { isRunning } from '../../src/host/runFolder/writers.ts';
 import { isThorough } from '../support/thorough.ts';
 import { findProcesses } from '../support/vscode/processes.ts';
-import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, runFile, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn, waitForPids } from '../support/vscode/workspaceFiles.ts';
@@ -22,8 +22,7 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
   /** Runs a program that starts two child processes, one of them detached. Resolves with the ids of all three. */
   const startProcessTree = async (): Promise<readonly number[]> => {
     rmSync(join(workspace, 'pids.json'), { force: true });
-    await workbench.open('family.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
+    await runFile(workbench, 'family.ts');
     await (await workbench.timeline()).locator('.status .recording', { hasText: /^recording/ }).waitFor();
     const pids = await waitForPids(workspace);
     expect(pids.filter(isRunning)).toEqual(pids);

@@ -1,48 +1,44 @@
 // Restricted Mode: traces can be opened, but programs can't be run, and traces can't open files outside the workspace without confirmation.
 // The window is in Portuguese, so that the translations need no VS Code of their own.
 
-import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { packExtension } from '../support/vscode/packedExtension.ts';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
-import { root } from '../support/vscode/server.ts';
+import { installedFolderOf, root } from '../support/vscode/server.ts';
+import { useSharedWorkbench } from '../support/vscode/sharedWorkbench.ts';
+import { copyRelocated, newProjectPath, storedFolder, storedProject } from '../support/vscode/stored.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
+const folder = newProjectPath();
+const workspace = join(folder, 'workspace');
+let workbench: Workbench;
+
+useSharedWorkbench(async (shared) => {
+  cpSync(join(root, 'test/fixtures/workspace'), workspace, { recursive: true });
+  // A trace whose source locations are outside the workspace.
+  cpSync(join(workspace, 'two words.ts'), join(folder, 'two words.ts'));
+  copyRelocated(join(storedFolder, 'words.ctrace'), join(workspace, 'given.ctrace'), storedProject, folder);
+  // An untrusted workspace must not choose the executable.
+  mkdirSync(join(workspace, '.vscode'));
+  writeFileSync(join(workspace, '.vscode', 'settings.json'), JSON.stringify({ 'traceConcurrency.node': '/bin/false' }));
+  const settings = { 'security.workspace.trust.startupPrompt': 'never', 'security.workspace.trust.untrustedFiles': 'open' };
+  workbench = await openWorkbench(workspace, {
+    extension: installedFolderOf(shared.server),
+    trust: true,
+    language: 'pt-br',
+    settings,
+  });
+});
+afterAll(async () => {
+  await workbench?.stop();
+  rmSync(folder, { recursive: true, force: true });
+});
+
 describe('Restricted Mode', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'vscode-restricted-'));
-  const workspace = join(folder, 'workspace');
-  let workbench: Workbench;
-
-  beforeAll(async () => {
-    cpSync(join(root, 'test/fixtures/workspace'), workspace, { recursive: true });
-    // A trace whose source locations are outside the workspace.
-    const outside = join(folder, 'outside.ts');
-    cpSync(join(workspace, 'two words.ts'), outside);
-    execFileSync(process.execPath, [join(root, 'dist/cli.cjs'), 'run', '--quiet', '--out', join(workspace, 'given.ctrace'), outside], {
-      stdio: 'ignore',
-    });
-    // An untrusted workspace must not choose the executable.
-    mkdirSync(join(workspace, '.vscode'));
-    writeFileSync(join(workspace, '.vscode', 'settings.json'), JSON.stringify({ 'traceConcurrency.node': '/bin/false' }));
-    const settings = { 'security.workspace.trust.startupPrompt': 'never', 'security.workspace.trust.untrustedFiles': 'open' };
-    workbench = await openWorkbench(workspace, {
-      extension: packExtension(),
-      trust: true,
-      language: 'pt-br',
-      settings,
-    });
-  });
-  afterAll(async () => {
-    await workbench?.stop();
-    rmSync(folder, { recursive: true, force: true });
-  });
-
   it('opens a trace', async () => {
     await workbench.page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor();
     await workbench.open('given.ctrace');
@@ -54,10 +50,10 @@ describe('Restricted Mode', () => {
     const timeline = await workbench.timeline();
     await waitFor(async () => {
       await timeline.locator('.timeline').press('ArrowDown');
-      return /outside\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
+      return /two words\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
     }, 'details with a source location');
     await timeline
-      .locator('[data-page=selection] .link', { hasText: /outside\.ts:\d/ })
+      .locator('[data-page=selection] .link', { hasText: /two words\.ts:\d/ })
       .first()
       .click();
     const dialog = workbench.page.locator('.monaco-dialog-box');
@@ -66,7 +62,7 @@ describe('Restricted Mode', () => {
     await workbench.takeScreenshot('outside');
     await workbench.page.keyboard.press('Escape');
     await dialog.waitFor({ state: 'hidden' });
-    expect(await workbench.page.locator('.tab', { hasText: 'outside.ts' }).count()).toBe(0);
+    expect(await workbench.page.locator('.tab', { hasText: 'two words.ts' }).count()).toBe(0);
   });
 
   // One language is enough here: texts.test.ts and test/ui/languages.test.ts check all of them.

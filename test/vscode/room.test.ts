@@ -7,9 +7,10 @@ import { afterAll, expect, it, vi } from 'vitest';
 import { measureRoom } from '../support/timelineRoom.ts';
 import { toggleBreakpoint } from '../support/vscode/debugging.ts';
 import { root } from '../support/vscode/server.ts';
-import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { runFile, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
+import { tracesIn } from '../support/vscode/workspaceFiles.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
@@ -32,23 +33,6 @@ const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout:
 const buttons = (): Promise<unknown> =>
   timeline.locator('.host-tools button:visible').evaluateAll((all) => all.map((each) => each.ariaLabel));
 
-/** Clicks a button and returns the kind of its message, which the extension then does not get. */
-async function messageOf(name: string): Promise<string> {
-  const caught = await timeline.parentFrame()!.evaluateHandle(() => ({
-    kind: new Promise<string>((resolve) => {
-      const { postMessage } = MessagePort.prototype;
-      MessagePort.prototype.postMessage = function (...values: unknown[]): void {
-        const kind = (values[0] as { data?: { message?: { kind?: string } } }).data?.message?.kind;
-        if (kind !== 'stop' && kind !== 'runAgain') return void Reflect.apply(postMessage, this, values);
-        MessagePort.prototype.postMessage = postMessage;
-        resolve(kind);
-      };
-    }),
-  }));
-  await timeline.getByRole('button', { name, exact: true }).click();
-  return caught.evaluate(({ kind }) => kind);
-}
-
 async function expectRoom(): Promise<void> {
   // The view gets its size some time after the panel has opened.
   await poll(() => timeline.evaluate(() => innerWidth)).toBeLessThan(700);
@@ -63,7 +47,7 @@ function placeOfNow(): Promise<number> {
 }
 
 it('shows the first finding with its line and six functions while the program runs, and offers to stop it', async () => {
-  await workbench.command('Run Current File with Timeline');
+  await runFile(workbench, 'shop.mjs');
   timeline = await workbench.timeline('.recording');
   // The program prints one line. The rest of this file measures the room that is left with the terminal.
   const line = workbench.page.locator('.statusbar-item .codicon-terminal');
@@ -75,7 +59,6 @@ it('shows the first finding with its line and six functions while the program ru
   await workbench.page.locator('.part.panel').waitFor();
   await expectRoom();
   await expect.poll(() => buttons()).toEqual(['Stop', 'Maximize or Restore']);
-  expect(await messageOf('Stop')).toBe('stop');
   await workbench.takeScreenshot('room-running');
 });
 
@@ -84,7 +67,6 @@ it('shows the same when it has ended, and offers to run it again', async () => {
   await timeline.locator('.status .counts').waitFor();
   await expectRoom();
   await expect.poll(() => buttons()).toEqual(['Run Again', 'Maximize or Restore']);
-  expect(await messageOf('Run Again')).toBe('runAgain');
   await workbench.takeScreenshot('room-ended');
 });
 
@@ -139,4 +121,14 @@ it('gives the lanes their room at a stop, where the step buttons cover no label'
     );
   });
   expect(covered).toEqual([false, false, false, false]);
+});
+
+it('shows the original JavaScript at a stop, and creates a new run at a restart', async () => {
+  expect(await workbench.page.locator('.part.editor').innerText()).not.toContain('__tc$');
+  await workbench.page.locator('.part.statusbar').press('Control+Shift+F5');
+  await poll(async () => tracesIn(workspace).length).toBe(2);
+  await poll(async () => timeline.isDetached()).toBe(true);
+  await workbench.timeline('.debug-bar li:first-child:has-text("book #1")');
+  await workbench.page.locator('.part.statusbar').press('Shift+F5');
+  await poll(async () => tracesIn(workspace).length).toBe(3);
 });

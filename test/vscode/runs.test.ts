@@ -1,13 +1,12 @@
-// Runs and traces in VS Code: the Runs view, export, menus, several timelines side by side, and keyboard navigation.
+// Stored traces in VS Code: the Runs view, export, menus, and several timelines side by side.
 
-import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
-import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
 import { root } from '../support/vscode/server.ts';
-import { closeEditors, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, configure, useSharedWorkbench, withoutTimeline, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { addStoredRun } from '../support/vscode/stored.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -17,26 +16,15 @@ vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 let workbench: Workbench;
 useSharedWorkbench(async (shared) => {
   workbench = shared;
-  mkdirSync(join(workspace, '.trace-concurrency'));
-  for (const [program, trace, run] of [
-    ['two words.ts', 'one.ctrace', '2026-01-02T03-04-05-words.ctrace'],
-    ['report.ts', 'other.ctrace', '2026-01-02T03-04-06-report.ctrace'],
-  ]) {
-    execFileSync(process.execPath, [join(root, 'dist/cli.cjs'), 'run', '--quiet', '--out', trace, program], { cwd: workspace });
-    cpSync(join(workspace, trace), join(workspace, '.trace-concurrency', run));
-  }
-  await resetWindow(workbench);
+  const whole = readFileSync(addStoredRun(workspace, 'report'));
+  writeFileSync(join(workspace, 'half.ctrace'), whole.subarray(0, whole.length - 40));
+  cpSync(addStoredRun(workspace, 'words'), join(workspace, 'one.ctrace'));
+  addStoredRun(workspace, 'invalid');
+  await configure(workbench, { ...withoutTimeline, 'traceConcurrency.findings': 'never' });
+  await workbench.execute('traceConcurrency.refreshRuns');
 });
 
 describe('runs and traces', () => {
-  it('a click on a run opens its timeline', async () => {
-    const runs = await workbench.runs();
-    await runs.filter({ hasText: 'two words.ts' }).click();
-    const timeline = await workbench.timeline();
-    await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
-    await workbench.takeScreenshot('run-opened');
-  });
-
   it('Run Again shows the command and folder of a trace from another machine, and asks before it runs it', async () => {
     const before = tracesIn(workspace).length;
     const dialog = workbench.page.locator('.monaco-dialog-box');
@@ -59,11 +47,15 @@ describe('runs and traces', () => {
     await waitFor(() => tracesIn(workspace).length === before + 1, 'the trace of the third run');
   });
 
+  it('a click on a run opens its timeline, which shows the error of a program that has failed immediately', async () => {
+    await (await workbench.runs()).filter({ hasText: 'invalid.ts' }).click();
+    const timeline = await workbench.timeline('.headline:has-text("Expression expected")');
+    await timeline.locator('.status .outcome', { hasText: 'exit code 1' }).waitFor();
+    await workbench.takeScreenshot('failed-program');
+  });
+
   it('F2 renames the trace file of a run', async () => {
-    const runs = await workbench.runs();
-    await runs.filter({ hasText: 'report.ts' }).click();
     const box = workbench.page.locator('.quick-input-widget input[type="text"]');
-    await workbench.timeline('.view:not([aria-busy]) .run-title:has-text("report.ts")');
     // The timeline takes the focus when it has loaded, and the list takes it back if it is refreshed. Each of these moves closes the box.
     await waitFor(async () => {
       const soon = { timeout: 5000 };
@@ -132,9 +124,7 @@ describe('runs and traces', () => {
     await workbench.clearNotifications();
   });
 
-  it('a note is still there when the trace is opened again', async () => {
-    await closeEditors(workbench);
-    await workbench.open('one.ctrace');
+  it('a note is saved, so that a second timeline of the trace shows it', async () => {
     const timeline = await workbench.timeline();
     await timeline.locator('.timeline').press('Shift+M');
     const field = timeline.getByRole('textbox', { name: 'Note' });
@@ -143,10 +133,28 @@ describe('runs and traces', () => {
     expect(await field.inputValue()).toBe('');
     await field.fill('look here');
     await field.press('Enter');
-    await closeEditors(workbench);
+    await timeline.locator('.notes', { hasText: 'look here' }).waitFor();
+    await workbench.execute('workbench.action.splitEditorRight');
+    const shown = await waitFor(async () => {
+      const all = await workbench.timelines();
+      return all.length === 2 && all;
+    }, 'two timelines of one trace');
+    await shown
+      .find((each) => each !== timeline)!
+      .locator('.notes', { hasText: 'look here' })
+      .waitFor();
+  });
+
+  it('Open Trace opens the first part of a truncated trace beside another trace, and reports what is missing', async () => {
+    await workbench.command('Trace Concurrency: Open Trace');
+    await workbench.enterPath(join(workspace, 'half.ctrace'));
+    const timeline = await workbench.timeline('.view:has(.run-title:has-text("report.ts")) .notice');
+    expect(await timeline.locator('.notice').innerText()).toMatch(/damaged|missing|cut/);
+    await timeline.locator('.labels .row').first().waitFor();
+    await workbench.timeline('.labels .row:has-text("greet")');
+    await workbench.takeScreenshot('side-by-side');
+    await workbench.execute('workbench.action.closeEditorsInGroup');
     await waitFor(() => timeline.isDetached(), 'the timeline to close');
-    await workbench.open('one.ctrace');
-    await workbench.timeline('.notes:has-text("look here")');
   });
 
   it('Export… writes an HTML file that opens with the notes', async () => {
@@ -176,60 +184,10 @@ describe('runs and traces', () => {
     await waitFor(() => tracesIn(workspace).length === before + 1, 'the trace');
   });
 
-  it('Open Trace opens a file from the file dialog', async () => {
-    await closeEditors(workbench);
-    await workbench.command('Trace Concurrency: Open Trace');
-    await workbench.enterPath(join(workspace, 'other.ctrace'));
-    await (await workbench.timeline()).locator('.run-title', { hasText: 'report.ts' }).waitFor();
-  });
-
-  it('shows several timelines side by side, of the same and of different traces', async () => {
-    await closeEditors(workbench);
-    await workbench.open('one.ctrace');
-    await workbench.command('View: Split Editor Right');
-    await waitFor(async () => (await workbench.timelines()).length === 2, 'two timelines of one trace');
-    await workbench.open('other.ctrace');
-    await waitFor(async () => {
-      const titles = await Promise.all((await workbench.timelines()).map((frame) => frame.locator('.run-title').first().innerText()));
-      return titles.length === 2 && titles.some((title) => /two words/.test(title)) && titles.some((title) => /report/.test(title));
-    }, 'timelines of both traces');
-    await workbench.takeScreenshot('side-by-side');
-    const [outputFiles] = await workbench.timelines();
-    await outputFiles.locator('.timeline').focus();
-    await workbench.page.keyboard.press('w');
-    await closeEditors(workbench);
-  });
-
-  it('a program can be run and a source line opened from the timeline with the keyboard only', async () => {
-    const { page } = workbench;
-    await closeEditors(workbench);
-    await workbench.open('two words.ts');
-    // Try again, because an editor that was just opened may ignore keys. But a second run would replace the timeline of the first one.
-    await waitFor(async () => {
-      for (const key of ['Control+K', 'F5']) await page.keyboard.press(key);
-      await page.locator('.tab', { hasText: 'Timeline: ' }).first().waitFor({ timeout: 60_000 });
-      return true;
-    }, 'the tab that the keys open');
-    const timeline = await workbench.timeline();
-    await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
-    await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
-    // Focus the editor group, then the timeline; select the first slice of the function, and open its source.
-    for (const key of ['Control+K', 'L']) await page.keyboard.press(key);
-    await selectWithKeys(timeline, 'greet');
-    // Try again, because a tab that was just activated may take the focus. But an editor that opens late must not lose it.
-    await waitFor(async () => {
-      await timeline.locator('.timeline').focus({ timeout: 5000 });
-      await page.keyboard.press('Enter');
-      await page.locator('.statusbar-item', { hasText: /^Ln \d+, Col/ }).waitFor({ timeout: 20_000 });
-      return true;
-    }, 'the line of the function');
-    await page.locator('.tab.active', { hasText: /^two words/ }).waitFor();
-  });
-
   it('writes no other files into the workspace', () => {
     expect(existsSync(join(workspace, 'one.ctrace'))).toBe(true);
     const programs = readdirSync(join(root, 'test/fixtures/workspace'));
-    const outputFiles = ['.trace-concurrency', 'one.ctrace', 'one.html', 'one.ndjson', 'other.ctrace', 'report.json'];
+    const outputFiles = ['.trace-concurrency', 'one.ctrace', 'one.html', 'one.ndjson', 'half.ctrace'];
     expect(readdirSync(workspace).sort()).toEqual(['.vscode', ...programs, ...outputFiles].sort());
   });
 });

@@ -1,4 +1,4 @@
-// New from Template: from the gallery to the timeline of the new project.
+// The journey of scaffolding, live: from the gallery to the timeline of the new project.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -45,19 +45,19 @@ describe('New from Template', () => {
     await page.locator('.tab', { hasText: 'actor.ts' }).waitFor();
 
     // The notification may have been hidden after some seconds, but it stays in the list.
-    await workbench.command('Notifications: Show Notifications');
+    await workbench.execute('notifications.showList');
     await page.locator('.notifications-center .monaco-button', { hasText: 'Run with Timeline' }).click();
     await workbench.timeline();
     await waitFor(async () => existsSync(join(workspace, 'my-shop/.trace-concurrency')), 'the trace');
     await (await workbench.runs()).first().waitFor();
     await workbench.takeScreenshot('templates-timeline');
-    await workbench.command('Terminal: Kill All Terminals');
+    await workbench.execute('workbench.action.terminal.killAll');
   });
 
   it('offers each lab in a walkthrough, with its picture', async () => {
     const { page } = workbench;
     await closeEditors(workbench);
-    await workbench.command('Welcome: Open Walkthrough...');
+    await workbench.begin('welcome.showAllWalkthroughs');
     await page.locator('.quick-input-widget .monaco-list-row', { hasText: 'Distributed Systems Lab' }).click();
     const picture = page.locator('.getting-started-media img');
     await waitFor(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth > 0), 'the picture of the lab');

@@ -1,9 +1,10 @@
-// Programs that the user has started: recorded terminals, and attaching to a process.
+// Programs that the user has started: recorded terminals, attaching to a process, and runs of the command line.
 
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { root } from '../support/vscode/server.ts';
+import { resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -17,12 +18,10 @@ useSharedWorkbench((shared) => {
 });
 
 async function enterCommand(command: string): Promise<void> {
-  // The shell may find an old Node. A file, because typing is slow.
+  // The shell may find an old Node.
   writeFileSync(join(workspace, 'go'), `PATH="${dirname(process.execPath)}:$PATH"; ${command}`);
   await workbench.page.locator('.terminal-wrapper.active .xterm-rows', { hasText: /[$#]/ }).waitFor();
-  await workbench.page.locator('.terminal-wrapper.active .xterm').click();
-  await workbench.page.keyboard.type('sh go');
-  await workbench.page.keyboard.press('Enter');
+  await workbench.evaluate(({ window }) => window.activeTerminal!.sendText('sh go'));
 }
 
 it('records the programs of a terminal until that is turned off in the status bar', async ({ onTestFinished }) => {
@@ -71,4 +70,26 @@ it('attaches to a process, which keeps running after it is detached', async () =
   await workbench.takeScreenshot('attach');
   writeFileSync(join(workspace, 'enough'), '');
   expect((await program.ended).code).toBe(0);
+});
+
+it('shows a live run that was started from the command line, and takes a closer look at it', async () => {
+  await resetWindow(workbench);
+  rmSync(join(workspace, 'enough'));
+  const outside = start(workspace, process.execPath, [join(root, 'dist/cli.cjs'), 'run', '--quiet', '--level', 'watch', 'slow.ts']);
+  const listed = (await workbench.runs()).filter({ hasText: /slow\.ts.*recording/ });
+  await outside.output('round');
+  await workbench.execute('traceConcurrency.refreshRuns');
+  await listed.click();
+  const timeline = await workbench.timeline();
+  await timeline.locator('.status .recording', { hasText: /^recording/ }).waitFor();
+  await timeline.locator('.labels .row', { hasText: 'step' }).waitFor();
+  await timeline.getByRole('button', { name: /^Look closer/ }).click();
+  await timeline.locator('.labels .row', { hasText: 'main thread' }).click();
+  await timeline
+    .locator('.properties', { hasText: /level watch, sampled to 10\.0 ms, starting at .*; closer look on demand, starting at/ })
+    .waitFor();
+  await workbench.takeScreenshot('closer-look');
+  writeFileSync(join(workspace, 'enough'), '');
+  await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
+  expect((await outside.ended).code).toBe(0);
 });

@@ -1,11 +1,14 @@
-// The packaged extension in typical use: running programs, watching the timeline, themes, reloads and npm scripts.
+// The journey of tracing, live: a program is run, watched, stopped and run again. Each test goes on where the one before has ended.
 
-import { rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { isThorough, onlyThorough } from '../support/thorough.ts';
-import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { findProcesses } from '../support/vscode/processes.ts';
+import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
+import { closeEditors, configure, useSharedWorkbench, withoutTimeline, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -13,8 +16,8 @@ import { tracesIn } from '../support/vscode/workspaceFiles.ts';
 const themes = [
   ['Light Modern', 'vs', 'light'],
   ...onlyThorough(
-    ['Light High Contrast', 'hc-light', 'contrast-light'],
-    ['Dark High Contrast', 'hc-black', 'contrast-dark'],
+    ['Default High Contrast Light', 'hc-light', 'contrast-light'],
+    ['Default High Contrast', 'hc-black', 'contrast-dark'],
     ['Dark Modern', 'vs-dark', 'dark'],
   ),
 ] as const;
@@ -28,21 +31,19 @@ const callsOfStep = (timeline: Frame): Promise<string> => timeline.locator('.lab
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
 let workbench: Workbench;
+/** The server keeps the terminals of closed windows for a while. */
+let earlierTerminals: readonly number[] = [];
+const findTerminals = (): readonly number[] =>
+  findProcesses(workbench.server, 'terminalMain.cjs').filter((pid) => !earlierTerminals.includes(pid));
 useSharedWorkbench((shared) => {
   workbench = shared;
+  earlierTerminals = findTerminals();
 });
 
+const waitForOutput = (text: RegExp): Promise<void> =>
+  workbench.page.locator('.terminal-wrapper.active .xterm-rows', { hasText: text }).waitFor();
+
 describe('packaged extension', () => {
-  /** Runs a program that does not end by itself, unless it still runs. Resolves with its timeline when it shows lanes. */
-  const runSlow = async (): Promise<Frame> => {
-    if (await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).isVisible()) return workbench.timeline();
-    await closeEditors(workbench);
-    await workbench.open('slow.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
-    const timeline = await workbench.timeline();
-    await timeline.locator('.labels .row', { hasText: 'step' }).waitFor();
-    return timeline;
-  };
   /** Calls `read` until it returns the same value twice within a second. */
   const waitUntilStable = (read: () => Promise<string | null>, what: string): Promise<string> =>
     waitFor(async () => {
@@ -51,37 +52,59 @@ describe('packaged extension', () => {
       return before === (await read()) && before;
     }, what);
 
-  beforeEach(({ onTestFailed }) => {
-    onTestFailed(async () => {
-      // A program that still runs would also fail the next test.
-      writeFileSync(join(workspace, 'enough'), '');
-      await workbench.page.keyboard.press('Escape');
-      await workbench.page
-        .locator('.statusbar-item', { hasText: 'slow.ts' })
-        .waitFor({ state: 'detached' })
-        .finally(() => rmSync(join(workspace, 'enough')));
-    });
+  it('Ctrl+K F5 runs the current file, and shows its lanes while it runs', async () => {
+    await workbench.open('slow.ts');
+    for (const key of ['Control+K', 'F5']) await workbench.page.keyboard.press(key);
+    const timeline = await workbench.timeline();
+    const first = await callsOfStep(timeline);
+    expect(tracesIn(workspace)).toEqual([]);
+    await timeline.locator('.status .recording', { hasText: /^recording/ }).waitFor();
+    await waitFor(async () => (await callsOfStep(timeline)) !== first, 'more tasks');
+    // The second line of output opens the terminal.
+    await waitForOutput(/round\s\d+\s*round\s\d/);
+    await workbench.takeScreenshot('live');
   });
 
-  it('Run Current File shows the lanes of the program while it runs', async () => {
-    const earlier = tracesIn(workspace);
-    const timeline = await runSlow();
-    expect(tracesIn(workspace)).toEqual(earlier);
-    await timeline.locator('.status .recording', { hasText: /^recording/ }).waitFor();
-    const countTasks = (): Promise<string> => callsOfStep(timeline);
-    const first = await countTasks();
-    await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor();
-    await waitFor(async () => (await countTasks()) !== first, 'more tasks');
-    // The second line of output opens the terminal.
-    await workbench.page.locator('.terminal-wrapper').waitFor();
-    await workbench.takeScreenshot('live');
-    writeFileSync(join(workspace, 'enough'), '');
-    await waitFor(async () => tracesIn(workspace).length > earlier.length, 'the trace');
-    await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
+  it('a click in the status bar shows the hidden timeline, which has kept its time range and goes on growing', async () => {
+    const timeline = await workbench.timeline();
+    // Zooming in stops following the latest events.
+    await timeline.locator('.timeline').press('w');
+    const selectedRange = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');
+    // A file covers the timeline only if they share a group.
+    await workbench.page.locator('.editor-group-container.locked').waitFor();
+    await workbench.execute('workbench.action.joinAllGroups');
+    // Until the extension has unlocked the only group, VS Code opens a file in a new one.
+    await workbench.page.locator('.editor-group-container.locked').waitFor({ state: 'detached' });
+    await workbench.open('slow.ts');
+    await waitFor(async () => (await workbench.timelines()).length === 0, 'the timeline to be hidden');
+    await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).click();
+    const again = await workbench.timeline('.status .recording');
+    const shown = await callsOfStep(again);
+    await waitFor(async () => (await callsOfStep(again)) !== shown, 'more tasks');
+    expect(await visibleRange(again)).toBe(selectedRange);
+  });
+
+  it('Stop in the status bar ends the program, and keeps the terminal and its output', async () => {
+    await workbench.page.locator('.statusbar-item', { hasText: /^\s*Stop$/ }).click();
+    await workbench.timeline('.status .outcome:has-text("killed by SIGTERM")');
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
-    expect(await workbench.page.locator('.terminal-wrapper').count()).toBe(1);
-    await workbench.takeScreenshot('ended');
-    rmSync(join(workspace, 'enough'));
+    await waitForOutput(/round\s\d+\s*Program\sended\s\(SIGTERM\)/);
+    await workbench.takeScreenshot('stopped');
+  });
+
+  it('Ctrl+K L shows the latest timeline, where keys select a call and open its source', async () => {
+    const { page } = workbench;
+    await workbench.open('slow.ts');
+    await waitFor(async () => (await workbench.timelines()).length === 0, 'the timeline to be hidden');
+    for (const key of ['Control+K', 'L']) await page.keyboard.press(key);
+    const timeline = await workbench.timeline();
+    await workbench.execute('workbench.action.moveEditorToRightGroup');
+    await timeline.locator('.timeline').press('0');
+    await selectWithKeys(timeline, 'step');
+    await timeline.locator('.timeline').press('Enter');
+    await page.locator('.statusbar-item', { hasText: /^Ln [89], Col/ }).waitFor();
+    await workbench.execute('cursorTop');
+    await timeline.locator('.timeline').press('Escape');
   });
 
   it('a double-click on a slice or wait opens its source line', async () => {
@@ -134,117 +157,17 @@ describe('packaged extension', () => {
     });
   }
 
-  it('keeps the visible time range when its tab is hidden and shown again', async () => {
-    await closeEditors(workbench);
-    await workbench.command('Trace Concurrency: Open Latest Timeline');
-    const timeline = await workbench.timeline();
-    const whole = await visibleRange(timeline);
-    await timeline.locator('.timeline').focus();
-    for (let i = 0; i < 4; i++) await workbench.page.keyboard.press('w');
-    await expect.poll(() => visibleRange(timeline), pollOptions).not.toBe(whole);
-    // A timer of the page saves the view after the last change. A later timer with a longer delay runs after that one.
-    let before: string | null = '';
-    for (let now = await visibleRange(timeline); now !== before; now = await visibleRange(timeline)) {
-      before = now;
-      await timeline.locator('.timeline').evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 150))));
-    }
-    await workbench.open('report.ts');
-    await workbench.command('Trace Concurrency: Open Latest Timeline');
-    await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(before);
-  });
-
-  // A reload costs as much as ten other tests.
-  if (isThorough)
-    it('keeps the visible time range after a reload of the window', async () => {
-      const before = await visibleRange(await workbench.timeline());
-      await workbench.reload();
-      await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(before);
-    });
-
   it('Ctrl+Z goes back in the timeline, and F1 opens only the Command Palette', async () => {
     const timeline = await workbench.timeline();
-    const before = await visibleRange(timeline);
+    await timeline.locator('.timeline').press('w');
+    const before = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');
     await timeline.locator('.timeline').press('0');
     await expect.poll(() => visibleRange(timeline), pollOptions).not.toBe(before);
     await timeline.locator('.timeline').press('Control+z');
     await expect.poll(() => visibleRange(timeline), pollOptions).toBe(before);
-    await workbench.clearNotifications();
+    await timeline.locator('.timeline').press('F1');
+    await workbench.page.locator('.quick-input-widget input[type="text"]').press('Escape');
     expect(await timeline.getByRole('dialog').count()).toBe(0);
-  });
-
-  // test/ui/live.test.ts does the same without VS Code.
-  if (isThorough)
-    it('U pauses live updates, and U again resumes them', async () => {
-      const timeline = await runSlow();
-      await timeline.locator('.timeline').focus();
-      await workbench.page.keyboard.press('ArrowDown');
-      await workbench.page.keyboard.press('u');
-      await timeline.locator('.status .recording', { hasText: /^view frozen · recording/ }).waitFor();
-      const counts = (): Promise<string> => callsOfStep(timeline);
-      // Updates that were already on their way still arrive.
-      const pausedCounts = await waitUntilStable(counts, 'updates to pause');
-      await workbench.page.waitForTimeout(1000);
-      expect(await counts()).toBe(pausedCounts);
-      await workbench.takeScreenshot('paused');
-      await timeline.locator('.timeline').focus();
-      await workbench.page.keyboard.press('u');
-      await waitFor(async () => (await counts()) !== pausedCounts, 'more tasks');
-    });
-
-  it('keeps the visible time range of a live trace when its tab is hidden and shown again', async () => {
-    const timeline = await runSlow();
-    // Zooming in stops following the latest events.
-    await timeline.locator('.timeline').focus();
-    for (let i = 0; i < 4; i++) await workbench.page.keyboard.press('w');
-    const counts = async (): Promise<string> => callsOfStep(await workbench.timeline());
-    const selectedRange = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');
-    const earlier = await counts();
-    // A file covers the timeline only if they share a group.
-    await workbench.page.locator('.editor-group-container.locked').waitFor();
-    await workbench.command('View: Join All Editor Groups');
-    // Until the extension has unlocked the only group, VS Code opens a file in a new one.
-    await workbench.page.locator('.editor-group-container.locked').waitFor({ state: 'detached' });
-    await workbench.open('report.ts');
-    await waitFor(async () => (await workbench.timelines()).length === 0, 'the timeline to be hidden');
-    await workbench.page.locator('.tab', { hasText: 'Timeline: ' }).click();
-    await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(selectedRange);
-    await waitFor(async () => (await counts()) !== earlier, 'the tasks recorded meanwhile');
-    await (await workbench.timeline()).locator('.status .recording', { hasText: /recording/ }).waitFor();
-    const shown = await counts();
-    await waitFor(async () => (await counts()) !== shown, 'more tasks');
-    expect(await visibleRange(await workbench.timeline())).toBe(selectedRange);
-  });
-
-  it('a click in the status bar shows the timeline of the running program, and Stop beside it ends the program', async () => {
-    await runSlow();
-    await closeEditors(workbench);
-    await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).click();
-    const timeline = await workbench.timeline();
-    await timeline.locator('.status .recording', { hasText: /recording/ }).waitFor();
-    await workbench.page.locator('.statusbar-item', { hasText: /^\s*Stop$/ }).click();
-    await timeline.locator('.status .outcome', { hasText: 'killed by SIGTERM' }).waitFor();
-    await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
-  });
-
-  it('the Runs view shows which runs were stopped', async () => {
-    await workbench.page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').click();
-    const rows = workbench.page.locator('.sidebar .monaco-list-row');
-    await rows.nth(1).waitFor();
-    await expect.poll(() => rows.allInnerTexts()).toEqual(tracesIn(workspace).map(() => expect.stringContaining('slow.ts')));
-    await expect.poll(() => rows.first().getAttribute('aria-label')).toContain('stopped');
-    expect(await rows.last().getAttribute('aria-label')).not.toMatch(/failed|stopped/);
-    await workbench.takeScreenshot('runs');
-  });
-
-  it('Run npm Script runs the selected script', async () => {
-    await closeEditors(workbench);
-    await workbench.command('Trace Concurrency: Run npm Script');
-    await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'greet' }).click();
-    await waitFor(async () => tracesIn(workspace).some((name) => name.endsWith('greet.ctrace')), 'the trace');
-    const timeline = await workbench.timeline();
-    await timeline.locator('.run-title', { hasText: 'npm run greet' }).waitFor();
-    await timeline.locator('.status .counts', { hasText: '2 processes' }).waitFor();
-    await workbench.takeScreenshot('npm-script');
   });
 
   it('the timeline page can’t make network requests, not even to the VS Code server', async () => {
@@ -265,4 +188,92 @@ describe('packaged extension', () => {
     expect(reached).toEqual(['nothing', 'nothing']);
     expect(workbench.blockedRequests.filter((address) => /trace-concurrency|ctrace/.test(address))).toEqual([]);
   });
+
+  it('the next run replaces the terminal and the timeline, and its error stays in view above its findings', async () => {
+    writeFileSync(join(workspace, 'slow.ts'), "setTimeout(() => {\n  throw new Error('out of stock');\n});\n");
+    await workbench.execute('workbench.action.focusFirstEditorGroup');
+    await workbench.command('Trace Concurrency: Run Current File with Timeline');
+    await waitForOutput(
+      /Error:\sout\sof\sstock.*Node\.js\sv[\d.]+\s*error:.*stock\s*slow\.ts:2\s\(uncaught-exception\)\s*Program\sended\s\(1\)/s,
+    );
+    await workbench.timeline('.findings:has-text("out of stock")');
+    const tabs = workbench.page.locator('.tab .label-name', { hasText: /Timeline|ctrace/ });
+    await expect.poll(() => tabs.allInnerTexts()).toEqual([expect.stringMatching(/^Timeline: slow\.ts \(\d+:\d\d/)]);
+    await expect.poll(findTerminals).toHaveLength(1);
+    await workbench.takeScreenshot('replaced');
+  });
+
+  it('a program that prints nothing opens no terminal and unfolds no folder, until it fails', async () => {
+    const { page } = workbench;
+    await configure(workbench, withoutTimeline);
+    await workbench.execute('workbench.action.closePanel');
+    const program = `import { existsSync, writeFileSync } from 'node:fs';
+setTimeout(() => writeFileSync('started', ''), 500);
+setInterval(() => existsSync('enough') && process.exit(3), 50);\n`;
+    writeFileSync(join(workspace, 'slow.ts'), program);
+    await page.locator('.view-line', { hasText: 'existsSync' }).first().waitFor();
+    // With the focus in the timeline, the command takes the source that is visible.
+    await page.locator('.tab', { hasText: 'Timeline: ' }).click();
+    await workbench.execute('traceConcurrency.runCurrentFile');
+    await waitFor(() => existsSync(join(workspace, 'started')), 'the program');
+    await (await workbench.findInExplorer('slow.ts')).waitFor();
+    const unfolded = await page.locator('.explorer-folders-view .monaco-list-row', { hasText: '.ctrace' }).count();
+    expect({ unfolded, hasPanel: await page.locator('.part.panel').isVisible() }).toEqual({ unfolded: 0, hasPanel: false });
+    writeFileSync(join(workspace, 'enough'), '');
+    await waitForOutput(/Program\sended\s\(3\)/);
+    expect(await page.locator('.terminal-wrapper .xterm.focus').count()).toBe(0);
+  });
+
+  it('Run npm Script runs the selected script', async () => {
+    await workbench.command('Trace Concurrency: Run npm Script');
+    await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'greet' }).click();
+    const name = await waitFor(() => tracesIn(workspace).find((each) => each.endsWith('greet.ctrace')), 'the trace');
+    const { header, lanes } = loadTrace(join(workspace, '.trace-concurrency', name)).trace;
+    expect(header.command.join(' ')).toBe('npm run greet');
+    expect(lanes.filter(({ kind }) => kind === 'process')).toHaveLength(2);
+  });
+
+  it('the Runs view shows which runs have failed and which were stopped', async () => {
+    const rows = await workbench.runs();
+    const states = () => rows.evaluateAll((all) => all.map((row) => /recording|failed|stopped/.exec(row.ariaLabel!)?.[0] ?? ''));
+    await expect.poll(states).toEqual(['', 'failed', 'failed', 'stopped']);
+    await workbench.takeScreenshot('runs');
+  });
+
+  it('Run the Sample in the walkthrough shows a timeline beside it, and its run and findings in Runs, and completes its steps', async ({
+    onTestFinished,
+  }) => {
+    const { page, server } = workbench;
+    // Other test files expect no runs in the shared window.
+    onTestFinished(() =>
+      rmSync(join(server.home, 'data/User/globalStorage/trace-concurrency.trace-concurrency/sample'), { recursive: true }),
+    );
+    await configure(workbench, {});
+    await closeEditors(workbench);
+    await workbench.begin('welcome.showAllWalkthroughs');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Get Started with Trace Concurrency' }).click();
+    await page.locator('.getting-started-step[data-step-id$="#run"]').click();
+    // Only the user's own program has run so far.
+    await page.locator('.complete[data-done-step-id$="#own"]').waitFor();
+    expect(await page.locator('.complete[data-done-step-id$="#run"]').count()).toBe(0);
+    const button = page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Run the Sample' });
+    await button.click();
+    const timeline = await workbench.timeline('.findings:has-text("never settled")');
+    await (await workbench.runs()).filter({ hasText: /crawler\.ts.*\d finding/ }).waitFor();
+    expect(await page.locator('.gettingStartedContainer').isVisible()).toBe(true);
+    await waitForOutput(/never-settled.*Program\sended/s);
+    await timeline.locator('.findings .covering').first().click();
+    for (const step of ['run', 'read', 'own']) await page.locator(`.complete[data-done-step-id$="#${step}"]`).waitFor();
+    await workbench.takeScreenshot('walkthrough');
+  });
+
+  // A reload costs as much as ten other tests.
+  if (isThorough)
+    it('keeps the visible time range after a reload of the window', async () => {
+      const timeline = await workbench.timeline();
+      await timeline.locator('.timeline').press('w');
+      const before = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');
+      await workbench.reload();
+      await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(before);
+    });
 });

@@ -54,20 +54,11 @@ export function recordBlockedRequests(page: Page): readonly string[] {
 export interface WorkbenchOptions {
   /** Path of a folder or of a `.code-workspace` file; null for an empty window. */
   readonly workspace: string | null;
-  /** Folder of an extension to load without packaging it. */
-  readonly development?: string | undefined;
-  /** Bundle of the tests to run in the extension host. */
-  readonly tests?: string | undefined;
 }
 
 /** Returns the URL that opens a workbench on `server`. */
-export function workbenchAddress(server: Server, { workspace, development, tests }: WorkbenchOptions): string {
-  const remote = (path: string): string => `vscode-remote://${server.authority}${encodeURI(path)}`;
-  const payload: readonly (readonly [string, string])[] = [
-    ...(development === undefined ? [] : [['extensionDevelopmentPath', remote(development)] as const]),
-    ...(tests === undefined ? [] : [['extensionTestsPath', remote(tests)] as const]),
-    ['skipWelcome', 'true'],
-  ];
+export function workbenchAddress(server: Server, { workspace }: WorkbenchOptions): string {
+  const payload = [['skipWelcome', 'true']];
   const kind = workspace?.endsWith('.code-workspace') ? 'workspace' : 'folder';
   const opened = workspace === null ? 'ew=true' : `${kind}=${encodeURIComponent(workspace)}`;
   return `${server.url}/?${opened}&payload=${encodeURIComponent(JSON.stringify(payload))}`;

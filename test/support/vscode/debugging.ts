@@ -1,20 +1,23 @@
 // Drives the debugger of VS Code: sets breakpoints and picks from lists.
 
-import { waitFor } from './waitFor.ts';
+import type { TabInputText } from 'vscode';
 import type { Workbench } from './workbench.ts';
 
-/** Toggles a breakpoint in the first editor. With a column, adds an inline breakpoint. */
-export async function toggleBreakpoint({ page }: Workbench, line: number, column?: number): Promise<void> {
-  // Try again, because an editor that was just opened may still take the focus.
-  await waitFor(async () => {
-    await page.locator('.part.editor .tab').first().click();
-    await page.keyboard.press('Control+G');
-    await page.locator('.quick-input-widget input[type="text"]').fill(`:${line}:${column ?? 1}`, { timeout: 5000 });
-    await page.keyboard.press('Enter');
-    await page.locator('.statusbar-item', { hasText: `Ln ${line}, Col ${column ?? 1}` }).waitFor({ timeout: 5000 });
-    return true;
-  }, `line ${line}`);
-  await page.keyboard.press(column === undefined ? 'F9' : 'Shift+F9');
+/** Toggles a breakpoint in the first editor, and activates it. With a column, adds an inline breakpoint. */
+export function toggleBreakpoint(workbench: Workbench, line: number, column = 1): Promise<void> {
+  return workbench.evaluate(
+    async (vscode, row, character) => {
+      const { uri } = vscode.window.tabGroups.all[0].tabs[0].input as TabInputText;
+      const existing = vscode.debug.breakpoints.filter(
+        (each) => each instanceof vscode.SourceBreakpoint && each.location.range.start.line === row,
+      );
+      if (existing.length > 0) vscode.debug.removeBreakpoints(existing);
+      else vscode.debug.addBreakpoints([new vscode.SourceBreakpoint(new vscode.Location(uri, new vscode.Position(row, character)))]);
+      await vscode.window.showTextDocument(uri, { viewColumn: vscode.ViewColumn.One });
+    },
+    line - 1,
+    column - 1,
+  );
 }
 
 /** Selects an item of the open quick pick. */

@@ -1,9 +1,9 @@
 // Starts an isolated code-server for tests: VS Code with an extension host, its own settings, and only local connections.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join, resolve } from 'node:path';
+import { basename, delimiter, join, resolve } from 'node:path';
 import { freePort } from '../freePort.ts';
 
 export const root = resolve(import.meta.dirname, '../../..');
@@ -25,15 +25,13 @@ export interface Server {
 export interface ServerOptions {
   /** Whether VS Code has only those built-in extensions that the tests need. The others would take most of its CPU time. */
   readonly hasFewExtensions?: boolean;
-  /** Path of a packaged extension to install. */
+  /** Path of a packaged extension to install, or of the folder in which another server has installed it. */
   readonly extension?: string;
   /** Display language, such as `es`. Affects only extensions, because VS Code's own translations are not installed. */
   readonly language?: string;
   readonly settings?: Readonly<Record<string, unknown>>;
   /** Entries of keybindings.json. */
   readonly keybindings?: readonly object[];
-  /** Whether the page can start tests in the extension host. */
-  readonly testDriver?: boolean;
   /** Whether the walkthrough opens after an installation. */
   readonly opensWalkthrough?: boolean;
   /** Whether workspace trust is enabled. */
@@ -85,7 +83,9 @@ export async function startServer(options: ServerOptions = {}): Promise<Server> 
   writeFileSync(join(home, 'data', 'Machine', 'settings.json'), JSON.stringify(machineSettings));
   if (options.language !== undefined) writeLanguagePack(join(home, 'data'), options.language);
   if (options.hasFewExtensions === true) linkNeededExtensions(builtInFolderOf(home));
-  if (options.extension !== undefined) installExtension(home, options.extension);
+  const { extension } = options;
+  if (extension?.endsWith('.vsix')) installExtension(home, extension);
+  else if (extension !== undefined) cpSync(extension, join(home, 'extensions', basename(extension)), { recursive: true });
   const log = join(home, 'server.log');
   const output = openSync(log, 'w');
   const child = spawn(node, [codeServer, ...serverArguments(home, port, options)], {
@@ -105,13 +105,17 @@ export async function startServer(options: ServerOptions = {}): Promise<Server> 
   throw new Error(`code-server did not respond:\n${logText}`);
 }
 
-function serverArguments(home: string, port: number, { testDriver, trust, language, hasFewExtensions }: ServerOptions): readonly string[] {
+export function installedFolderOf({ home }: Server): string {
+  const extensions = join(home, 'extensions');
+  return join(extensions, readdirSync(extensions).find((name) => name.startsWith('trace-concurrency'))!);
+}
+
+function serverArguments(home: string, port: number, { trust, language, hasFewExtensions }: ServerOptions): readonly string[] {
   return [
     ...['--config', join(home, 'config.yaml'), '--bind-addr', `127.0.0.1:${port}`, '--auth', 'none'],
     ...['--disable-telemetry', '--disable-update-check', '--disable-getting-started-override', '--disable-proxy', '--ignore-last-opened'],
     ...['--vscode-option', 'disable-websocket-compression'],
     ...(trust === true ? [] : ['--disable-workspace-trust']),
-    ...(testDriver === true ? ['--vscode-option', 'enable-smoke-test-driver'] : []),
     ...(hasFewExtensions === true ? ['--vscode-option', `builtin-extensions-dir=${builtInFolderOf(home)}`] : []),
     ...(language === undefined ? [] : ['--locale', language]),
     ...foldersIn(home),
@@ -129,7 +133,7 @@ function builtInFolderOf(home: string): string {
 function linkNeededExtensions(folder: string): void {
   mkdirSync(folder);
   for (const name of neededExtensions) symlinkSync(join(modules, 'code-server/lib/vscode/extensions', name), join(folder, name));
-  symlinkSync(join(root, 'test/fixtures/testController'), join(folder, 'testController'));
+  for (const name of ['driver', 'testController']) symlinkSync(join(root, 'test/fixtures', name), join(folder, name));
 }
 
 /** Registers an empty language pack, because VS Code ignores a display language without one. */

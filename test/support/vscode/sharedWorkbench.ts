@@ -2,24 +2,24 @@
 
 import { randomUUID } from 'node:crypto';
 import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { packExtension } from './packedExtension.ts';
+import { type FirstSight, installInWindow } from './installInWindow.ts';
 import { findProcesses } from './processes.ts';
 import { root } from './server.ts';
+import { newProjectPath } from './stored.ts';
 import { waitFor } from './waitFor.ts';
 import { openWorkbench, type Workbench } from './workbench.ts';
 
 /** The folder that the shared window has opened. */
-export const workspace: string = join(tmpdir(), `workspace-${randomUUID().slice(0, 8)}`);
+export const workspace: string = newProjectPath();
 const settingsFile = join(workspace, '.vscode/settings.json');
 
-const closeKey = 'F6';
-const resetKey = 'F7';
-/** Runs the current file wherever the focus is, as a button of the walkthrough or the Runs view does. */
-export const runKey = 'F3';
-/** The last command shows that the others have finished. */
+/** Settings for a test that does not look at the timeline of its runs, which costs more than the run itself. */
+export const withoutTimeline = { 'traceConcurrency.openTimeline': 'never' };
+
+let firstSight: FirstSight;
+
 const resetCommands = [
   'workbench.action.debug.stop',
   'workbench.action.terminal.killAll',
@@ -32,26 +32,23 @@ const resetCommands = [
   'traceConcurrency.closeFaults',
   'traceConcurrency.refreshRuns',
   'notifications.clearAll',
-  'workbench.files.action.refreshFilesExplorer',
-  'workbench.action.gotoLine',
+  'workbench.files.action.focusFilesExplorer',
+  'workbench.files.action.collapseExplorerFolders',
 ];
 
 // biome-ignore lint/correctness/noEmptyPattern: vitest reads the dependencies of a fixture from this pattern.
 const hooks = test.extend('workbench', { scope: 'worker' }, async ({}, { onCleanup }) => {
   restoreFiles();
   writeFileSync(settingsFile, '{}');
-  const keybindings = [
-    { key: closeKey, command: 'workbench.action.closeAllEditors' },
-    { key: runKey, command: 'traceConcurrency.runCurrentFile' },
-    { key: resetKey, command: 'runCommands', args: { commands: resetCommands } },
-  ];
-  // A heap snapshot would cost up to 2 s for each program that is stopped. The other windows keep it.
+  // A heap snapshot would cost up to 2 s for each program that is stopped. secondWindow.test.ts turns it on.
   const settings = { 'workbench.colorTheme': 'Dark Modern', 'traceConcurrency.heapSnapshot': false };
-  const workbench = await openWorkbench(workspace, { extension: packExtension(), keybindings, settings });
+  const workbench = await openWorkbench(workspace, { opensWalkthrough: true, settings });
   onCleanup(async () => {
     await workbench.stop();
     rmSync(workspace, { recursive: true, force: true });
   });
+  firstSight = await installInWindow(workbench, 'report.ts');
+  await resetWindow(workbench);
   return workbench;
 });
 
@@ -59,11 +56,11 @@ const hooks = test.extend('workbench', { scope: 'worker' }, async ({}, { onClean
  * Calls `prepare` with the shared window before the tests of this file. Call it at the top level of the file.
  * The window has no editors, terminals, breakpoints or runs, and {@link workspace} has the files of test/fixtures/workspace.
  */
-export function useSharedWorkbench(prepare: (workbench: Workbench) => void | Promise<void>): void {
+export function useSharedWorkbench(prepare: (workbench: Workbench, firstSight: FirstSight) => void | Promise<void>): void {
   let shared: Workbench;
   hooks.beforeAll(({ workbench }) => {
     shared = workbench;
-    return prepare(workbench);
+    return prepare(workbench, firstSight);
   });
   hooks.beforeEach(({ task, onTestFailed }) =>
     onTestFailed(async () => {
@@ -75,21 +72,24 @@ export function useSharedWorkbench(prepare: (workbench: Workbench) => void | Pro
   hooks.afterAll(({ workbench }) => resetWorkbench(workbench));
 }
 
-/** Replaces the settings of the workspace, and waits until the title of the window shows that they apply. */
-export async function configure({ page }: Workbench, settings: Readonly<Record<string, unknown>>): Promise<void> {
+/** Replaces the settings of the workspace, and waits until they have reached the extensions. */
+export async function configure(workbench: Workbench, settings: Readonly<Record<string, unknown>>): Promise<void> {
   const title = randomUUID();
   writeFileSync(settingsFile, JSON.stringify({ ...settings, 'window.title': title }));
-  await waitFor(async () => (await page.title()).includes(title), 'the settings to apply');
+  const readTitle = (): Promise<unknown> => workbench.evaluate((vscode) => vscode.workspace.getConfiguration('window').get('title'));
+  await waitFor(async () => (await readTitle()) === title, 'the settings to apply');
 }
 
-/** With a key, because the Command Palette takes more CPU time than closing the editors. */
-export async function closeEditors({ page }: Workbench): Promise<void> {
-  // Try again, because a terminal or a timeline may take the focus, and the key with it.
-  await waitFor(async () => {
-    await page.locator('.part.statusbar').press(closeKey);
-    await page.locator('.part.editor .tab').first().waitFor({ state: 'detached', timeout: 5000 });
-    return true;
-  }, 'the editors to close');
+export function closeEditors(workbench: Workbench): Promise<void> {
+  return workbench.execute('workbench.action.closeAllEditors');
+}
+
+/** Runs a file of the workspace without opening it. Does not wait for its start. */
+export function runFile(workbench: Workbench, name: string, folder: string = workspace): Promise<void> {
+  return workbench.evaluate(
+    ({ commands, Uri }, path) => void commands.executeCommand('traceConcurrency.runCurrentFile', Uri.file(path)),
+    join(folder, name),
+  );
 }
 
 /** Restores the state that {@link useSharedWorkbench} describes. */
@@ -102,16 +102,10 @@ async function resetWorkbench(workbench: Workbench): Promise<void> {
   await resetWindow(workbench);
 }
 
-/** Closes all editors, terminals and notifications, and makes the Explorer and the Runs view read the disk again. */
-export async function resetWindow({ page }: Workbench): Promise<void> {
-  await page.keyboard.press('Escape');
-  // Try again, because a terminal or a timeline may take the focus, and the key with it.
-  await waitFor(async () => {
-    await page.locator('.part.statusbar').press(resetKey);
-    await page.locator('.quick-input-widget').waitFor({ timeout: 10_000 });
-    return true;
-  }, 'editors and terminals to close');
-  await page.keyboard.press('Escape');
+/** Closes all editors, terminals and notifications, makes the Runs view read the disk again, and shows the Explorer. */
+export async function resetWindow(workbench: Workbench): Promise<void> {
+  await workbench.page.keyboard.press('Escape');
+  await workbench.execute(...resetCommands);
 }
 
 function restoreFiles(): void {

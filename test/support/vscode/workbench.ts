@@ -1,27 +1,27 @@
 // Drives VS Code as a user does: command palette, editors, menus, dialogs, themes and timelines.
 
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BrowserContext, Frame, Locator, Page } from 'playwright-core';
 import { type Look, launchBrowser, recordBlockedRequests, workbenchAddress } from './browser.ts';
+import { createDriver, type Driver, driverSocketOf } from './driver.ts';
 import { leanSettings } from './leanWindow.ts';
 import { root, type Server, type ServerOptions, startServer } from './server.ts';
 import { waitFor } from './waitFor.ts';
 
-export interface Workbench {
+export interface Workbench extends Driver {
   readonly page: Page;
   /** URLs of blocked requests to other machines. */
   readonly blockedRequests: readonly string[];
   readonly server: Server;
-  /** Runs a command by its title in the command palette. */
+  /** Runs a command by its title in the command palette, which shows that it is offered. `execute` is cheaper. */
   command(title: string): Promise<void>;
-  /** Opens a workspace file by its name, and waits until it is the active editor. */
-  open(name: string): Promise<void>;
   /** Waits for a timeline that shows `selector`. */
   timeline(selector?: string): Promise<Frame>;
   /** Returns the visible timelines. */
   timelines(): Promise<readonly Frame[]>;
-  /** Selects a color theme by its label and waits for `kind`, the CSS class of the workbench. */
-  theme(label: string, kind: string): Promise<void>;
+  /** Sets a color theme by its id and waits for `kind`, the CSS class of the workbench. */
+  theme(id: string, kind: string): Promise<void>;
   /** Selects an item of the context menu of `target`. */
   chooseFromMenu(target: Locator, item: string): Promise<void>;
   /** Opens the Runs view, and selects an item of the menu in its title. */
@@ -71,28 +71,22 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
   await page.goto(workbenchAddress(server, { workspace }));
   await page.locator(`.monaco-workbench ${loaded}`).first().waitFor();
 
+  const socket = driverSocketOf(server, workspace);
+  const driver = createDriver(socket);
   const input = page.locator('.quick-input-widget input[type="text"]');
-  // The title of a timeline contains the name of its program.
-  const rowOf = (text: string): Locator =>
-    page.locator('.quick-input-list .monaco-list-row', { hasText: text, hasNotText: `Timeline: ${text} (` }).first();
-  const closed = (): Promise<void> => page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
+  const rowOf = (text: string): Locator => page.locator('.quick-input-list .monaco-list-row', { hasText: text }).first();
   const shortTimeout = { timeout: 5000 };
 
-  /**
-   * Selects an item in the quick input that `key` opens. Tries again until it succeeds, because the list does not update for new
-   * files and commands, and closes when another element takes the focus.
-   */
-  const pickQuickInput = (key: string, prefix: string, text: string): Promise<true> =>
-    waitFor(async () => {
-      if (!(await input.isVisible())) await page.keyboard.press(key);
-      else await input.fill(prefix, shortTimeout);
-      await input.fill(prefix + text, shortTimeout);
-      await rowOf(text).click(shortTimeout);
-      return true as const;
-    }, `${prefix}${text} in the quick input`);
-
   const command = async (title: string): Promise<void> => {
-    await pickQuickInput('F1', '>', title);
+    // Try again, because the list does not update for new commands, and closes when another element takes the focus.
+    await waitFor(async () => {
+      await driver.evaluate(async ({ commands }, text) => {
+        await commands.executeCommand('workbench.action.closeQuickOpen');
+        await commands.executeCommand('workbench.action.quickOpen', text);
+      }, `>${title}`);
+      await rowOf(title).click(shortTimeout);
+      return true;
+    }, `${title} in the palette`);
     // The command may open a list or a file dialog in the same element, before the palette was seen to close.
     await waitFor(
       async () => !(await input.isVisible()) || !(await input.inputValue(shortTimeout)).startsWith('>'),
@@ -141,26 +135,11 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
     blockedRequests,
     server,
     command,
-    async open(name) {
-      // The list loses a click if it closes at that moment, because a timeline takes the focus.
-      await waitFor(async () => {
-        await pickQuickInput('Control+P', '', name);
-        await closed();
-        await page.locator(`.tab.active[data-resource-name="${name}"]`).first().waitFor(shortTimeout);
-        return true;
-      }, `the tab of ${name}`);
-      // The tab comes first. Until the text is there, a command does not find it as the active file.
-      const editor = `.editor-group-container.active .monaco-editor[data-uri$="/${encodeURIComponent(name)}"]`;
-      if (!name.endsWith('.ctrace')) await page.locator(editor).waitFor();
-    },
+    ...driver,
     timeline: (selector = '.view:not([aria-busy])') => waitFor(async () => (await timelines(selector))[0], `a timeline with ${selector}`),
     timelines: () => timelines(),
-    async theme(label, kind) {
-      await pickQuickInput('F1', '>', 'Preferences: Color Theme');
-      await page.locator('.quick-input-widget input[placeholder*="Color Theme"]').waitFor();
-      await page.keyboard.type(label);
-      await rowOf(label).waitFor();
-      await page.keyboard.press('Enter');
+    async theme(id, kind) {
+      await driver.evaluate((vscode, theme) => vscode.workspace.getConfiguration('workbench').update('colorTheme', theme, false), id);
       await page.locator(`.monaco-workbench.${kind}`).waitFor();
     },
     chooseFromMenu: (target, item) => choose(target, item, 'right'),
@@ -193,7 +172,7 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
       await notification.waitFor();
       return notification;
     },
-    clearNotifications: () => command('Notifications: Clear All Notifications'),
+    clearNotifications: () => driver.execute('notifications.clearAll'),
     async runs() {
       const view = page.locator('.sidebar .composite.title', { hasText: 'Trace Concurrency' });
       await waitFor(async () => {
@@ -204,13 +183,15 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
       return page.locator('.sidebar .monaco-list-row');
     },
     async findInExplorer(name) {
-      await command('File: Focus on Files Explorer');
-      return page.locator('.explorer-folders-view .monaco-list-row', { hasText: name }).first();
+      await driver.execute('workbench.files.action.focusFilesExplorer');
+      return page.locator('.explorer-folders-view .monaco-list-row', { has: page.getByText(name, { exact: true }) }).first();
     },
     async reload() {
       // A reload by the browser would not give the workbench time to save its state.
       const loaded = page.waitForEvent('load');
       await command('Developer: Reload Window');
+      // The old extension host can still answer for a while.
+      rmSync(socket, { force: true });
       await loaded;
       await page
         .locator('.monaco-workbench .part.sidebar .monaco-list-row, .monaco-workbench .part.sidebar .welcome-view')

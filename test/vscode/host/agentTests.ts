@@ -16,7 +16,7 @@ async function invoke({ vscode }: HostTestContext, name: string, input: object):
   return content.map((part) => (part instanceof vscode.LanguageModelTextPart ? part.value : '')).join('');
 }
 
-/** These run last, because they turn on the AI features of VS Code. In tests, it confirms each call without a dialog. */
+/** These run last, because they turn on the AI features of VS Code. */
 export const agentTests: readonly HostTest[] = [
   {
     name: 'language model tools record a program with the settings, and answer questions about it',
@@ -33,7 +33,7 @@ export const agentTests: readonly HostTest[] = [
     name: 'VS Code starts the MCP server in the workspace and calls its tools',
     async run(context) {
       const { vscode } = context;
-      await vscode.workspace.getConfiguration('chat').update('disableAIFeatures', false, vscode.ConfigurationTarget.Global);
+      await vscode.workspace.getConfiguration('chat').update('disableAIFeatures', false, vscode.ConfigurationTarget.Workspace);
       const tool = await waitFor(async () => {
         await vscode.commands.executeCommand('workbench.mcp.startServer', '*');
         return vscode.lm.tools.find(({ name }) => /^mcp_trace.*_findings$/.test(name));

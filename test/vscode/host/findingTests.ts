@@ -123,13 +123,13 @@ export const findingTests: readonly HostTest[] = [
     async run(context) {
       const { vscode } = context;
       await vscode.commands.executeCommand('workbench.action.closeAllEditors');
-      await withSettings(context, { openTimeline: 'never', findings: 'afterwards' }, async () => {
+      await withSettings(context, { findings: 'afterwards' }, async () => {
         await runProgram(context, 'wrong.ts');
         await waitForProblems(context, 3, 'the problems of the second run');
         assert.deepEqual(describeProblems(problemsOf(context, 'wrong.ts')), expectedProblems);
         assert.deepEqual(timelineTabs(context), []);
       });
-      await withSettings(context, { openTimeline: 'never', findings: 'never' }, async () => {
+      await withSettings(context, { findings: 'never' }, async () => {
         await runProgram(context, 'wrong.ts');
         assert.deepEqual(problemsOf(context, 'wrong.ts'), []);
       });
@@ -141,24 +141,22 @@ export const findingTests: readonly HostTest[] = [
     async run(context) {
       const { vscode, workspace } = context;
       writeFileSync(join(workspace, 'enough'), '');
-      await withSettings(context, { openTimeline: 'never' }, async () => {
-        const trace = await runProgram(context, 'wrong.ts');
-        await waitForProblems(context, 3, 'the problems');
-        const shortDelay = (): Promise<void> => new Promise((resume) => setTimeout(resume, 500));
-        // VS Code starts watching the folder with a delay, and ignores files that exist only briefly. Create and delete the
-        // trace until it has noticed.
-        await waitFor(async () => {
-          writeFileSync(trace, '');
-          await shortDelay();
-          rmSync(trace);
-          await shortDelay();
-          return problemsOf(context, 'wrong.ts').length === 0;
-        }, 'the end of the problems');
-        await runProgram(context, 'wrong.ts');
-        await waitForProblems(context, 3, 'the problems of the next run');
-        await vscode.commands.executeCommand('traceConcurrency.clearFindings');
-        assert.deepEqual(problemsOf(context, 'wrong.ts'), []);
-      });
+      const trace = await runProgram(context, 'wrong.ts');
+      await waitForProblems(context, 3, 'the problems');
+      const shortDelay = (): Promise<void> => new Promise((resume) => setTimeout(resume, 500));
+      // VS Code starts watching the folder with a delay, and ignores files that exist only briefly. Create and delete the
+      // trace until it has noticed.
+      await waitFor(async () => {
+        writeFileSync(trace, '');
+        await shortDelay();
+        rmSync(trace);
+        await shortDelay();
+        return problemsOf(context, 'wrong.ts').length === 0;
+      }, 'the end of the problems');
+      await runProgram(context, 'wrong.ts');
+      await waitForProblems(context, 3, 'the problems of the next run');
+      await vscode.commands.executeCommand('traceConcurrency.clearFindings');
+      assert.deepEqual(problemsOf(context, 'wrong.ts'), []);
     },
   },
   {
@@ -176,9 +174,7 @@ export const findingTests: readonly HostTest[] = [
         cwd: outside,
         env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
       });
-      await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(trace));
-      await waitFor(() => timelineTabs(context).includes(trace), 'the timeline');
-      await vscode.commands.executeCommand('traceConcurrency.showFindings');
+      await vscode.commands.executeCommand('traceConcurrency.showFindings', { kind: 'run', run: { file: trace } });
       const found = vscode.languages.getDiagnostics().filter(([, list]) => list.some((problem) => problem.source === source));
       assert.deepEqual(
         found.filter(([uri]) => uri.fsPath !== trace),

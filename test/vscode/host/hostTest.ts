@@ -1,4 +1,4 @@
-// Interfaces of tests that run inside the extension host, and of the report that they write.
+// The interface and the helpers of tests that run inside the extension host.
 
 import type * as Vscode from 'vscode';
 
@@ -14,19 +14,6 @@ export interface HostTest {
   /** Set if only `npm run soak -- thorough` runs it. */
   readonly isVariant?: true;
   run(context: HostTestContext): Promise<void>;
-}
-
-export interface HostResult {
-  readonly name: string;
-  /** Stack of the error, or null if the test passed. */
-  readonly error: string | null;
-  readonly ms: number;
-}
-
-export interface HostReport {
-  readonly vscode: string;
-  readonly node: string;
-  readonly results: readonly HostResult[];
 }
 
 /** Calls `poll` until it returns a value other than null, undefined or false. @throws Error after `forMs` */

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { manifestFileName } from '../../../src/model/contract/launch.ts';
 import { readRun } from '../../../src/model/stored/recordedRun.ts';
-import { type HostTest, type HostTestContext, waitFor, withSettings } from './hostTest.ts';
+import { type HostTest, type HostTestContext, waitFor } from './hostTest.ts';
 
 const id = 'trace-concurrency.trace-concurrency';
 const viewType = 'traceConcurrency.timeline';
@@ -67,23 +67,6 @@ export const hostTests: readonly HostTest[] = [
       assert.deepEqual(manifest.ended && { code: manifest.ended.code, signal: manifest.ended.signal }, { code: 0, signal: null });
       assert.equal(manifest.command[0], join(context.workspace, 'two words.ts'));
       assert.equal(loadTrace(trace).trace.threads.length, 1);
-    },
-  },
-  {
-    name: 'opens the timeline while the program runs',
-    isVariant: true,
-    async run(context) {
-      await withSettings(context, { openTimeline: 'whileRunning' }, async () => {
-        const running = runProgram(context, 'slow.ts');
-        await waitFor(() => timelineTabs(context).some((path) => path.endsWith('slow.ctrace')), 'the tab');
-        assert.equal(
-          timelineTabs(context).some((path) => existsSync(path) && path.endsWith('slow.ctrace')),
-          false,
-          'the trace does not exist yet',
-        );
-        writeFileSync(join(context.workspace, 'enough'), '');
-        await running;
-      });
     },
   },
   {
@@ -160,17 +143,6 @@ export const hostTests: readonly HostTest[] = [
       assert.deepEqual([...tracesIn(workspace)].sort(), [trace, named].sort());
       await settings.update('keepRuns', undefined, vscode.ConfigurationTarget.Workspace);
       rmSync(named);
-    },
-  },
-  {
-    name: 'opens traces in the timeline editor',
-    isVariant: true,
-    async run(context) {
-      const { vscode, workspace } = context;
-      const [trace] = tracesIn(workspace);
-      await vscode.commands.executeCommand('workbench.action.closeAllEditors');
-      await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(trace));
-      await waitFor(() => timelineTabs(context).includes(trace), 'the custom editor');
     },
   },
 ];

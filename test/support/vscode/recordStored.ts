@@ -1,0 +1,70 @@
+// `npm run record:editor` records the traces and the results of searches in test/fixtures/editor. Linux only.
+
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ensureVscode } from '../../../scripts/ensureVscode.mjs';
+import { root } from './server.ts';
+import { copyRelocated, newProjectPath, searches, storedFolder, storedProject } from './stored.ts';
+
+const project = newProjectPath();
+const traces = join(project, '.trace-concurrency');
+
+/** The project has all that a trace can name: the programs, the tracer, and the Node.js that the editor uses in the tests. */
+function makeProject(): void {
+  mkdirSync(join(project, 'tmp'), { recursive: true });
+  for (const [source, target] of [
+    ['test/fixtures/workspace', '.'],
+    ['test/fixtures/editor/programs', '.'],
+    ['test/programs/flakyBank', 'bank'],
+    ['test/fixtures/takeover.cjs', 'takeover/takeover.cjs'],
+    ['dist', 'tracer'],
+  ])
+    cpSync(join(root, source), join(project, target), { recursive: true });
+  cpSync(join(ensureVscode(), '.bin/node'), join(project, 'bin/node'), { dereference: true, recursive: true });
+  writeFileSync(join(project, 'invalid.ts'), 'const half: string = ;\n');
+  writeFileSync(join(project, 'takeover/package.json'), '{}');
+}
+
+/** Returns the output. @throws Error if the command line does not end with `code` */
+function runCommandLine(cwd: string, args: readonly string[], code: number, variables: NodeJS.ProcessEnv = {}): string {
+  rmSync(traces, { recursive: true, force: true });
+  mkdirSync(traces);
+  const env = { PATH: `${project}/bin:/usr/bin:/bin`, HOME: join(project, 'tmp'), TMPDIR: join(project, 'tmp'), ...variables };
+  const done = spawnSync('node', [join(project, 'tracer/cli.cjs'), ...args], { cwd: join(project, cwd), env, encoding: 'utf8' });
+  if (done.status !== code) throw new Error(`${args.join(' ')} ended with ${done.status}:\n${done.stdout}${done.stderr}`);
+  return done.stdout;
+}
+
+function storeRun(name: string, args: readonly string[], code = 0, variables: NodeJS.ProcessEnv = {}): void {
+  const out = join(traces, `${name}.ctrace`);
+  runCommandLine('.', ['run', '--quiet', '--out', out, ...args], code, variables);
+  copyRelocated(out, join(storedFolder, `${name}.ctrace`), project, storedProject);
+}
+
+function storeSearch(name: keyof typeof searches, code: number): void {
+  const { cwd, args } = searches[name];
+  const report = runCommandLine(cwd, ['explore', '--json', '--out', join(traces, `${name}.schedule.json`), ...args], code);
+  writeFileSync(join(traces, 'report.json'), report);
+  rmSync(join(storedFolder, name), { recursive: true, force: true });
+  for (const file of readdirSync(traces).filter((each) => /\.(json|ctrace)$/.test(each)))
+    copyRelocated(join(traces, file), join(storedFolder, name, file), project, storedProject);
+}
+
+try {
+  makeProject();
+  storeRun('words', ['two words.ts']);
+  storeRun('report', ['report.ts']);
+  storeRun('invalid', ['invalid.ts'], 1);
+  storeRun('unlucky', ['bank.mjs'], 1, { UNLUCKY: '1' });
+  storeRun('lucky', ['bank.mjs']);
+  // Buffered recording writes many frames, which test/ui/live.test.ts delivers in parts.
+  storeRun('crawl', ['--write-mode', 'buffered', 'crawl.mjs']);
+  storeSearch('takeover', 1);
+  storeSearch('race', 1);
+  const test = join(project, 'bank/bank.test.js');
+  writeFileSync(test, readFileSync(test, 'utf8').replace('await setTimeout(20)', 'await first'));
+  storeSearch('fixedRace', 0);
+} finally {
+  rmSync(project, { recursive: true, force: true });
+}
