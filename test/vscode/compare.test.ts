@@ -3,7 +3,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { addStoredRun, storedFolder } from '../support/vscode/stored.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
@@ -37,6 +37,8 @@ it('Compare Traces… shows a swap, which leads to its source line and to its wa
 
 it('Compare… in the header of a timeline asks only for the other run', async () => {
   const { page } = workbench;
+  await closeEditors(workbench);
+  await workbench.command('Trace Concurrency: Open Latest Timeline');
   await (await workbench.timeline()).getByRole('button', { name: 'Compare…' }).click();
   await page.getByPlaceholder('Select the run to compare with').waitFor();
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'bank.mjs' }).first().click();

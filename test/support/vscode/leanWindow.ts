@@ -49,3 +49,21 @@ export async function removeEffects(browser: BrowserContext): Promise<void> {
     document.adoptedStyleSheets.push(sheet);
   }, style);
 }
+
+/** VS Code receives each message of its server as a Blob, which the browser stores in another process. This hands it the bytes directly. */
+export async function avoidBlobs(browser: BrowserContext): Promise<void> {
+  await browser.addInitScript(() => {
+    if (window !== top) return;
+    window.WebSocket = class extends WebSocket {
+      constructor(...values: ConstructorParameters<typeof WebSocket>) {
+        super(...values);
+        this.binaryType = 'arraybuffer';
+      }
+    };
+    const { readAsArrayBuffer } = FileReader.prototype;
+    FileReader.prototype.readAsArrayBuffer = function (data: Blob | ArrayBuffer): void {
+      if (data instanceof ArrayBuffer) this.onload?.({ target: { result: data } } as ProgressEvent<FileReader>);
+      else readAsArrayBuffer.call(this, data);
+    };
+  });
+}
