@@ -11,15 +11,7 @@ import { isRunning } from '../../src/host/runFolder/writers.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { isThorough } from '../support/thorough.ts';
 import { root } from '../support/vscode/server.ts';
-import {
-  closeEditors,
-  configure,
-  resetWindow,
-  runFile,
-  useSharedWorkbench,
-  withoutTimeline,
-  workspace,
-} from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, configure, runFile, useSharedWorkbench, withoutTimeline, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn, waitForPids } from '../support/vscode/workspaceFiles.ts';
@@ -85,7 +77,7 @@ describe('in the extension host', () => {
 
 describe('workspaces', () => {
   it('with several folders, each run uses the settings of its folder, and the Runs view groups runs by folder', async () => {
-    await resetWindow(workbench);
+    await workbench.execute('workbench.action.closeAllEditors', 'workbench.action.closePanel');
     const kept = tracesIn(specialFolder).find((name) => name.includes('two-words'));
     for (const name of tracesIn(specialFolder)) if (name !== kept) rmSync(join(specialFolder, '.trace-concurrency', name));
     await workbench.chooseFromMenu(await workbench.findInExplorer('plain.mts'), 'Run Current File');

@@ -189,7 +189,7 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
     async reload() {
       // A reload by the browser would not give the workbench time to save its state.
       const loaded = page.waitForEvent('load');
-      await command('Developer: Reload Window');
+      await driver.begin('workbench.action.reloadWindow');
       // The old extension host can still answer for a while.
       rmSync(socket, { force: true });
       await loaded;
