@@ -270,6 +270,7 @@ setInterval(() => existsSync('enough') && process.exit(3), 50);\n`;
   // A reload costs as much as ten other tests.
   if (isThorough)
     it('keeps the visible time range after a reload of the window', async () => {
+      await workbench.execute('workbench.action.closeAllEditors', 'traceConcurrency.showTimeline');
       const timeline = await workbench.timeline();
       await timeline.locator('.timeline').press('w');
       const before = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');
