@@ -54,7 +54,14 @@ describe('packaged extension', () => {
 
   it('Ctrl+K F5 runs the current file, and shows its lanes while it runs', async () => {
     await workbench.open('slow.ts');
-    for (const key of ['Control+K', 'F5']) await workbench.page.keyboard.press(key);
+    await workbench.page.locator('.editor-actions a[aria-label^="Run Current File"]').waitFor();
+    await workbench.page.locator('.view-line', { hasText: 'const rounds' }).click();
+    // Try again, because an editor that was just opened may ignore keys. But a second run would replace the timeline of the first one.
+    await waitFor(async () => {
+      for (const key of ['Control+K', 'F5']) await workbench.page.keyboard.press(key);
+      await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ timeout: 30_000 });
+      return true;
+    }, 'the run that the keys start');
     const timeline = await workbench.timeline();
     const first = await callsOfStep(timeline);
     expect(tracesIn(workspace)).toEqual([]);
