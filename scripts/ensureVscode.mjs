@@ -36,7 +36,7 @@ export function ensureVscode() {
     for (const cwd of [workbench, join(workbench, 'extensions')])
       runNpm(['install', '--omit=dev', '--ignore-scripts'], { ...npmOptions, cwd });
   } catch (error) {
-    throw new Error('The tests need code-server, which npm could not install. Set VSCODE_DESKTOP=stable to use the desktop VS Code.', {
+    throw new Error('The tests need code-server, which npm could not install.', {
       cause: error,
     });
   }

@@ -41,6 +41,10 @@ function checkVersion() {
     throw new Error(
       `Each release needs a new version. package.json has ${version}, which must be the first section of CHANGELOG.md and no other.`,
     );
+  const [tagged, head] = [`v${version}^{commit}`, 'HEAD'].map(
+    (name) => spawnSync('git', ['rev-parse', '--quiet', '--verify', name], { encoding: 'utf8' }).stdout,
+  );
+  if (tagged && tagged !== head) throw new Error(`Each release needs a new version. The tag v${version} names another commit.`);
 }
 
 /** @type {() => void} */

@@ -1,7 +1,8 @@
 // Names the event that an `await` or a promise waits for.
 
+import { forEachChild } from './children.ts';
 import { lastSegment } from './names.ts';
-import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { type CallNode, is, isFunction, type Node, unwrap } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
 const listens = /^(?:on|once|addListener|addEventListener)$/;

@@ -3,9 +3,10 @@
 //   function load(id) { return __awaiter(this, void 0, void 0, function* () { yield get(id); }); }
 //   async function load(id)                                                 { await get(id); }
 
+import { forEachChild, someChild } from './children.ts';
 import type { CompilerHelpers } from './compilerHelpers.ts';
 import type { FunctionNode } from './syntax.ts';
-import { forEachChild, is, isFunction, type Node, type NodeOf, someChild, unwrap } from './syntax.ts';
+import { is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
 import type { IndexedPath, TreeIndex } from './treeIndex.ts';
 
 type Call = NodeOf<'CallExpression'>;

@@ -1,6 +1,7 @@
 // Recognizes the functions that TypeScript, esbuild, Babel and swc add to a file when they compile `async` for an old target.
 
-import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { forEachChild } from './children.ts';
+import { type CallNode, is, isFunction, type Node, unwrap } from './syntax.ts';
 import type { TreeIndex } from './treeIndex.ts';
 
 /** What the function that is passed to a helper was compiled from. */

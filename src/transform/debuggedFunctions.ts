@@ -6,9 +6,10 @@
 
 import { taskVariable as c } from '../model/contract/debugging.ts';
 import { debugProbe, debugSyntax as probes, withoutStop } from '../model/source/probeSyntax.ts';
+import { someChild } from './children.ts';
 import { beginCleanup, hasAwaitUsing, hasUsing } from './cleanups.ts';
 import type { FunctionNode } from './syntax.ts';
-import { is, isFunction, type Node, type NodeOf, someChild } from './syntax.ts';
+import { is, isFunction, type Node, type NodeOf } from './syntax.ts';
 import type { Scope, Walk } from './walk.ts';
 
 export function wrapDebuggedBody(node: FunctionNode, body: Node, site: number, task: Scope, walk: Walk): void {

@@ -1,6 +1,7 @@
 // The names that statements and patterns declare.
 
-import { forEachChild, is, isErased, type Node } from './syntax.ts';
+import { forEachChild } from './children.ts';
+import { is, isErased, type Node } from './syntax.ts';
 
 /** The names that a pattern binds, in order. */
 export function boundNames(pattern: Node | null | undefined): readonly string[] {

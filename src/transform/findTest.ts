@@ -2,9 +2,10 @@
 
 import type { FindTest, TestLocation } from '../model/source/testLocation.ts';
 import { testCalls } from '../model/testRunners.ts';
+import { forEachChild } from './children.ts';
 import { lastSegment } from './names.ts';
 import { parse } from './parse.ts';
-import { forEachChild, is, type Node } from './syntax.ts';
+import { is, type Node } from './syntax.ts';
 
 const suiteCall = new RegExp(`^(?:${testCalls.suite}|${testCalls.rareSuite}|(?:${testCalls.test})\\.describe)\\b`);
 const testCall = new RegExp(`^(?:${testCalls.test}|${testCalls.rareTest})\\b(?!\\.(?:before|after|step))`);

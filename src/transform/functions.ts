@@ -5,6 +5,7 @@
 
 import { taskVariable as c } from '../model/contract/debugging.ts';
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
+import { forEachChild } from './children.ts';
 import { hasAwaitUsing } from './cleanups.ts';
 import { wrapDebuggedBody } from './debuggedFunctions.ts';
 import { canBeBlock } from './declarations.ts';
@@ -13,7 +14,7 @@ import { declaredName, factsOfCallback, lastSegment } from './names.ts';
 import { planObstacleProbe } from './obstacles.ts';
 import { isPassedToPackage, measureCallback } from './packageCallbacks.ts';
 import type { FunctionNode } from './syntax.ts';
-import { forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
+import { is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
 import { plainScope, type Scope, taskScope, type Walk } from './walk.ts';
 
 /** The instruction of TypeScript and swc for `await`. */

@@ -1,10 +1,11 @@
 // Finds the syntax of a file that decides its module format, and whether it needs a compiler.
 
 import type { ModuleFacts } from '../model/source/typeScript.ts';
+import { forEachChild } from './children.ts';
 import { boundNames, declarationOf, declaredNames } from './declarations.ts';
 import { parse } from './parse.ts';
 import { existsAtRuntime } from './structure.ts';
-import { forEachChild, is, isFunction, type Node, type NodeOf } from './syntax.ts';
+import { is, isFunction, type Node, type NodeOf } from './syntax.ts';
 
 const commonJsVariables: ReadonlySet<string> = new Set(['require', 'module', 'exports', '__dirname', '__filename']);
 

@@ -1,13 +1,14 @@
 // Probes request handlers, which must finish their response.
 
 import type { FactProbe } from '../model/source/factProbes.ts';
+import { someChild } from './children.ts';
 import { boundNames } from './declarations.ts';
 import { startOf } from './locks/leases.ts';
 import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
 import { responseOf } from './parameters.ts';
 import type { FunctionNode } from './syntax.ts';
-import { is, type Node, someChild } from './syntax.ts';
+import { is, type Node } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
 const stores = /^(?:push|unshift|add|set|on|once|subscribe|then|setTimeout|setInterval)$/;

@@ -6,10 +6,11 @@
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
 import { testRunners } from '../model/testRunners.ts';
 import { type Bindings, isOwnModule, originsOf } from './bindings.ts';
+import { forEachChild } from './children.ts';
 import { canBeBlock } from './declarations.ts';
 import { escapeNonAscii } from './editList.ts';
 import { calleeName, declaredName, withoutReceiver } from './names.ts';
-import { type CallNode, type FunctionNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { type CallNode, type FunctionNode, is, isFunction, type Node, unwrap } from './syntax.ts';
 import type { TreeIndex } from './treeIndex.ts';
 import type { Walk } from './walk.ts';
 

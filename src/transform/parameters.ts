@@ -1,9 +1,10 @@
 // Recognizes the role of a function by what it does with its parameters: a request handler, or a callback that gets an error first.
 
 import { hasWord, isWord, wordsOf } from '../model/words.ts';
+import { forEachChild } from './children.ts';
 import { lastSegment } from './names.ts';
 import type { FunctionNode } from './syntax.ts';
-import { type FunctionParts, forEachChild, is, type Node } from './syntax.ts';
+import { type FunctionParts, is, type Node } from './syntax.ts';
 
 const takesHandler = /^(?:get|post|put|patch|delete|all|use|create(?:Secure)?Server)$/;
 /** Captures `res` in `res.end(`. The pattern starts at the dot, because trying it at each word is slow. */

@@ -1,7 +1,8 @@
 // Walks the syntax tree once and lists its nodes by type, so that an analysis reads only the nodes that concern it.
 
 import { countBefore } from '../model/columns/binarySearch.ts';
-import { type FunctionNode, forEachChild, isErased, isFunctionType, type Node, type NodeOf, type NodeType } from './syntax.ts';
+import { forEachChild } from './children.ts';
+import { type FunctionNode, isErased, isFunctionType, type Node, type NodeOf, type NodeType } from './syntax.ts';
 
 /** A node with its place in the tree. */
 export interface IndexedPath<N extends Node = Node> {

@@ -9,7 +9,7 @@ import { listeningPorts } from '../../src/host/attach/listeningPorts.ts';
 import { listOpenFiles } from '../../src/host/attach/nodeProcess.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
-import { byEffort, isThorough } from '../support/thorough.ts';
+import { byEffort } from '../support/thorough.ts';
 import { makeFolder, type Running, runCli, start, startCli } from '../unit/cli/commandLine.ts';
 
 async function startProgram(options = ['--inspect-port=0'], node = process.execPath): Promise<Running> {
@@ -79,16 +79,15 @@ describe('attach', () => {
     expect(await ask(program)).toContain('inspector false');
   });
 
-  if (isThorough)
-    it('leaves an open inspector open, and ends with the program', async () => {
-      const { server, port } = await listen();
-      server.close();
-      const program = await startProgram([`--inspect=${port}`]);
-      const cli = await attach(program);
-      expect(await ask(program)).toContain('inspector true');
-      program.child.stdin!.end();
-      expect((await cli.ended).stderr).toContain('Exit code 0');
-    });
+  it('leaves an open inspector open, and ends with the program', async () => {
+    const { server, port } = await listen();
+    server.close();
+    const program = await startProgram([`--inspect=${port}`]);
+    const cli = await attach(program);
+    expect(await ask(program)).toContain('inspector true');
+    program.child.stdin!.end();
+    expect((await cli.ended).stderr).toContain('Exit code 0');
+  });
 
   it('leaves the inspector of a blocked process closed if it is cancelled', async () => {
     const folder = makeFolder();
@@ -110,10 +109,9 @@ describe('attach', () => {
     await expectRefusal(await startProgram([`--inspect-port=${(await listen()).port}`]), 'another process uses port');
   });
 
-  if (isThorough)
-    it('reports an inspector that has opened on an address which the title of the process hides', async () => {
-      await expectRefusal(await startProgram(['--title=server', '--inspect-port=127.0.0.2:0']), 'stays open');
-    });
+  it('reports an inspector that has opened on an address which the title of the process hides', async () => {
+    await expectRefusal(await startProgram(['--title=server', '--inspect-port=127.0.0.2:0']), 'stays open');
+  });
 
   it.each([
     ['--inspect-port=127.0.0.2:0', 'would listen on 127.0.0.2'],

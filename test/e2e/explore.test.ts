@@ -60,18 +60,17 @@ it('makes a flaky test fail, names the two lines, records both orders, replays i
   });
 });
 
-if (isThorough)
-  it('finds a test that fails without delays and passes with one', async () => {
-    const folder = makeFolder({
-      'app.mjs': `import { stat } from 'node:fs/promises';
+it('finds a test that fails without delays and passes with one', async () => {
+  const folder = makeFolder({
+    'app.mjs': `import { stat } from 'node:fs/promises';
 let isReady = false;
 setTimeout(() => { isReady = true; }, 2);
 await stat('.');
 if (!isReady) throw new Error('not ready');`,
-    });
-    const { stdout } = await runCli(folder, 'explore', '--no-timeline', 'app.mjs');
-    expect(stdout).toContain('It fails when stat (app.mjs:4) completes before setTimeout (app.mjs:3) fires.');
   });
+  const { stdout } = await runCli(folder, 'explore', '--no-timeline', 'app.mjs');
+  expect(stdout).toContain('It fails when stat (app.mjs:4) completes before setTimeout (app.mjs:3) fires.');
+});
 
 it('blames Math.random, and not the order, if that decides', async () => {
   const folder = makeFolder({ 'app.mjs': 'if (Math.random() < 0.5) throw new Error("unlucky");' });

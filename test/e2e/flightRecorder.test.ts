@@ -17,7 +17,7 @@ import { findMatches } from '../../src/viewmodel/search/findMatches.ts';
 import { parseQuery, type Query } from '../../src/viewmodel/search/parseQuery.ts';
 import { isTimed } from '../support/anySpeed.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
-import { byEffort, isThorough, onlyThorough } from '../support/thorough.ts';
+import { byEffort, onlyThorough } from '../support/thorough.ts';
 import { commandLine, makeFolder, type Running, runCli, start, startCli, traces } from '../unit/cli/commandLine.ts';
 import { programs } from './support/runs.ts';
 
@@ -170,19 +170,18 @@ describe('a program under register', () => {
     },
   );
 
-  if (isThorough)
-    it('reports a request that was open before a pause', async () => {
-      const cwd = makeFolder(files);
-      const server = startRegistered(cwd, '');
-      void request(server, '/hang');
-      for (const command of ['pause', 'resume', 'save']) {
-        for (let round = 0; round < 2; round++) await request(server, '/slow');
-        await runCli(cwd, command, String(server.child.pid));
-      }
-      const trace = await savedOn(cwd, 'command');
-      expect(trace.header.gaps).toEqual([expect.stringContaining('recording was paused')]);
-      expect(collectFindings(trace).map(({ id }) => id)).toContain('openRequest GET /hang');
-    });
+  it('reports a request that was open before a pause', async () => {
+    const cwd = makeFolder(files);
+    const server = startRegistered(cwd, '');
+    void request(server, '/hang');
+    for (const command of ['pause', 'resume', 'save']) {
+      for (let round = 0; round < 2; round++) await request(server, '/slow');
+      await runCli(cwd, command, String(server.child.pid));
+    }
+    const trace = await savedOn(cwd, 'command');
+    expect(trace.header.gaps).toEqual([expect.stringContaining('recording was paused')]);
+    expect(collectFindings(trace).map(({ id }) => id)).toContain('openRequest GET /hang');
+  });
 
   it.each(byEffort(nodes, allNodes))('saves one trace with its worker and child if it fails, in Node $version', async ({ path }) => {
     const cwd = makeFolder(files);

@@ -51,7 +51,7 @@ it('a worker of a cluster and a named thread can restart, but jobs and the threa
   expect(restarted.map(({ name, threads }) => `${name} ${threads.length}`)).toEqual(['actor 2', 'restarts (1st) 2']);
 });
 
-it.each(onlyThorough('--keep=1s'))('with %s, a node keeps the name, address and state that it has published at its start', async (keep) => {
+it.each(['--keep=1s'])('with %s, a node keeps the name, address and state that it has published at its start', async (keep) => {
   const ended = await record([keep, 'expiring.mjs'], { node: process.execPath, cwd });
   const { header, threads } = loadTrace(ended.trace).trace;
   expect(header.gaps).toHaveLength(1);

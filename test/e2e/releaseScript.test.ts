@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { makeFolder, root, run } from './support/runs.ts';
 
 /** Each real soak test has a stub. Only that of `nodes` fails, which a release runs last. */
-async function release(changelog: string) {
+async function release(changelog: string, ...gitCommands: string[]) {
   const cwd = makeFolder();
   const soaks = globSync('test/soak/**/*.soak.ts', { cwd: root }).map((path) => [
     path,
@@ -24,6 +24,8 @@ async function release(changelog: string) {
     writeFileSync(join(cwd, path), text);
   }
   cpSync(join(root, 'test/soak/run.ts'), join(cwd, 'test/soak/run.ts'));
+  for (const command of gitCommands)
+    await run('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...command.split(' ')], { cwd });
   const env = { ...process.env, ZIG: process.execPath };
   return { cwd, ...(await run(process.execPath, [join(root, 'scripts/release.mjs')], { cwd, env })) };
 }
@@ -36,4 +38,9 @@ it('packs nothing if a soak test fails', async () => {
   const { cwd, code, stderr } = await release('## 1.1.0\n## 1.0.0');
   expect([code, stderr]).toEqual([1, expect.stringContaining('The soak test nodes has failed')]);
   expect(readdirSync(join(cwd, 'build/release'))).toEqual([]);
+});
+
+it('refuses a version that an earlier commit has as its tag', async () => {
+  const { stderr } = await release('## 1.1.0', 'init', 'commit --allow-empty -m first', 'tag v1.1.0', 'commit --allow-empty -m second');
+  expect(stderr).toContain('The tag v1.1.0 names another commit');
 });

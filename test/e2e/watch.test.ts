@@ -8,7 +8,7 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { countActivities, countRequests } from '../../src/report/activityCounts.ts';
 import { noStalls } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
-import { isThorough, onlyThorough } from '../support/thorough.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { startDirectly } from './support/directRun.ts';
 import { record } from './support/record.ts';
@@ -214,11 +214,10 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
-  if (isThorough)
-    it('records the open requests at the exit, also if the event loop had no turn to check them', async () => {
-      const { trace } = loadTrace((await record([...watch, join(programs, 'levels/flood.mjs'), 'blocked'], { node: path })).trace);
-      expect(countActivities(trace, 'request', ['unfinished'])).toBe(16);
-    });
+  it('records the open requests at the exit, also if the event loop had no turn to check them', async () => {
+    const { trace } = loadTrace((await record([...watch, join(programs, 'levels/flood.mjs'), 'blocked'], { node: path })).trace);
+    expect(countActivities(trace, 'request', ['unfinished'])).toBe(16);
+  });
 
   it('counts all requests, and records those that do not end although they came when the budget was used up', async () => {
     const { trace } = loadTrace((await record([...watch, join(programs, 'levels/flood.mjs')], { node: path })).trace);

@@ -7,7 +7,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { standalonePage } from '../../src/cli/output/htmlExport.ts';
 import { viewElement } from '../../src/protocol/pageElements.ts';
-import { byEffort, isThorough } from '../support/thorough.ts';
+import { byEffort } from '../support/thorough.ts';
 import { createUiFixture, isNear, pixelRow, themeColor, timeoutMs, type UiFixture, waitForPaint } from './support/openPage.ts';
 import { release, sampleRun } from './support/openRunPage.ts';
 
@@ -91,25 +91,23 @@ it('clicks and keys during the first frame act on what it shows', async () => {
   await expect.poll(() => page.locator('[data-page=selection]').textContent(), { timeout: timeoutMs }).toContain('watchForChanges');
 });
 
-if (isThorough) {
-  it('damaged first answers are ignored', async () => {
-    const page = await openChanged((html) => html.replaceAll('{"overview":', '{"overview"'));
-    await page.locator('[data-page=run] .bars').waitFor();
-    expect(await page.getByRole('treeitem', { name: 'reader 1' }).count()).toBeGreaterThan(0);
-  });
+it('damaged first answers are ignored', async () => {
+  const page = await openChanged((html) => html.replaceAll('{"overview":', '{"overview"'));
+  await page.locator('[data-page=run] .bars').waitFor();
+  expect(await page.getByRole('treeitem', { name: 'reader 1' }).count()).toBeGreaterThan(0);
+});
 
-  it('an error replaces the first frame if the trace of the page is cut off', async () => {
-    const page = await openChanged((html) => html.slice(0, -5000));
-    expect(await page.locator('[data-state=unreadable]').textContent()).toContain('The trace in this page is damaged');
-  });
+it('an error replaces the first frame if the trace of the page is cut off', async () => {
+  const page = await openChanged((html) => html.slice(0, -5000));
+  expect(await page.locator('[data-state=unreadable]').textContent()).toContain('The trace in this page is damaged');
+});
 
-  it('a view that follows the trace is shown after the first frame', async () => {
-    const { page } = await fixture.openFile(file, { permissions: ['clipboard-read', 'clipboard-write'] });
-    await page.getByRole('treeitem', { name: 'crawlPage' }).first().locator('.twist').click();
-    await page.getByRole('button', { name: 'Export…', exact: true }).click();
-    await page.getByRole('button', { name: 'Copy link' }).click();
-    const view = new URLSearchParams(new URL(await page.evaluate(() => navigator.clipboard.readText())).hash.slice(1)).get('view')!;
-    const shared = await openChanged((html) => html + viewElement(view));
-    await expect(shared.getByRole('treeitem', { name: 'crawlPage', expanded: false }).waitFor()).resolves.toBeUndefined();
-  });
-}
+it('a view that follows the trace is shown after the first frame', async () => {
+  const { page } = await fixture.openFile(file, { permissions: ['clipboard-read', 'clipboard-write'] });
+  await page.getByRole('treeitem', { name: 'crawlPage' }).first().locator('.twist').click();
+  await page.getByRole('button', { name: 'Export…', exact: true }).click();
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  const view = new URLSearchParams(new URL(await page.evaluate(() => navigator.clipboard.readText())).hash.slice(1)).get('view')!;
+  const shared = await openChanged((html) => html + viewElement(view));
+  await expect(shared.getByRole('treeitem', { name: 'crawlPage', expanded: false }).waitFor()).resolves.toBeUndefined();
+});

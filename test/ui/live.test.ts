@@ -5,7 +5,6 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { LiveTrace } from '../../src/viewmodel/live/liveTrace.ts';
-import { isThorough } from '../support/thorough.ts';
 import { storedFolder } from '../support/vscode/stored.ts';
 import { buildLivePage, openLive, timing } from './support/openLive.ts';
 import { createUiFixture, type UiFixture, waitForPaint, windowText } from './support/openPage.ts';
@@ -77,31 +76,30 @@ describe('live timeline', () => {
     };
   }
 
-  if (isThorough)
-    it('keeps selection, collapsed lanes and scroll position when new lanes appear', async () => {
-      const { page, grow, pageErrors } = await openPartialRun(0.15);
-      await page.locator('.timeline').focus();
-      await page.waitForFunction(() => performance.getEntriesByName('timeline first frame').length > 0);
-      await page.keyboard.press('ArrowDown');
-      await page.waitForSelector('[data-page=selection] .headline');
-      const facts = async () => [
-        await page.locator('[data-page=selection] .headline').textContent(),
-        await page.locator('.clock').textContent(),
-      ];
-      const before = await facts();
-      await takeScreenshot(page, '3b-selected');
-      await page.getByRole('button', { name: /^Collapse crawl.mjs/ }).click();
-      await waitForPaint(page);
-      const lanes = await page.locator('[role=treeitem]').count();
-      await grow(0.6);
-      await grow(0.9);
-      expect(await facts()).toEqual(before);
-      expect(await page.getByRole('button', { name: /^Expand crawl.mjs/ }).count()).toBe(1);
-      expect(await page.locator('[role=treeitem]').count()).toBeGreaterThan(lanes);
-      expect(await page.getByRole('treeitem', { name: /fetchPage/ }).count()).toBe(0);
-      await takeScreenshot(page, '4-kept');
-      expect(pageErrors).toEqual([]);
-    });
+  it('keeps selection, collapsed lanes and scroll position when new lanes appear', async () => {
+    const { page, grow, pageErrors } = await openPartialRun(0.15);
+    await page.locator('.timeline').focus();
+    await page.waitForFunction(() => performance.getEntriesByName('timeline first frame').length > 0);
+    await page.keyboard.press('ArrowDown');
+    await page.waitForSelector('[data-page=selection] .headline');
+    const facts = async () => [
+      await page.locator('[data-page=selection] .headline').textContent(),
+      await page.locator('.clock').textContent(),
+    ];
+    const before = await facts();
+    await takeScreenshot(page, '3b-selected');
+    await page.getByRole('button', { name: /^Collapse crawl.mjs/ }).click();
+    await waitForPaint(page);
+    const lanes = await page.locator('[role=treeitem]').count();
+    await grow(0.6);
+    await grow(0.9);
+    expect(await facts()).toEqual(before);
+    expect(await page.getByRole('button', { name: /^Expand crawl.mjs/ }).count()).toBe(1);
+    expect(await page.locator('[role=treeitem]').count()).toBeGreaterThan(lanes);
+    expect(await page.getByRole('treeitem', { name: /fetchPage/ }).count()).toBe(0);
+    await takeScreenshot(page, '4-kept');
+    expect(pageErrors).toEqual([]);
+  });
 
   it('follows the latest events until the user navigates, and again after G', async () => {
     const { page, grow } = await openPartialRun(0.3);

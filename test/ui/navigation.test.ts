@@ -3,7 +3,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { runOfWorkers } from '../support/generatedRuns.ts';
-import { isThorough } from '../support/thorough.ts';
 import { createUiFixture, timeoutMs, type UiFixture, waitForPaint, windowText, windowWidth } from './support/openPage.ts';
 import { openRunPage } from './support/openRunPage.ts';
 
@@ -135,13 +134,12 @@ describe('navigation', () => {
     expect(moved.width).toBeCloseTo(box.width, 0);
   });
 
-  if (isThorough)
-    it('going to a time of a long run that is not loaded loads it', async () => {
-      const page = await openRunPage(fixture, runOfWorkers(6), { maxRecords: 25 });
-      expect(await page.locator('.notice').textContent()).toMatch(/^Only the part from 399 ns to 600 ns of this long run is loaded/);
-      for (const key of ['w', 'w', 'w', 'Shift+A', 'Shift+A']) await page.keyboard.press(key);
-      await page.locator('.notice', { hasText: 'from 0 s to 199 ns' }).waitFor();
-    });
+  it('going to a time of a long run that is not loaded loads it', async () => {
+    const page = await openRunPage(fixture, runOfWorkers(6), { maxRecords: 25 });
+    expect(await page.locator('.notice').textContent()).toMatch(/^Only the part from 399 ns to 600 ns of this long run is loaded/);
+    for (const key of ['w', 'w', 'w', 'Shift+A', 'Shift+A']) await page.keyboard.press(key);
+    await page.locator('.notice', { hasText: 'from 0 s to 199 ns' }).waitFor();
+  });
 
   it('dragging the edge of the window in the minimap resizes it, and arrow keys move it', async () => {
     for (let i = 0; i < 4; i++) await page.keyboard.press('w');

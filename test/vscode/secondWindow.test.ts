@@ -114,7 +114,10 @@ describe('workspaces', () => {
     );
     await (await workbench.runs()).filter({ hasText: 'hello.mts' }).locator('.codicon-pass, .codicon-warning').first().waitFor();
     expect(readdirSync(unwritableFolder).sort()).toEqual(['.trace-concurrency', 'hello.mts']);
+    await (await workbench.runs()).filter({ hasText: 'hello.mts' }).click();
+    await workbench.timeline('.labels .row:has-text("greet")');
     await workbench.takeScreenshot('unwritable');
+    await closeEditors(workbench);
   });
 });
 

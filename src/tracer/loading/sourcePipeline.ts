@@ -144,7 +144,6 @@ export class SourcePipeline implements PrepareDependencies {
     if (command !== null) note(`The program may need a compiler or loader to start. ${adviseOwnCommand(command)}`);
   }
 
-  /** @throws SyntaxError if the source does not parse */
   instrumentForThread(source: string): Handover | undefined {
     return this.#attempt('[worker eval]', () => instrumentForThread(source, this.#instrumenting), source);
   }

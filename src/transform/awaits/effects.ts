@@ -1,7 +1,8 @@
 // Summarizes what a piece of code reads, changes and awaits, by the names of variables.
 
+import { forEachChild } from '../children.ts';
 import { boundNames } from '../declarations.ts';
-import { forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 
 export interface Effects {
   readonly read: Set<string>;

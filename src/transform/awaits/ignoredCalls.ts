@@ -3,8 +3,9 @@
 import { entryOf } from '../../model/entryOf.ts';
 import type { SiteUse } from '../../model/facts/sites.ts';
 import { hasWord, startsWithWord } from '../../model/words.ts';
+import { forEachChild } from '../children.ts';
 import { calleeName, methodName } from '../names.ts';
-import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import { type CallNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
 import { createUses, isHarmless, notedTypes, noteUse, noteVariable, suspectCalls, switchedBy, type Uses } from './bodies.ts';
 import { mappedCall, namedCallback, resultCall, takesPredicate } from './callbacks.ts';

@@ -3,11 +3,12 @@
 // A variable of each call is 0 at first, the id of the call once it has left at an exit, and −1 once the callback is used.
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
+import { someChild } from '../children.ts';
 import { boundNames } from '../declarations.ts';
 import { declaredName, lastSegment } from '../names.ts';
 import { responseOf } from '../parameters.ts';
 import { closest, consumerOf, contains, isLoop, type Path, scopeOf, statementOf } from '../sharedState/paths.ts';
-import { type FunctionNode, is, isFunction, type Node, type NodeOf, someChild, unwrap } from '../syntax.ts';
+import { type FunctionNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { addExitProbes, type Exit, findDuty, forEachPath, isReference, probeCall } from './exits.ts';

@@ -5,11 +5,12 @@ import { entryOf } from '../../model/entryOf.ts';
 import { type ExitKind, exitKinds } from '../../model/kinds/exitKinds.ts';
 import { type DutyProbe, factProbes } from '../../model/source/factProbes.ts';
 import { codeOf } from '../../model/vocabulary.ts';
+import { forEachChild } from '../children.ts';
 import { canBeBlock } from '../declarations.ts';
 import { lastSegment } from '../names.ts';
 import { closest, contains, type Path, statementOf } from '../sharedState/paths.ts';
 import type { Code } from '../sharedState/statementProbes.ts';
-import { type FunctionNode, forEachChild, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import { type FunctionNode, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 
 export interface Exit {

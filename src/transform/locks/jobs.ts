@@ -1,8 +1,9 @@
 // Recognizes calls that pass a job to a lock or a limiter, such as `mutex.runExclusive(async () => …)` and `limit(() => load(page))`.
 
 import { hasWord, isWord, namesMutex } from '../../model/words.ts';
+import { someChild } from '../children.ts';
 import { canBeBlock } from '../declarations.ts';
-import { type CallNode, is, isErased, isFunction, type Node, type NodeOf, someChild } from '../syntax.ts';
+import { type CallNode, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { startOf } from './leases.ts';
 import { addLockSite, cluesOf, describeCall, isLimiter, type LockCall, pathToLock } from './lockCall.ts';

@@ -1,8 +1,9 @@
 // Finds the uses of locks, semaphores, pools and limiters in a file. Only the calls get probes, so the lock can come from any library.
 
 import { hasWord } from '../../model/words.ts';
+import { forEachChild } from '../children.ts';
 import type { Node } from '../syntax.ts';
-import { forEachChild, is, isFunction } from '../syntax.ts';
+import { is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { planAcquisitions } from './acquisitions.ts';
 import { indexFunctions } from './functionIndex.ts';

@@ -6,9 +6,10 @@
 // JavaScript runs initializers before the constructor's body. If one of them may read such a field, all become private
 // methods that the constructor calls after the assignments.
 
+import { someChild } from '../children.ts';
 import { boundNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
-import { is, isErased, type Node, type NodeOf, skipTrivia, someChild, unwrap } from '../syntax.ts';
+import { is, isErased, type Node, type NodeOf, skipTrivia, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 
 type ClassNode = NodeOf<'ClassDeclaration' | 'ClassExpression'>;

@@ -1,10 +1,11 @@
 // Resolves identifiers that refer to an exported variable of a namespace or to an enum member.
 
 import { entryOf } from '../../model/entryOf.ts';
+import { forEachChild } from '../children.ts';
 import { boundNames, declarationOf, declaredNames, isInstantiated, namespacePath, variableNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
 import type { FunctionNode } from '../syntax.ts';
-import { forEachChild, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import { is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { nameOfMember } from './enums.ts';
 import { namespaceVariable } from './namespaces.ts';
 

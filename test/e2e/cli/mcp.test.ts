@@ -7,7 +7,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { toolNames } from '../../../src/protocol/agentTools.ts';
-import { byEffort, isThorough, onlyThorough } from '../../support/thorough.ts';
+import { byEffort, onlyThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, startCli, traces } from '../../unit/cli/commandLine.ts';
 
 const timeout = 120_000;
@@ -98,16 +98,15 @@ it.each(['the call is canceled', ...onlyThorough('the server is killed')])(
   },
 );
 
-if (isThorough)
-  it('explores a program until it fails, and finds no failure after the fix', async () => {
-    const { folder, call } = await connect(flakyProgram);
-    const found = await call('explore', { command: ['app.mjs'], timeoutSeconds: 600 });
-    expect(found).toMatch(/It fails when .*app.mjs:\d.* before .*app.mjs:\d/);
-    expect(found).toMatch(/End of the output:.*Error: too late/s);
-    writeFileSync(join(folder, 'app.mjs'), flakyProgram.replace('void load', 'await load'));
-    const runs = byEffort(2, 5);
-    expect(await call('explore', { command: ['app.mjs'], runs, timeoutSeconds: 600 })).toContain(`No failure in ${runs} schedules`);
-  });
+it('explores a program until it fails, and finds no failure after the fix', async () => {
+  const { folder, call } = await connect(flakyProgram);
+  const found = await call('explore', { command: ['app.mjs'], timeoutSeconds: 600 });
+  expect(found).toMatch(/It fails when .*app.mjs:\d.* before .*app.mjs:\d/);
+  expect(found).toMatch(/End of the output:.*Error: too late/s);
+  writeFileSync(join(folder, 'app.mjs'), flakyProgram.replace('void load', 'await load'));
+  const runs = byEffort(2, 5);
+  expect(await call('explore', { command: ['app.mjs'], runs, timeoutSeconds: 600 })).toContain(`No failure in ${runs} schedules`);
+});
 
 it('stops an exploration at the time limit, and says so', async () => {
   const { call } = await connect('for (;;);');

@@ -1,7 +1,7 @@
 // Answers a search of the editor with a stored result.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
 import { installedFolderOf } from './server.ts';
 import { workspace } from './sharedWorkbench.ts';
@@ -27,7 +27,8 @@ export async function withStoredSearch<Result>(
     commandLine,
     `const fs = require('node:fs');
     fs.writeFileSync(${JSON.stringify(callFile)}, JSON.stringify([process.cwd(), ...process.argv.slice(2)]));
-    process.stdout.write(fs.readFileSync(${JSON.stringify(join(traces, 'report.json'))}));`,
+    process.exitCode = ${name === 'fixedRace' ? 0 : 1};
+process.stdout.write(fs.readFileSync(${JSON.stringify(join(traces, 'report.json'))}));`,
   );
   const result = await search().finally(() => writeFileSync(commandLine, original));
   const call = JSON.parse(readFileSync(callFile, 'utf8')) as string[];
@@ -35,5 +36,6 @@ export async function withStoredSearch<Result>(
     word === '--progress' || [word, call[at - 1]].some((each) => /^--(node|out)$/.test(each));
   const { cwd, args } = searches[name];
   expect.soft(call.filter((word, at) => !isCommon(word, at))).toEqual([join(workspace, cwd), 'explore', '--json', ...args]);
+  expect.soft(dirname(call[call.indexOf('--out') + 1])).toBe(traces);
   return result;
 }

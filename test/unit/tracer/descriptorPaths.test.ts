@@ -1,6 +1,6 @@
 // Which path a descriptor refers to, with and without /proc.
 
-import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -15,6 +15,9 @@ it.each([...new Set([process.platform, 'darwin' as const])])('the path of a desc
     closeSync(descriptor);
     rmSync(folder, { recursive: true });
   });
-  const findAmong = (...paths: string[]): unknown => descriptorPathsOn(platform).find(descriptor, new Map(paths.map((path) => [path, 0])));
+  const findAmong = (...paths: string[]): unknown => descriptorPathsOn(platform).find(descriptor, new Map(paths.map((path) => [path, {}])));
   expect([findAmong(missing, other, own), findAmong(missing, other)]).toEqual([own, undefined]);
+  symlinkSync(folder, join(folder, 'link'), 'junction');
+  const failed = Array.from({ length: 30 }, (_, at) => missing + at);
+  expect(findAmong(...failed, join(folder, 'link/own'))).toBe(join(folder, 'link/own'));
 });

@@ -73,7 +73,6 @@ export const findingTests: readonly HostTest[] = [
   },
   {
     name: 'the code action of a problem shows its evidence on the timeline',
-    isVariant: true,
     async run(context) {
       const { vscode, workspace } = context;
       await vscode.commands.executeCommand('workbench.action.closeAllEditors');
@@ -137,7 +136,6 @@ export const findingTests: readonly HostTest[] = [
   },
   {
     name: 'problems disappear when their trace is deleted, and after Clear Findings',
-    isVariant: true,
     async run(context) {
       const { vscode, workspace } = context;
       writeFileSync(join(workspace, 'enough'), '');
@@ -186,7 +184,6 @@ export const findingTests: readonly HostTest[] = [
   },
   {
     name: 'lists a finding without a location under its trace',
-    isVariant: true,
     async run(context) {
       const { vscode, workspace } = context;
       writeFileSync(join(workspace, 'nowhere.cjs'), "\nthrow 'no stack';\n");

@@ -128,7 +128,6 @@ export const hostTests: readonly HostTest[] = [
   },
   {
     name: 'deletes old traces as configured, except renamed ones',
-    isVariant: true,
     async run(context) {
       const { vscode, workspace } = context;
       const folder = join(workspace, '.trace-concurrency');

@@ -1,20 +1,24 @@
 // Finds out which of the paths that the program has opened a descriptor refers to. Only Linux has /proc, which tells it.
 
+import { basename, dirname, join } from 'node:path';
 import { attempt } from '../../../model/attempt.ts';
 import { fstatUnobserved, preserveStatValues } from '../../base/fstatUnobserved.ts';
 import { readFileSync, readlinkSync, realpathSync, statSync } from '../../base/originalFs.ts';
 import { modeOf } from '../../sources/fileModes.ts';
 
-/** The maximum number of paths that are looked up in the file system for one descriptor. */
-const maxComparedPaths = 8;
 const realPath = realpathSync.native;
+
+export interface OpenPath {
+  /** The path without symbolic links, once it was needed. */
+  real?: string;
+}
 
 /** All methods throw if the descriptor is not open. */
 export interface DescriptorPaths {
   /** So many paths are worth keeping for {@link find}. */
   readonly maxPaths: number;
-  /** Returns one of the keys, or undefined. If there are many, not all are found. */
-  find(descriptor: number, paths: ReadonlyMap<string, unknown>): string | undefined;
+  /** Returns one of the keys, or undefined. */
+  find(descriptor: number, paths: ReadonlyMap<string, OpenPath>): string | undefined;
   /** Undefined if it is unknown. */
   isReadOnly(descriptor: number): boolean | undefined;
 }
@@ -24,7 +28,11 @@ const fromProc: DescriptorPaths = {
   find(descriptor, paths) {
     const real = readlinkSync(`/proc/self/fd/${descriptor}`);
     if (paths.has(real)) return real;
-    return paths.size > maxComparedPaths ? undefined : findAmongFirst(paths, (path) => realPath(path) === real);
+    return findPath(paths, (path, open) => {
+      // The file may not have been created yet.
+      open.real ??= attempt(() => realPath(path)) ?? attempt(() => join(realPath(dirname(path)), basename(path))) ?? path;
+      return open.real === real;
+    });
   },
   isReadOnly(descriptor) {
     const flags = /^flags:\s*([0-7]+)/m.exec(readFileSync(`/proc/self/fdinfo/${descriptor}`, 'latin1'))?.[1] ?? '';
@@ -33,10 +41,10 @@ const fromProc: DescriptorPaths = {
 };
 
 const byInode: DescriptorPaths = {
-  maxPaths: maxComparedPaths - 1,
+  maxPaths: 64,
   find(descriptor, paths) {
     const { ino, size, birthtimeMs } = fstatUnobserved(descriptor);
-    return findAmongFirst(paths, (path) => {
+    return findPath(paths, (path) => {
       const other = preserveStatValues(() => statSync(path, { throwIfNoEntry: false }));
       // Not the device, which Windows can report differently for a path. Its inode numbers lose their last bits in JavaScript.
       return other?.ino === ino && other.size === size && other.birthtimeMs === birthtimeMs;
@@ -49,14 +57,10 @@ export function descriptorPathsOn(platform: NodeJS.Platform): DescriptorPaths {
   return platform === 'linux' ? fromProc : byInode;
 }
 
-function findAmongFirst(paths: ReadonlyMap<string, unknown>, matches: (path: string) => boolean): string | undefined {
+function findPath(paths: ReadonlyMap<string, OpenPath>, matches: (path: string, open: OpenPath) => boolean): string | undefined {
   let found: string | undefined;
-  let compared = 0;
-  paths.forEach((_, path) => {
-    if (found !== undefined || compared++ >= maxComparedPaths) return;
-    attempt(() => {
-      if (matches(path)) found = path;
-    });
+  paths.forEach((open, path) => {
+    if (found === undefined && attempt(() => matches(path, open))) found = path;
   });
   return found;
 }

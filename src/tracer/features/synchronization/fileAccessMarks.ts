@@ -13,7 +13,7 @@ import type { Recorder } from '../../recording/recorder.ts';
 import { Share } from '../../resources/stackBudget.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 import { modeOf } from '../../sources/fileModes.ts';
-import { descriptorPathsOn } from './descriptorPaths.ts';
+import { descriptorPathsOn, type OpenPath } from './descriptorPaths.ts';
 
 // Captured at startup, because the program may replace it.
 const OwnMap = Map;
@@ -36,7 +36,7 @@ const loadedKinds: ReadonlySet<string> = new Set(['js', 'cjs', 'mjs', 'jsx', 'ts
 const loadedJson = /[\\/](?:package|[jt]sconfig(?:\.[^\\/]*)?)\.json$/i;
 
 /** How many times a path is open for reading and for writing. */
-interface OpenCounts {
+interface OpenCounts extends OpenPath {
   reads: number;
   writes: number;
 }
@@ -154,7 +154,7 @@ class FileAccessMarks {
   /** Whether the descriptor still refers to the file. True if that can't be found out. */
   #isStillOpen(file: string, descriptor: number): boolean {
     try {
-      return this.#recorder.withoutRecording(() => descriptorPaths.find(descriptor, new OwnMap<string, true>().set(file, true))) === file;
+      return this.#recorder.withoutRecording(() => descriptorPaths.find(descriptor, new OwnMap<string, OpenPath>().set(file, {}))) === file;
     } catch {
       return true;
     }
