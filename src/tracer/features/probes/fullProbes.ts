@@ -65,7 +65,8 @@ export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevel
     f<T>(task: number, site: number, value: T): T {
       if (task === rootTask) topLevelSuspended(site);
       recorder.begin().forAwait(clock.read(), task, site);
-      if (value !== undefined) startLoop(site);
+      // Later iterations pass no iterable: undefined, or 0 under a debugger.
+      if (value) startLoop(site);
       return value;
     },
     l: createLockProbe(recorder),
