@@ -20,5 +20,6 @@ async function judgeCorpus(version: string, node: string): Promise<SoakResult> {
 export async function* soak(): AsyncGenerator<SoakResult, void> {
   yield await runSuites(findTestFiles(/\bnodes\b.* from '.*\/support\/nodes\.ts'/), { TEST_OTHER_NODES: 'true' });
   // These run after the tests, because a busy machine changes the order of the timers in some programs.
-  yield* await Promise.all(Object.entries<string>(ensureNodes()).map(([version, node]) => judgeCorpus(version, node)));
+  // They run one at a time, because the launcher takes every child of its process for a part of its run.
+  for (const [version, node] of Object.entries<string>(ensureNodes())) yield await judgeCorpus(version, node);
 }
