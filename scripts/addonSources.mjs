@@ -37,15 +37,13 @@ export function hashSources(platform) {
 }
 
 /**
- * Looks in NODE_HEADERS, in the running Node, in the npm package `node`, and in Debian's package `libnode-dev`.
+ * Looks in NODE_HEADERS, in the running Node, and in Debian's package `libnode-dev`.
  * @returns {string | undefined} the folder of node_api.h and uv.h
  */
 export function findHeaders() {
-  const packages = [`node-${process.platform}-${process.arch}`, `node-bin-${process.platform}-${process.arch}`];
   return [
     ...(process.env.NODE_HEADERS ? [process.env.NODE_HEADERS] : []),
     join(dirname(process.execPath), '../include/node'),
-    ...packages.flatMap((name) => ['node_modules/node/node_modules', 'node_modules'].map((at) => join(root, at, name, 'include/node'))),
     '/usr/include/node',
   ].find((folder) => existsSync(join(folder, 'node_api.h')));
 }

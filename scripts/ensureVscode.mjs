@@ -2,9 +2,9 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { installLocked } from './installLocked.mjs';
-import { npmEnvironment, runNpm } from './npmEnvironment.mjs';
+import { runNpm } from './npmEnvironment.mjs';
 
 const folder = resolve(import.meta.dirname, '../tools/vscode');
 const modules = join(folder, 'node_modules');
@@ -17,11 +17,7 @@ function lockHash() {
     .digest('hex');
 }
 
-/** npm runs with the Node version that code-server needs, which is a package of the lock file, first on the PATH. */
-const npmOptions = {
-  env: { ...npmEnvironment(), PATH: [join(modules, '.bin'), process.env.PATH].join(delimiter) },
-  stdio: ['ignore', 'ignore', 'inherit'],
-};
+const npmOptions = { stdio: ['ignore', 'ignore', 'inherit'] };
 
 /**
  * Returns the node_modules folder of code-server. Installs it again when the lock file has changed.

@@ -5,7 +5,7 @@ import { isatty } from 'node:tty';
 import { HostError } from '../../host/errors.ts';
 import { downloadFolderOf, downloadNode, isDownloadForbidden, noDownloadVariable } from '../../host/nodes/downloadNode.ts';
 import { findInstalledNode } from '../../host/nodes/installedNodes.ts';
-import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';
+import { type NodeBuild, nodeBuild, nodePublisher } from '../../host/nodes/nodeBuilds.ts';
 import { chooseNode, type NodeInUse } from '../../host/nodes/nodeVersion.ts';
 import { exitLike } from '../../host/system/endings.ts';
 import { printNotice } from '../terminal/warnings.ts';
@@ -27,12 +27,13 @@ async function downloadWithConsent(): Promise<NodeInUse> {
   if (nodeBuild === undefined) throw missing(`npm has none for ${process.platform} on ${process.arch}`);
   if (isDownloadForbidden(process.env)) throw missing(`${noDownloadVariable} forbids a download`);
   const what = `Node.js ${nodeBuild.version} from npm into ${downloadFolderOf(nodeBuild, process.env)}`;
+  const publisher = `This copy is published by ${nodePublisher}, not by the Node.js project.`;
   // A CI job may have a terminal, but no user.
   if (isatty(0) && isatty(2) && !process.env.CI) {
-    printNotice(`${tooOld}. Download ${what} and use it? Your "node" stays as it is. [Y/n]`, ' ');
+    printNotice(`${tooOld}. Download ${what} and use it? ${publisher} Your "node" stays as it is. [Y/n]`, ' ');
     if (!/^\s*(y(es)?)?\s*\n/i.test(await readAnswer())) throw missing('the download was declined');
     printNotice(`Downloading Node.js ${nodeBuild.version}…`);
-  } else printNotice(`${tooOld}. Downloading ${what}, once, and using it. ${noDownloadVariable}=1 forbids this.`);
+  } else printNotice(`${tooOld}. Downloading ${what}, once, and using it. ${publisher} ${noDownloadVariable}=1 forbids the download.`);
   return downloadUntilSignal(nodeBuild);
 }
 

@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { downloadNode, isDownloadForbidden } from '../../host/nodes/downloadNode.ts';
-import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';
+import { type NodeBuild, nodeBuild, nodePublisher } from '../../host/nodes/nodeBuilds.ts';
 import type { NodeInUse } from '../../host/nodes/nodeVersion.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
@@ -47,7 +47,9 @@ async function offerNode({ wanted, tried }: NoNode, project: string | null): Pro
   const download = build === undefined ? undefined : vscode.l10n.t('Download Node.js {0}', build.version);
   const choose = vscode.l10n.t('Choose Node.js…');
   const settings = vscode.l10n.t('Open Settings');
-  const message = vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', wanted, tried.join(', '));
+  const missing = vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', wanted, tried.join(', '));
+  const publisher = vscode.l10n.t('The download is a copy on npm that is published by {0}, not by the Node.js project.', nodePublisher);
+  const message = use === undefined && download !== undefined ? `${missing} ${publisher}` : missing;
   const buttons = [use ?? download, choose, settings].filter((button) => button !== undefined);
   const answer = await vscode.window.showErrorMessage(message, ...buttons);
   if (answer === choose) await chooseNodeInEditor();
