@@ -1,43 +1,21 @@
-// Runs the test suites, then prints the total on the last line: `N passed, N failed`.
+// Runs test suites. Prints a line for each suite, then the failures, and the total on the last line: `N passed, N failed`.
 //
 // A test that did not run counts as failed, and so does a skipped test without a reason in test/skips.md.
-// `npm test -- unit/tracer vscode/runs` runs only the test files whose paths start with test/unit/tracer or test/vscode/runs.
-// With `--own-suites`, the suite `templates` runs the templates' own checks instead of the examples of the main ones.
+// `npm test -- unit/tracer integration/editor/runs` runs only the test files whose paths start with these, below test/.
+// With `--own-suites`, the suite `integration/templates` runs the templates' own checks instead of the examples of the main ones.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { chmodSync, closeSync, mkdirSync, mkdtempSync, openSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { delimiter, dirname, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
+import { ensureNode, folderWithOnly } from './ensureNodes.mjs';
 import { isPathLeftOut, leftOutPaths } from './skips.mjs';
-import { readResults, reportOf } from './testReports.mjs';
+import { selectSuites } from './suites.mjs';
+import { logOf, readResults, reportOf } from './testReports.mjs';
 
-/**
- * The suites of a row run in sequence, beside the other row. `templates` and `vscode` each leave a part of two cores idle, so they run
- * together. More at once takes longer, because a live timeline or a server costs CPU time for as long as its test lasts.
- */
-const rows = [
-  ['architecture', 'unit', 'templates', 'e2e'],
-  ['vscode', 'ui'],
-];
-const suites = rows.flat();
-/** Options of vitest, by suite. */
-const optionsOf = {
-  // Its tests wait for half of their time.
-  e2e: ['--maxWorkers=4'],
-  // The files share one window.
-  vscode: ['--no-file-parallelism'],
-};
-
-/** What provide.mjs installs before the first test. */
-const needsOf = {
-  e2e: ['nodes', 'loaders', 'libraries', 'runners', 'redis', 'postgres'],
-  templates: ['nodes', 'redis'],
-  ui: ['chromium'],
-  vscode: ['nodes', 'vscode', 'chromium'],
-};
 /** Debian installs one package at a time. */
 const fromDebian = ['redis', 'postgres', 'chromium'];
 
@@ -49,17 +27,17 @@ async function provide(need) {
   return JSON.parse(output);
 }
 
-/** Provides what the suites need, each thing once. Resolves when all is done, with a promise for each need. */
-async function provideAll(selected) {
+/** Starts to provide what the suites need, each thing once. Returns a promise for each need. */
+function provideAll(needs) {
   const provided = new Map();
   let debian = Promise.resolve();
-  for (const need of new Set(selected.flatMap((suite) => needsOf[suite] ?? []))) {
+  for (const need of new Set(needs)) {
     const result = fromDebian.includes(need) ? debian.then(() => provide(need)) : provide(need);
-    if (fromDebian.includes(need)) debian = result.catch(() => {});
+    // A suite gets the error when it is its turn.
+    const settled = result.catch(() => {});
+    if (fromDebian.includes(need)) debian = settled;
     provided.set(need, result);
   }
-  // A suite gets the error when it is its turn.
-  await Promise.allSettled(provided.values());
   return provided;
 }
 
@@ -79,42 +57,36 @@ function makeTemporaryFolder() {
   return folder;
 }
 
-/** Returns `vscode` for `vscode/runs`. */
-function suiteOf(name) {
-  return name.split('/', 1)[0];
-}
-
-/** Resolves with the exit code of vitest. Its output is piped, because two suites can't both draw on the same terminal. */
-async function vitest(suite, names, env) {
-  const options = optionsOf[suite] ?? [];
-  const output = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(suite)}`];
-  const excluded = leftOutPaths.filter((path) => suiteOf(path) === suite).map((path) => path.slice(suite.length + 1).replace(/\/$/, '/**'));
-  const files = [...names.map((name) => `test/${name}`), '--dir', `test/${suite}`, ...excluded.map((path) => `--exclude=${path}`)];
-  const child = spawn(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...files, ...options, ...output], {
-    env,
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-  child.stdout.pipe(process.stdout, { end: false });
-  child.stderr.pipe(process.stderr, { end: false });
-  const [code] = await once(child, 'close');
+/** Resolves with the exit code of vitest. Its output goes to the log of the suite. */
+async function vitest(node, { name, paths, workers }, env) {
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(name)}`];
+  const excluded = leftOutPaths
+    .filter((path) => path.startsWith(`${name}/`))
+    .map((path) => path.slice(name.length + 1).replace(/\/$/, '/**'));
+  const files = [...paths.map((path) => `test/${path}`), '--dir', `test/${name}`, ...excluded.map((path) => `--exclude=${path}`)];
+  mkdirSync(dirname(logOf(name)), { recursive: true });
+  rmSync(reportOf(name), { force: true });
+  const log = openSync(logOf(name), 'w');
+  const args = ['node_modules/vitest/vitest.mjs', 'run', ...files, `--maxWorkers=${workers}`, ...reporters];
+  const [code] = await once(spawn(node, args, { env, stdio: ['ignore', log, log] }), 'close');
+  closeSync(log);
   return code;
 }
 
-/** `names`: the suite itself, or paths in it. */
-async function runSuite(suite, names, env) {
+async function runSuite(node, suite, env) {
   const startedMs = performance.now();
-  const results = readResults(suite, names, await vitest(suite, names, env));
+  const results = readResults(suite.name, suite.paths, await vitest(node, suite, env));
   const seconds = Math.round((performance.now() - startedMs) / 1000);
   const { passed, skipped, failed } = results;
-  console.log(`${suite}: ${passed} passed, ${skipped} skipped with a reason, ${failed} failed, ${seconds} s`);
+  console.log(`${suite.name}: ${passed} passed, ${skipped} skipped with a reason, ${failed} failed, ${seconds} s`);
   return results;
 }
 
-async function runRow(row, namesBySuite, env, provided) {
+async function runRow(node, row, env, provided) {
   const results = [];
-  for (const suite of row.filter((each) => namesBySuite.has(each))) {
-    const ready = Promise.all((needsOf[suite] ?? []).map((need) => provided.get(need)));
-    results.push(await ready.then((added) => runSuite(suite, namesBySuite.get(suite), Object.assign({}, env, ...added))).catch(failed));
+  for (const suite of row) {
+    const ready = Promise.all(suite.needs.map((need) => provided.get(need)));
+    results.push(await ready.then((added) => runSuite(node, suite, Object.assign({}, env, suite.env, ...added))).catch(failed));
   }
   return results;
 }
@@ -124,23 +96,23 @@ function failed(error) {
 }
 
 async function runAll() {
-  const { positionals: requested, values } = parseArgs({ allowPositionals: true, options: { 'own-suites': { type: 'boolean' } } });
-  const selected = (requested.length > 0 ? requested : suites).filter((name) => !isPathLeftOut(`${name}/`));
+  const { positionals, values } = parseArgs({ allowPositionals: true, options: { 'own-suites': { type: 'boolean' } } });
+  const rows = selectSuites(positionals).map((row) => row.filter(({ name }) => !isPathLeftOut(`${name}/`)));
   if (leftOutPaths.length > 0) console.log(`Left out on this platform (test/skips.md): ${leftOutPaths.join(', ')}`);
-  const unknown = selected.find((name) => !suites.includes(suiteOf(name)));
-  if (unknown !== undefined) throw new Error(`Unknown suite ${unknown}: expected ${suites.join(', ')}, or a path under one of them.`);
-  const namesBySuite = Map.groupBy(selected, suiteOf);
+  // The expected outputs are those of Node.js 24, and code-server needs that version too.
+  const node = ensureNode(24);
+  process.env.PATH = [folderWithOnly(node), process.env.PATH].join(delimiter);
   const env = { ...process.env, XDG_CACHE_HOME: resolve('build/cache'), TEST_OWN_SUITES: String(values['own-suites'] === true) };
   env[process.platform === 'win32' ? 'TEMP' : 'TMPDIR'] = makeTemporaryFolder();
-  rmSync(dirname(reportOf('all')), { recursive: true, force: true });
-  mkdirSync(dirname(reportOf('all')), { recursive: true });
-  const provided = await provideAll(suites.filter((suite) => namesBySuite.has(suite)));
-  return (await Promise.all(rows.map((row) => runRow(row, namesBySuite, env, provided)))).flat();
+  // The soak test `nodes` runs the other suites on further versions of Node.js too.
+  const needsNodes = env.TEST_OTHER_NODES === 'true';
+  const needing = rows.map((row) => row.map((suite) => (needsNodes ? { ...suite, needs: [...suite.needs, 'nodes'] } : suite)));
+  const provided = provideAll(needing.flat().flatMap(({ needs }) => needs));
+  return (await Promise.all(needing.map((row) => runRow(node, row, env, provided)))).flat();
 }
 
 const results = await runAll().catch((error) => [failed(error)]);
 const count = (key) => results.reduce((sum, result) => sum + result[key], 0);
 process.exitCode = count('failed') === 0 ? 0 : 1;
-// At the end, because the log is long.
 for (const failure of results.flatMap(({ failures }) => failures)) console.log(`failed: ${failure}`);
 console.log(`${count('passed')} passed, ${count('failed')} failed`);

@@ -10,6 +10,17 @@ export function reportOf(suite) {
   return `${folder}/${suite}.json`;
 }
 
+/** The file with the output of vitest. @type {(suite: string) => string} */
+export function logOf(suite) {
+  return `${folder}/${suite}.log`;
+}
+
+/** Vitest prints errors outside of tests at the end. @type {(suite: string) => string} */
+function endOfLog(suite) {
+  const lines = readFileSync(logOf(suite), 'utf8').trimEnd().split('\n').slice(-40);
+  return [`This is the end of ${logOf(suite)}:`, ...lines].join('\n    ');
+}
+
 /** The test files whose paths start with `test/` and this name. */
 function testFilesOf(name) {
   return readdirSync('test', { recursive: true }).filter(
@@ -22,11 +33,12 @@ function testsOf(report) {
   return report.testResults.flatMap((file) =>
     file.assertionResults.length > 0
       ? file.assertionResults.map(({ fullName, status, failureMessages }) => ({
-          name: fullName,
+          name: `${relative('test', file.name)}: ${fullName}`,
+          fullName,
           status,
           error: indent(failureMessages.join('\n')),
         }))
-      : [{ name: file.name, status: 'failed', error: indent(file.message ?? '') }],
+      : [{ name: relative('test', file.name), status: 'failed', error: indent(file.message ?? '') }],
   );
 }
 
@@ -45,7 +57,7 @@ function indent(text) {
 export function readResults(suite, names, exitCode) {
   const files = [...new Set(names.flatMap(testFilesOf))];
   if (!existsSync(reportOf(suite))) {
-    return { passed: 0, skipped: 0, failed: Math.max(1, files.length), failures: [`${suite}: did not start`] };
+    return { passed: 0, skipped: 0, failed: Math.max(1, files.length), failures: [`${suite}: did not start. ${endOfLog(suite)}`] };
   }
   const report = JSON.parse(readFileSync(reportOf(suite), 'utf8'));
   const reported = new Set(report.testResults.map((file) => relative('test', file.name)));
@@ -56,10 +68,10 @@ export function readResults(suite, names, exitCode) {
   const tests = [...testsOf(report), ...missing];
 
   const passed = tests.filter((test) => test.status === 'passed');
-  const skipped = tests.filter((test) => test.status !== 'passed' && test.status !== 'failed' && maySkip(test.name));
+  const skipped = tests.filter((test) => test.status !== 'passed' && test.status !== 'failed' && maySkip(test.fullName));
   const failed = tests.filter((test) => !passed.includes(test) && !skipped.includes(test));
-  const failures = failed.map((test) => `${suite}: ${test.name}${test.error}`);
-  if (exitCode !== 0 && failed.length === 0) failures.push(`${suite}: an error outside of the tests, see the output above`);
+  const failures = failed.map((test) => `${test.name}${test.error}`);
+  if (exitCode !== 0 && failed.length === 0) failures.push(`${suite}: an error outside of the tests. ${endOfLog(suite)}`);
   return {
     passed: passed.length,
     skipped: skipped.length,

@@ -8,8 +8,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { listeningPorts } from '../../src/host/attach/listeningPorts.ts';
 import { listOpenFiles } from '../../src/host/attach/nodeProcess.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { allNodes, nodes } from '../support/nodes.ts';
-import { byEffort } from '../support/thorough.ts';
+import { nodes } from '../support/nodes.ts';
 import { makeFolder, type Running, runCli, start, startCli } from '../unit/cli/commandLine.ts';
 
 async function startProgram(options = ['--inspect-port=0'], node = process.execPath): Promise<Running> {
@@ -52,24 +51,21 @@ async function listen(): Promise<{ server: Server; port: number }> {
 }
 
 describe('attach', () => {
-  it.each(byEffort(nodes, allNodes))(
-    'records a process of Node $version with its inspector closed, until it is detached',
-    async ({ path, version }) => {
-      const [program, folder] = [await startProgram(undefined, path), makeFolder()];
-      const cli = await attach(program, folder);
-      expect(await ask(program)).toBe('inspector false, child true, probes false');
-      cli.child.kill('SIGINT');
-      const { code, stderr } = await cli.ended;
-      expect([code, stderr]).toEqual([0, expect.stringContaining('Detached after')]);
-      expect(stderr).not.toMatch(/never settled|damaged/i);
-      const hasLiveEdit = version !== '26';
-      expect(stderr).toContain(`loaded code: ${hasLiveEdit ? '' : 'answer (attached.mjs), '}serve (attached.mjs).`);
-      const { lanes } = loadTrace(join(folder, 'run.ctrace')).trace;
-      expect(lanes.some(({ name }) => name === 'answer')).toBe(hasLiveEdit);
-      await expect.poll(() => isRecording(program)).toBe(false);
-      expect(await ask(program)).toBe('inspector false, child false, probes false');
-    },
-  );
+  it.each(nodes)('records a process of Node $version with its inspector closed, until it is detached', async ({ path, version }) => {
+    const [program, folder] = [await startProgram(undefined, path), makeFolder()];
+    const cli = await attach(program, folder);
+    expect(await ask(program)).toBe('inspector false, child true, probes false');
+    cli.child.kill('SIGINT');
+    const { code, stderr } = await cli.ended;
+    expect([code, stderr]).toEqual([0, expect.stringContaining('Detached after')]);
+    expect(stderr).not.toMatch(/never settled|damaged/i);
+    const hasLiveEdit = version !== '26';
+    expect(stderr).toContain(`loaded code: ${hasLiveEdit ? '' : 'answer (attached.mjs), '}serve (attached.mjs).`);
+    const { lanes } = loadTrace(join(folder, 'run.ctrace')).trace;
+    expect(lanes.some(({ name }) => name === 'answer')).toBe(hasLiveEdit);
+    await expect.poll(() => isRecording(program)).toBe(false);
+    expect(await ask(program)).toBe('inspector false, child false, probes false');
+  });
 
   it('stops recording if it is killed, and refuses to attach again', async () => {
     const program = await startProgram();

@@ -1,13 +1,11 @@
 // The scheduler produces only orders that Node.js could produce. `npm run soak -- conformance` tries thousands on all versions.
 
 import { expect, it } from 'vitest';
-import { allNodes, nodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { conformancePrograms, withConformanceProgram } from '../support/scheduledRuns.ts';
-import { byEffort, isThorough, onlyThorough } from '../support/thorough.ts';
+import { byEffort, isThorough } from '../support/thorough.ts';
 
-/** These use the internals that differ most between versions. */
-const onAllNodes = ['phases.mjs', ...onlyThorough('filePromises.mjs', 'tcpStreams.mjs')];
-const cases = conformancePrograms.flatMap((name) => (onAllNodes.includes(name) ? allNodes : nodes).map((node) => ({ name, ...node })));
+const cases = conformancePrograms.flatMap((name) => nodes.map((node) => ({ name, ...node })));
 
 it.concurrent.each(cases)('$name keeps its promises on Node $version while many steps are delayed', async ({ name, path }) => {
   const plan = { seed: 1, delays: {}, random: { share: 0.3, minMs: 0.1, maxMs: 100 } };

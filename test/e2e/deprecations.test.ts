@@ -1,8 +1,7 @@
 // The tracer and the scheduler under the options that turn every use of a deprecated function into an error.
 
 import { describe, expect, it } from 'vitest';
-import { allNodes } from '../support/nodes.ts';
-import { byEffort } from '../support/thorough.ts';
+import { nodes } from '../support/nodes.ts';
 import { makeMachine } from './support/oldNode.ts';
 import { commandLine, run } from './support/runs.ts';
 
@@ -18,10 +17,7 @@ await Promise.all([once(response.resume(), 'end'), setTimeout(1), setImmediate()
 server.close();
 console.log(String(execFileSync('/bin/sh', ['-c', 'echo done'])));`;
 
-/** The newest version has the most deprecations. */
-const versions = byEffort(allNodes.slice(-1), allNodes);
-
-describe.each(versions)('under --pending-deprecation --throw-deprecation on Node $version', ({ path }) => {
+describe.each(nodes)('under --pending-deprecation --throw-deprecation on Node $version', ({ path }) => {
   it.each([
     ['run', ['--quiet'], 'done\n\n'],
     ['explore', ['--runs', '1', '--json'], '"kind":"noFailure"'],

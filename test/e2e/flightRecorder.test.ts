@@ -16,8 +16,8 @@ import { describeSpan } from '../../src/viewmodel/detail/describeSpan.ts';
 import { findMatches } from '../../src/viewmodel/search/findMatches.ts';
 import { parseQuery, type Query } from '../../src/viewmodel/search/parseQuery.ts';
 import { isTimed } from '../support/anySpeed.ts';
-import { allNodes, nodes } from '../support/nodes.ts';
-import { byEffort, onlyThorough } from '../support/thorough.ts';
+import { nodes } from '../support/nodes.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { commandLine, makeFolder, type Running, runCli, start, startCli, traces } from '../unit/cli/commandLine.ts';
 import { programs } from './support/runs.ts';
 
@@ -184,7 +184,7 @@ describe('a program under register', () => {
     expect(collectFindings(trace).map(({ id }) => id)).toContain('openRequest GET /hang');
   });
 
-  it.each(byEffort(nodes, allNodes))('saves one trace with its worker and child if it fails, in Node $version', async ({ path }) => {
+  it.each(nodes)('saves one trace with its worker and child if it fails, in Node $version', async ({ path }) => {
     const cwd = makeFolder(files);
     expect(await startRegistered(cwd, '', ['family.cjs', '3'], path).ended).toMatchObject({ stdout: '1 0\n', stderr: '', code: 3 });
     const { header, strings } = await savedOn(cwd, 'exit');

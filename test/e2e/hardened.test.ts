@@ -23,7 +23,7 @@ function comparable(name: string, stderr: string): string {
 }
 
 describe.each(nodes)('restricted programs under Node $version', ({ path, version }) => {
-  const applicable = readdirSync(folder).filter((name) => version !== '22.18' || !skippedOnNode22.has(name));
+  const applicable = readdirSync(folder).filter((name) => version !== '22' || !skippedOnNode22.has(name));
   it.each(applicable)('%s behaves the same when traced', async (name) => {
     const programArguments = [...optionsOf(name), name];
     const untraced = await run(path, programArguments, { cwd: folder });

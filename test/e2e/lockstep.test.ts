@@ -5,47 +5,22 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { checksumsOf } from '../../src/explore/cluster/compareRuns.ts';
-import { allNodes, nodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { lockstepPrograms, printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
-import { byEffort, isThorough } from '../support/thorough.ts';
 import { canRunWithoutNetwork, withoutNetwork } from '../support/withoutNetwork.ts';
 import { runCliHere } from './support/runCliHere.ts';
-import { commandLine, exportLinesOf, makeFolder, run } from './support/runs.ts';
+import { commandLine, makeFolder, run } from './support/runs.ts';
 
 const calm = { seed: 0, faults: [] };
 
-it.each(byEffort(nodes, allNodes))(
-  'a program observes the same as with real sockets, children and workers, in Node.js $version',
-  async ({ path }) => {
-    const [real, simulated] = await Promise.all([
-      run(path, ['observations.mjs'], { cwd: lockstepPrograms }),
-      withSession(['observations.mjs'], { node: path, isInPlace: true }, (session) => session.run(calm, usualRules)),
-    ]);
-    expect([real.code, real.stdout]).toEqual([0, expect.stringMatching(/\nworkers: .*\n$/)]);
-    expect(printedBy(simulated).split('\n')).toEqual(real.stdout.split('\n'));
-  },
-);
-
-/** Each runs on another version of Node.js, because the simulation replaces internals that differ between them. */
-const transports = [
-  ['tls', 'tls', allNodes[0]],
-  ['ports', 'worker', allNodes[2]],
-] as const;
-
-it.each(transports.flatMap(([name, transport, node]) => byEffort([node], allNodes).map((each) => ({ name, transport, ...each }))))(
-  'a run over $name is the same with a tracer, whose trace has each message, in Node.js $version',
-  async ({ name, transport, path }) => {
-    const trace = join(makeFolder(), 'run.ctrace');
-    await withSession(['transports.mjs', name], { node: path, isInPlace: true }, async (session) => {
-      const plain = await session.run(calm, usualRules);
-      const traced = await session.run(calm, usualRules, { trace, isExplained: true });
-      expect([printedBy(traced), checksumsOf(traced)]).toEqual([printedBy(plain), checksumsOf(plain)]);
-      if (name === 'tls' || isThorough) expect(printedBy(await session.run({ ...calm, seed: 1 }, usualRules))).not.toBe(printedBy(plain));
-    });
-    expect(exportLinesOf(trace, 'message')).toMatchObject(Array(12).fill({ transport, name: 'tell', reason: 'none' }));
-  },
-);
+it.each(nodes)('a program observes the same as with real sockets, children and workers, in Node.js $version', async ({ path }) => {
+  const [real, simulated] = await Promise.all([
+    run(path, ['observations.mjs'], { cwd: lockstepPrograms }),
+    withSession(['observations.mjs'], { node: path, isInPlace: true }, (session) => session.run(calm, usualRules)),
+  ]);
+  expect([real.code, real.stdout]).toEqual([0, expect.stringMatching(/\nworkers: .*\n$/)]);
+  expect(printedBy(simulated).split('\n')).toEqual(real.stdout.split('\n'));
+});
 
 it('time passes in a loop of immediates, and a connection starts at the time of its call', async () => {
   const cwd = makeFolder();

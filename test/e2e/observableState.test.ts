@@ -3,8 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { allNodes, nodes } from '../support/nodes.ts';
-import { byEffort } from '../support/thorough.ts';
+import { nodes } from '../support/nodes.ts';
 import { makeFolder, run, runTraced } from './support/runs.ts';
 
 /** Paths of the known differences; docs/decisions/0005 explains them. */
@@ -37,7 +36,7 @@ function findDifferences(untraced: readonly string[], traced: readonly string[])
   ].filter((line) => !knownDifferences.some((path) => line.startsWith(path, 2)));
 }
 
-describe.each(byEffort(nodes, allNodes))('observable state under Node $version', ({ path }) => {
+describe.each(nodes)('observable state under Node $version', ({ path }) => {
   it('globals, modules and objects are the same when traced', async () => {
     const [untraced, traced] = [makeFolder(), makeFolder()];
     const programArguments = ['--no-warnings', 'observableState.cjs'];

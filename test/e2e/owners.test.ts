@@ -9,7 +9,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { ownerOf } from '../../src/analysis/attribution/owners.ts';
 import { taskCode } from '../../src/model/codes.ts';
 import { noStalls } from '../support/anySpeed.ts';
-import { allNodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { byEffort, isThorough } from '../support/thorough.ts';
 import { startDirectly } from './support/directRun.ts';
 import { programs } from './support/runs.ts';
@@ -69,9 +69,9 @@ async function countLinks(node: string, level: 'full' | 'watch', counts: Counts,
 }
 
 it.for(
-  allNodes
+  nodes
     .flatMap((node) => (['full', 'watch'] as const).map((level) => ({ ...node, level })))
-    .filter(({ version, level }) => byEffort(version === '24' || (version === '22.18' && level === 'watch'), true)),
+    .filter(({ version, level }) => byEffort(version === '24' || (version === '22' && level === 'watch'), true)),
 )('no recorded link is wrong on Node.js $version at level $level', async ({ path, version, level }) => {
   const counts = { recorded: 0, presumed: 0, unknown: 0, wrongRecorded: 0, wrongPresumed: 0 };
   const basesOfBound = new Set<string | undefined>();
@@ -79,7 +79,7 @@ it.for(
   if (isThorough) console.log(version, level, JSON.stringify(counts));
   expect(counts.wrongRecorded).toBe(0);
   // Without an async context, only the calls that start with the request, and theirs, are known.
-  const followsContext = level === 'full' || version !== '22.18';
+  const followsContext = level === 'full' || version !== '22';
   expect(counts.recorded).toBeGreaterThan((counts.presumed + counts.unknown) / (followsContext ? 1 : 2));
   // The program calls many functions from the callbacks of a shared socket, where the presumption is wrong.
   expect(counts.wrongPresumed).toBeLessThan(counts.recorded / (followsContext ? 2 : 1));

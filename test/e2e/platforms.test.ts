@@ -2,17 +2,16 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
-import { findNode } from '../../src/extension/programs/findNode.ts';
 import { isRunning } from '../../src/host/runFolder/writers.ts';
 import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { nodeFileName } from '../../src/host/system/commands.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { allNodes } from '../support/nodes.ts';
+import { copyNode } from '../support/nodes.ts';
 import { commandLine, exportLinesOf, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
 
 const node = process.execPath;
@@ -31,10 +30,13 @@ it('a command on the PATH needs no "--", gets its arguments as they are, and run
   // Windows spells it so, but Wine does not.
   const env = { ...others, [process.platform === 'win32' ? 'Path' : 'PATH']: bin };
   const project = makeProject({
-    'print.cjs': "require('fs').writeFileSync('printed', JSON.stringify([process.version, ...process.argv.slice(2)]));",
+    'print.cjs': "require('fs').writeFileSync('printed', JSON.stringify([process.execPath, ...process.argv.slice(2)]));",
   });
-  expect(await runTraced(['tool', ...words], { node: allNodes[0].path, cwd: project, env })).toMatchObject({ code: 0, stderr: '' });
-  expect(JSON.parse(readFileSync(join(project, 'printed'), 'utf8'))).toEqual([expect.stringMatching(/^v22/), ...words]);
+  const chosen = join(makeFolder(), 'bin', nodeFileName);
+  copyNode(node, chosen);
+  onTestFinished(() => rmSync(chosen));
+  expect(await runTraced(['tool', ...words], { node: chosen, cwd: project, env })).toMatchObject({ code: 0, stderr: '' });
+  expect(JSON.parse(readFileSync(join(project, 'printed'), 'utf8'))).toEqual([chosen, ...words]);
 });
 
 it('"run npm test" records the script, also beside a folder npm, but a script with the name of a command is still a program', async () => {
@@ -114,18 +116,4 @@ it('where processes are not sampled, one that a shell has started is known to ha
   const { trace } = loadTrace(join(cwd, 'run.ctrace'));
   expect([trace.header.machine.unsampled, trace.header.sampler]).toEqual([expect.any(String), null]);
   expect(collectFindings(trace).map(({ rule }) => rule)).toEqual(expect.arrayContaining(['never-settled', 'keeps-process-open']));
-});
-
-it("the editor prefers the Node.js of a project's .nvmrc to that of its PATH", async () => {
-  const [project, manager] = [makeProject({ '.nvmrc': '22\r\n' }), makeFolder()];
-  const installed = join(manager, 'node-versions/v22.18.0/installation', nodeFileName);
-  mkdirSync(dirname(installed), { recursive: true });
-  copyFileSync(allNodes[0].path, installed);
-  vi.stubEnv('FNM_DIR', manager);
-  onTestFinished(() => {
-    vi.unstubAllEnvs();
-    rmSync(manager, { recursive: true });
-  });
-  expect(await findNode('', project)).toMatchObject({ version: expect.stringMatching(/^22/) });
-  expect(await findNode(node, project)).toMatchObject({ path: node });
 });

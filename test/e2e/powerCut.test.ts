@@ -4,9 +4,8 @@ import { readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { describeLimit } from '../../src/model/schedule/limits.ts';
-import { allNodes, nodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { lockstepPrograms, printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
-import { byEffort } from '../support/thorough.ts';
 import { makeFolder } from '../unit/cli/commandLine.ts';
 
 function cutPower(node: string, isInPlace: boolean) {
@@ -19,36 +18,33 @@ function cutPower(node: string, isInPlace: boolean) {
   });
 }
 
-it.each(byEffort(nodes, allNodes))(
-  'after a power cut, each file has the content of its last sync, in Node.js $version',
-  async ({ path }) => {
-    const { volume, stores, limits } = await cutPower(path, false);
-    expect(stores).toEqual({
-      syncFlag: { a: 'safe' },
-      syncFlagInPool: { a: 'safe', b: 'safe' },
-      twoDescriptors: { a: 'safe!' },
-      otherThread: { a: 'safe' },
-      rotated: { b: 'safe' },
-      renamedWhileOpen: { b: 'safe' },
-      hardLink: { b: 'safe' },
-      symbolicLink: { a: 'safe', b: 'safe' },
-      renamedFolder: { 'done/a': 'safe' },
-      syncedFolder: { a: '' },
-      neverSynced: {},
-      movedOut: {},
-      realFiles: { a: 'precious rotated linked' },
-      sqlite: { db: 'SQLite format 3' },
-    });
-    const realFiles = ['log', 'log.1', 'moved'].map((name) => join(volume, name));
-    expect(realFiles.slice(1).map((file) => readFileSync(file, 'utf8'))).toEqual(['precious rotated linked', 'real']);
-    expect(limits.doubts).toEqual([
-      describeLimit('unseenProgram', ['echo', 'sh']),
-      describeLimit('realFile', realFiles),
-      describeLimit('rewrittenFile', ['twoDescriptors/a']),
-      describeLimit('unsimulatedFile', ['ofShell', 'realFiles/a', 'sqlite/db']),
-    ]);
-  },
-);
+it.each(nodes)('after a power cut, each file has the content of its last sync, in Node.js $version', async ({ path }) => {
+  const { volume, stores, limits } = await cutPower(path, false);
+  expect(stores).toEqual({
+    syncFlag: { a: 'safe' },
+    syncFlagInPool: { a: 'safe', b: 'safe' },
+    twoDescriptors: { a: 'safe!' },
+    otherThread: { a: 'safe' },
+    rotated: { b: 'safe' },
+    renamedWhileOpen: { b: 'safe' },
+    hardLink: { b: 'safe' },
+    symbolicLink: { a: 'safe', b: 'safe' },
+    renamedFolder: { 'done/a': 'safe' },
+    syncedFolder: { a: '' },
+    neverSynced: {},
+    movedOut: {},
+    realFiles: { a: 'precious rotated linked' },
+    sqlite: { db: 'SQLite format 3' },
+  });
+  const realFiles = ['log', 'log.1', 'moved'].map((name) => join(volume, name));
+  expect(realFiles.slice(1).map((file) => readFileSync(file, 'utf8'))).toEqual(['precious rotated linked', 'real']);
+  expect(limits.doubts).toEqual([
+    describeLimit('unseenProgram', ['echo', 'sh']),
+    describeLimit('realFile', realFiles),
+    describeLimit('rewrittenFile', ['twoDescriptors/a']),
+    describeLimit('unsimulatedFile', ['ofShell', 'realFiles/a', 'sqlite/db']),
+  ]);
+});
 
 it('a power cut at a truncation keeps it, and names the files that it has simulated only in part', async () => {
   const program = `const fs = require('node:fs');

@@ -4,8 +4,7 @@ import { realpathSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ScheduledCommand } from '../../src/host/explore/scheduledCommand.ts';
-import { allNodes, nodes } from '../support/nodes.ts';
-import { byEffort } from '../support/thorough.ts';
+import { nodes } from '../support/nodes.ts';
 import { makeFolder, runCli } from '../unit/cli/commandLine.ts';
 
 const dist = join(import.meta.dirname, '../../dist');
@@ -34,7 +33,7 @@ const program = `import fs from 'node:fs';
   fs.unlinkSync('ahead');
   for (const path of ['inCopy', os.devNull, os.tmpdir() + '/temporary']) fs.writeFileSync(path, 'x');`;
 
-it.each(byEffort(nodes, allNodes))('the first run names the real files that it has changed, in Node.js $version', async ({ path }) => {
+it.each(nodes)('the first run names the real files that it has changed, in Node.js $version', async ({ path }) => {
   const volume = realpathSync(makeFolder({ changed: '', deleted: '', renamed: '', read: '' }));
   const cwd = makeFolder({ 'app.mjs': program });
   symlinkSync(volume, join(cwd, 'link'));

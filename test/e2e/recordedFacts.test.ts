@@ -86,18 +86,25 @@ const inOtherTests = {
   'e2e/instanceStates.test.ts': ['userFile', 'sourceHints'],
   'e2e/innerFaults.test.ts': ['simulatedDelivery'],
   'e2e/messageNames.test.ts': ['messageField'],
-  'e2e/services.test.ts': ['command', 'link', 'answerHandled', 'serviceOpened'],
+  'integration/packages/services.test.ts': ['command', 'link', 'answerHandled', 'serviceOpened'],
   'e2e/whereTimeWent.test.ts': ['stallShared', 'busyTurn', 'timerOverdue', 'handleEnded', 'callConnected'],
   'e2e/asideMessages.test.ts': ['chosenField'],
   'e2e/cluster.test.ts': ['trait'],
   'e2e/faults.test.ts': ['simulatedNode', 'simulatedSend', 'simulatedReceive', 'fault', 'verdict'],
   'e2e/version.test.ts': ['tracerVersion'],
   'e2e/projects/include.test.ts': ['pathIncluded', 'fileLoaded'],
-  'e2e/runners.test.ts': ['testFile'],
+  'integration/packages/runners.test.ts': ['testFile'],
   'e2e/owners.test.ts': ['claim'],
   'e2e/merge.test.ts': ['tlsSession'],
   'e2e/watch.test.ts': ['omittedRequests'],
-  'e2e/failedTests.test.ts': ['errorExpected', 'rejection', 'suiteFailed', 'testReturned', 'failedTestDefined', 'runnerStarted'],
+  'integration/packages/failedTests.test.ts': [
+    'errorExpected',
+    'rejection',
+    'suiteFailed',
+    'testReturned',
+    'failedTestDefined',
+    'runnerStarted',
+  ],
 };
 
 type RecordVisitor = Parameters<RecordReader['read']>[1];

@@ -4,12 +4,11 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { Fault } from '../../src/model/schedule/faults.ts';
-import { allNodes, nodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
-import { byEffort } from '../support/thorough.ts';
 import { makeFolder } from '../unit/cli/commandLine.ts';
 
-it.each(byEffort(nodes, allNodes))('native clocks follow virtual time or are named, in Node.js $version', async ({ path }) => {
+it.each(nodes)('native clocks follow virtual time or are named, in Node.js $version', async ({ path }) => {
   const trace = join(makeFolder(), 'run.ctrace');
   await withSession(['clocks.mjs'], { node: path, environment: { NODE_NO_WARNINGS: '1' } }, async (session) => {
     const { waits, timeouts } = JSON.parse(printedBy(await session.run({ seed: 0, faults: [] }, usualRules, { trace })));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readRun } from '../../src/model/stored/recordedRun.ts';
 import { replay } from '../../src/replay/replay.ts';
-import { allNodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { wakersAtLine } from '../support/wakerToText.ts';
 import { expectedWakers } from './expectedWakers.ts';
@@ -16,7 +16,7 @@ const file = join(programs, 'wakers.ts');
 const lines = readFileSync(file, 'utf8').split('\n');
 const lineOf = (lineText: string): number => lines.findIndex((line) => line.includes(lineText)) + 1;
 
-describe.each(allNodes)('wakers under Node $version', ({ path }) => {
+describe.each(nodes)('wakers under Node $version', ({ path }) => {
   it('each await has the expected waker', async () => {
     const { trace: traceFile, code, stderr } = await record([file], { node: path });
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });

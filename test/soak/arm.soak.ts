@@ -21,7 +21,7 @@ const own = 'soak/arm/onArm.ts';
 
 const parts: Readonly<Record<string, Part>> = {
   addon: { files: [own], names: /^the addon/ },
-  transparency: { files: ['e2e/transparency.test.ts'], names: /under Node '?24/ },
+  transparency: { files: ['e2e/transparency.test.ts', 'e2e/realPrograms.test.ts'], names: /under Node '?24/ },
   rules: { files: [own], names: /^the rule corpus/ },
   signals: { files: ['e2e/cli/run.test.ts', own], names: /^run, with signals(?!.*delivers Ctrl)|^Ctrl\+C/ },
   scripts: { files: [own], names: /^an npm script/ },
@@ -69,7 +69,7 @@ async function runPart(name: string, { files, names, prepare }: Part, node: stri
   ];
   // tsx would look for an esbuild for ARM.
   const esbuild = join(root, 'node_modules/@esbuild/linux-x64/bin/esbuild');
-  const { code } = await runEmulated(vitest, { ESBUILD_BINARY_PATH: esbuild, ARM_NODE: node, NODE_22: node, NODE_26: node });
+  const { code } = await runEmulated(vitest, { ESBUILD_BINARY_PATH: esbuild, ARM_NODE: node });
   const { testResults } = JSON.parse(readFileSync(report, 'utf8')) as Report;
   const tests = testResults.flatMap(({ assertionResults }) => assertionResults);
   const passed = tests.filter(({ status }) => status === 'passed').length;

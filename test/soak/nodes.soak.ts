@@ -1,7 +1,7 @@
 // Runs the test files that depend on the version of Node.js on the supported versions that `npm test` leaves out.
 // Then judges fresh recordings of all rule programs on those versions, which needs a quiet machine.
 
-import { ensureNodes } from '../../scripts/ensureNodes.mjs';
+import { ensureOtherNodes } from '../../scripts/ensureNodes.mjs';
 import { checkAtAnySpeed } from '../support/recordRuleProgram.ts';
 import { corpus } from '../support/ruleCorpus.ts';
 import { findTestFiles, runSuites } from './runSuites.ts';
@@ -21,5 +21,5 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
   yield await runSuites(findTestFiles(/\bnodes\b.* from '.*\/support\/nodes\.ts'/), { TEST_OTHER_NODES: 'true' });
   // These run after the tests, because a busy machine changes the order of the timers in some programs.
   // They run one at a time, because the launcher takes every child of its process for a part of its run.
-  for (const [version, node] of Object.entries<string>(ensureNodes())) yield await judgeCorpus(version, node);
+  for (const [version, node] of Object.entries<string>(ensureOtherNodes())) yield await judgeCorpus(version, node);
 }

@@ -1,4 +1,4 @@
-// Runs tests of `npm test` with other settings, and with a random seed.
+// Runs tests of both tiers with other settings, and with a random seed.
 
 import { randomInt } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -19,6 +19,6 @@ export function findTestFiles(source: RegExp): readonly string[] {
 export async function runSuites(suites: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<SoakResult> {
   const seed = process.env.TEST_SEED ?? String(randomInt(2 ** 31));
   const { code, stdout } = await watchRun(process.execPath, ['scripts/test.mjs', ...suites], undefined, { ...env, TEST_SEED: seed });
-  const summary = stdout.slice(stdout.lastIndexOf('JSON report written')).split('\n').slice(1);
+  const summary = stdout.split('\n');
   return { text: [`TEST_SEED=${seed}`, ...summary].join('\n  ').trim(), hasPassed: code === 0 };
 }

@@ -46,7 +46,7 @@ async function succeed(...command: readonly string[]): Promise<string> {
 
 async function runTests(path: string): Promise<SoakResult> {
   const { code, output } = await runOnWindows(checkout, ['node', 'scripts/test.mjs', path], { timeoutMs: 3_600_000 }).ended;
-  return { text: output.slice(output.indexOf('\n', output.lastIndexOf('JSON report written'))).trim(), hasPassed: code === 0 };
+  return { text: output.trim(), hasPassed: code === 0 };
 }
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {

@@ -40,7 +40,7 @@ describe.each(nodes)('transform, under Node $version', ({ version, path }) => {
   });
 
   // V8 supports `using` since Node 24.
-  const isKnown = version !== '22.18';
+  const isKnown = version !== '22';
   it(isKnown ? 'preserves the output of using.mjs' : 'preserves the syntax error of using.mjs', async () => {
     const { stdout, code, errors } = await expectSame('using.mjs', ['--import', noLoader]);
     expect([stdout === '', code, errors]).toEqual(isKnown ? [false, 0, []] : [true, 1, ['SyntaxError']]);

@@ -9,7 +9,7 @@ import { drive, runOnWindows } from './wine.ts';
 /** With a space and a letter outside of ASCII, as the folders of many users have. */
 export const checkout: string = join(drive, 'José Silva', 'checkout');
 
-const packageFolders = ['.', 'tools/nodes', 'tools/loaders', 'tools/libraries', 'tools/runners/current'];
+const packageFolders = ['.', 'tools/nodes/22', 'tools/nodes/26', 'tools/loaders', 'tools/libraries', 'tools/runners/current'];
 
 /** Wine can't reach the registry, so Linux installs the packages, and Windows then writes the batch files of their commands. */
 export async function installForWindows(folder: string): Promise<void> {

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ensureVscode } from '../../../scripts/ensureVscode.mjs';
+import { copyNode } from '../nodes.ts';
 import { root } from './server.ts';
 import { copyRelocated, newProjectPath, searches, storedFolder, storedProject } from './stored.ts';
 
@@ -21,7 +21,7 @@ function makeProject(): void {
     ['dist', 'tracer'],
   ])
     cpSync(join(root, source), join(project, target), { recursive: true });
-  cpSync(join(ensureVscode(), '.bin/node'), join(project, 'bin/node'), { dereference: true, recursive: true });
+  copyNode(process.execPath, join(project, 'bin/node'));
   writeFileSync(join(project, 'invalid.ts'), 'const half: string = ;\n');
   writeFileSync(join(project, 'takeover/package.json'), '{}');
 }

@@ -4,12 +4,14 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
+import { ensureNode, folderWithOnly } from '../../../scripts/ensureNodes.mjs';
 import { freePort } from '../freePort.ts';
 
 export const root = resolve(import.meta.dirname, '../../..');
 const modules = join(root, 'tools/vscode/node_modules');
-const node = join(modules, '.bin/node');
 const codeServer = join(modules, 'code-server/out/node/entry.js');
+/** The version of Node.js that code-server needs. */
+const codeServerMajor = 24;
 
 export interface Server {
   readonly url: string;
@@ -88,7 +90,7 @@ export async function startServer(options: ServerOptions = {}): Promise<Server> 
   else if (extension !== undefined) cpSync(extension, join(home, 'extensions', basename(extension)), { recursive: true });
   const log = join(home, 'server.log');
   const output = openSync(log, 'w');
-  const child = spawn(node, [codeServer, ...serverArguments(home, port, options)], {
+  const child = spawn(ensureNode(codeServerMajor), [codeServer, ...serverArguments(home, port, options)], {
     stdio: ['ignore', output, output],
     // A separate process group, so that the extension host and the terminals can be killed together with the server.
     detached: true,
@@ -150,7 +152,7 @@ function environmentIn(home: string): NodeJS.ProcessEnv {
   const { NODE_OPTIONS: _, VITEST: _vitest, ...env } = process.env;
   return {
     ...env,
-    PATH: [join(modules, '.bin'), process.env.PATH].join(delimiter),
+    PATH: [folderWithOnly(ensureNode(codeServerMajor)), process.env.PATH].join(delimiter),
     HOME: home,
     XDG_CONFIG_HOME: home,
     XDG_DATA_HOME: home,
@@ -188,6 +190,6 @@ function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
 /** Installs a packaged extension into the server's home folder. */
 function installExtension(home: string, vsix: string): void {
   const cliArguments = ['--config', join(home, 'config.yaml'), ...foldersIn(home), '--install-extension', vsix, '--force'];
-  const done = spawnSync(node, [codeServer, ...cliArguments], { encoding: 'utf8', env: environmentIn(home) });
+  const done = spawnSync(ensureNode(codeServerMajor), [codeServer, ...cliArguments], { encoding: 'utf8', env: environmentIn(home) });
   if (done.status !== 0) throw new Error(`installing the extension failed:\n${done.stdout}${done.stderr}`);
 }

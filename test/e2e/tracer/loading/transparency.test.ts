@@ -18,7 +18,7 @@ interface VersionDifference {
 
 /** Programs that behave differently on one Node version, with the outcome to expect there. */
 const versionDifferences: Readonly<Record<string, Readonly<Record<string, VersionDifference>>>> = {
-  '22.18': {
+  '22': {
     // With any load hook, Node 22 links CommonJS modules differently and gives a shorter error for a missing export.
     'an import of a missing export': {
       does: 'as with any load hook',

@@ -1,0 +1,36 @@
+// The commands of each tutorial print what the tutorial shows. support/tutorials.ts says how a tutorial is written.
+
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { makeFolder } from '../../e2e/support/runs.ts';
+import { follow, stepsOf, tutorialsFolder } from '../../support/tutorials.ts';
+
+/** A line `…` stands for any lines. Times and counts may differ, but not source lines, exit codes, or a number alone on its line. */
+function patternOf(shown: string): RegExp {
+  const escaped = shown.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+  const anyTime = escaped.replaceAll(/\b[\d\\.]+ [nµm]?s\b/g, '[\\d.]+ [nµm]?s');
+  const anyCount = anyTime.replaceAll(/(?<!code)(?<=\S) \d[\d,]*\b/g, ' [\\d,]+');
+  return new RegExp(`^${anyCount.replaceAll(/^…\n/gm, '(?:.*\\n)*')}$`);
+}
+
+/** Moves the ports from 4100 to 4209, so that somebody can follow a tutorial while its test runs. */
+function withOwnPorts(markdown: string): string {
+  return markdown.replaceAll(/\b4[12]0\d\b/g, (port) => String(Number(port) + 10_000 + (process.pid % 1000) * 10));
+}
+
+it.each(readdirSync(tutorialsFolder).filter((name) => name.endsWith('.md')))('%s shows what its commands print', async (name) => {
+  const folder = makeFolder();
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const steps = stepsOf(withOwnPorts(readFileSync(join(tutorialsFolder, name), 'utf8')));
+  expect(steps.map(({ kind }) => kind)).toContain('command');
+  for await (const { command, shown, printed } of follow(steps, folder)) expect(printed, command).toMatch(patternOf(shown));
+});
+
+it('an output with another source line, exit code or word does not match', () => {
+  const pattern = patternOf('Exit code 0 after 4.15 s.\n2 calls of 3 wait at a.js:21\n…\n');
+  expect('Exit code 0 after 900 ms.\n2 calls of 4 wait at a.js:21\nmore\n').toMatch(pattern);
+  expect('Exit code 1 after 4.15 s.\n2 calls of 3 wait at a.js:21\n').not.toMatch(pattern);
+  expect('Exit code 0 after 4.15 s.\n2 calls of 3 wait at a.js:22\n').not.toMatch(pattern);
+  expect('Exit code 0 after 4.15 s.\n2 calls of 3 ran at a.js:21\n').not.toMatch(pattern);
+});
