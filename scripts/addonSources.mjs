@@ -37,13 +37,16 @@ export function hashSources(platform) {
 }
 
 /**
- * Looks in NODE_HEADERS, in the running Node, and in Debian's package `libnode-dev`.
- * @returns {string | undefined} the folder of node_api.h and uv.h
+ * Looks in NODE_HEADERS, in the running Node, in the one that runs npm, and in Debian's package `libnode-dev`.
+ * @returns {string[] | undefined} the options of the compiler that name the folders of node_api.h and uv.h
  */
 export function findHeaders() {
-  return [
-    ...(process.env.NODE_HEADERS ? [process.env.NODE_HEADERS] : []),
-    join(dirname(process.execPath), '../include/node'),
-    '/usr/include/node',
-  ].find((folder) => existsSync(join(folder, 'node_api.h')));
+  const nodes = [process.execPath, process.env.npm_node_execpath].filter(Boolean);
+  const folders = [process.env.NODE_HEADERS, ...nodes.map((node) => join(dirname(node), '../include/node')), '/usr/include/node'].filter(
+    (folder) => folder && existsSync(join(folder, 'node_api.h')),
+  );
+  const complete = folders.find((folder) => existsSync(join(folder, 'uv.h')));
+  if (complete !== undefined) return ['-isystem', complete];
+  // The build of conda-forge has the headers of libuv one folder higher, and only those for its own platform.
+  return folders.length === 0 ? undefined : ['-isystem', folders[0], '-idirafter', dirname(folders[0])];
 }

@@ -22,7 +22,7 @@ function compileWithCc(file) {
   const compiler = findCompiler();
   if (compiler === undefined) return 'no C compiler was found';
   const shared = process.platform === 'darwin' ? ['-bundle', '-undefined', 'dynamic_lookup'] : ['-shared', '-s'];
-  const options = [...compilerOptions, ...shared, `-I${findHeaders()}`];
+  const options = [...compilerOptions, ...shared, ...findHeaders()];
   const part = `${file}.${process.pid}.part`;
   const { status, stderr } = spawnSync(compiler, [...options, ...listSources(platform), '-o', part], { encoding: 'utf8' });
   if (status !== 0) return firstError(stderr) ?? `${compiler} failed`;

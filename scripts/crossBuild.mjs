@@ -56,7 +56,7 @@ export function crossBuild(platform, outFolder) {
   const scratch = mkdtempSync(join(tmpdir(), 'trace-concurrency-addon-'));
   try {
     const name = addonName(platform);
-    const options = [...targets[platform], ...compilerOptions, '-shared', '-s', '-isystem', headers];
+    const options = [...targets[platform], ...compilerOptions, '-shared', '-s', ...headers];
     const { status, stderr } = spawnSync(zig, ['cc', ...options, ...listSources(platform), '-o', name], { cwd: scratch, encoding: 'utf8' });
     if (status !== 0) throw new Error(`The addon for ${platform} could not be built:\n${stderr}`);
     mkdirSync(outFolder, { recursive: true });
