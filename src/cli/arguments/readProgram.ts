@@ -18,12 +18,25 @@ export function readProgram(
 ): Pick<RunRequest, 'kind' | 'command' | 'cwd' | 'environment' | 'node'> {
   const [first, ...rest] = parsed.positionals;
   const kind = parsed.hasSeparator || (first !== undefined && namesCommand(first, environment)) ? 'command' : 'program';
+  if (kind === 'program' && (first === undefined || findScript(resolve(first)) === null)) rejectMisplacedProgram(parsed);
   if (first === undefined) throw new UsageError(`expected a ${kind} to run, found nothing`);
   if (isAssignment(first))
     throw new UsageError(
       `expected a ${kind} to run, found the variable ${first.split('=')[0]}; set it in your shell, before "trace-concurrency"`,
     );
   return { kind, command: [first, ...rest], cwd: process.cwd(), environment, node: parsed.values.get('node') };
+}
+
+/** For a program that is missing. @throws UsageError if an option has taken its name as a value, or has left a value in its place */
+function rejectMisplacedProgram({ values, flags, positionals: [first, second] }: ParsedOptions): void {
+  const isScript = (word: string | undefined): boolean => word !== undefined && /\.[cm]?[jt]sx?$/.test(word) && existsSync(word);
+  const option = ['values', 'state', 'instances', 'name-field'].find((name) => isScript(values.get(name)));
+  if (option !== undefined) {
+    const advice = option === 'values' ? '; to record the values of variables, use --variables' : '';
+    throw new UsageError(`--${option} needs a name before the program, and has taken ${values.get(option)} for that name${advice}`);
+  }
+  if (flags.has('variables') && isScript(second))
+    throw new UsageError(`--variables takes no value, so ${first} would be the program; to choose files, use --variables-in`);
 }
 
 /** With `--start`, the command is that of a cluster. @throws UsageError if there is none */

@@ -1,11 +1,14 @@
 // Where the values of a line have come from. It is also the format of `why --json`.
 
+import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { askWhy, type Question } from '../../analysis/origins/askWhy.ts';
 import { isOutput, runsOfLine } from '../../analysis/origins/findRows.ts';
 import type { OriginKind } from '../../analysis/origins/origin.ts';
 import { nameAt } from '../../analysis/origins/words.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
+import { attempt } from '../../model/attempt.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { translateText } from '../../text/translate.ts';
@@ -90,7 +93,9 @@ const maxListedFiles = 5;
 
 function fileOf(log: ValueLog, name: string, line: number): string {
   const { files } = log;
-  const found = files.includes(resolve(name)) ? [resolve(name)] : files.filter((file) => endsWithPath(file, name));
+  const path = resolve(attempt(() => fileURLToPath(name)) ?? name);
+  const exact = [path, attempt(() => realpathSync(path))].find((each) => each !== undefined && files.includes(each));
+  const found = exact === undefined ? files.filter((file) => endsWithPath(file, name)) : [exact];
   const withLine = found.length > 1 ? found.filter((file) => runsOfLine(log, file, line).length > 0) : found;
   if (withLine.length === 1) return withLine[0]!;
   const listed = (found.length === 0 ? files : found).slice(0, maxListedFiles).map(showPath).join(', ');

@@ -1,7 +1,7 @@
 // Writes the manifest of a new run, and creates its launch contract.
 
 import { realpathSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import type { ChosenFields } from '../../model/contract/chosenFields.ts';
 import {
@@ -106,13 +106,21 @@ export function prepareRun(
   return { manifest, contract };
 }
 
-/** A glob also matches the files below it, and one without a slash matches in every folder. */
+/**
+ * A glob also matches the files below it, and one without a slash matches in every folder. If a file or folder has that very name, its real
+ * path is listed too, because a name such as `[id]` means something else as a glob.
+ */
 function absoluteGlobs(globs: readonly string[], cwd: string): readonly string[] {
-  const folder = (attempt(() => realpathSync(cwd)) ?? cwd).replaceAll(/[*?[\](){}]/g, '[$&]');
   return globs.flatMap((glob) => {
-    const path = resolve(folder, /[/\\]|^\.+$/.test(glob) ? glob : `**/${glob}`);
-    return [path, resolve(path, '**')];
+    const pattern = realGlob(resolve(cwd, /[/\\]|^\.+$/.test(glob) ? glob : `**/${glob}`));
+    return [pattern, resolve(pattern, '**'), attempt(() => realpathSync(resolve(cwd, glob))) ?? []].flat();
   });
+}
+
+/** Replaces the part of an absolute glob that exists by its real path, because Node.js names each module by that. */
+function realGlob(glob: string): string {
+  const real = attempt(() => realpathSync(glob))?.replaceAll(/[*?[\](){}]/g, '[$&]');
+  return real ?? (dirname(glob) === glob ? glob : join(realGlob(dirname(glob)), basename(glob)));
 }
 
 function chosenFieldsOf({ nameField, valueFields, stateFields, instances }: ChosenFields): ChosenFields {

@@ -1,6 +1,6 @@
 // The files whose values `--variables` records, and the spots of their functions, which are read only when a function runs.
 
-import { matchesGlob } from 'node:path';
+import { matchesGlob, sep } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import { contentKey } from '../../model/contentKey.ts';
 import type { Site } from '../../model/facts/sites.ts';
@@ -21,6 +21,11 @@ const maxSourceBytes = 20e6;
 // Captured at startup, because the program may replace it.
 const parse = JSON.parse;
 
+/** Unlike a glob, the path of a folder also stands for the hidden folders in it. */
+function isChosenBy(glob: string, file: string): boolean {
+  return file === glob || file.startsWith(glob + sep) || matchesGlob(file, glob);
+}
+
 export class VariableFiles {
   /** Called with the id after that of the last site. */
   onSites: (end: number) => void = () => {};
@@ -36,7 +41,7 @@ export class VariableFiles {
 
   /** A compiled file is also chosen by its sources. */
   isChosen(path: string, map: () => SourceMapLookup | undefined): boolean {
-    const matches = (file: string): boolean => this.#globs.some((glob) => matchesGlob(this.#recorder.recordedPath(file), glob));
+    const matches = (file: string): boolean => this.#globs.some((glob) => isChosenBy(glob, this.#recorder.recordedPath(file)));
     return this.#globs.length === 0 || withoutWarnings(() => matches(path) || (map()?.files?.() ?? []).some(matches));
   }
 
