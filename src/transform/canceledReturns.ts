@@ -5,7 +5,7 @@
 
 import { runtimeGlobal } from '../model/contract/launch.ts';
 import { entryOf } from '../model/entryOf.ts';
-import { closest } from './sharedState/paths.ts';
+import { closest } from './paths.ts';
 import { is, isFunction, type Node, type NodeOf } from './syntax.ts';
 import { childOf, childrenOf, type IndexedPath, type TreeIndex } from './treeIndex.ts';
 import type { Scope, Walk } from './walk.ts';

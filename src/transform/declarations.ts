@@ -55,15 +55,15 @@ export function functionNames(statements: readonly Node[]): readonly string[] {
 const holdsStatements: ReadonlySet<string> = new Set([
   ...['BlockStatement', 'IfStatement', 'SwitchStatement', 'SwitchCase', 'TryStatement', 'CatchClause', 'LabeledStatement', 'WithStatement'],
   ...['ForStatement', 'ForInStatement', 'ForOfStatement', 'WhileStatement', 'DoWhileStatement'],
-  ...['ExportNamedDeclaration', 'TSModuleDeclaration', 'TSModuleBlock'],
+  'ExportNamedDeclaration',
 ]);
 
-/** The names of all `var` variables of a function's body, including those in nested blocks. */
+/** The names of all `var` variables of a function, a file or a namespace, including those in nested blocks. */
 export function variableNames(node: Node): readonly string[] {
   const names: string[] = [];
   const collect = (child: Node): void => {
     if (holdsStatements.has(child.type)) forEachChild(child, collect);
-    else if (is(child, 'VariableDeclaration') && child.kind === 'var') names.push(...declaredNames(child));
+    else if (is(child, 'VariableDeclaration') && child.kind === 'var' && !isErased(child)) names.push(...declaredNames(child));
   };
   forEachChild(node, collect);
   return names;

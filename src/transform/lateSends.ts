@@ -2,9 +2,9 @@
 
 import { taskVariable } from '../model/contract/debugging.ts';
 import { boundNames, canBeBlock } from './declarations.ts';
-import { isArgument } from './instances/positions.ts';
 import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
+import { isArgument } from './probePlaces.ts';
 import { existsAtRuntime } from './structure.ts';
 import { type CallNode, type FunctionNode, is, isFunction } from './syntax.ts';
 import { type IndexedPath, inSubtree } from './treeIndex.ts';

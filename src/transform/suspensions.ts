@@ -7,6 +7,7 @@ import { beginCleanup, isAwaitUsing, resumeAfter } from './cleanups.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
 import { lastSegment } from './names.ts';
+import { hiddenCallee, mustHideProbe } from './probePlaces.ts';
 import { is, type Node, type NodeOf, unwrap } from './syntax.ts';
 import { openProbe, type Scope, type Walk } from './walk.ts';
 
@@ -24,7 +25,9 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
   if (walk.pauses.has(node)) walk.edits.describe(site, { role: 'pause' });
   else if (api !== null) walk.edits.describe(site, { use: 'awaited callback API', callee: api });
   else addAwaitedEvent(site, node.argument, walk);
-  openProbe(node, walk.probes.open(walk.instantProbes.has(node) ? 'q' : 'r', scope.task), walk);
+  const resume = walk.probes.open(walk.instantProbes.has(node) ? 'q' : 'r', scope.task);
+  const hide = (callee: string): string => hiddenCallee(callee, is(parent, 'ForOfStatement'));
+  openProbe(node, !walk.isDebugged && mustHideProbe(node, walk.tree) ? resume.replace(/^[^(]+/, hide) : resume, walk);
   const isKnown = scope.isAsyncFunction && awaitsKnownCall(node, walk.knownFunctions);
   walk.edits.insert(node.argument.start, walk.probes.open(isKnown ? 'w' : 's', scope.task, '\0'), site);
   walk.visit(node.argument, node, scope);
@@ -76,7 +79,11 @@ export function visitReturn(node: NodeOf<'ReturnStatement'>, parent: Node, scope
  * The outer `finally` also handles `break` and `continue` to an outer label.
  */
 export function visitForOf(node: NodeOf<'ForOfStatement'>, parent: Node, scope: Scope, walk: Walk): void {
-  if (!(node.await || isAwaitUsing(node.left)) || scope.task === null) return walk.visitChildren(node, scope);
+  if (!(node.await || isAwaitUsing(node.left)) || scope.task === null) {
+    // For the subject of a loop, V8 quotes even an optional chain, but no part of a conditional.
+    if (!walk.isDebugged && walk.lockProbes.has(unwrap(node.right))) walk.edits.insert(node.right.start, '0?0:');
+    return walk.visitChildren(node, scope);
+  }
   const c = scope.task;
   if (is(parent, 'LabeledStatement')) probeLoop(node, c, scope, walk);
   else resumeAfter(node, scope, walk, () => probeLoop(node, c, scope, walk));
@@ -87,7 +94,7 @@ function probeLoop(node: NodeOf<'ForOfStatement'>, c: string, scope: Scope, walk
   const site = edits.site('for await', scope.name, node);
   const resume = `${probes.statement('r', c)};`;
   walk.visit(node.left, node, scope);
-  edits.insert(node.right.start, probes.open('f', c, '\0'), site);
+  edits.insert(node.right.start, probes.openLoop(c, '\0'), site);
   walk.visit(node.right, node, scope);
   edits.insert(node.right.end, ')');
   const suspensions = ++scope.suspensions;

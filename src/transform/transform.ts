@@ -22,6 +22,7 @@ import { planLockProbes } from './locks/planLockProbes.ts';
 import { type RunOptional, withOptionalAnalyses } from './optionalAnalyses.ts';
 import { findPackageCallbacks } from './packageCallbacks.ts';
 import { parse } from './parse.ts';
+import { createMayProbe } from './probePlaces.ts';
 import { addAccessProbes } from './sharedState/accessProbes.ts';
 import { addContextProbes } from './sharedState/contextProbes.ts';
 import { findFlows } from './sharedState/flows.ts';
@@ -87,7 +88,7 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   optional('the file watchers', () => planWatchProbes(walk));
   optional('the stored promises', () => planKeptPromiseProbes(walk));
   optional('the senders of messages', () => planLateSendProbes(walk));
-  optional('the variables of --state', () => planStateProbes(program, stateFields, walk));
+  optional('the variables of --state', () => planStateProbes(stateFields, walk));
   walk.visit(program, program, moduleScope());
   endFrames?.();
   for (const alias of walk.aliases) desugarAlias(alias, walk);
@@ -118,12 +119,13 @@ function createWalk(settings: Settings, optional: RunOptional): Walk {
   const walk: Walk = {
     ...settings,
     edits,
+    mayProbe: createMayProbe(tree, source, settings.isLibrary),
     statements: new StatementProbes(edits, settings.isDebugged),
     probes: settings.isDebugged ? debugSyntax : callSyntax,
     createsServer: source.includes('createServer('),
     statementStart: -1,
     usedNames: new Set(),
-    prefixes: hasMembers ? findMemberPrefixes(tree.root.node) : new Map(),
+    prefixes: hasMembers ? findMemberPrefixes(tree) : new Map(),
     mergedDeclarations: new Set(),
     aliases: [],
     knownFunctions: unlessDebugged('the calls of local functions', () => findKnownFunctions(tree, startsWithoutProbe)) ?? new Set(),

@@ -1,6 +1,7 @@
 // Walks the syntax tree once and lists its nodes by type, so that an analysis reads only the nodes that concern it.
 
 import { countBefore } from '../model/columns/binarySearch.ts';
+import { entryOf } from '../model/entryOf.ts';
 import { forEachChild } from './children.ts';
 import { type FunctionNode, isErased, isFunctionType, type Node, type NodeOf, type NodeType, unwrap } from './syntax.ts';
 
@@ -30,6 +31,7 @@ type Draft = { -readonly [Field in keyof IndexedPath]: IndexedPath[Field] };
 export class TreeIndex {
   readonly root: IndexedPath<NodeOf<'Program'>>;
   readonly #lists = new Map<string, IndexedPath[]>();
+  readonly #pathsByType = new Map<string, ReadonlyMap<Node, IndexedPath>>();
 
   /** O(program). It does not recurse, so a tree can have any depth. */
   constructor(program: NodeOf<'Program'>) {
@@ -57,6 +59,12 @@ export class TreeIndex {
   all<Type extends Selector>(...types: readonly Type[]): readonly Selected<Type>[] {
     const lists = types.map((type): readonly IndexedPath[] => this.#lists.get(type) ?? []);
     return lists.sort((a, b) => a.length - b.length).reduce(merge) as readonly Selected<Type>[];
+  }
+
+  /** Undefined for a function. The first call for each type takes O(nodes of that type). */
+  pathOf(node: Node): IndexedPath | undefined {
+    const index = (): ReadonlyMap<Node, IndexedPath> => new Map(this.#lists.get(node.type)?.map((path) => [path.node, path]));
+    return entryOf(this.#pathsByType, node.type, index).get(node);
   }
 }
 

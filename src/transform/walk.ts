@@ -9,6 +9,7 @@ import type { AwaitRole } from './awaits/independentAwaits.ts';
 import type { Bindings } from './bindings.ts';
 import type { CompiledFunctions } from './compiledAsync.ts';
 import type { EditList } from './editList.ts';
+import type { MayProbe } from './probePlaces.ts';
 import type { Code, StatementProbes } from './sharedState/statementProbes.ts';
 import { is, type Node, type NodeOf } from './syntax.ts';
 import type { TreeIndex } from './treeIndex.ts';
@@ -60,6 +61,7 @@ export interface Walk {
   readonly tree: TreeIndex;
   readonly edits: EditList;
   readonly statements: StatementProbes;
+  readonly mayProbe: MayProbe;
   /** Whether to rewrite TypeScript syntax that can't be stripped, such as enums. */
   readonly desugar: boolean;
   readonly isModule: boolean;

@@ -5,6 +5,8 @@ import { runtimeGlobal as G } from '../contract/launch.ts';
 export interface ProbeSyntax {
   /** The text before a value that the probe receives and returns. `)` follows the value. */
   open(name: string, ...ids: readonly (string | number)[]): string;
+  /** Like `open`, for the subject of `for await`. If that is not iterable, V8's error must not name the probe. */
+  openLoop(task: string, site: string | number): string;
   /** A probe without a value, as a statement without its semicolon. */
   statement(name: string, ...ids: readonly (string | number)[]): string;
 }
@@ -12,6 +14,7 @@ export interface ProbeSyntax {
 /** `s(task,site,X)` */
 export const callSyntax: ProbeSyntax = {
   open: (name, ...ids) => `${G}.${name}(${ids.map((id) => `${id},`).join('')}`,
+  openLoop: (task, site) => `(${G}?.f)(${task},${site},`,
   statement: (name, ...ids) => `${G}.${name}(${ids.join()})`,
 };
 
@@ -21,6 +24,7 @@ export const callSyntax: ProbeSyntax = {
  */
 export const debugSyntax: ProbeSyntax = {
   open: (name, ...ids) => `((${debugProbe(name, ids)})=`,
+  openLoop: (task, site) => debugSyntax.open('f', task, site),
   statement: (name, ...ids) => withoutStop(`${debugProbe(name, ids)}=null`),
 };
 

@@ -6,19 +6,20 @@ import { fail } from '../base/guard.ts';
 import { intercept, originals } from '../base/patch.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
 
-const probePrefix = `${runtimeGlobal}.`;
-const probeSite = /__tc\$\.(?:(?:[nV]\.)?\w\((?:__tc\$c,)?|d\.[CNWebklp]\[|d\.[sf]\[__tc\$c\]\[)(\d+)/;
+const probeSite = /__tc\$\??\.(?:(?:[nV]\.)?\w\)?\((?:__tc\$c,)?|d\.[CNWebklp]\[|d\.[sf]\[__tc\$c\]\[)(\d+)/;
 
-export function installFunctionText(files: LoadedSources, prototype: object = Function.prototype): void {
+/** Returns false if the function can't be replaced, as in a realm whose built-in objects are frozen. */
+export function installFunctionText(files: LoadedSources, prototype: object = Function.prototype): boolean {
   /** Restoring a text takes time in proportion to its whole file. At most one entry for each instrumented function. */
   const restored = new Map<string, string>();
   intercept(prototype, 'toString', (native, self, args) => {
     const shown = typeof self === 'function' ? (originals.get(self) ?? self) : self;
     const text: unknown = Reflect.apply(native, shown, args);
-    if (typeof text !== 'string' || !text.includes(probePrefix)) return text;
+    if (typeof text !== 'string' || !text.includes(runtimeGlobal)) return text;
     if (!restored.has(text)) restored.set(text, originalText(text, files));
     return restored.get(text);
   });
+  return originals.has(prototype.toString);
 }
 
 /** Returns the original source of an instrumented function or expression; `text` itself if that can't be determined. */
@@ -46,10 +47,15 @@ function findStart(text: string, probe: RegExpExecArray, file: LoadedFile): numb
   return undefined;
 }
 
-/** Node replaces types by spaces, and sometimes inserts a semicolon. */
+/**
+ * Node replaces each character of a type by white space of the same size in UTF-8. It sometimes inserts a semicolon, or moves a parenthesis
+ * of an arrow function across a line break.
+ */
+const strippedCharacters = ' ;()\u00a0\u2002\ufeff';
+
 function matchesExceptTypes(text: string, code: string, start: number): boolean {
   for (let i = 0; i < text.length; i++) {
-    if (text[i] !== code[start + i] && text[i] !== ' ' && text[i] !== ';') return false;
+    if (text[i] !== code[start + i] && !strippedCharacters.includes(text[i]!)) return false;
   }
   return true;
 }

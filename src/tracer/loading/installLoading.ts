@@ -24,7 +24,7 @@ import type { ModuleScope } from './moduleScope.ts';
 import { registerOutermostHooks } from './outermostHooks.ts';
 import { prepareSource } from './prepareSource.ts';
 import { installRequireResolution } from './resolution.ts';
-import { watchCoverage } from './skipInstrumentation.ts';
+import { visibleProbesNote, watchCoverage } from './skipInstrumentation.ts';
 import { type SourceDependencies, SourcePipeline } from './sourcePipeline.ts';
 import { noteEarlierCode } from './uninstrumented.ts';
 import { UnsettledAwaits } from './unsettledAwaits.ts';
@@ -75,7 +75,9 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   const files = new LoadedSources();
   const triggers = new LoadTriggers();
   const hasOwnLoader = (): boolean => compileHook.hasLoaderFor('file.ts');
-  const pipeline = new SourcePipeline({ ...dependencies, hasOwnLoader }, files, triggers, watchCoverage(triggers));
+  const hidesProbes = guarded('functions', () => installFunctionText(files)) === true;
+  const findObstacle = hidesProbes ? watchCoverage(triggers) : (): string => visibleProbesNote;
+  const pipeline = new SourcePipeline({ ...dependencies, hasOwnLoader }, files, triggers, findObstacle);
   if (dependencies.isAttached !== true) guarded('functions', () => noteEarlierCode(dependencies.bundles, pipeline.noteUninstrumented));
   const unsettled = new UnsettledAwaits(files, dependencies.suppressRecording, dependencies.scope);
   unsettled.watchHooks();
@@ -110,7 +112,6 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   });
   registerOutermostHooks({ load }, () => unsettled.customizationHooksRegistered());
   installRequireResolution(pipeline.resolveAsTypeScript, (path) => compileHook.prepareFor(path));
-  installFunctionText(files);
   const hookFrames = new HookFrames();
   const callSites = installCallSites(files, hookFrames);
   const tracerFile = callSites?.corrector.tracerFile;
@@ -127,7 +128,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     noteUninstrumented: (what, reason) => (dirname(what) === dependencies.bundles ? undefined : pipeline.noteUninstrumented(what, reason)),
     hideInstrumentation: (realm) => {
       callSites?.correctContext(realm.Error);
-      installFunctionText(files, realm.Function.prototype);
+      return installFunctionText(files, realm.Function.prototype);
     },
   });
   const errorPlaces = callSites === undefined ? undefined : new ErrorPlaces(files, callSites);

@@ -8,7 +8,7 @@ import type { SourceFormat } from '../../model/source/edits.ts';
 import { applyEdits, type Edit, type Instrumentation } from '../../model/source/edits.ts';
 import { findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import { needsTransform } from '../../model/source/needsTransform.ts';
-import { callSyntax, debugSyntax } from '../../model/source/probeSyntax.ts';
+import { debugSyntax } from '../../model/source/probeSyntax.ts';
 import { isTypeScriptFile } from '../../model/source/typeScript.ts';
 import { editBundlerFile, isLibrarySource } from './bundles.ts';
 import type { LoadedSources } from './loadedSources.ts';
@@ -160,7 +160,8 @@ export function selectEdits(transform: Transform, select: SelectEdits): Transfor
   };
 }
 
-const topLevelAwait = [callSyntax, debugSyntax].map(({ open }) => open('r', `${runtimeGlobal}.m`));
+/** The start of the probe at which top-level code resumes, in each of its spellings. */
+const topLevelAwait = [`.r(${runtimeGlobal}.m,`, `.r)(${runtimeGlobal}.m,`, debugSyntax.open('r', `${runtimeGlobal}.m`)];
 
 function hasTopLevelAwait(edits: readonly Edit[]): boolean {
   return edits.some(({ text }) => topLevelAwait.some((probe) => text.includes(probe)));

@@ -1,12 +1,19 @@
-// Disables instrumentation while code coverage is collected.
+// Disables instrumentation where the program could see it: while code coverage is collected, and if probes can't be hidden.
 
 import { observe } from '../base/patch.ts';
 import { isStartedWith } from '../base/startOptions.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
 import type { Transform } from './resultCache.ts';
 
-/** Returns a function that reports whether V8 collects coverage. Test runners start that through the inspector. */
-export function watchCoverage(triggers: LoadTriggers): () => boolean {
+/** Returns the sentence for the report if files must run without probes now. */
+export type FindObstacle = () => string | undefined;
+
+/** C++ code writes coverage reports after the last JavaScript has run, so the tracer can't correct their positions and branches. */
+const coverageNote = 'Functions are not recorded while code coverage is collected, because probes would change its results.';
+export const visibleProbesNote: string = 'Functions are not recorded, because their probes could not be hidden from the program.';
+
+/** Test runners start V8's coverage through the inspector. */
+export function watchCoverage(triggers: LoadTriggers): FindObstacle {
   let isCollected = Boolean(process.env['NODE_V8_COVERAGE']) || isStartedWith('--experimental-test-coverage');
   triggers.add('functions', /^node:inspector/, () => {
     observe('functions', process.getBuiltinModule('node:inspector').Session.prototype, 'post', {
@@ -15,20 +22,20 @@ export function watchCoverage(triggers: LoadTriggers): () => boolean {
       },
     });
   });
-  return () => isCollected;
+  return () => (isCollected ? coverageNote : undefined);
 }
 
 /**
- * Returns `transform`, but without edits if coverage is collected. Coverage reports contain positions and branches of the running
- * source. The tracer can't correct them, because C++ code writes them after the last JavaScript has run.
+ * Returns `transform`, but without edits while there is an obstacle.
  * @param note - called once, for the first file that is not instrumented
  */
-export function skipInstrumentation(transform: Transform, isCoverageCollected: () => boolean, note: (text: string) => void): Transform {
+export function skipInstrumentation(transform: Transform, findObstacle: FindObstacle, note: (text: string) => void): Transform {
   let isNoted = false;
   return (request) => {
     const transformed = transform(request);
-    if (transformed === null || transformed.edits.length === 0 || !isCoverageCollected()) return transformed;
-    if (!isNoted) note('Functions are not recorded while code coverage is collected, because probes would change its results.');
+    const obstacle = findObstacle();
+    if (transformed === null || transformed.edits.length === 0 || obstacle === undefined) return transformed;
+    if (!isNoted) note(obstacle);
     isNoted = true;
     return { ...transformed, sites: [], edits: [] };
   };

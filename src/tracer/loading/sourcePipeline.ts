@@ -21,7 +21,7 @@ import type { LoadTriggers } from './loadTriggers.ts';
 import type { PrepareDependencies } from './prepareSource.ts';
 import { ImportResolution } from './resolution.ts';
 import { cacheTransform, ResultCache, type Transform } from './resultCache.ts';
-import { skipInstrumentation } from './skipInstrumentation.ts';
+import { type FindObstacle, skipInstrumentation } from './skipInstrumentation.ts';
 import { readSource } from './sourceFiles.ts';
 import { type Compiler, cacheCompiler, cacheFacts, type FactFinder, type Resolver } from './typescript/tools.ts';
 import { adviseOwnCommand, TypeScriptFiles, type TypeScriptPlan } from './typescript/typeScriptFiles.ts';
@@ -65,13 +65,13 @@ export class SourcePipeline implements PrepareDependencies {
   readonly noteUninstrumented: NoteUninstrumented;
   readonly #dependencies: SourceDependencies;
   readonly #instrumenting: InstrumentDependencies;
-  readonly #isCoverageCollected: () => boolean;
+  readonly #findObstacle: FindObstacle;
   readonly #triggers: LoadTriggers;
   readonly #resolverBundle: LazyBundle<Resolver>;
   readonly #typeScript: TypeScriptFiles;
   readonly #imports: ImportResolution;
 
-  constructor(dependencies: SourceDependencies, files: LoadedSources, triggers: LoadTriggers, isCoverageCollected: () => boolean) {
+  constructor(dependencies: SourceDependencies, files: LoadedSources, triggers: LoadTriggers, findObstacle: FindObstacle) {
     const { bundles, note, isDebugged = false, replacesTool = false, stateFields, instances, holdsMessages, includedPaths } = dependencies;
     const transformer = new LazyBundle<FactFinder & { readonly transform: Transform }>(join(bundles, 'transform.cjs'), dependencies.cache);
     const uncached: Transform = (request) =>
@@ -84,11 +84,11 @@ export class SourcePipeline implements PrepareDependencies {
     const cache = new ResultCache(dependencies.cache);
     this.noteUninstrumented = createUninstrumentedNotes(note);
     this.#dependencies = dependencies;
-    this.#isCoverageCollected = isCoverageCollected;
+    this.#findObstacle = findObstacle;
     this.#triggers = triggers;
     this.#resolverBundle = new LazyBundle(join(bundles, 'resolve.cjs'), dependencies.cache);
     this.#imports = new ImportResolution(this.resolveAsTypeScript, replacesTool ? (path) => this.#resolver.preferSource(path) : undefined);
-    const transform = skipInstrumentation(cached, isCoverageCollected, note);
+    const transform = skipInstrumentation(cached, findObstacle, note);
     this.#instrumenting = { ...dependencies, transform, files, noteUninstrumented: this.noteUninstrumented };
     this.#typeScript = new TypeScriptFiles({
       replacesTool,
@@ -112,7 +112,7 @@ export class SourcePipeline implements PrepareDependencies {
     this.#triggers.beforeUserCode(globalThis);
     this.#triggers.beforeSource(source);
     if (request.sourceMap !== undefined) this.#instrumenting.files.addSeparateMap(path, url, request.sourceMap);
-    let isInstrumented = !this.#isCoverageCollected();
+    let isInstrumented = this.#findObstacle() === undefined;
     const onFailure = (): void => {
       isInstrumented = false;
     };

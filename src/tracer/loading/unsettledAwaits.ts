@@ -152,9 +152,9 @@ function findSettled(urls: readonly string[], scope: ModuleScope): ReadonlySet<s
 
 function formatWarning({ file, site }: UnsettledAwait, files: LoadedSources): string | undefined {
   const { code } = file;
-  const { open } = code.includes(`${runtimeGlobal}.d.`) ? debugSyntax : callSyntax;
+  const { open, openLoop } = code.includes(`${runtimeGlobal}.d.`) ? debugSyntax : callSyntax;
   const awaited = `await ${open('s', `${runtimeGlobal}.m`, site)}`;
-  const iterated = ` of ${open('f', `${runtimeGlobal}.m`, site)}`;
+  const iterated = ` of ${openLoop(`${runtimeGlobal}.m`, site)}`;
   const at = code.includes(awaited) ? code.indexOf(awaited) : findLoopVariable(code, code.indexOf(iterated));
   const excerpt = at < 0 ? undefined : excerptAt(file, positionOf(code, at), files);
   return excerpt === undefined ? undefined : `Warning: Detected unsettled top-level await at ${excerpt}\n\n\n`;

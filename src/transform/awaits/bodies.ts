@@ -4,7 +4,7 @@ import type { SiteUse } from '../../model/facts/sites.ts';
 import { testCalls } from '../../model/testRunners.ts';
 import { startsWithWord } from '../../model/words.ts';
 import { calleeName, methodName } from '../names.ts';
-import { consumerOf } from '../sharedState/paths.ts';
+import { consumerOf } from '../paths.ts';
 import { type CallNode, is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
 import { mappedCall } from './callbacks.ts';

@@ -8,7 +8,7 @@ import type { Bindings } from '../bindings.ts';
 import { forEachChild } from '../children.ts';
 import { boundNames } from '../declarations.ts';
 import { calleeName } from '../names.ts';
-import { closest } from '../sharedState/paths.ts';
+import { closest } from '../paths.ts';
 import type { FunctionNode } from '../syntax.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import type { IndexedPath, TreeIndex } from '../treeIndex.ts';

@@ -8,7 +8,7 @@ import { codeOf } from '../../model/vocabulary.ts';
 import { forEachChild } from '../children.ts';
 import { canBeBlock } from '../declarations.ts';
 import { lastSegment } from '../names.ts';
-import { closest, contains, type Path, statementOf } from '../sharedState/paths.ts';
+import { closest, contains, type Path, statementOf } from '../paths.ts';
 import type { Code } from '../sharedState/statementProbes.ts';
 import { type FunctionNode, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Walk } from '../walk.ts';

@@ -3,7 +3,8 @@
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { declaredNames } from '../declarations.ts';
-import { closest, contains, exitOf, type Path, reaches, scopeOf, statementOf } from '../sharedState/paths.ts';
+import { closest, contains, exitOf, type Path, reaches, statementOf } from '../paths.ts';
+import { scopeOf } from '../scopes.ts';
 import { type FunctionNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';

@@ -3,7 +3,7 @@
 // A variable of each call of the function has the site that has last called the callback, negated if it has passed an error.
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
-import { type Path, statementOf } from '../sharedState/paths.ts';
+import { type Path, statementOf } from '../paths.ts';
 import { is, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { probeCall } from './exits.ts';

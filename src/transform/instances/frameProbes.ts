@@ -8,12 +8,12 @@ import { encodeFunctionFacts, functionTraits, rebuiltParameter } from '../../mod
 import { canBeBlock } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { anonymous, factsOfCallback, nameOfNode } from '../names.ts';
+import { canReadArguments, isArgument, outermost } from '../probePlaces.ts';
 import { type FunctionNode, is, isFunction, type Node } from '../syntax.ts';
 import { bodyOf, type IndexedPath, inSubtree } from '../treeIndex.ts';
 import { type Walk, wrapExpression } from '../walk.ts';
 import { findBodyTraits } from './functionTraits.ts';
 import { holdProbeOf } from './holdProbes.ts';
-import { isArgument, outermost } from './positions.ts';
 
 type FunctionPath = IndexedPath<FunctionNode>;
 
@@ -52,8 +52,9 @@ export function addFrameProbes(chosen: readonly string[], walk: Walk): () => voi
 }
 
 /** A getter only looks, and no probe tells when a synchronous generator suspends. Both run as their caller. */
-function hasFrame({ node, isErased }: FunctionPath, walk: Walk): boolean {
-  if (isErased || !node.body || node.kind === 'get' || (node.generator && !node.async) || walk.isLibrary(node)) return false;
+function hasFrame(path: FunctionPath, walk: Walk): boolean {
+  const { node } = path;
+  if (!node.body || node.kind === 'get' || (node.generator && !node.async) || !walk.mayProbe(path)) return false;
   if (canBeBlock(node)) return true;
   if (!node.async) walk.edits.skip('the node of a function', node, 'it declares the name of an inner function twice');
   return false;
@@ -80,9 +81,10 @@ function traitsOfHead(path: FunctionPath, { compiled }: Walk): number {
 function operandsOf(path: FunctionPath, name: string, traits: number, probed: ReadonlySet<IndexedPath>, walk: Walk): string {
   const { node } = path;
   const hasArguments = node.type !== 'ArrowFunctionExpression' && !walk.compiled.restored.has(node);
+  const readsArguments = hasArguments && canReadArguments(bodyOf(path)!);
   const parameters = node.params
     .filter((each) => !(is(each, 'Identifier') && each.name === 'this'))
-    .map((each, at) => readParameter(each, hasArguments ? `arguments[${at}]` : undefined));
+    .map((each, at) => readParameter(each, readsArguments ? `arguments[${at}]` : undefined));
   const facts = JSON.stringify(
     encodeFunctionFacts({ traits, name, selector: selectorOf(path, walk), parameters: parameters.map(([key]) => key) }),
   );

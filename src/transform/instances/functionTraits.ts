@@ -4,10 +4,11 @@ import { callTraits, functionTraits } from '../../model/source/instanceProbes.ts
 import { someChild } from '../children.ts';
 import { boundNames } from '../declarations.ts';
 import { calleeName } from '../names.ts';
-import { scopeOf } from '../sharedState/paths.ts';
+import { isArgument } from '../probePlaces.ts';
+import { scopeOf } from '../scopes.ts';
 import { is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
-import { isArgument, useOf } from './positions.ts';
+import { useOf } from './useOf.ts';
 
 const { hasEffects, assigns, hasThunks, keepsArguments, stores, encodes, decodes } = functionTraits;
 

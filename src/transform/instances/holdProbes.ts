@@ -8,12 +8,12 @@ import { holdTraits } from '../../model/source/holdProbes.ts';
 import { forEachChild } from '../children.ts';
 import { boundNames } from '../declarations.ts';
 import { calleeName, lastSegment } from '../names.ts';
+import { outermost } from '../probePlaces.ts';
 import { type CallNode, type FunctionNode, is, isFunction, type Node } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { addCatchProbe, canCatchLater, onlyRejects, type TryPath } from './holdCatches.ts';
 import { addQueueProbes } from './holdQueues.ts';
-import { outermost } from './positions.ts';
 
 /** The texts go around the `try` of the function's frame. */
 interface HoldProbe {
@@ -29,7 +29,7 @@ export function addHoldProbes(walk: Walk): void {
   if (!walk.holdsMessages) return;
   addQueueProbes(walk);
   for (const path of walk.tree.all('CallExpression', 'OptionalCallExpression')) {
-    if (path.isErased || walk.isLibrary(path.node)) continue;
+    if (!walk.mayProbe(path)) continue;
     if (holdTraitsOf(path, walk) & holdTraits.isCaught) addCatchProbe(triesAround(path)[0]!, walk);
     const statement = awaitingStatementOf(path, walk);
     if (statement) walk.statements.add('after', statement, { text: `if(${G}.n.z())(await ${G}.n.h())();`, sites: [] });

@@ -8,13 +8,14 @@ import { readTraits } from '../../model/source/holdProbes.ts';
 import { callTraits } from '../../model/source/instanceProbes.ts';
 import { boundNames } from '../declarations.ts';
 import { calleeName, lastSegment } from '../names.ts';
+import { operandOf } from '../operands.ts';
+import { canWrap, isArgument, outermost } from '../probePlaces.ts';
 import { lastNameOfNode, receiverOf } from '../sharedState/flows.ts';
-import { operandOf } from '../sharedState/operands.ts';
 import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree } from '../treeIndex.ts';
 import { type Walk, wrapExpression } from '../walk.ts';
 import { rootOf } from './functionTraits.ts';
-import { canWrap, isArgument, outermost, useOf } from './positions.ts';
+import { useOf } from './useOf.ts';
 
 type CallPath = IndexedPath<CallNode>;
 
@@ -24,7 +25,7 @@ const textOf = ({ start, end }: Node, { source }: Walk): string => source.slice(
 const keyOf = (queue: Node, walk: Walk): string => lastNameOfNode(queue) || textOf(queue, walk);
 
 export function addQueueProbes(walk: Walk): void {
-  const calls = walk.tree.all('CallExpression', 'OptionalCallExpression').filter((each) => !each.isErased && !walk.isLibrary(each.node));
+  const calls = walk.tree.all('CallExpression', 'OptionalCallExpression').filter(walk.mayProbe);
   const inspected = findInspected(walk);
   for (const own of Map.groupBy(calls, ({ owner }) => owner).values()) {
     if (!own.some(mayWake)) for (const call of own) probePush(call, walk);

@@ -5,25 +5,25 @@ import { callTraits } from '../../model/source/instanceProbes.ts';
 import { boundNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { calleeName, lastSegment } from '../names.ts';
-import { operandOf } from '../sharedState/operands.ts';
+import { operandOf } from '../operands.ts';
+import { canWrap, outermost } from '../probePlaces.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childrenOf, type IndexedPath } from '../treeIndex.ts';
 import { type Walk, wrapExpression } from '../walk.ts';
 import { isLocal, makesCopy, rootOf } from './functionTraits.ts';
 import { addHoldProbes, holdTraitsOf } from './holdProbes.ts';
-import { canWrap, outermost, useOf } from './positions.ts';
+import { useOf } from './useOf.ts';
 
-/** These globals deliver nothing. Node.js also reads some of their calls as text, to find the exports of a CommonJS module. */
+/** These globals deliver nothing. */
 const withoutDelivery = /^(?:console|JSON|Math|Object|Array|Date|String|Number|structuredClone|require)$/;
 
 export function addPassingProbes(walk: Walk): void {
-  const { tree } = walk;
+  const { tree, mayProbe } = walk;
   addHoldProbes(walk);
-  const isOwn = ({ node, isErased }: IndexedPath): boolean => !isErased && !walk.isLibrary(node);
-  for (const path of tree.all('VariableDeclarator').filter(isOwn)) probeVariable(path, walk);
-  for (const path of tree.all('ForOfStatement').filter(isOwn)) probeLoop(path, walk);
-  for (const path of tree.all('CallExpression', 'OptionalCallExpression').filter(isOwn)) probeCall(path, walk);
-  for (const path of tree.all('ObjectProperty').filter(isOwn)) probeConstant(path, walk);
+  for (const path of tree.all('VariableDeclarator').filter(mayProbe)) probeVariable(path, walk);
+  for (const path of tree.all('ForOfStatement').filter(mayProbe)) probeLoop(path, walk);
+  for (const path of tree.all('CallExpression', 'OptionalCallExpression').filter(mayProbe)) probeCall(path, walk);
+  for (const path of tree.all('ObjectProperty').filter(mayProbe)) probeConstant(path, walk);
 }
 
 function isLeftAlone({ callee, arguments: [first] }: CallNode): boolean {
@@ -57,7 +57,7 @@ function probeCall(path: IndexedPath<CallNode>, walk: Walk): void {
 /** V8 quotes the operand of a spread in its errors, so a probe before the call reads it. `target`: the traits and the array of a `push`. */
 function probeSpread(path: IndexedPath<CallNode>, site: number, target: string, walk: Walk): void {
   const spread = childrenOf(path).findLast(({ type }) => type === 'SpreadElement');
-  const operand = spread && operandOf(spread.firstChild!.node, path);
+  const operand = spread && operandOf(spread.firstChild!.node, path, path.type === 'OptionalCallExpression');
   if (operand && canWrap(path)) wrapExpression(path.node, `${G}.n.c(${G}.n.S(\0,${operand},${target}),`, [site], walk);
 }
 

@@ -2,7 +2,7 @@
 
 import { entryOf } from '../../model/entryOf.ts';
 import { isWord, startsWithWord } from '../../model/words.ts';
-import { consumerOf } from '../sharedState/paths.ts';
+import { consumerOf } from '../paths.ts';
 import { type CallNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';

@@ -1,7 +1,7 @@
 // Collects, for each function of a file, the syntax from which the uses of locks are recognized.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { consumerOf } from '../sharedState/paths.ts';
+import { consumerOf } from '../paths.ts';
 import { type CallNode, is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 

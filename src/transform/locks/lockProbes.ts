@@ -4,6 +4,7 @@ import type { FactProbe } from '../../model/source/factProbes.ts';
 import { factProbes } from '../../model/source/factProbes.ts';
 import { withoutStop } from '../../model/source/probeSyntax.ts';
 import { codeOf } from '../../model/vocabulary.ts';
+import { mustHideProbe } from '../probePlaces.ts';
 import type { Node } from '../syntax.ts';
 import { type LockProbe, openProbe, type Scope, type Walk } from '../walk.ts';
 
@@ -37,8 +38,10 @@ function insertLockProbes(node: Node, planned: readonly LockProbe[], walk: Walk,
   }
   const isBefore = atStart.has(kind) || (kind === 'leaseGranted' && node.type !== 'AwaitExpression');
   // V8 would stop at the final `[0]` of the body of an arrow function, but stops at the start of a conditional.
-  const [start, end] = walk.isDebugged ? ['(0?0:', ')'] : ['', ''];
+  const isHidden = !walk.isDebugged && mustHideProbe(node, walk.tree);
+  const [start, end] = walk.isDebugged ? ['(0?0:', ')'] : isHidden ? ['(', ')'] : ['', ''];
+  const after = isBefore ? '][1]' : close;
   openProbe(node, start + (isBefore ? `[${alone},` : open), walk, site);
   visitInner();
-  walk.edits.insert(node.end, (isBefore ? '][1]' : close) + end);
+  walk.edits.insert(node.end, (isHidden ? after.replace(/\[\d]$/, '?.$&') : after) + end);
 }

@@ -6,13 +6,14 @@
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { accessKinds } from '../../model/kinds/accessKinds.ts';
 import { debugProbe } from '../../model/source/probeSyntax.ts';
+import { memberOperand, operandOf } from '../operands.ts';
+import { closest, consumerOf, type Path, statementOf } from '../paths.ts';
+import { scopeOf } from '../scopes.ts';
 import { is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { type Access, isCall, type Write } from './accesses.ts';
 import { findHazards } from './findHazards.ts';
 import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, suspends } from './flows.ts';
-import { memberOperand, operandOf } from './operands.ts';
-import { closest, consumerOf, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, placeOperands } from './places.ts';
 import type { Hazard } from './staleReads.ts';
 import type { Code } from './statementProbes.ts';

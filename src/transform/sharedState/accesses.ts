@@ -1,9 +1,9 @@
 // Recognizes the expressions that read or write a place: a variable, a field, or an entry of a collection or a store.
 
 import { startsWithWord, wordsOf } from '../../model/words.ts';
+import { consumerOf, type Path } from '../paths.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { lastNameOfNode, receiverOf } from './flows.ts';
-import { consumerOf, type Path } from './paths.ts';
 
 export interface Access {
   readonly path: Path;

@@ -1,12 +1,13 @@
 // Decides in which way a write relies on an earlier read.
 
 import type { AccessKind } from '../../model/kinds/accessKinds.ts';
+import { closest, consumerOf, contains, type Path } from '../paths.ts';
+import { scopeOf } from '../scopes.ts';
 import { is, isFunction, unwrap } from '../syntax.ts';
 import { isCall, type Write } from './accesses.ts';
 import { isAnyIn } from './dataFlow.ts';
 import { lastNameOfNode, suspends } from './flows.ts';
 import { guardAt, invalidates, isInCondition } from './guards.ts';
-import { closest, consumerOf, contains, type Path, scopeOf } from './paths.ts';
 
 /** `uses` and `steps` start with the read. */
 export function classify(write: Write, uses: readonly Path[], steps: readonly Path[]): AccessKind | undefined {

@@ -1,10 +1,10 @@
 // Follows a value through the variables of a flow.
 
 import { boundNames } from '../declarations.ts';
+import { closest, contains, type Path } from '../paths.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
 import { isAssigned } from './accesses.ts';
 import { suspends } from './flows.ts';
-import { closest, contains, type Path } from './paths.ts';
 
 /** `origin`, and the variables among the later `steps` whose values derive from it. */
 export function usesOf(origin: Path, steps: readonly Path[]): readonly Path[] {

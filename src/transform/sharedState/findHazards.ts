@@ -1,6 +1,8 @@
 // Selects the accesses of a file that get probes.
 
 import { hasWord } from '../../model/words.ts';
+import { consumerOf, contains, type Path, statementOf } from '../paths.ts';
+import { scopeOf } from '../scopes.ts';
 import { is, isFunction, unwrap } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
 import { inserts, isCall, placeAt, type Write, writeAt } from './accesses.ts';
@@ -10,7 +12,6 @@ import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, receiverOf, suspe
 import { guardAt } from './guards.ts';
 import { findMiddlewareState } from './middlewareState.ts';
 import { type FlowsByName, findLateResult, findOverwrite, handlesMessages, replacesValue } from './overwrites.ts';
-import { consumerOf, contains, type Path, scopeOf, statementOf } from './paths.ts';
 import { readsPlace } from './places.ts';
 import { checksSharedState, findStaleRead, type Hazard, isShared, stepsBefore } from './staleReads.ts';
 

@@ -3,9 +3,9 @@
 import type { Bindings } from '../bindings.ts';
 import { withoutReceiver } from '../names.ts';
 import { isErrorFirst } from '../parameters.ts';
+import type { Path } from '../paths.ts';
 import { type FunctionNode, is, isFunction, isFunctionType, type Node, type NodeOf } from '../syntax.ts';
 import { bodyOf, type IndexedPath, type TreeIndex } from '../treeIndex.ts';
-import type { Path } from './paths.ts';
 
 interface FlowFile {
   readonly tree: TreeIndex;

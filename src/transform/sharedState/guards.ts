@@ -1,9 +1,9 @@
 // The conditions that a write depends on, and whether the write makes them false for the next caller.
 
+import { closest, consumerOf, contains, exitOf, type Path } from '../paths.ts';
 import { is, type Node, unwrap } from '../syntax.ts';
 import { inserts, type Write } from './accesses.ts';
 import { lastNameOfNode } from './flows.ts';
-import { closest, consumerOf, contains, exitOf, type Path } from './paths.ts';
 
 export interface Guard {
   /** The value of the condition on the way to the guarded code. */

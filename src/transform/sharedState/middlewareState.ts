@@ -1,13 +1,13 @@
 // Finds data of a request that a middleware puts into a module-level variable, and that other functions read after an `await`.
 
 import { hasWordPart } from '../../model/words.ts';
+import { scopeOf } from '../scopes.ts';
 import type { FunctionNode } from '../syntax.ts';
 import { is, type Node } from '../syntax.ts';
 import { type Write, writeAt } from './accesses.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
 import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, suspends } from './flows.ts';
 import { type FlowsByName, findReadBack, holdsNewest } from './overwrites.ts';
-import { scopeOf } from './paths.ts';
 import { describeExpression } from './places.ts';
 import { type Hazard, maxSteps } from './staleReads.ts';
 

@@ -2,13 +2,14 @@
 
 import { hasWord, hasWordPart } from '../../model/words.ts';
 import { onlyExpression } from '../awaits/pauses.ts';
+import { closest, consumerOf, contains, isLoop, type Path, statementOf } from '../paths.ts';
+import { scopeOf } from '../scopes.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
 import type { Write } from './accesses.ts';
 import { empties } from './classify.ts';
 import { isAnyIn, usesOf, usesOfParameters } from './dataFlow.ts';
 import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, receiverOf, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
-import { closest, consumerOf, contains, isLoop, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, readsPlace } from './places.ts';
 import { checksSharedState, type Hazard, isShared, maxSteps } from './staleReads.ts';
 

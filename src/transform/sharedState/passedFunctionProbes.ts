@@ -2,11 +2,11 @@
 
 import { entryOf } from '../../model/entryOf.ts';
 import { hasWord } from '../../model/words.ts';
+import { operandOf } from '../operands.ts';
+import type { Path } from '../paths.ts';
 import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { calledAs, lastNameOfNode } from './flows.ts';
-import { operandOf } from './operands.ts';
-import type { Path } from './paths.ts';
 import { describeExpression } from './places.ts';
 import { probePush, probeWork, type StoreRead } from './queueProbes.ts';
 

@@ -1,10 +1,10 @@
 // Identifies, compares and names the places that accesses reach.
 
+import { keyOperands, literalOperand, operandOf } from '../operands.ts';
+import type { Path } from '../paths.ts';
 import { is, type Node, unwrap } from '../syntax.ts';
 import { type Access, isCall, readAt } from './accesses.ts';
 import { lastNameOfNode } from './flows.ts';
-import { keyOperands, literalOperand, operandOf } from './operands.ts';
-import type { Path } from './paths.ts';
 
 /** The operands that identify a place, except for the scope of a variable. Undefined if one of them could have side effects. */
 export function placeOperands({ path, owner, name, keys }: Access): string | undefined {

@@ -2,11 +2,12 @@
 
 import { entryOf } from '../../model/entryOf.ts';
 import { contextSteps } from '../../model/kinds/accessKinds.ts';
+import { literalOperand, operandOf } from '../operands.ts';
+import { contains, type Path, statementOf } from '../paths.ts';
+import { scopeOf } from '../scopes.ts';
 import { type CallNode, type FunctionNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { calledAs, lastNameOfNode, qualifiedCallee, receiverOf } from './flows.ts';
-import { literalOperand, operandOf } from './operands.ts';
-import { contains, type Path, scopeOf, statementOf } from './paths.ts';
 
 export interface StoreRead {
   readonly call: Path;

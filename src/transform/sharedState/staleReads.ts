@@ -1,6 +1,8 @@
 // Finds the read that a write relies on, although other code can run between the two.
 
 import type { AccessKind } from '../../model/kinds/accessKinds.ts';
+import { closest, contains, isLoop, type Path, reaches, statementOf } from '../paths.ts';
+import { scopeOf } from '../scopes.ts';
 import { is, isFunctionType } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
 import { type Access, inserts, readAt, type Write, writeAt } from './accesses.ts';
@@ -8,7 +10,6 @@ import { classify, empties } from './classify.ts';
 import { definitionAt, isAnyIn, usesOf } from './dataFlow.ts';
 import { type Flow, lastNameOfNode, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
-import { closest, contains, isLoop, type Path, reaches, scopeOf, statementOf } from './paths.ts';
 import { isSamePlace, placeOperands, readsPlace } from './places.ts';
 
 /** An access that gets a probe. */

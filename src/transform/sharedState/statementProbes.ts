@@ -4,8 +4,8 @@ import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { withoutStop } from '../../model/source/probeSyntax.ts';
 import type { EditList } from '../editList.ts';
+import { closest, type Path } from '../paths.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
-import { closest, type Path } from './paths.ts';
 
 /** Each `\0` in `text` stands for the next of `sites`. */
 export interface Code {

@@ -5,27 +5,29 @@
 import type { StateClaim } from '../../model/source/factProbes.ts';
 import { boundNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
+import { replacesExports } from '../exportForms.ts';
 import { variableOf } from '../instances/frameProbes.ts';
 import { planProbe } from '../locks/lockProbes.ts';
 import { nameOfNode } from '../names.ts';
-import { closest, type Path, scopeOf } from '../sharedState/paths.ts';
+import { closest } from '../paths.ts';
+import { takesName } from '../probePlaces.ts';
 import { is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { planConstantProbes } from './constants.ts';
-import { findWrites, isSameTarget, keyOf, lastName, targetOf, type Write } from './writes.ts';
+import { findWrites, isSameTarget, keyOf, lastName, readRoot, targetOf, type Write } from './writes.ts';
 
 /** O(program + writes of these names and of replaced objects × writes). */
-export function planStateProbes(program: Node, fields: readonly string[], walk: Walk): void {
+export function planStateProbes(fields: readonly string[], walk: Walk): void {
   if (fields.length === 0) return;
-  const writes = findWrites(program, walk);
+  const writes = findWrites(walk);
   for (const [position, field] of fields.entries()) planField(field, position, writes, walk);
 }
 
 /** The assignments after the first value that `--state` would follow. */
 export function findChanges(tree: TreeIndex): readonly Write[] {
-  const writes = findWrites(tree.root.node, { tree, isLibrary: () => false });
-  const isChange = (write: Write): boolean => !isInConstructor(write) && (write.path as IndexedPath).owner !== undefined;
+  const writes = findWrites({ tree, mayProbe: ({ isErased }) => !isErased });
+  const isChange = (write: Write): boolean => !isInConstructor(write) && write.path.owner !== undefined;
   return writes.filter(
     (write) => isChange(write) && (write.root === 'this' || (write.scope && outlivesCall(write, writes, tree.root.node))),
   );
@@ -42,7 +44,7 @@ function planField(field: string, position: number, writes: readonly Write[], wa
   const isAssigned = assigned.length > 0;
   // A class that the user has named is no record, even if only its constructor sets the field.
   const direct = isAssigned || owner === undefined ? assigned : named.filter(({ root }) => root === 'this');
-  const objects = writes.filter((write) => (owner === undefined || owner === lastName(write)) && mayBeObject(write.value));
+  const objects = writes.filter((write) => (owner === undefined || owner === lastName(write)) && mayBeObject(write));
   const started = objects.filter(({ value }) => hasField(unwrap(value!), name));
   const mayReplace = ({ root, scope }: Write): boolean => assigned.every((other) => root === 'this' && other.scope !== scope);
   const replaced = objects.filter((write) => mayReplace(write) && replacesState(write, owner) && isState(write, writes, program));
@@ -50,10 +52,10 @@ function planField(field: string, position: number, writes: readonly Write[], wa
   for (const write of writes) {
     const { node, root, keys, isDeclaration } = write;
     if (direct.includes(write))
-      planWrite(write, (operands) => plan(write, node, operands, isDeclaration && keys.length === 0 ? 'newHolder' : 'holder'));
+      planWrite(write, walk, (operands) => plan(write, node, operands, isDeclaration && keys.length === 0 ? 'newHolder' : 'holder'));
     // Only the run can tell whether this object is the one that has the state.
     else if (lastName(write) === name && root !== 'this' && keys.length > 0)
-      planWrite(write, (operands) => plan(write, node, operands, owner === undefined && !isAssigned ? 'onlyAlias' : 'alias'));
+      planWrite(write, walk, (operands) => plan(write, node, operands, owner === undefined && !isAssigned ? 'onlyAlias' : 'alias'));
   }
   for (const write of objects.filter((each) => !direct.includes(each))) {
     const { value, root, keys, scope, isDeclaration } = write;
@@ -68,9 +70,9 @@ function planField(field: string, position: number, writes: readonly Write[], wa
   }
 }
 
-/** A probe around a function would take its name away. */
-function mayBeObject(value: Node | undefined): boolean {
-  return value !== undefined && !/Function|Class|Literal|Binary|Unary|Array/.test(unwrap(value).type);
+/** Also false if no probe may stand around the value. */
+function mayBeObject({ node, value }: Write): boolean {
+  return value !== undefined && !takesName(value) && !replacesExports(node) && !/Literal|Binary|Unary|Array/.test(unwrap(value).type);
 }
 
 function hasNameOfState(write: Write, owner: string | undefined): boolean {
@@ -90,22 +92,16 @@ function replacesState(write: Write, owner: string | undefined): boolean {
 }
 
 /** The last three of `StateOperands`. A function has a frame only with `--instances`. */
-function originOf({ path, root, keys, scope }: Write, { source }: Walk): string {
+function originOf({ path, root, keys, scope }: Write, walk: Walk): string {
   const at = closest(path, (node) => node === scope) as IndexedPath | undefined;
-  const maker = at?.parent ? nameOfNode(at.node, at.parent.node, source).split('.').at(-1)! : '';
+  const maker = at?.parent ? nameOfNode(at.node, at.parent.node, walk.source).split('.').at(-1)! : '';
   const frame = at && isFunction(at.node) ? `typeof ${variableOf(at)}=="object"?${variableOf(at)}:null` : 'null';
-  return `"${/^[\p{L}\d_$]+$/u.test(maker) ? maker : ''}",${keys.length > 0 && isDeclared(root, path) ? root : 'null'},${root === 'this' ? '"this"' : frame}`;
+  return `"${/^[\p{L}\d_$]+$/u.test(maker) ? maker : ''}",${(keys.length > 0 && readRoot(root, path, walk)) || 'null'},${root === 'this' ? '"this"' : frame}`;
 }
 
-/** A global can be a getter. `scopeOf` does not know the variables of a namespace. */
-function isDeclared(name: string, at: Path): boolean {
-  return name === 'this' || name === 'process' || (scopeOf(name, at) ?? closest(at, (node) => is(node, 'TSModuleBlock'))) !== undefined;
-}
-
-function planWrite({ path, root, keys, value, isDeclaration }: Write, plan: (operands: string) => void): void {
-  // A probe around a function would take its name away.
-  if (isDeclaration && /Function|Class/.test(unwrap(value!).type)) return;
-  const start = isDeclared(root, path) ? root : `globalThis,["${root}"]`;
+function planWrite({ path, root, keys, value, isDeclaration }: Write, walk: Walk, plan: (operands: string) => void): void {
+  if (isDeclaration && takesName(value!)) return;
+  const start = readRoot(root, path, walk) ?? `globalThis,["${root}"]`;
   const holder = `[${[start, ...keys.slice(0, -1).map((key) => `["${key}"]`)].join()}]`;
   if (keys.length === 0) plan(isDeclaration ? '"variable","result"' : `"variable",[${start}]`);
   else if (isDeclaration) plan(`${holder},"result"`);

@@ -1,11 +1,11 @@
 // Lists the assignments of a file to variables and fields, each with the scope of its target.
 
-import { entryOf } from '../../model/entryOf.ts';
-import { boundNames } from '../declarations.ts';
-import { closest, type Path } from '../sharedState/paths.ts';
-import { existsAtRuntime } from '../structure.ts';
+import { isPrivateField } from '../operands.ts';
+import { closest, type Path } from '../paths.ts';
+import { canRead } from '../probePlaces.ts';
+import { bindingOf } from '../scopes.ts';
 import { is, isFunction, type Node, unwrap } from '../syntax.ts';
-import { withoutSubtrees } from '../treeIndex.ts';
+import type { IndexedPath } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 
 /** `this.a.b`, or `a.b` with the root `a`. A private key starts with `#`. */
@@ -15,7 +15,7 @@ export interface Target {
 }
 
 export interface Write extends Target {
-  readonly path: Path;
+  readonly path: IndexedPath;
   /** An assignment, or the first value of a variable or of a field of a class. */
   readonly node: Node;
   readonly value: Node | undefined;
@@ -24,40 +24,33 @@ export interface Write extends Target {
   readonly scope: Node | undefined;
 }
 
-export function findWrites(program: Node, walk: Pick<Walk, 'tree' | 'isLibrary'>): readonly Write[] {
-  const found: Omit<Write, 'scope'>[] = [];
-  /** By function or program: the names that it declares, also in its blocks. */
-  const declared = new Map<Node, Set<string>>();
-  const declare = (scope: Node, pattern: Node): void => {
-    for (const name of boundNames(pattern)) entryOf(declared, scope, () => new Set()).add(name);
-  };
-  const paths = walk.tree.all(
-    'Function',
-    'VariableDeclarator',
-    'AssignmentExpression',
-    'UpdateExpression',
-    'ClassProperty',
-    'ClassPrivateProperty',
-    'WithStatement',
-  );
-  for (const path of withoutSubtrees(paths, ({ node, isErased }) => isErased || !existsAtRuntime(node) || is(node, 'WithStatement'))) {
-    const { node, owner } = path;
-    if (isFunction(node)) for (const parameter of node.params) declare(node, parameter);
-    if (is(node, 'VariableDeclarator')) declare(owner?.node ?? program, node.id);
-    for (const write of writesAt(path)) if (!walk.isLibrary(node)) found.push(write);
-  }
-  const isScopeOf = (root: string) => (node: Node) =>
-    root === 'this' ? is(node, 'ClassDeclaration', 'ClassExpression') : declared.get(node)?.has(root) === true;
-  return found.map((write) => ({ ...write, scope: closest(write.path, isScopeOf(write.root))?.node }));
+export function findWrites({ tree, mayProbe }: Pick<Walk, 'tree' | 'mayProbe'>): readonly Write[] {
+  return tree
+    .all('VariableDeclarator', 'AssignmentExpression', 'UpdateExpression', 'ClassProperty', 'ClassPrivateProperty')
+    .filter(mayProbe)
+    .flatMap(writesAt)
+    .map((write) => ({ ...write, scope: scopeOfRoot(write.root, write.path)?.node }));
 }
 
-function writesAt(path: Path): readonly Omit<Write, 'scope'>[] {
+function scopeOfRoot(root: string, at: Path): Path | undefined {
+  if (root === 'this') return closest(at, (node) => is(node, 'ClassDeclaration', 'ClassExpression'));
+  return closest(bindingOf(root, at)?.scope, (node) => isFunction(node) || is(node, 'Program'));
+}
+
+/** The code by which a probe at `at` reads the root of a target. Undefined for a global, which can be a getter. */
+export function readRoot(root: string, at: Path, { desugar }: Walk): string | undefined {
+  const binding = bindingOf(root, at);
+  if (binding?.kind === 'member') return desugar ? `${binding.object}.${root}` : root;
+  return root === 'this' || root === 'process' || canRead(root, at) ? root : undefined;
+}
+
+function writesAt(path: IndexedPath): readonly Omit<Write, 'scope'>[] {
   const { node } = path;
   if (is(node, 'AssignmentExpression', 'UpdateExpression')) {
     const left = is(node, 'UpdateExpression') ? node.argument : node.left;
     const value = is(node, 'AssignmentExpression') && node.operator === '=' && targetOf(left) ? node.right : undefined;
     return targetsOf(left)
-      .filter((target) => target.keys.every((key, at) => !key.startsWith('#') || (at === 0 && isPrivateField(path, target))))
+      .filter((target) => isReadable(target, path))
       .map((target) => ({ ...target, path, node, value, isDeclaration: false }));
   }
   const declaration = (root: string, keys: readonly string[], value: Node): Omit<Write, 'scope'> => {
@@ -68,11 +61,8 @@ function writesAt(path: Path): readonly Omit<Write, 'scope'>[] {
   return isField && node.value ? [declaration('this', [keyOf(node.key)], node.value)] : [];
 }
 
-/** Unlike a private accessor, a private field can be read without running code. */
-function isPrivateField(path: Path, { root, keys }: Target): boolean {
-  const body = closest(path, (node) => is(node, 'ClassBody'))?.node;
-  const isDeclared = is(body, 'ClassBody') && body.body.some((each) => is(each, 'ClassPrivateProperty') && keyOf(each.key) === keys[0]);
-  return isDeclared && root === 'this' && keys.length === 1;
+function isReadable({ root, keys }: Target, at: Path): boolean {
+  return keys.every((key) => !key.startsWith('#') || (root === 'this' && keys.length === 1 && isPrivateField(key, at)));
 }
 
 /** A pattern has several. */

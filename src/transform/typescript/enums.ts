@@ -6,6 +6,7 @@
 // The members become elements of an array literal, because that allows a trailing comma too.
 
 import { escapeNonAscii } from '../editList.ts';
+import { nameOfMember } from '../scopes.ts';
 import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { plainScope, type Scope, type Walk } from '../walk.ts';
 
@@ -70,8 +71,4 @@ function isStringValue(value: Node, strings: ReadonlySet<string>, name: string):
   const sides = [isStringValue(node.left, strings, name), isStringValue(node.right, strings, name)];
   if (sides.includes(true)) return true;
   return sides.includes('unknown') ? 'unknown' : false;
-}
-
-export function nameOfMember({ id }: Member): string {
-  return is(id, 'StringLiteral') ? id.value : id.name;
 }

@@ -5,17 +5,12 @@
 //
 // Exported variables exist only as properties of the namespace object: {@link findMemberPrefixes} finds the references to them.
 
-import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { declarationOf, declaredNames, functionNames, isInstantiated, namespacePath } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
+import { namespaceVariable } from '../scopes.ts';
 import { is, isErased, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { namespaceScope, plainScope, type Scope, type Walk } from '../walk.ts';
 import { objectInitializer } from './enums.ts';
-
-/** The local name of a namespace's object at nesting level `depth`. Unlike the namespace's own name, user code can't shadow it. */
-export function namespaceVariable(depth: number): string {
-  return `${G}n${depth}`;
-}
 
 export function visitNamespace(node: NodeOf<'TSModuleDeclaration'>, parent: Node, scope: Scope, walk: Walk): void {
   if (!isInstantiated(node)) return;

@@ -1,14 +1,14 @@
 // Plans probes that only say that a write has run, where its value can have no record. A reader then knows that it does not know.
 
 import { changingMethods } from '../../model/facts/spots.ts';
-import { canWrap } from '../instances/positions.ts';
+import { replacesExports } from '../exportForms.ts';
 import { methodName } from '../names.ts';
+import { canWrap, takesName } from '../probePlaces.ts';
 import { is, type Node, unwrap } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
 import { literalKey } from './describe.ts';
-import { replacesExports } from './exportPatterns.ts';
 import type { Anchor } from './planner.ts';
-import { type Context, type Draft, joined, type LateText, probe, takesName } from './region.ts';
+import { type Context, type Draft, joined, type LateText, probe } from './region.ts';
 import { targetsIn, variableAt } from './variables.ts';
 
 /** Does nothing unless the node is a write. `anchor`: if V8 can quote it. */

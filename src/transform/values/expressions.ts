@@ -5,15 +5,16 @@
 
 import type { SpotRole } from '../../model/facts/spots.ts';
 import { namesSecretValue } from '../../model/texts/secrets.ts';
-import { operandOf } from '../sharedState/operands.ts';
+import { replacesExports } from '../exportForms.ts';
+import { operandOf } from '../operands.ts';
+import { hiddenCallee, takesName } from '../probePlaces.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { isDerived, literalKey, nameOfExpression } from './describe.ts';
-import { definesExports, isRequire, replacesExports } from './exportPatterns.ts';
 import { planCall } from './planCall.ts';
 import { type Anchor, anchorAt, conditional, type Found, type Planner } from './planner.ts';
 import { planAssignment, planUpdate } from './planWrite.ts';
-import { type Context, type Draft, type Facts, joined, peek, probe, takesName } from './region.ts';
+import { type Context, type Draft, type Facts, joined, peek, probe } from './region.ts';
 import { classOfPrivate, contextOfValue, variableAt } from './variables.ts';
 
 const constant: Found = { role: 'literal' };
@@ -44,8 +45,7 @@ function quoted(outer: IndexedPath, context: Context, anchor: Anchor, facts: Fac
   if (found === undefined || (operand === undefined && found.role !== 'await')) return undefined;
   const spot = addSpot(path.node, found, { first, ...facts }, context);
   if (operand !== undefined) anchor.probes.push(peek(spot, id, operand, found.scope));
-  // V8 quotes an optional chain as it quotes an `await`.
-  else region.recordByCall(path.node, spot, id, '', (name) => probe(name).replace('.', '?.'));
+  else region.recordByCall(path.node, spot, id, '', (name) => hiddenCallee(probe(name), facts.use === 'iterated'));
   return spot;
 }
 
@@ -66,7 +66,7 @@ function addSpot(node: Node, { role, facts: own }: Found, facts: Facts, { region
 function isLeftAlone(path: IndexedPath, context: Context): boolean {
   const { node } = path;
   if (replacesExports(node) || node.type.startsWith('JSX')) context.planInner(path, context);
-  else return node.type === 'Super' || context.walk.prefixes.has(node) || isRequire(node) || definesExports(path, context.walk.source);
+  else return node.type === 'Super' || context.walk.prefixes.has(node) || !context.walk.mayProbe(path);
   return true;
 }
 
@@ -121,7 +121,9 @@ function member(path: IndexedPath, context: Context, quotedAt: Anchor | undefine
   const plan = (node: Node, facts: Facts, at: Anchor | undefined): Draft | undefined =>
     at === undefined ? wrapped(childOf(path, node), plain, facts) : quoted(childOf(path, node), plain, at, facts);
   const holder = plan(object, { use: 'holder' }, isInChain ? anchor : quotedAt);
-  const keySpot = key === undefined && computed ? plan(property, { use: 'key' }, quotedAt) : undefined;
+  const mayThrow = type === 'OptionalMemberExpression' && operandOf(property, path, true) === undefined;
+  const keyAt = quotedAt && mayThrow ? conditional(quotedAt) : quotedAt;
+  const keySpot = key === undefined && computed ? plan(property, { use: 'key' }, keyAt) : undefined;
   return {
     ...(holder && { holder: holder.index }),
     ...(keySpot && { keySpot: keySpot.index }),

@@ -3,13 +3,13 @@
 import { changingMethods } from '../../model/facts/spots.ts';
 import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { originsOf } from '../bindings.ts';
+import { isRequire } from '../exportForms.ts';
 import { lastSegment, withoutReceiver } from '../names.ts';
-import { operandOf } from '../sharedState/operands.ts';
+import { operandOf } from '../operands.ts';
 import { type CallNode, is, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { missed } from './blindWrites.ts';
 import { nameOfExpression } from './describe.ts';
-import { isRequire } from './exportPatterns.ts';
 import { type Anchor, conditional, type Found, type Planner } from './planner.ts';
 import type { Context, Draft, Facts } from './region.ts';
 

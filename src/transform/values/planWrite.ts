@@ -1,14 +1,15 @@
 // Plans the probes of assignments: `a.b = X` → `R(a).b = R(X)`, and `n += X` → `(p(site,2,id,[n]), R(n += X))`. See expressions.ts.
 
 import { namesSecretValue } from '../../model/texts/secrets.ts';
-import { operandOf } from '../sharedState/operands.ts';
+import { isExports } from '../exportForms.ts';
+import { operandOf } from '../operands.ts';
+import { takesName } from '../probePlaces.ts';
 import { is, type NodeOf, unwrap } from '../syntax.ts';
 import { childOf, type IndexedPath, innermost, inSubtree } from '../treeIndex.ts';
 import { missed, planBlindWrite } from './blindWrites.ts';
 import { isDerived, nameOfExpression } from './describe.ts';
-import { isExports } from './exportPatterns.ts';
 import { type Anchor, anchorAt, type Found, type Planner } from './planner.ts';
-import { type Context, type Draft, joined, peek, probe, takesName } from './region.ts';
+import { type Context, type Draft, joined, peek, probe } from './region.ts';
 import { bindingProbes, classOfPrivate, targetsIn, variableAt } from './variables.ts';
 
 interface Target extends Required<Pick<Found, 'role' | 'facts' | 'scope'>> {
@@ -27,7 +28,7 @@ export function planAssignment(
   const { left, right, operator } = path.node as NodeOf<'AssignmentExpression'>;
   if (is(left, 'ObjectPattern', 'ArrayPattern')) return void planPattern(path, context, anchor, isQuoted, planner);
   const [first, isLogical] = [region.next, /^(?:\?\?|\|\||&&)=$/.test(operator)];
-  const target = planTarget(innermost(childOf(path, left)), context, anchor, planner, operator !== '=', takesName(right));
+  const target = planTarget(innermost(childOf(path, left)), context, anchor, planner, operator !== '=', isQuoted || takesName(right));
   const firstOfValue = region.next;
   planner.wrapped(childOf(path, right), target?.facts.isSecret ? { ...context, isSecret: true } : context);
   region.effects++;
@@ -63,7 +64,7 @@ export function planUpdate(path: IndexedPath, context: Context, anchor: Anchor, 
   region.record(path.node, spot, id, target.scope);
 }
 
-/** `keepsText`: V8 names a function in stacks after the target that it is assigned to. */
+/** `keepsText`: V8 can quote the target, or names a function in stacks after it. */
 function planTarget(
   path: IndexedPath,
   context: Context,

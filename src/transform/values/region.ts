@@ -4,8 +4,9 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import type { PlannedSpot, SpotRole } from '../../model/facts/spots.ts';
 import { escapeNonAscii } from '../editList.ts';
+import { takesName } from '../probePlaces.ts';
 import type { Code } from '../sharedState/statementProbes.ts';
-import { type Node, unwrap } from '../syntax.ts';
+import type { Node } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
 import { type Walk, wrapOutside } from '../walk.ts';
 
@@ -117,7 +118,7 @@ export function probe(name: string): string {
   return `${G}.V.${name}`;
 }
 
-/** A probe that leaves the program's expression as it is, and reads an operand of sharedState/operands.ts instead. */
+/** A probe that leaves the program's expression as it is, and reads an operand of ../operands.ts instead. */
 export function peek(spot: Draft, id: string, operand: string, scope = ''): LateText {
   return () => ifRecorded('p', spot, id, operand, scope);
 }
@@ -142,9 +143,4 @@ const changes: ReadonlySet<SpotRole> = new Set(['declaration', 'item', 'setVaria
 /** Whether a spot is recorded as missed when it is over the budget. No record can refer to a variable of a call that has none. */
 function isNoted({ role, method }: Draft, id: string, scope: string): boolean {
   return method !== undefined || (changes.has(role) && scope !== id && scope !== '0');
-}
-
-/** JavaScript names such a value after what it is assigned to, unless a probe stands between the two. */
-export function takesName(value: Node): boolean {
-  return /^(?:Function|ArrowFunction|Class)Expression$/.test(unwrap(value).type);
 }

@@ -6,7 +6,8 @@
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import type { SpotUse } from '../../model/facts/spots.ts';
 import { isOwnModule } from '../bindings.ts';
-import { isLoop } from '../sharedState/paths.ts';
+import { isLoop } from '../paths.ts';
+import { takesName } from '../probePlaces.ts';
 import { targetOf } from '../state/writes.ts';
 import { is, type Node, type NodeOf } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath } from '../treeIndex.ts';
@@ -14,7 +15,7 @@ import { blindProbes } from './blindWrites.ts';
 import { isDerived } from './describe.ts';
 import { planner } from './expressions.ts';
 import { anchorAt } from './planner.ts';
-import { type Context, emptyDeclarator, joined, type LateText, probe, takesName } from './region.ts';
+import { type Context, emptyDeclarator, joined, type LateText, probe } from './region.ts';
 import { bindingProbes, contextOfValue, targetsIn } from './variables.ts';
 
 /** By the type of a statement: the use of its expression. */

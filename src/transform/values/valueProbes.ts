@@ -7,8 +7,8 @@ import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { exitSpot } from '../../model/facts/spots.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import { canBeBlock } from '../declarations.ts';
-import { outermost } from '../instances/positions.ts';
 import { declaredName, nameOfNode } from '../names.ts';
+import { outermost, takesName } from '../probePlaces.ts';
 import { existsAtRuntime } from '../structure.ts';
 import { type FunctionNode, is, isFunction, type NodeOf } from '../syntax.ts';
 import { bodyOf, childOf, childrenOf, type IndexedPath } from '../treeIndex.ts';
@@ -16,7 +16,7 @@ import type { Walk } from '../walk.ts';
 import { planBlindWrite } from './blindWrites.ts';
 import { literalKey } from './describe.ts';
 import { planner } from './expressions.ts';
-import { type Context, emptyDeclarator, joined, lastId, peek, probe, Region, takesName, temporary } from './region.ts';
+import { type Context, emptyDeclarator, joined, lastId, peek, probe, Region, temporary } from './region.ts';
 import { planStatement } from './statements.ts';
 import { bindingProbes, classOfPrivate, contextOfValue } from './variables.ts';
 
@@ -41,8 +41,7 @@ export function planValueProbes(walk: Walk): void {
 
 function planInner(path: IndexedPath, context: Context): void {
   const { node } = path;
-  // In the body of `with`, each name can be a getter.
-  if (path.isErased || !existsAtRuntime(node) || is(node, 'WithStatement', 'TSEnumDeclaration')) return;
+  if (!existsAtRuntime(node) || !context.walk.mayProbe(path)) return;
   if (isFunction(node)) planFunction(path as IndexedPath<FunctionNode>, context);
   else if (is(node, 'ClassProperty', 'ClassPrivateProperty') && node.value && !takesName(node.value)) planField(path, node, context);
   else for (let child = path.firstChild; child !== undefined; child = child.nextSibling) planInner(child, context);

@@ -2,9 +2,10 @@
 
 import { globalScope, type SpotRole } from '../../model/facts/spots.ts';
 import { namesSecretValue } from '../../model/texts/secrets.ts';
-import { declarationOf, declaredNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
-import { closest, type Path, scopeOf } from '../sharedState/paths.ts';
+import { closest, type Path } from '../paths.ts';
+import { canRead } from '../probePlaces.ts';
+import { bindingOf, scopeOf } from '../scopes.ts';
 import { keyOf } from '../state/writes.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
 import { literalKey } from './describe.ts';
@@ -18,28 +19,15 @@ export interface Variable {
 }
 
 export function variableAt(name: string, path: Path, { scopes, walk }: Context): Variable {
-  const known = scopeOf(name, path);
-  const block = closest(path, (node) => node === known?.node || declaresWithoutProbe(node, name));
-  const owner = closest(block, (node) => scopes.has(node) || isFunction(node) || is(node, 'TSModuleBlock', 'StaticBlock'));
-  const isImported = is(block?.node, 'Program') && importsOf(block.node).has(name);
+  const binding = bindingOf(name, path);
+  if (binding === undefined) return { facts: { name, key: name }, scope: String(globalScope), isImported: false };
+  const owner = closest(binding.scope, (node) => scopes.has(node) || isFunction(node) || is(node, 'TSModuleBlock', 'StaticBlock'));
+  const isImported = binding.kind === 'import';
   return {
-    facts: { name, key: isImported ? walk.bindings.imports.get(name)?.name || name : name, ...(block && { block: block.node.start + 1 }) },
-    scope: block === undefined ? String(globalScope) : (block === known && owner && scopes.get(owner.node)) || '0',
+    facts: { name, key: isImported ? walk.bindings.imports.get(name)?.name || name : name, block: binding.scope.node.start + 1 },
+    scope: (binding.kind !== 'ownName' && owner && scopes.get(owner.node)) || '0',
     isImported,
   };
-}
-
-function declaresWithoutProbe(node: Node, name: string): boolean {
-  if (is(node, 'FunctionExpression', 'ClassExpression')) return node.id?.name === name;
-  return is(node, 'TSModuleBlock', 'StaticBlock') && node.body.some((each) => declaredNames(declarationOf(each)).includes(name));
-}
-
-const importsByProgram = new WeakMap<Node, ReadonlySet<string>>();
-
-function importsOf(program: Node & { readonly body: readonly Node[] }): ReadonlySet<string> {
-  const namesOf = (each: Node): readonly string[] => (is(each, 'ImportDeclaration') ? each.specifiers.map(({ local }) => local.name) : []);
-  if (!importsByProgram.has(program)) importsByProgram.set(program, new Set(program.body.flatMap(namesOf)));
-  return importsByProgram.get(program)!;
 }
 
 /** The targets of a pattern, each with its `memberKey`. Anything else is its own target. */
@@ -58,10 +46,9 @@ export function targetsIn(pattern: Node, memberKey = ''): readonly (readonly [ta
 /** The probes that read the variables of a pattern after they have got their values. `at` must be within their scope. */
 export function bindingProbes(role: SpotRole, pattern: Node, at: Path, facts: Facts, context: Context): readonly LateText[] {
   return targetsIn(pattern).flatMap(([target, memberKey]) => {
-    const variable = is(target, 'Identifier') ? variableAt(target.name, at, context) : undefined;
-    // A global can be a getter.
-    if (variable?.facts.block === undefined) return [];
-    const { name = '' } = variable.facts;
+    if (!is(target, 'Identifier') || !canRead(target.name, at)) return [];
+    const { name } = target;
+    const variable = variableAt(name, at, context);
     const isSecret = namesSecretValue(name) || namesSecretValue(memberKey);
     const spot = context.region.add(role, target, {
       ...variable.facts,

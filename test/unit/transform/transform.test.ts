@@ -16,7 +16,7 @@ describe('transform, for probes', () => {
     ['await x;', '__tc$.r(__tc$.m,await __tc$.s(__tc$.m,1,x));'],
     [
       'l: for await (const v of s) continue l;',
-      'try{l: for await (const v of __tc$.f(__tc$.m,1,s)) {__tc$.r(__tc$.m);try{continue l;}finally{__tc$.f(__tc$.m,1)}}}finally{__tc$.r(__tc$.m)}',
+      'try{l: for await (const v of (__tc$?.f)(__tc$.m,1,s)) {__tc$.r(__tc$.m);try{continue l;}finally{__tc$.f(__tc$.m,1)}}}finally{__tc$.r(__tc$.m)}',
     ],
     [
       'try { await x } catch {} finally {}',

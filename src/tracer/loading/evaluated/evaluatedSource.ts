@@ -9,9 +9,10 @@ import type { InstrumentRequest } from '../instrument.ts';
 
 /**
  * Never throws. `source` and `scriptName` come from the program, unchecked.
- * @returns undefined if the source is not user code
+ * @param context - that of `node:vm` in which the source will run, if that is known already
+ * @returns undefined if the source is not user code, or must run without probes
  */
-export type InstrumentEvaluated = (source: unknown, scriptName: unknown, format: SourceFormat) => string | undefined;
+export type InstrumentEvaluated = (source: unknown, scriptName: unknown, format: SourceFormat, context?: unknown) => string | undefined;
 
 interface Wrapper {
   readonly open: RegExp;

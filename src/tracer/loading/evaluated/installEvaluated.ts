@@ -3,6 +3,7 @@
 // Other programs don't get these patches. They would put the probes into the program's own contexts, and change the file that
 // `import()` resolves from in the result of `new AsyncFunction`.
 
+import { attempt } from '../../../model/attempt.ts';
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
 import { findVitestMap } from '../../../model/source/vitestSourceMap.ts';
 import { inPackages, testRunners } from '../../../model/testRunners.ts';
@@ -27,8 +28,8 @@ export interface EvaluatedDependencies {
   /** Gets the name of each script, also of packages. Never throws. */
   noteModule(name: string): void;
   readonly noteUninstrumented: NoteUninstrumented;
-  /** Called once for each context in which instrumented code runs. */
-  hideInstrumentation(realm: Realm): void;
+  /** Called once for each context in which instrumented code is to run. Returns whether it has succeeded. */
+  hideInstrumentation(realm: Realm): boolean;
 }
 
 const usesVm = inPackages([...testRunners.flatMap(({ evaluators }) => evaluators), 'jiti']);
@@ -39,15 +40,22 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
   let newestContext: WeakRef<object> | undefined;
   /** The path of the last script that the instrumenter was given. It notes its own failures. */
   let offered: string | undefined;
-  const instrument: InstrumentEvaluated = (source, scriptName, format) => {
+  const prepareContext = createContextPreparer(dependencies);
+  const acceptsProbes = (context: unknown, path: string): boolean => {
+    const isPrepared = prepareContext(context);
+    if (!isPrepared) dependencies.noteUninstrumented(path, 'its probes could not be hidden in its context of node:vm');
+    return isPrepared;
+  };
+  const instrument: InstrumentEvaluated = (source, scriptName, format, context) => {
     if (typeof scriptName === 'string') dependencies.noteModule(scriptName);
     let code: string | undefined;
     guarded('functions', () => {
       const request = toRequest(source, scriptName, format);
       if (request === undefined) return;
+      offered = request.path;
+      if (!acceptsProbes(context, request.path)) return;
       const sourceMap = findVitestMap(newestContext?.deref(), scriptName) ?? findVitestMap(globalThis, scriptName);
       code = dependencies.instrument({ ...request, sourceMap }) ?? request.source;
-      offered = request.path;
     });
     return code;
   };
@@ -72,7 +80,7 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
     // First, so that it sees the scripts after the hook.
     observeScripts();
     hasVmHook = true;
-    installVmHook({ instrument, prepareContext: createContextPreparer(dependencies) });
+    installVmHook({ instrument, acceptsProbes });
     observe('functions', vm, 'createContext', {
       after(_self, _args, context) {
         newestContext = new WeakRef(context as object);
@@ -85,26 +93,29 @@ function isAnonymous(scriptName: unknown): boolean {
   return scriptName === undefined || scriptName === 'evalmachine.<anonymous>';
 }
 
-function createContextPreparer({ triggers, hideInstrumentation }: EvaluatedDependencies): (context: unknown) => void {
-  const prepared = new WeakSet<object>();
-  return (context) => {
-    if (typeof context !== 'object' || context === null) return;
-    guarded('functions', () => {
-      const globals = vm.runInContext('globalThis', context) as Realm;
-      triggers.beforeUserCode(globals);
-      if (prepared.has(context)) return;
-      prepared.add(context);
-      // Node.js intercepts each read of a context's global, but not that of a constant. `--variables` has a probe for each expression.
-      const probes: { readonly V?: object } | undefined = Reflect.get(globalThis, runtimeGlobal);
-      if (probes?.V !== undefined) {
-        Reflect.defineProperty(context, runtimeGlobal, { value: probes, configurable: true });
-        vm.runInContext(`const ${runtimeGlobal}=this.${runtimeGlobal}`, context);
-      }
-      // Not configurable, because runners empty a context after its tests, while its timers may still fire.
-      Reflect.defineProperty(context, runtimeGlobal, { value: probes, configurable: false });
-      hideInstrumentation(globals);
-    });
+function createContextPreparer({ triggers, hideInstrumentation }: EvaluatedDependencies): (context: unknown) => boolean {
+  /** By the global object, because a program can name one context by that object or by the one that it has contextified. */
+  const results = new WeakMap<object, boolean>();
+  const prepare = (context: object): boolean => {
+    const globals = vm.runInContext('globalThis', context) as Realm;
+    triggers.beforeUserCode(globals);
+    if (!results.has(globals)) {
+      results.set(globals, false);
+      results.set(globals, hideInstrumentation(globals) && defineProbes(context));
+    }
+    return results.get(globals)!;
   };
+  return (context) => typeof context !== 'object' || context === null || guarded('functions', prepare, context) === true;
+}
+
+/** Returns whether the code in the context can reach the probes. */
+function defineProbes(context: object): boolean {
+  const probes: { readonly V?: object } | undefined = Reflect.get(globalThis, runtimeGlobal);
+  // Node.js intercepts each read of a context's global, but not that of a constant. `--variables` has a probe for each expression.
+  if (probes?.V !== undefined && Reflect.defineProperty(context, runtimeGlobal, { value: probes, configurable: true }))
+    attempt(() => vm.runInContext(`const ${runtimeGlobal}=this.${runtimeGlobal}`, context));
+  // Not configurable, because runners empty a context after its tests, while its timers may still fire.
+  return Reflect.defineProperty(context, runtimeGlobal, { value: probes, configurable: false });
 }
 
 /** V8 puts two lines before the body, and Vite's source maps count them. */

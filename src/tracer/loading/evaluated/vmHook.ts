@@ -11,8 +11,8 @@ import { type InstrumentEvaluated, instrumentWrapped } from './evaluatedSource.t
 
 export interface VmHookDependencies {
   readonly instrument: InstrumentEvaluated;
-  /** Called before instrumented code runs, with its context as the program has passed it. Never throws. */
-  prepareContext(context: unknown): void;
+  /** Called before instrumented code runs, with its context as the program has passed it. If it returns false, the original code must run. Never throws. */
+  acceptsProbes(context: unknown, scriptName: string): boolean;
 }
 
 export function installVmHook(dependencies: VmHookDependencies): void {
@@ -30,38 +30,38 @@ export function observeVm(report: (source: unknown, scriptName: unknown) => void
   });
 }
 
-function patchScript({ instrument, prepareContext }: VmHookDependencies): void {
-  const instrumented = new WeakSet<object>();
+function patchScript({ instrument, acceptsProbes }: VmHookDependencies): void {
+  /** By instrumented script: the arguments with its original code. */
+  const originals = new WeakMap<object, unknown[]>();
   const base = patchBaseClass(vm.Script, (args, construct) => {
     // The arguments start with code, file name, line offset, column offset and cached data.
     const code = instrumentWrapped(args[0], args[1], instrument);
     if (code === undefined) return construct(args);
     const script = construct(args.with(0, code).with(4, undefined));
-    instrumented.add(script);
+    originals.set(script, args);
     return script;
   });
   intercept(base.prototype, 'runInContext', (original, script, args) => {
-    if (instrumented.has(script)) prepareContext(args[0]);
-    return Reflect.apply(original, script, args);
+    const plain = originals.get(script);
+    const isAccepted = plain === undefined || acceptsProbes(args[0], String(plain[1]));
+    return Reflect.apply(original, isAccepted ? script : Reflect.construct(base, plain), args);
   });
 }
 
-function patchCompileFunction({ instrument, prepareContext }: VmHookDependencies): void {
+function patchCompileFunction({ instrument }: VmHookDependencies): void {
   intercept(vm, 'compileFunction', (original, self, args) => {
     const options = args[2] as CompileFunctionOptions | undefined;
-    const code = instrument(args[0], options?.filename, 'commonjs');
+    const code = instrument(args[0], options?.filename, 'commonjs', options?.parsingContext);
     if (code === undefined) return Reflect.apply(original, self, args);
-    prepareContext(options?.parsingContext);
     return Reflect.apply(original, self, [code, args[1], { ...options, cachedData: undefined }]);
   });
 }
 
-function patchSourceTextModule({ instrument, prepareContext }: VmHookDependencies): void {
+function patchSourceTextModule({ instrument }: VmHookDependencies): void {
   patchBaseClass(vm.SourceTextModule, (args, construct) => {
     const options = args[0] as SourceTextModuleOptions & { readonly sourceText: unknown };
-    const code = instrument(options.sourceText, options.identifier, 'module');
+    const code = instrument(options.sourceText, options.identifier, 'module', options.context);
     if (code === undefined) return construct(args);
-    prepareContext(options.context);
     return construct([{ ...options, sourceText: code, cachedData: undefined }]);
   });
 }
