@@ -6,12 +6,13 @@ import { createUiFixture, timeoutMs, type UiFixture, waitForPaint } from './supp
 
 describe('counters', () => {
   let fixture: UiFixture;
+  let page: Page;
+  let pageErrors: readonly string[];
   beforeAll(async () => {
     fixture = await createUiFixture();
+    ({ page, pageErrors } = await fixture.openSample({ viewport: { width: 1400, height: 1500 } }));
   });
   afterAll(() => fixture.stop());
-
-  const open = () => fixture.openSample({ viewport: { width: 1400, height: 1500 } });
 
   const item = (page: Page, name: string) =>
     page.locator('.labels [role=treeitem]', { has: page.locator('.name', { hasText: new RegExp(`^${name}$`) }) });
@@ -24,7 +25,6 @@ describe('counters', () => {
   }
 
   it('counters are collapsed at first and expand below the CPU row', async () => {
-    const { page, pageErrors } = await open();
     expect(await item(page, 'CPU').getAttribute('aria-expanded')).toBe('false');
     expect(await item(page, 'memory').count()).toBe(0);
     await item(page, 'CPU').locator('.twist').click();
@@ -32,11 +32,12 @@ describe('counters', () => {
     await item(page, 'memory').waitFor();
     expect(await item(page, 'memory').locator('.facts').textContent()).toMatch(/^max [\d.]+ MB$/);
     expect(await item(page, 'CPU · main thread').count()).toBe(1);
+    await item(page, 'CPU').locator('.twist').first().click();
+    await item(page, 'memory').waitFor({ state: 'detached' });
     expect(pageErrors).toEqual([]);
   });
 
   it('counters are drawn', async () => {
-    const { page } = await open();
     const row = (await item(page, 'CPU').boundingBox())!;
     const timeline = (await page.locator('.timeline').boundingBox())!;
     const colors = () =>
@@ -54,20 +55,18 @@ describe('counters', () => {
   });
 
   it('the tooltip shows the value of the counter under the pointer', async () => {
-    const { page } = await open();
     const [x, y] = await pointOn(page, 'CPU');
     // Keep moving, because there is no tooltip until the first tile has loaded.
     let moves = 0;
     const card = async (): Promise<string | null> => {
       await page.mouse.move(x + (moves++ % 2), y);
-      await page.waitForTimeout(150);
+      await waitForPaint(page);
       return page.locator('.card').textContent();
     };
     await expect.poll(card, { timeout: timeoutMs }).toMatch(/^CPU of all traced processes.*on CPU[\d.]+ CPU/);
   });
 
   it('a click selects a sample, and the arrow keys select the next one', async () => {
-    const { page } = await open();
     const point = await pointOn(page, 'CPU');
     const headline = async (): Promise<string> => {
       await page.mouse.click(...point);
@@ -85,7 +84,6 @@ describe('counters', () => {
   });
 
   it('search finds a counter by its name', async () => {
-    const { page } = await open();
     await page.keyboard.press('/');
     await page.keyboard.type('memory');
     await page.waitForSelector('[role=option]');

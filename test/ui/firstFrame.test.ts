@@ -13,6 +13,8 @@ import { release, sampleRun } from './support/openRunPage.ts';
 
 let fixture: UiFixture;
 let file: string;
+/** The page in which a test has collapsed a row. */
+let clicked: Page;
 beforeAll(async () => {
   fixture = await createUiFixture();
   file = join(fixture.folder, 'sample.html');
@@ -79,7 +81,8 @@ it.each(
 });
 
 it('clicks and keys during the first frame act on what it shows', async () => {
-  const page = await openHeld();
+  const page = await openHeld({ permissions: ['clipboard-read', 'clipboard-write'] });
+  clicked = page;
   const timeline = page.locator('.timeline');
   await timeline.click({ position: { x: (await timeline.boundingBox())!.width / 2, y: await middleOf(page, 'watchForChanges') } });
   await page.getByRole('treeitem', { name: 'crawlPage' }).first().locator('.twist').click();
@@ -103,8 +106,8 @@ it('an error replaces the first frame if the trace of the page is cut off', asyn
 });
 
 it('a view that follows the trace is shown after the first frame', async () => {
-  const { page } = await fixture.openFile(file, { permissions: ['clipboard-read', 'clipboard-write'] });
-  await page.getByRole('treeitem', { name: 'crawlPage' }).first().locator('.twist').click();
+  const page = clicked;
+  await page.getByRole('combobox').fill('');
   await page.getByRole('button', { name: 'Export…', exact: true }).click();
   await page.getByRole('button', { name: 'Copy link' }).click();
   const view = new URLSearchParams(new URL(await page.evaluate(() => navigator.clipboard.readText())).hash.slice(1)).get('view')!;

@@ -1,7 +1,7 @@
 // The rows of the sample: their labels, their colors, collapsing and pinning.
 
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { type Color, createUiFixture, isNear, pixelRow, themeColor, timeoutMs, type UiFixture } from './support/openPage.ts';
 
 let page: Page;
@@ -26,11 +26,14 @@ describe('lanes', () => {
   let fixture: UiFixture;
   beforeAll(async () => {
     fixture = await createUiFixture();
-  });
-  beforeEach(async () => {
     ({ page } = await fixture.openSample({ viewport: { width: 1400, height: 1300 } }));
   });
-  afterEach(() => page.close());
+  afterEach(async () => {
+    await page.setViewportSize({ width: 1400, height: 1300 });
+    await page.getByRole('combobox').fill('');
+    for (const key of ['Escape', '0']) await page.locator('.timeline').press(key);
+    await page.locator('.lanes').evaluate((lanes) => lanes.scrollTo(0, 0));
+  });
   afterAll(() => fixture.stop());
 
   it('running, calling and waiting have three strengths of one hue, and many calls are a chart', async () => {
@@ -40,6 +43,7 @@ describe('lanes', () => {
     await poll(() => countPixels('promise callback', 6, 'waiting')).toBeGreaterThan(30);
     await page.getByRole('button', { name: 'Show promise callback on tracks' }).click();
     await poll(async () => (await item('promise callback').boundingBox())?.height).toBeGreaterThan(60);
+    await page.getByRole('button', { name: 'Collapse Node and libraries' }).first().click();
   });
 
   it('ArrowLeft collapses the focused function and keeps the focus', async () => {
@@ -48,6 +52,8 @@ describe('lanes', () => {
     await item('fetchPage').waitFor({ state: 'detached' });
     expect(await page.locator(':focus').textContent()).toBe('crawlPage +4 functions');
     expect(await page.locator(':focus').getAttribute('aria-expanded')).toBe('false');
+    await page.keyboard.press('ArrowRight');
+    await item('fetchPage').waitFor();
   });
 
   it('a click selects a function, and zooming to it dims the functions that ran at other times', async () => {
@@ -68,6 +74,7 @@ describe('lanes', () => {
     await poll(() => countPixels('main', 0)).toBeGreaterThan(30);
     await page.locator('.timeline').click({ position: { x: (await findPixels('main', 0)).at(-20)!, y: 12 } });
     await poll(() => item('main').getAttribute('aria-selected')).toBe('true');
+    await item('main').press('p');
   });
 
   it('I hides the lanes in which nothing ran, until one of them is selected', async () => {

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { LiveTrace } from '../../src/viewmodel/live/liveTrace.ts';
 import { storedFolder } from '../support/vscode/stored.ts';
@@ -47,13 +47,13 @@ describe('live timeline', () => {
     expect(pageErrors).toEqual([]);
   });
 
-  it.each([620, 1400])('the switch to Messages stays under the pointer when the program ends, at %i pixels', async (width) => {
-    const { page, end } = await openPartialRun(0.3);
-    await page.setViewportSize({ width, height: 700 });
-    const before = await page.locator('.views').boundingBox();
+  it('the switch to Messages stays under the pointer when the program ends, in a narrow and a wide window', async () => {
+    const { page, end } = await openPartialRun(0.15);
+    const placeAt = (width: number) => page.setViewportSize({ width, height: 700 }).then(() => page.locator('.views').boundingBox());
+    const before = [await placeAt(620), await placeAt(1400)];
     end();
     await page.locator('.live-tools').waitFor({ state: 'hidden' });
-    expect(await page.locator('.views').boundingBox()).toEqual(before);
+    expect([await placeAt(620), await placeAt(1400)]).toEqual(before);
   });
 
   /** Opens the first part of the recorded run, as a fraction. `grow` delivers more frames and waits until they are painted. */
@@ -69,6 +69,8 @@ describe('live timeline', () => {
       });
     push(part);
     const opened = await openLive(fixture, file, live);
+    // A live page costs CPU time for as long as it is open.
+    onTestFinished(() => opened.page.close());
     await opened.page.waitForSelector('[role=treeitem]');
     const { page } = opened;
     const painted = () => page.evaluate(() => (window as unknown as { paints: unknown[] }).paints.length);

@@ -1,7 +1,7 @@
 // Navigation in time and lanes with keys, wheel, pointer, touch and minimap, and its history.
 
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { runOfWorkers } from '../support/generatedRuns.ts';
 import { createUiFixture, timeoutMs, type UiFixture, waitForPaint, windowText, windowWidth } from './support/openPage.ts';
 import { openRunPage } from './support/openRunPage.ts';
@@ -19,6 +19,22 @@ describe('navigation', () => {
     await waitForPaint(page);
   });
   afterAll(() => fixture.stop());
+
+  // The first test, because the history is empty only then.
+  it('Ctrl+Z goes back to the previous window, and Ctrl+Shift+Z goes forward', async () => {
+    const start = await windowText(page);
+    await page.keyboard.press('w');
+    await waitForPaint(page);
+    const zoomed = await windowText(page);
+    expect(zoomed).not.toBe(start);
+    await page.keyboard.press('Control+z');
+    await waitForPaint(page);
+    expect(await windowText(page)).toBe(start);
+    expect(await page.locator('[data-command=undo]').isDisabled()).toBe(true);
+    await page.keyboard.press('Control+Shift+z');
+    await waitForPaint(page);
+    expect(await windowText(page)).toBe(zoomed);
+  });
 
   it('W zooms in and S zooms out', async () => {
     const whole = await windowWidth(page);
@@ -67,12 +83,14 @@ describe('navigation', () => {
   });
 
   it('the wheel scrolls the lanes', async () => {
-    const { page } = await fixture.openSample({ viewport: { width: 1000, height: 480 } });
+    await page.setViewportSize({ width: 1000, height: 480 });
+    onTestFinished(() => page.setViewportSize({ width: 1400, height: 860 }));
+    await waitForPaint(page);
     const lanes = (await page.locator('.timeline').boundingBox())!;
     await page.mouse.move(lanes.x + 100, lanes.y + 40);
     await page.mouse.wheel(0, 56);
     await waitForPaint(page);
-    expect(await page.locator('.lanes').evaluate((scroller) => scroller.scrollTop)).toBe(56);
+    await expect.poll(() => page.locator('.lanes').evaluate((scroller) => scroller.scrollTop)).toBe(56);
   });
 
   it('Shift and a drag pan', async () => {
@@ -102,22 +120,6 @@ describe('navigation', () => {
     await page.keyboard.press('f');
     await waitForPaint(page);
     expect(await windowWidth(page)).toBeCloseTo(200 * 1.2, -1);
-  });
-
-  it('Ctrl+Z goes back to the previous window, and Ctrl+Shift+Z goes forward', async () => {
-    const { page } = await fixture.openSample();
-    const start = await windowText(page);
-    await page.keyboard.press('w');
-    await waitForPaint(page);
-    const zoomed = await windowText(page);
-    expect(zoomed).not.toBe(start);
-    await page.keyboard.press('Control+z');
-    await waitForPaint(page);
-    expect(await windowText(page)).toBe(start);
-    expect(await page.locator('[data-command=undo]').isDisabled()).toBe(true);
-    await page.keyboard.press('Control+Shift+z');
-    await waitForPaint(page);
-    expect(await windowText(page)).toBe(zoomed);
   });
 
   it('dragging the window in the minimap moves it', async () => {

@@ -1,25 +1,50 @@
 // Opening the timeline page: its header and loading state, and its isolation from network and global scope.
 
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { longRun } from '../support/generatedRuns.ts';
 import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
 import { openRunPage, release, sampleRun } from './support/openRunPage.ts';
 
+/** Waits for the findings, and returns what has changed its place since the page was opened. */
+async function findMoved(page: Page): Promise<unknown[]> {
+  await page.locator('[data-page=run] .bars').waitFor();
+  await waitForPaint(page);
+  return page.evaluate(() => {
+    const observer = new PerformanceObserver(() => undefined);
+    observer.observe({ type: 'layout-shift', buffered: true });
+    const shifts = observer.takeRecords() as unknown as {
+      sources: { node: Element | null; previousRect: DOMRect; currentRect: DOMRect }[];
+    }[];
+    // A right-aligned number that gets more digits has not moved.
+    return shifts
+      .flatMap(({ sources }) => sources)
+      .filter(({ previousRect: from, currentRect: to }) => from.top !== to.top || from.right !== to.right)
+      .map(({ node }) => node?.className ?? node?.textContent);
+  });
+}
+
 describe('timeline page', () => {
   let fixture: UiFixture;
+  let sample: Awaited<ReturnType<UiFixture['openSample']>>;
   beforeAll(async () => {
     fixture = await createUiFixture();
+    sample = await fixture.openSample();
   });
   afterAll(() => fixture.stop());
 
   it('the header shows the program, how it ended, its duration and its counts', async () => {
-    const { page } = await fixture.openSample();
+    const { page } = sample;
     expect(await page.locator('.run-title').innerText()).toBe('crawler.ts');
     expect(await page.locator('.status').innerText()).toBe('ended normally · 1.75 s · 2 processes · 4 threads · 2,063 tasks');
   });
 
+  it('an exported page without values names the command that records them', async () => {
+    expect(await sample.page.getByRole('region', { name: 'Wrong result?' }).innerText()).toContain('run --variables');
+  });
+
   it('makes no network requests and does not violate its content security policy', async () => {
-    const { page, pageErrors, requests } = await fixture.openSample();
+    const { page, pageErrors, requests } = sample;
     await page.keyboard.press('ArrowDown');
     await page.waitForSelector('[data-page=selection]');
     await waitForPaint(page);
@@ -27,19 +52,18 @@ describe('timeline page', () => {
   });
 
   it('the content security policy blocks other scripts', async () => {
-    const { page } = await fixture.openSample();
-    const ran = await page.evaluate(async () => {
+    const { page } = sample;
+    const ran = await page.evaluate(() => {
       const script = document.createElement('script');
       script.textContent = 'document.title = "owned"';
       document.head.append(script);
-      await new Promise((done) => setTimeout(done, 50));
       return document.title;
     });
     expect(ran).not.toBe('owned');
   });
 
   it('adds nothing to the global scope', async () => {
-    const { page } = await fixture.openSample();
+    const { page } = sample;
     const own = await page.evaluate(() => {
       const frame = document.createElement('iframe');
       document.body.append(frame);
@@ -52,7 +76,7 @@ describe('timeline page', () => {
     expect(own).toEqual([]);
   });
 
-  it('shows a progress bar and ignores input until the trace has been read', async () => {
+  it('shows a progress bar and ignores input until the trace has been read, and nothing moves then', async () => {
     const page = await openRunPage(fixture, sampleRun, { hold: 'overview' });
     await page.waitForSelector('.view[aria-busy] [data-state=opening]');
     await page.keyboard.press('?');
@@ -63,30 +87,16 @@ describe('timeline page', () => {
     await release(page);
     await page.waitForSelector('.view:not([aria-busy]) [role=treeitem]');
     expect(await page.locator('[data-state=opening]').count()).toBe(0);
+    expect(await findMoved(page)).toEqual([]);
     await page.keyboard.press('?');
     expect(await page.locator('dialog[open]').count()).toBe(1);
   });
 
-  it.each([
-    ['overview', sampleRun],
-    ['rest', longRun(120)],
-  ] as const)('nothing moves when the %s of a trace and its findings arrive', async (hold, run) => {
-    const page = await openRunPage(fixture, run, { hold });
+  it('a large trace says that only its first part is shown, and nothing moves when the rest arrives', async () => {
+    const page = await openRunPage(fixture, longRun(120), { hold: 'rest' });
+    await page.locator('[data-state=part]').waitFor();
     await release(page);
-    await page.locator('[data-page=run] .bars').waitFor();
-    await waitForPaint(page);
-    const moved = await page.evaluate(() => {
-      const observer = new PerformanceObserver(() => undefined);
-      observer.observe({ type: 'layout-shift', buffered: true });
-      const shifts = observer.takeRecords() as unknown as {
-        sources: { node: Element | null; previousRect: DOMRect; currentRect: DOMRect }[];
-      }[];
-      // A right-aligned number that gets more digits has not moved.
-      return shifts
-        .flatMap(({ sources }) => sources)
-        .filter(({ previousRect: from, currentRect: to }) => from.top !== to.top || from.right !== to.right)
-        .map(({ node }) => node?.className ?? node?.textContent);
-    });
-    expect(moved).toEqual([]);
+    expect(await findMoved(page)).toEqual([]);
+    expect(await page.locator('[data-state=part]').count()).toBe(0);
   });
 });

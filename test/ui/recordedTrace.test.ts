@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { runCliHere } from '../e2e/support/runCliHere.ts';
 import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
 
 describe('page of a recorded program', () => {
@@ -38,11 +39,10 @@ describe('page of a recorded program', () => {
   });
 
   it('does not call an imported thread busy, because that is not known', async () => {
-    const [slices, trace, html] = ['json', 'ctrace', 'html'].map((extension) => join(fixture.folder, `slices.${extension}`));
+    const [slices, trace] = ['json', 'ctrace'].map((extension) => join(fixture.folder, `slices.${extension}`));
     writeFileSync(slices, JSON.stringify([{ name: 'build', ph: 'X', ts: 0, dur: 100, pid: 1, tid: 1 }]));
-    await promisify(execFile)(process.execPath, ['dist/cli.cjs', 'import', slices, '-o', trace]);
-    await promisify(execFile)(process.execPath, ['dist/cli.cjs', 'export', trace, '--format', 'html', '-o', html]);
-    const { page } = await fixture.openFile(html);
+    await runCliHere(fixture.folder, 'import', slices, '-o', trace);
+    const { page } = await fixture.openTrace(trace);
     const thread = page.locator('.labels [data-kind=thread]', { hasText: 'main thread' });
     expect([await thread.textContent(), await thread.getAttribute('title')].join()).not.toContain('busy');
   });

@@ -1,4 +1,4 @@
-// Window sizes, from a narrow panel to a 4K screen, and the toolbar with its dialogs.
+// Window sizes, from a narrow panel to a tall one, and the toolbar with its dialogs.
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -34,11 +34,13 @@ describe('window sizes and toolbar', () => {
     expect(Math.min(timeline.width / width, timeline.height / height)).toBeGreaterThan(0.4);
   });
 
-  it('a view that opens at 700 × 450 pixels shows all threads and the line of the first finding', async () => {
-    const { page: low } = await fixture.openSample({ viewport: { width: 700, height: 450 } });
+  it('a view that opens at 700 × 450 pixels shows all threads and the line of the first finding, at the resolution of the screen', async () => {
+    const { page: low } = await fixture.openSample({ viewport: { width: 700, height: 450 }, deviceScaleFactor: 2 });
     const bottomOf = (selector: string) => low.locator(selector).evaluate((part) => part.getBoundingClientRect().bottom);
     expect(await bottomOf('.finding [data-link=source] >> nth=0')).toBeLessThanOrEqual(450);
     expect(await bottomOf('.row[data-kind=thread] >> nth=3')).toBeLessThan(await bottomOf('.lanes-frame'));
+    const canvas = low.locator('.timeline canvas').first();
+    expect(await canvas.evaluate((each: HTMLCanvasElement) => each.width / each.clientWidth)).toBe(2);
     await low.close();
   });
 
@@ -91,15 +93,6 @@ describe('window sizes and toolbar', () => {
     for (const key of ['Enter', 'ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
     await page.getByRole('dialog', { name: 'Export' }).waitFor();
     expect(await page.locator('.menu').isVisible()).toBe(false);
-  });
-
-  it('draws at full resolution on a 4K screen', async () => {
-    const { page } = await fixture.openSample({ viewport: { width: 1920, height: 1080 }, deviceScaleFactor: 2 });
-    const [bitmap, shown] = await page
-      .locator('.timeline canvas')
-      .first()
-      .evaluate((canvas) => [(canvas as HTMLCanvasElement).width, canvas.clientWidth]);
-    expect(bitmap).toBe(shown * 2);
   });
 
   it('? lists the keyboard shortcuts, and Escape closes the list', async () => {

@@ -1,11 +1,11 @@
 // Messages of the page for empty traces, failed programs, traces with gaps, and unreadable traces.
 
-import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { brotliDecompressSync, gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { htmlParts } from '../../src/cli/output/htmlExport.ts';
+import { record } from '../e2e/support/record.ts';
 import { runOfWorkers } from '../support/generatedRuns.ts';
 import { createUiFixture, type UiFixture } from './support/openPage.ts';
 import { openRunPage, sampleRun } from './support/openRunPage.ts';
@@ -36,12 +36,9 @@ describe('messages of the timeline page', () => {
   });
 
   it('the header shows the first line of the error that ended the program', async () => {
-    const [program, file] = ['fails.mjs', 'fails.ctrace'].map((name) => join(fixture.folder, name));
+    const program = join(fixture.folder, 'fails.mjs');
     await writeFile(program, 'await null; throw new TypeError("no user\\nin this table");');
-    await new Promise((done) =>
-      execFile(process.execPath, [resolve('dist/cli.cjs'), 'run', '-o', file, program], { cwd: fixture.folder }, done),
-    );
-    const { page } = await fixture.openTrace(file);
+    const { page } = await fixture.openTrace((await record([program], { node: process.execPath })).trace);
     expect(await page.locator('.status .failed').textContent()).toBe('exit code 1: TypeError: no user');
   });
 

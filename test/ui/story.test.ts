@@ -1,11 +1,11 @@
 // The story of a run in the view: the page "The run", findings with their flags, and the bands of the minimap.
 
-import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { commandLine } from '../e2e/support/runs.ts';
+import { record } from '../e2e/support/record.ts';
+import { noStalls } from '../support/anySpeed.ts';
 import { storedPathOf } from '../support/storedRuleTraces.ts';
 import { type Color, createUiFixture, isNear, themeColor, type UiFixture, waitForPaint } from './support/openPage.ts';
 
@@ -95,8 +95,7 @@ it('the graph of messages is also a list', async () => {
 it('a run with code that was not instrumented has no tick, and says which code and why', async () => {
   const file = join(fixture.folder, 'evaluates.cjs');
   writeFileSync(file, `require('vm').runInThisContext('(async () => {})()', __dirname + '/plugin.js');`);
-  execFileSync(process.execPath, ['dist/cli.cjs', 'run', '--quiet', '--out', `${file}.ctrace`, '--html', `${file}.html`, file]);
-  const opened = await fixture.openFile(`${file}.html`);
+  const opened = await fixture.openTrace((await record([file], { node: process.execPath, thresholds: noStalls })).trace);
   const lines = opened.page.getByRole('region', { name: 'Findings' }).locator('p');
   await expect
     .poll(() => lines.allTextContents())
@@ -109,16 +108,13 @@ it('a run with code that was not instrumented has no tick, and says which code a
 it('a run without findings announces how many tasks were checked, and shows its last output with words', async () => {
   const file = join(fixture.folder, 'app.mjs');
   writeFileSync(file, `console.log('first'); console.log('done'); console.log('---');`);
-  execFileSync(process.execPath, ['dist/cli.cjs', 'run', '--quiet', '--out', `${file}.ctrace`, '--html', `${file}.html`, file]);
-  const opened = await fixture.openFile(`${file}.html`);
+  const opened = await fixture.openTrace((await record([file], { node: process.execPath, thresholds: noStalls })).trace);
   await opened.page.locator('[role=status]', { hasText: /No problems found in \d+ task/ }).waitFor({ state: 'attached' });
   expect(await opened.page.locator('.last-output').textContent()).toBe('Last output: “done”');
 });
 
 it('a deadlock is drawn as its cycle, whose lines the finding does not list again', async () => {
-  const file = join(fixture.folder, 'deadlock.html');
-  execFileSync(process.execPath, [commandLine, 'export', storedPathOf('deadlock/example.ts'), '--format', 'html', '-o', file]);
-  const opened = await fixture.openFile(file);
+  const opened = await fixture.openTrace(storedPathOf('deadlock/example.ts'));
   await opened.page.getByRole('button', { name: '1. Error: Deadlock' }).click();
   const card = opened.page.locator('.current-finding');
   await card.locator('.cycle').waitFor();

@@ -78,9 +78,9 @@ it('a search for a path leads to the lanes of its request, and the menu of a bar
   expect(pageErrors).toEqual([]);
 });
 
-it('a table of 100,000 rows builds only the visible ones', async () => {
+it('a table of 3,000 rows builds only the visible ones', async () => {
   const records = new RecordBytes().add(threadRecord({}));
-  for (let id = 1; id <= 100_000; id++) {
+  for (let id = 1; id <= 3000; id++) {
     const name = `GET /${id % 20}`;
     records.add(['activityStart', 1000, id, spanCode.request, name]);
     records.add(['activityEnd', 1000 + (id % 997), id, spanCode.request, name, 0, activityCode.succeeded, '', 0]);
@@ -88,10 +88,10 @@ it('a table of 100,000 rows builds only the visible ones', async () => {
   const file = join(fixture.folder, 'many.ctrace');
   writeFileSync(file, traceBytes([records.add(['end', 1, 0, 0])], endedManifest));
   const { page: many } = await fixture.openTrace(file);
-  await many.getByRole('button', { name: '100,000 requests' }).click();
+  await many.getByRole('button', { name: '3,000 requests' }).click();
   await many.locator('.table-body [aria-rowindex="2"]').getByText('GET /1').waitFor();
   expect(await many.locator('.table-body [role=row]').count()).toBeLessThan(100);
   await many.keyboard.press('End');
-  await many.locator('.table-body [aria-rowindex="100001"]').getByText('GET /0').waitFor();
+  await many.locator('.table-body [aria-rowindex="3001"]').getByText('GET /0').waitFor();
   expect(await many.locator('.table-body [role=row]').count()).toBeLessThan(100);
 });

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import { openRun } from '../../src/viewmodel/openRun.ts';
 import { noIndexes } from '../../webview/state/viewState.ts';
@@ -10,8 +10,13 @@ import { createUiFixture, timeoutMs, type UiFixture, waitForPaint, windowText } 
 import { openRunPage, sampleRun } from './support/openRunPage.ts';
 
 let fixture: UiFixture;
+let page: Page;
 beforeAll(async () => {
   fixture = await createUiFixture();
+  ({ page } = await fixture.openSample({ permissions: ['clipboard-read', 'clipboard-write'] }));
+});
+afterEach(async () => {
+  for (const key of ['Escape', 'Escape', 'Escape']) await page.keyboard.press(key);
 });
 afterAll(() => fixture.stop());
 
@@ -33,7 +38,6 @@ async function writeNote(page: Page, text: string): Promise<void> {
 }
 
 it('M measures the selected item, and clicks near its ends snap to the same times', async () => {
-  const { page } = await fixture.openSample();
   await selectFirstSlice(page);
   for (const key of ['m', 'm']) await page.keyboard.press(key);
   await toast(page, 'Measured 149 ms');
@@ -49,7 +53,6 @@ it('M measures the selected item, and clicks near its ends snap to the same time
 });
 
 it('a note can be edited, deleted and restored, and leads to its item after the page was opened again', async () => {
-  const { page } = await fixture.openSample();
   await selectFirstSlice(page);
   await page.keyboard.press('Shift+M');
   await writeNote(page, 'slow');
@@ -72,7 +75,6 @@ it('a link and a saved file show another person the same window, selection, rows
     filter: await shown.getByRole('combobox').inputValue(),
     notes: await notesOf(shown),
   });
-  const { page } = await fixture.openSample({ permissions: ['clipboard-read', 'clipboard-write'] });
   await selectFirstSlice(page);
   await page.locator('.labels [aria-expanded=true] .twist').first().click();
   await page.getByRole('combobox').fill('fetchPage');
@@ -95,8 +97,7 @@ it('a link and a saved file show another person the same window, selection, rows
 });
 
 it('a link with an invalid view changes nothing, and says so', async () => {
-  const { page } = await fixture.openSample({ permissions: ['clipboard-read', 'clipboard-write'] });
-  await page.keyboard.press('Shift+E');
+  await page.locator('.timeline').press('Shift+E');
   await page.getByRole('button', { name: 'Copy link' }).click();
   await toast(page, 'Copied');
   const before = await windowText(page);
@@ -108,7 +109,6 @@ it('a link with an invalid view changes nothing, and says so', async () => {
 });
 
 it('Compare… reads another exported page, and reports a file that is no trace', async () => {
-  const { page } = await fixture.openSample();
   await page.getByRole('button', { name: 'Compare…' }).click();
   await page.locator('[type=file]').setInputFiles('package.json');
   await page.getByRole('heading', { name: 'This trace cannot be read' }).waitFor();

@@ -33,7 +33,7 @@ export async function buildLivePage(folder: string): Promise<string> {
 
 export async function openLive(fixture: UiFixture, file: string, live: LiveTrace): Promise<OpenLivePage> {
   const context = await fixture.browser.newContext({
-    viewport: { width: 1200, height: 1000 },
+    viewport: { width: 1000, height: 760 },
     colorScheme: 'dark',
     reducedMotion: 'reduce',
   });

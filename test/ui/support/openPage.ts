@@ -1,13 +1,12 @@
 // Opens timeline pages in Chromium and reads what they show, including pixels.
 
-import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { promisify } from 'node:util';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+import { standalonePage } from '../../../src/cli/output/htmlExport.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { leanArguments } from '../../support/leanBrowser.ts';
 import { writeOnce } from './writeOnce.ts';
 
@@ -81,9 +80,8 @@ export async function createUiFixture(): Promise<UiFixture> {
 
   const openTrace = async (trace: string, options: BrowserContextOptions = {}): Promise<OpenPage> => {
     const file = join(folder, `${basename(trace)}.html`);
-    const write = () => promisify(execFile)(process.execPath, ['dist/cli.cjs', 'export', trace, '--format', 'html', '-o', file]);
-    if (trace === sampleTrace) await writeOnce(trace, file, write);
-    else if (!existsSync(file)) await write();
+    const write = () => writeFile(file, standalonePage('dist/timeline.html.br', readRecordedRun(trace)));
+    await (trace === sampleTrace ? writeOnce(trace, file, write) : write());
     const opened = await openAddress(pathToFileURL(file).href, options);
     await opened.page.waitForFunction(() => performance.getEntriesByName('timeline indexed').length > 0);
     await waitForPaint(opened.page);

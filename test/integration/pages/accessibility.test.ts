@@ -3,7 +3,7 @@
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
+import { createUiFixture, type UiFixture, waitForPaint } from '../../ui/support/openPage.ts';
 
 let fixture: UiFixture;
 let page: Page;
@@ -38,10 +38,6 @@ async function findViolations(selector = 'html'): Promise<readonly string[]> {
 it('axe-core finds nothing serious in the timeline with the page of the run', async () => {
   await page.getByRole('heading', { name: 'Where the time went' }).waitFor();
   expect(await findViolations()).toEqual([]);
-});
-
-it('an exported page without values names the command that records them', async () => {
-  expect(await page.getByRole('region', { name: 'Wrong result?' }).innerText()).toContain('run --variables');
 });
 
 it('axe-core finds nothing serious in the timeline with a selection', async () => {

@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { createUiFixture, type UiFixture } from './support/openPage.ts';
+import { createUiFixture, type UiFixture } from '../../ui/support/openPage.ts';
 
 const calls = 60_000;
 /** Runs in the page before its first script, and logs whether it shows a partial or a complete trace. */
