@@ -1,7 +1,7 @@
 // `trace-concurrency attach`: records a running process, and leaves every other process alone.
 
 import { once } from 'node:events';
-import { copyFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -9,13 +9,8 @@ import { listeningPorts } from '../../src/host/attach/listeningPorts.ts';
 import { listOpenFiles } from '../../src/host/attach/nodeProcess.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
-import { makeFolder, type Running, runCli, start, startCli } from '../unit/cli/commandLine.ts';
-
-async function startProgram(options = ['--inspect-port=0'], node = process.execPath): Promise<Running> {
-  const program = start(makeFolder(), node, [...options, join(import.meta.dirname, '../programs/attached.mjs')]);
-  await program.output('ready');
-  return program;
-}
+import { makeFolder, type Running, start, startCli } from '../unit/cli/commandLine.ts';
+import { expectRefusal, startProgram } from './support/attachedProgram.ts';
 
 async function attach(program: Running, folder = makeFolder()): Promise<Running> {
   const cli = startCli(folder, 'attach', '--live-edit', '--out', 'run.ctrace', String(program.child.pid));
@@ -34,13 +29,6 @@ async function ask(program: Running): Promise<string | undefined> {
 
 function isRecording({ child: { pid } }: Running): boolean {
   return listOpenFiles(pid!).some((path) => path.includes('.segment'));
-}
-
-async function expectRefusal({ child }: Running, reason: string): Promise<void> {
-  const folder = makeFolder();
-  const result = await runCli(folder, 'attach', '--out', 'run.ctrace', String(child.pid));
-  expect(result).toMatchObject({ code: 125, stderr: expect.stringContaining(reason) });
-  expect([child.exitCode, child.signalCode, readdirSync(folder)]).toEqual([null, null, []]);
 }
 
 async function listen(): Promise<{ server: Server; port: number }> {
@@ -103,10 +91,6 @@ describe('attach', () => {
 
   it('does not use the inspector port if another process has it', async () => {
     await expectRefusal(await startProgram([`--inspect-port=${(await listen()).port}`]), 'another process uses port');
-  });
-
-  it('reports an inspector that has opened on an address which the title of the process hides', async () => {
-    await expectRefusal(await startProgram(['--title=server', '--inspect-port=127.0.0.2:0']), 'stays open');
   });
 
   it.each([

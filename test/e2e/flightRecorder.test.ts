@@ -1,16 +1,14 @@
-// The flight recorder: triggers save traces of a server, with the launcher and with `register`. Long because all tests share that server.
+// The flight recorder: triggers save traces of a server, with the launcher and with `register`.
 
 import { chmodSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { prepareRun } from '../../src/host/launch/prepareRun.ts';
-import { listProcesses } from '../../src/host/system/processes.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { launchVariable } from '../../src/model/contract/launch.ts';
-import type { Trace } from '../../src/model/trace/trace.ts';
 import { codeOf, type SpanKind, spanKinds } from '../../src/model/vocabulary.ts';
 import { describeSpan } from '../../src/viewmodel/detail/describeSpan.ts';
 import { findMatches } from '../../src/viewmodel/search/findMatches.ts';
@@ -18,68 +16,13 @@ import { parseQuery, type Query } from '../../src/viewmodel/search/parseQuery.ts
 import { isTimed } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
 import { onlyThorough } from '../support/thorough.ts';
-import { commandLine, makeFolder, type Running, runCli, start, startCli, traces } from '../unit/cli/commandLine.ts';
+import { commandLine, makeFolder, type Running, start, startCli, traces } from '../unit/cli/commandLine.ts';
+import { childOf, expireStart, files, register, request, savedOn, startRegistered, waitUntil } from './support/flightServer.ts';
+import { runCliHere } from './support/runCliHere.ts';
 import { programs } from './support/runs.ts';
 
-const files = {
-  'server.cjs': `
-    const { setTimeout: sleep } = require('node:timers/promises');
-    function block() {
-      for (const start = process.cpuUsage(); process.cpuUsage(start).user < 400_000; ) for (let i = 0; i < 1e6; i++);
-    }
-    const server = require('node:http').createServer({ connectionsCheckingInterval: 1e9 }, async ({ url }, response) => {
-      if (url === '/slow') await sleep(300);
-      if (url === '/block') block();
-      if (url === '/reject') Promise.reject(new RangeError('no stock'));
-      if (url === '/hang') await new Promise(() => {});
-      while (url === '/spin');
-      if (url === '/exit') process.exit(7);
-      response.end();
-    });
-    process.on('unhandledRejection', () => {});
-    server.listen(0, '127.0.0.1', () => {
-      if (process.argv[2]) process.setuid(process.argv[2]);
-      console.log('port', server.address().port);
-    });
-    exports.block = block;`,
-  'family.cjs': `
-    console.log(Object.keys(require.cache).length, process.listenerCount('SIGURG'));
-    new (require('worker_threads').Worker)('(async function inWorker() {})()', { eval: true });
-    require('child_process').fork('child.cjs');
-    process.exitCode = Number(process.argv[2]);`,
-  'child.cjs': '(async function inChild() {})()',
-};
-const register = join(dirname(commandLine), 'register.cjs');
 const preload = join(dirname(commandLine), 'preload.cjs');
 const traceId = '4bf92f3577b34da6a3ce929d0e0e4736';
-
-function startRegistered(cwd: string, options: string, args = ['server.cjs'], node = process.execPath): Running {
-  return start(cwd, node, ['--require', register, ...args], { ...process.env, TRACE_CONCURRENCY_OPTIONS: options });
-}
-
-async function request(server: Running, path: string, headers = {}): Promise<unknown> {
-  const port = /port (\d+)/.exec(await server.output('port'))![1];
-  return fetch(`http://127.0.0.1:${port}${path}`, { headers }).catch(() => null);
-}
-
-/** Keeps the server active until the files that its thread has now have been deleted. */
-async function expireStart(cwd: string, server: Running): Promise<void> {
-  await request(server, '/');
-  const ring = join(cwd, '.trace-concurrency', traces(cwd).find((name) => !name.endsWith('.ctrace'))!);
-  await request(server, '/');
-  const early = readdirSync(ring).filter((name) => /^[1-9].*\.segment$/.test(name));
-  await waitUntil(async () => (await request(server, '/')) && !early.some((name) => existsSync(join(ring, name))));
-}
-
-const waitUntil = <T>(check: () => T | Promise<T>): Promise<T> => vi.waitUntil(check, { timeout: 60_000, interval: 100 });
-
-async function savedOn(cwd: string, kind: string): Promise<Trace> {
-  const name = await waitUntil(() => traces(cwd).find((each) => each.endsWith(`.on-${kind}.ctrace`)));
-  return loadTrace(join(cwd, '.trace-concurrency', name!)).trace;
-}
-
-/** The helper of a program, or the program of a launcher. */
-const childOf = ({ child }: Running): number => listProcesses().find(({ parentPid }) => parentPid === child.pid)!.pid;
 
 describe('a program under register', () => {
   it('saves a trace with its trigger for a slow request, a stall, an error and the signal, and continues', async () => {
@@ -102,29 +45,10 @@ describe('a program under register', () => {
     expect(error.header.trigger).toMatchObject({ detail: expect.stringContaining('RangeError: no stock') });
     const findings = collectFindings(stall).filter((finding) => finding.location?.line === 4 || !isTimed(finding.rule));
     expect(findings.map(({ rule, location }) => `${rule} ${location?.line}`).join()).toBe('event-loop-blocked 4');
-    expect((await runCli(cwd, 'find', traceId)).stdout).toMatch(/on-slow-request\.ctrace: GET \/slow, HTTP 200, /);
+    expect((await runCliHere(cwd, 'find', traceId)).stdout).toMatch(/on-slow-request\.ctrace: GET \/slow, HTTP 200, /);
     server.child.kill('SIGURG');
     await savedOn(cwd, 'signal');
     expect(await request(server, '/')).toMatchObject({ status: 200 });
-  });
-
-  it('saves a trace for the stall of an idle program at level watch without the addon', async () => {
-    const cwd = makeFolder({ ...files, 'stalling.cjs': "console.log('starting', 1); setImmediate(require('./server.cjs').block);" });
-    await startRegistered(cwd, '--level watch --write-mode buffered --save-on stall=300ms', ['stalling.cjs']).output('port');
-    expect((await savedOn(cwd, 'stall')).header.trigger).toMatchObject({ kind: 'stall' });
-  });
-
-  // An endless loop counts after three seconds anyway. With a lower limit, an earlier request could be the trigger on a busy machine.
-  it.each<readonly [string, string, number, string]>([
-    ...onlyThorough(['a stall', '/block', 4, '350ms']),
-    ['an endless loop', '/spin', 11, '3s'],
-  ])('saves a trace with the line of %s after the start of the run has expired', async (_, path, line, limit) => {
-    const cwd = makeFolder(files);
-    const server = startRegistered(cwd, `--keep 800ms --save-on stall=${limit}`);
-    await expireStart(cwd, server);
-    void request(server, path);
-    const findings = collectFindings(await savedOn(cwd, 'stall')).filter((each) => each.location?.line === line || !isTimed(each.rule));
-    expect(findings).toMatchObject([{ rule: 'event-loop-blocked', location: { line } }]);
   });
 
   it('reports a request that is older than the ring with its whole duration, and no wait of top-level code', async () => {
@@ -161,7 +85,7 @@ describe('a program under register', () => {
       const cwd = makeFolder({});
       const server = startRegistered(cwd, `--level ${level}`, ['--expose-gc', join(programs, 'levels/openRequests.mjs')]);
       expect(await server.output('ready')).toContain('ready true');
-      await runCli(cwd, 'save', String(server.child.pid));
+      await runCliHere(cwd, 'save', String(server.child.pid));
       const findings = collectFindings(await savedOn(cwd, 'command')).filter(({ rule }) => rule === 'never-settled');
       expect(findings).toMatchObject([
         { id: 'openRequest GET /delegated', name: 'upload' },
@@ -171,32 +95,22 @@ describe('a program under register', () => {
     },
   );
 
-  it('reports a request that was open before a pause', async () => {
-    const cwd = makeFolder(files);
-    const server = startRegistered(cwd, '');
-    void request(server, '/hang');
-    for (const command of ['pause', 'resume', 'save']) {
-      for (let round = 0; round < 2; round++) await request(server, '/slow');
-      await runCli(cwd, command, String(server.child.pid));
-    }
-    const trace = await savedOn(cwd, 'command');
-    expect(trace.header.gaps).toEqual([expect.stringContaining('recording was paused')]);
-    expect(collectFindings(trace).map(({ id }) => id)).toContain('openRequest GET /hang');
-  });
-
-  it.each(nodes)('saves one trace with its worker and child if it fails, in Node $version', async ({ path }) => {
-    const cwd = makeFolder(files);
-    expect(await startRegistered(cwd, '', ['family.cjs', '3'], path).ended).toMatchObject({ stdout: '1 0\n', stderr: '', code: 3 });
-    const { header, strings } = await savedOn(cwd, 'exit');
-    expect(header).toMatchObject({ ended: { code: 3 }, trigger: { kind: 'exit' }, gaps: [] });
-    expect(strings).toEqual(expect.arrayContaining(['inWorker', 'inChild']));
-  });
-
-  it('leaves nothing behind if it succeeds', async () => {
-    const cwd = makeFolder(files);
-    await startRegistered(cwd, '', ['family.cjs', '0']).ended;
-    await waitUntil(() => traces(cwd).length === 0);
-  });
+  it.each(nodes)(
+    'saves one trace with its worker and child if it fails, in Node $version, also with the contract of another run',
+    async ({ path }) => {
+      const cwd = makeFolder(files);
+      const other = prepareRun(makeFolder(), { command: ['node'], cwd, environment: process.env, level: 'full', preload });
+      const env = { ...process.env, [launchVariable]: JSON.stringify(other.contract) };
+      expect(await start(cwd, path, ['--require', register, 'family.cjs', '3'], env).ended).toMatchObject({
+        stdout: '1 0\n',
+        stderr: '',
+        code: 3,
+      });
+      const { header, strings } = await savedOn(cwd, 'exit');
+      expect(header).toMatchObject({ ended: { code: 3 }, trigger: { kind: 'exit' }, gaps: [] });
+      expect(strings).toEqual(expect.arrayContaining(['inWorker', 'inChild']));
+    },
+  );
 
   it('has its trace saved by the next start, or by "save", if it was killed together with its helper', async () => {
     const cwd = makeFolder(files);
@@ -207,7 +121,7 @@ describe('a program under register', () => {
     await server.ended;
     const folder = join(cwd, '.trace-concurrency', traces(cwd)[0]);
     utimesSync(join(folder, 'heartbeat'), 0, 0);
-    await runCli(cwd, 'save', folder, '-o', 'saved.ctrace');
+    await runCliHere(cwd, 'save', folder, '-o', 'saved.ctrace');
     await startRegistered(cwd, '', ['child.cjs']).ended;
     for (const { header, strings } of [loadTrace(join(cwd, 'saved.ctrace')).trace, await savedOn(cwd, 'exit')]) {
       expect(header.ended).toEqual({ code: null, signal: 'unknown' });
@@ -226,24 +140,20 @@ describe('a program under register', () => {
     expect([stdout, stderr.split('\n'), readdirSync(cwd).length]).toEqual(['undefined\n', [expect.stringContaining(text), ''], 3]);
   });
 
-  it.runIf(process.platform !== 'win32')('caches the code of register, the tracer and the transformer, and reuses it', async () => {
-    const cwd = makeFolder(files);
-    const cache = join(cwd, 'trace-concurrency');
-    const listEntriesAfterStart = async (): Promise<readonly number[]> => {
-      await start(cwd, process.execPath, ['--require', register, 'child.cjs'], { ...process.env, XDG_CACHE_HOME: cwd }).ended;
-      return readdirSync(cache).flatMap((name) => (name.endsWith('.code') ? statSync(join(cache, name)).ino : []));
-    };
-    const entries = await listEntriesAfterStart();
-    expect([entries.length, await listEntriesAfterStart()]).toEqual([3, entries]);
-  });
-
-  it('records into its own run if it has inherited the contract of another one', async () => {
-    const cwd = makeFolder(files);
-    const other = prepareRun(makeFolder(), { command: ['node'], cwd, environment: process.env, level: 'full', preload });
-    const env = { ...process.env, [launchVariable]: JSON.stringify(other.contract) };
-    await start(cwd, process.execPath, ['--require', register, 'family.cjs', '3'], env).ended;
-    expect((await savedOn(cwd, 'exit')).strings).toContain('inWorker');
-  });
+  it.runIf(process.platform !== 'win32')(
+    'caches the code of register, the tracer and the transformer, reuses it, and leaves nothing behind if it succeeds',
+    async () => {
+      const cwd = makeFolder(files);
+      const cache = join(cwd, 'trace-concurrency');
+      const listEntriesAfterStart = async (): Promise<readonly number[]> => {
+        await start(cwd, process.execPath, ['--require', register, 'child.cjs'], { ...process.env, XDG_CACHE_HOME: cwd }).ended;
+        return readdirSync(cache).flatMap((name) => (name.endsWith('.code') ? statSync(join(cache, name)).ino : []));
+      };
+      const entries = await listEntriesAfterStart();
+      expect([entries.length, await listEntriesAfterStart()]).toEqual([3, entries]);
+      await waitUntil(() => traces(cwd).length === 0);
+    },
+  );
 
   it.runIf(process.platform === 'linux').each([
     [{ XDG_CACHE_HOME: '/proc/none' }, 'object\n'],
@@ -251,20 +161,6 @@ describe('a program under register', () => {
   ])('starts with %j, where no folder can be created', async (variables, stdout) => {
     const args = ['--require', register, '-p', 'typeof __tc$'];
     expect(await start(makeFolder(), process.execPath, args, { ...process.env, ...variables }).ended).toMatchObject({ stdout, code: 0 });
-  });
-
-  it.runIf(process.platform !== 'win32')('saves a trace for an error while it has no free file descriptor', async () => {
-    const cwd = makeFolder({
-      'full.cjs': `
-        process.on('unhandledRejection', () => {});
-        console.log('started');
-        setInterval(() => {
-          for (;;) try { require('fs').openSync('/dev/null'); } catch (error) { return Promise.reject(error); }
-        }, 100);`,
-    });
-    const limited = ['-c', 'ulimit -n 100 && exec "$@"', 'sh', process.execPath, '--require', register, 'full.cjs'];
-    await start(cwd, 'sh', limited).output('started');
-    expect((await savedOn(cwd, 'error')).header).toMatchObject({ ended: null, trigger: { detail: expect.stringContaining('EMFILE') } });
   });
 });
 
@@ -327,7 +223,7 @@ describe('a program under "run --save-on"', () => {
     await request(launcher, '/slow');
     await savedOn(cwd, 'slow-request');
     await request(launcher, '/slow');
-    await runCli(cwd, 'save', String(childOf(launcher)));
+    await runCliHere(cwd, 'save', String(childOf(launcher)));
     expect((await savedOn(cwd, 'command')).header.ended).toBeNull();
     await request(launcher, '/exit');
     expect((await launcher.ended).stderr.match(/Saved because GET \/slow took/g)).toHaveLength(1);

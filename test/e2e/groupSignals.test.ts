@@ -1,11 +1,9 @@
 // Signals that are sent to the command line, to its process group, and by a terminal.
 
-import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { cacheFolder } from '../../src/host/files/cacheFolder.ts';
 import { isRunning } from '../../src/host/runFolder/writers.ts';
 import { listProcesses } from '../../src/host/system/processes.ts';
-import { type Machine, makeMachine, startInTerminal, startSession } from './support/oldNode.ts';
+import { type Machine, makeMachine, startInTerminal, startSession, withWarmCache } from './support/oldNode.ts';
 import { commandLine } from './support/runs.ts';
 
 const program = `
@@ -14,9 +12,7 @@ const program = `
   console.log('ready');`;
 
 function prepare(): Machine {
-  const machine = makeMachine();
-  // With an empty cache, each process would compile its code again.
-  machine.env.XDG_CACHE_HOME = dirname(cacheFolder(process.env, process.platform));
+  const machine = withWarmCache(makeMachine());
   machine.write('app.mjs', program);
   machine.addSupportedNode('node_modules/.bin/node');
   return machine;

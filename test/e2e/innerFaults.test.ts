@@ -16,31 +16,13 @@ import type { Fault } from '../../src/model/schedule/faults.ts';
 import type { Invariant } from '../../src/model/trace/nodes.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { lockstepPrograms, printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
-import { commandLine, makeFolder, run as runCommand } from './support/runs.ts';
-
-type Options = Parameters<typeof withSession>[1];
-
-const ofInstances: Options = { checks: { fields: { instances: ['Peer', 'Shop'] } } };
-const count = (nth: number) => ({ event: 'send count', nth });
-const late: Fault = { kind: 'delay', when: count(2), ms: 200 };
-const pause: Fault = { kind: 'pause', when: count(2), who: 'receiver', ms: 200 };
-
-function simulate(command: string, faults: readonly Fault[], options = ofInstances, trace?: string) {
-  return withSession(command.split(' '), options, async (session) => {
-    const run = await session.run({ seed: 0, faults }, usualRules, { isExplained: true, trace });
-    const story = session.tell(run, trace).map(({ text }) => translateText(text).replace(/^At \S+ m?s, /, ''));
-    const doubts = session.cluster.limits.doubts.map((doubt) => translateText(doubt));
-    return { printed: printedBy(run).trim().replaceAll('\n', ' '), story, doubts, run };
-  });
-}
+import { count, late, ofInstances, pause, simulate } from './support/innerNodes.ts';
+import { runCliHere } from './support/runCliHere.ts';
+import { makeFolder } from './support/runs.ts';
 
 it.each<[string, string, Fault, string]>([
   ['a late message holds back those behind it if the delay is constant', 'constant', late, '1 later 2 3'],
   ['a late message holds back those behind it in a queue', 'pumped', late, '1 later 2 3'],
-  ['a message that is sent while its queue is emptied can be late', 'pumped echo', { ...late, when: count(4) }, '1 2 3 later 4'],
-  ['a late message is overtaken if the delays vary', 'varying', late, '1 3 later 2'],
-  ['a late call still gives its result to a transport that returns it', 'awaited', late, '1 later 2 3'],
-  ['a late call of an async method still gives its result', 'awaitedAsync', late, '1 later 2 3'],
   [
     'a partition keeps the messages of instances, and lets their timers run',
     'constant alarm',
@@ -55,29 +37,13 @@ it.each<[string, string, Fault, string]>([
 it.each([
   ['direct', 'delivered synchronously: count'],
   ['acknowledged', 'handled at once: count'],
-])('no fault hits a message of the %s transport, and a doubt says why', async (transport, reason) => {
-  expect(await simulate(`instances.cjs ${transport}`, [late])).toMatchObject({
-    printed: '1 2 3 later',
-    doubts: [expect.stringContaining(reason)],
-  });
-});
-
-it('a function that can be held has one frame in a stack, which is anonymous if its message was late', async () => {
-  const { printed } = await simulate('instances.cjs constant stack', [{ ...late, when: count(3) }]);
-  const prompt = 'at Peer.take (:48,at Timeout._onTimeout (:11';
-  expect(printed).toBe(`1 ${prompt} 2 ${prompt} later 3 at :48`);
-});
-
-it('the driver has the name of the picture before any run is traced', async () => {
-  await withSession(['instances.cjs', 'constant'], ofInstances, async (session) => {
-    const { nodes } = await session.run({ seed: 0, faults: [] }, usualRules);
-    expect(nodes.map(session.nameOf).sort()).toEqual(['instances.cjs', 'left', 'right']);
-  });
-});
-
-it('a search loses the messages of instances only on request', async () => {
-  const { run } = await simulate('instances.cjs constant', []);
-  expect([false, true].map((isAsked) => new Knowledge(run, 1000, isAsked).allows('lose'))).toEqual([false, true]);
+])('no fault hits a message of the %s transport, and a doubt says why instead of calling the nodes silent', async (transport, reason) => {
+  const { run, ...result } = await simulate(`instances.cjs ${transport}`, [late]);
+  expect(result).toMatchObject({ printed: '1 2 3 later', doubts: [expect.stringContaining(reason)] });
+  const evidence = { ...run, isEndJudged: true, hits: 1 };
+  expect(doubtsOf({ invariants: null, expectations: [], fields: {} }, evidence).map((doubt) => translateText(doubt))).toEqual([
+    expect.stringContaining('no message that a fault can hit'),
+  ]);
 });
 
 it('an invariant gets the state of each instance, with an enum by its number or its name', async () => {
@@ -85,6 +51,20 @@ it('an invariant gets the state of each instance, with an enum by its number or 
   const { story, run } = await simulate('instances.cjs constant', [late], { checks });
   expect(story[0]).toMatch(/^left sends count \(instances.cjs:\d+\) to right/);
   expect(run.failure?.node?.name).toBe('right');
+});
+
+it('the driver has the name of the picture before any run is traced, and a search loses messages only on request', async () => {
+  await withSession(['instances.cjs', 'constant'], ofInstances, async (session) => {
+    const run = await session.run({ seed: 0, faults: [] }, usualRules, { isExplained: true });
+    expect(run.nodes.map(session.nameOf).sort()).toEqual(['instances.cjs', 'left', 'right']);
+    expect([false, true].map((isAsked) => new Knowledge(run, 1000, isAsked).allows('lose'))).toEqual([false, true]);
+  });
+});
+
+it('a function that can be held has one frame in a stack, which is anonymous if its message was late', async () => {
+  const { printed } = await simulate('instances.cjs constant stack', [{ ...late, when: count(3) }]);
+  const prompt = 'at Peer.take (:48,at Timeout._onTimeout (:11';
+  expect(printed).toBe(`1 ${prompt} 2 ${prompt} later 3 at :48`);
 });
 
 it('the trace has each fault on the row of its instance, and a lost message has an arrow but no delay', async () => {
@@ -161,14 +141,6 @@ it('a replay prints with the names of the picture', async () => {
     const run = await session.run({ seed: 0, faults: [] }, usualRules, { trace });
     session.save(schedule, run, usualRules, session.tell(run, trace));
   });
-  const { stdout } = await runCommand(process.execPath, [commandLine, 'replay', schedule], { cwd: lockstepPrograms });
+  const { stdout } = await runCliHere(lockstepPrograms, 'replay', schedule);
   expect(stdout).toContain('instances.cjs | later');
-});
-
-it('a search does not call nodes silent whose messages no fault can hit', async () => {
-  const { run } = await simulate('instances.cjs direct', []);
-  const evidence = { ...run, isEndJudged: true, hits: 1 };
-  expect(doubtsOf({ invariants: null, expectations: [], fields: {} }, evidence).map((doubt) => translateText(doubt))).toEqual([
-    expect.stringContaining('no message that a fault can hit'),
-  ]);
 });

@@ -6,7 +6,8 @@ import { expect, it } from 'vitest';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { excerptOf } from '../../src/model/trace/excerpt.ts';
 import { replay } from '../../src/replay/replay.ts';
-import { exportLines, makeFolder, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, makeFolder } from './support/runs.ts';
 
 const program = `
 import { fork } from 'node:child_process';
@@ -31,7 +32,7 @@ else if (process.argv[2] === 'child') {
 it('an excerpt has no processes that were killed before, but those that are idle', async () => {
   const path = join(makeFolder(), 'program.mjs');
   writeFileSync(path, program);
-  const { trace } = await runTraced([path], { node: process.execPath });
+  const { trace } = await record([path], { node: process.execPath });
   const run = readRecordedRun(trace);
   const threadsFrom = (fromNs: number): number => {
     const { manifest, threads } = excerptOf(run, { fromNs, toNs: Infinity });

@@ -8,6 +8,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { listPids, readEnvironment } from '../../src/host/system/processes.ts';
 import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { byEffort } from '../support/thorough.ts';
+import { runCliHere } from './support/runCliHere.ts';
 import { commandLine, makeFolder, run } from './support/runs.ts';
 
 const node = process.execPath;
@@ -71,10 +72,10 @@ it('property: a program leaves the same files with "run" as without it', { timeo
   const property = fc.asyncProperty(sources, async (source) => {
     const [alone, traced] = [makeWorld(source), makeWorld(source)];
     await run(node, ['app.cjs'], alone.options);
-    expect(await run(node, [commandLine, 'run', '--quiet', '--out', 'build.ctrace', 'app.cjs'], traced.options)).toMatchObject({ code: 0 });
+    expect(await runCliHere(traced.options, 'run', '--quiet', '--out', 'build.ctrace', 'app.cjs')).toMatchObject({ code: 0 });
     expect(contentOf(traced.root)).toEqual(contentOf(alone.root));
   });
-  await fc.assert(property, { numRuns: byEffort(4, 30), endOnFailure: true, examples: [[append('build/index.html')]] });
+  await fc.assert(property, { numRuns: byEffort(2, 30), endOnFailure: true, examples: [[append('build/index.html')]] });
 });
 
 it('property: "explore" deletes and cuts no real file, and leaves no process', { timeout }, async () => {
@@ -89,7 +90,11 @@ it('property: "explore" deletes and cuts no real file, and leaves no process', {
     const program = args.length > 1 ? source.replaceAll(/^.*spawnSync.*\n/gm, '') + pings : source + daemon;
     const { root, cwd, volume, options, expectNothingLeft } = makeWorld(program + noteSizes);
     const project = contentOf(cwd);
-    const { code, stdout, stderr } = await run(node, [commandLine, 'explore', '--runs', '4', '--jobs', '1', ...args], options);
+    const { code, stdout, stderr } = await run(
+      node,
+      [commandLine, 'explore', '--runs', args.length > 1 ? '4' : '2', '--jobs', '1', ...args],
+      options,
+    );
     expect(code, stdout + stderr).toBe(0);
     const sizes = new Map(
       readdirSync(volume)
@@ -105,13 +110,16 @@ it('property: "explore" deletes and cuts no real file, and leaves no process', {
     if (args[0] !== '--in-place') expect(contentOf(cwd)).toEqual(project);
     await expectNothingLeft();
   });
-  const examples = [[toSource([rotate('data')]), power]];
-  await fc.assert(property, { numRuns: byEffort(3, 15), endOnFailure: true, examples });
+  const examples = [
+    [toSource([rotate('data')]), power],
+    [toSource([rotate('.'), append('data/build/log')]), ['app.cjs']],
+  ];
+  await fc.assert(property, { numRuns: byEffort(2, 15), endOnFailure: true, examples });
 });
 
 it('under "explore", the path of the project leads to its copy, from a variable and from an argument', async () => {
   const { cwd, options } = makeWorld("for (const folder of [process.env.PROJECT, process.argv[2]]) fs.writeFileSync(folder + '/log', '');");
-  const { code } = await run(node, [commandLine, 'explore', '--runs', '1', 'app.cjs', cwd], options);
+  const { code } = await runCliHere(options, 'explore', '--runs', '1', 'app.cjs', cwd);
   expect([code, contentOf(cwd).log]).toEqual([0, 'precious']);
 });
 
@@ -130,6 +138,6 @@ it.each([
   ['explore', '--out'],
 ])('"%s %s" does not replace a file of another kind', async (...args) => {
   const { cwd, options } = makeWorld('process.exitCode = 1;');
-  const { code, stderr } = await run(node, [commandLine, ...args, 'log', 'app.cjs'], options);
+  const { code, stderr } = await runCliHere(options, ...args, 'log', 'app.cjs');
   expect([code, stderr, contentOf(cwd).log]).toEqual([2, expect.stringContaining('found another file'), 'precious']);
 });

@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { makeFolder, run, runTraced } from './support/runs.ts';
+import { runCliHere } from './support/runCliHere.ts';
+import { makeFolder, programs, run } from './support/runs.ts';
 
 /** Paths of the known differences; docs/decisions/0005 explains them. */
 const knownDifferences = [
@@ -41,7 +42,20 @@ describe.each(nodes)('observable state under Node $version', ({ path }) => {
     const [untraced, traced] = [makeFolder(), makeFolder()];
     const programArguments = ['--no-warnings', 'observableState.cjs'];
     expect(await run(path, [...programArguments, untraced])).toMatchObject({ code: 0, stderr: '' });
-    expect(await runTraced(['--', path, ...programArguments, traced], { node: path })).toMatchObject({ code: 0, stderr: '' });
+    expect(
+      await runCliHere(
+        programs,
+        'run',
+        '--quiet',
+        '--out',
+        join(traced, 'run.ctrace'),
+        ...(path === process.execPath ? [] : ['--node', path]),
+        '--',
+        path,
+        ...programArguments,
+        traced,
+      ),
+    ).toMatchObject({ code: 0, stderr: '' });
     for (const thread of ['main', 'worker']) {
       const lines = linesOf(untraced, thread);
       expect(lines.length).toBeGreaterThan(20_000);

@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodeBuild } from '../../src/host/nodes/nodeBuilds.ts';
 import { onlyThorough } from '../support/thorough.ts';
-import { type Machine, makeMachine, startInTerminal, startSession } from './support/oldNode.ts';
-import { commandLine, type Ending, root, run } from './support/runs.ts';
+import { type Machine, makeMachine, startInTerminal, startSession, withWarmCache } from './support/oldNode.ts';
+import { runCliHere } from './support/runCliHere.ts';
+import { type Ending, root, run } from './support/runs.ts';
 
 function runOld({ cwd, env, oldCommandLine: [node, ...start] }: Machine, args: readonly string[], input = ''): Promise<Ending> {
   return run(node, [...start, ...args], { cwd, env, input });
@@ -21,7 +22,7 @@ describe('under a Node.js that is too old', () => {
   });
 
   it('a program keeps its input, output, environment and exit code, and one line names the Node.js that runs it', async () => {
-    const machine = makeMachine();
+    const machine = withWarmCache(makeMachine());
     const node = machine.addSupportedNode('.nvm/versions/node/v24.1.0/bin/node');
     machine.write('app.mjs', 'console.log(JSON.stringify(process.env)); process.stdin.pipe(process.stdout); process.exitCode = 9');
     const { stdout, stderr, code } = await runOld(machine, ['run', 'app.mjs'], 'input');
@@ -33,7 +34,7 @@ describe('under a Node.js that is too old', () => {
   });
 
   it('a command gets the supported Node.js and none of its neighbors, and its signal ends the command line', async () => {
-    const machine = makeMachine();
+    const machine = withWarmCache(makeMachine());
     machine.addSupportedNode('later/node');
     machine.env.PATH += `:${machine.cwd}/later`;
     const source = 'console.log(fs.readdirSync(process.env.PATH.split(":")[0]).join()); process.kill(process.pid, "SIGTERM")';
@@ -42,7 +43,7 @@ describe('under a Node.js that is too old', () => {
   });
 
   it('the MCP server writes only its answers to stdout', async () => {
-    const machine = makeMachine();
+    const machine = withWarmCache(makeMachine());
     machine.addSupportedNode('node_modules/.bin/node');
     const { stdout, code } = await runOld(machine, ['mcp'], '{"jsonrpc":"2.0","id":1,"method":"ping"}\n');
     expect([JSON.parse(stdout), code]).toMatchObject([{ id: 1, result: {} }, 0]);
@@ -58,7 +59,10 @@ describe('under a Node.js that is too old', () => {
       stderr: expect.stringMatching(/^.*NO_DOWNLOAD forbids a download; install .*\n$/),
       code: 125,
     });
-    expect(await runOld(machine, ['run', '--node', process.execPath, 'app.mjs'])).toMatchObject({ stdout: 'ran\n', code: 0 });
+    expect(await runOld(withWarmCache(machine), ['run', '--node', process.execPath, 'app.mjs'])).toMatchObject({
+      stdout: 'ran\n',
+      code: 0,
+    });
   });
 
   it.each([
@@ -101,11 +105,11 @@ describe('--node with a command', () => {
   it.each<readonly [string, string]>([['node', 'first/node'], ...onlyThorough(['node24', 'bin/node24'], ['./node24', 'node24'])])(
     '%s is the node of the command, and the current folder is not put on the PATH',
     async (option, file) => {
-      const { cwd, env, addSupportedNode } = makeMachine();
+      const { cwd, env, addSupportedNode } = withWarmCache(makeMachine());
       addSupportedNode(file);
       env.PATH = `${cwd}/first:${env.PATH}`;
-      const args = [commandLine, 'run', '--quiet', '--node', option, '--', 'node', '-p', 'process.version + ":" + process.env.PATH'];
-      const [version, ...folders] = (await run(process.execPath, args, { cwd, env })).stdout.trim().split(':');
+      const args = ['run', '--quiet', '--node', option, '--', 'node', '-p', 'process.version + ":" + process.env.PATH'];
+      const [version, ...folders] = (await runCliHere({ cwd, env }, ...args)).stdout.trim().split(':');
       expect(version).toBe(process.version);
       expect(folders).not.toContain(cwd);
     },

@@ -7,10 +7,11 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { arrowsOf, imported } from '../unit/interchange/otherTools.ts';
-import { commandLine, exportLinesOf, makeFolder, run } from './support/runs.ts';
+import { runCliHere } from './support/runCliHere.ts';
+import { exportLinesOf, makeFolder } from './support/runs.ts';
 
 const cwd = makeFolder();
-const cli = (...args: string[]): ReturnType<typeof run> => run(process.execPath, [commandLine, ...args], { cwd });
+const cli = (...args: string[]) => runCliHere(cwd, ...args);
 const program = `import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 if (isMainThread) new Worker(import.meta.filename).on('message', () => {}).postMessage({ type: 'ping' });
 else parentPort.once('message', () => parentPort.postMessage({ type: 'pong' }));`;

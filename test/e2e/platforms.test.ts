@@ -12,7 +12,8 @@ import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { nodeFileName } from '../../src/host/system/commands.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { copyNode } from '../support/nodes.ts';
-import { commandLine, exportLinesOf, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
+import { runCliHere } from './support/runCliHere.ts';
+import { commandLine, exportLinesOf, makeFolder, programs, root } from './support/runs.ts';
 
 const node = process.execPath;
 const words = ['a b', 'say "hi"', 'x&y|z>w', '%PATH%', '100%', '^!', 'C:\\dir\\', '', 'é'];
@@ -35,7 +36,10 @@ it('a command on the PATH needs no "--", gets its arguments as they are, and run
   const chosen = join(makeFolder(), 'bin', nodeFileName);
   copyNode(node, chosen);
   onTestFinished(() => rmSync(chosen));
-  expect(await runTraced(['tool', ...words], { node: chosen, cwd: project, env })).toMatchObject({ code: 0, stderr: '' });
+  expect(await runCliHere({ cwd: project, env }, 'run', '--quiet', '--node', chosen, 'tool', ...words)).toMatchObject({
+    code: 0,
+    stderr: '',
+  });
   expect(JSON.parse(readFileSync(join(project, 'printed'), 'utf8'))).toEqual([chosen, ...words]);
 });
 
@@ -43,9 +47,9 @@ it('"run npm test" records the script, also beside a folder npm, but a script wi
   const manifest = JSON.stringify({ scripts: { test: 'node main.cjs' } });
   const cwd = makeProject({ 'package.json': manifest, 'main.cjs': 'process.exitCode = 3;', 'npx.ts': 'process.exitCode = 4;' });
   mkdirSync(join(cwd, 'npm'));
-  const [script, file] = await Promise.all([runTraced(['npm', 'test'], { node, cwd }), runTraced(['npx'], { node, cwd })]);
-  expect([script.code, file.code]).toEqual([3, 4]);
-  expect(JSON.stringify(exportLinesOf(script.trace, 'lane'))).toContain('main.cjs');
+  const run = (...command: string[]) => runCliHere(cwd, 'run', '--quiet', '--out', 'run.ctrace', ...command);
+  expect([(await run('npx')).code, (await run('npm', 'test')).code]).toEqual([4, 3]);
+  expect(JSON.stringify(exportLinesOf(join(cwd, 'run.ctrace'), 'lane'))).toContain('main.cjs');
 });
 
 it('with --keep, a process that has waited until it was killed does not expire at once', async () => {
@@ -62,8 +66,8 @@ child.once('message', () => setTimeout(kill, 300));
 child.once('exit', () => setTimeout(() => {}, 400));`,
     'child.cjs': "process.on('message', () => {}).send('waiting');",
   });
-  const args = [commandLine, 'run', '--quiet', '--keep', '10m', '--out', 'run.ctrace', 'parent.cjs'];
-  expect(await run(node, args, { cwd })).toMatchObject({ code: 0, stderr: '' });
+  const args = ['run', '--quiet', '--keep', '10m', '--out', 'run.ctrace', 'parent.cjs'];
+  expect(await runCliHere(cwd, ...args)).toMatchObject({ code: 0, stderr: '' });
   expect(loadTrace(join(cwd, 'run.ctrace')).trace.threads).toHaveLength(2);
 });
 
@@ -76,7 +80,7 @@ it('Stop Program ends a program and its child, and the trace says what they wait
     report: join(cwd, 'report'),
     findings: null,
     stop,
-    args: ['run', '--out', trace, 'parent.cjs'],
+    args: ['run', '--no-heap-snapshot', '--out', trace, 'parent.cjs'],
   };
   const terminal = spawn(node, [join(root, 'dist/terminalMain.cjs'), JSON.stringify(request)], { cwd, stdio: 'ignore' });
   onTestFinished(() => void terminal.kill());

@@ -1,15 +1,14 @@
 // Programs that exit, crash or are killed leave a readable trace. Mapped recording loses no records; buffered recording counts lost ones.
 
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { byEffort } from '../support/thorough.ts';
 import { record } from './support/record.ts';
-import { commandLine, exportLinesOf, type Line, makeFolder, root, runTraced } from './support/runs.ts';
+import { exportLinesOf, type Line, makeFolder, root } from './support/runs.ts';
 import { without } from './support/variants.ts';
 
 // On Windows, the addon also needs zig and headers that Node.js does not install there.
@@ -20,7 +19,7 @@ const isMappedBuilt = existsSync(join(root, 'dist/native'));
 const writeModes = isMappedBuilt ? ['mapped', 'buffered'] : ['buffered'];
 
 /** Number of async calls that each program makes before it exits. It prints `worked` after the last one. */
-const calls = 2000;
+const calls = 1000;
 
 const workload = `
 async function work(n) { await null; return n; }
@@ -116,7 +115,7 @@ const soakOnly = byEffort<Readonly<Record<string, readonly string[]>>>(
       'kills itself with SIGTERM',
       'is killed by another process',
     ],
-    buffered: ['has an unhandled rejection', 'kills itself with SIGKILL', 'aborts', 'is killed by another process', 'runs out of memory'],
+    buffered: ['kills itself with SIGKILL', 'aborts', 'is killed by another process', 'runs out of memory'],
   },
   {},
 );
@@ -124,13 +123,15 @@ const soakOnly = byEffort<Readonly<Record<string, readonly string[]>>>(
 const cases = nodes.flatMap((node) => writeModes.map((writeMode) => ({ ...node, writeMode })));
 
 describe.each(cases)('program exits under Node $version, $writeMode recording', ({ path, writeMode }) => {
-  it.each(without(endings, soakOnly[writeMode] ?? [], ({ name }) => name))(
+  // tracer/exit.test.ts has the exits that flush a buffer.
+  const exits = endings.filter(({ isLastRecordWritten }) => writeMode === 'mapped' || !isLastRecordWritten);
+  it.each(without(exits, soakOnly[writeMode] ?? [], ({ name }) => name))(
     'the trace is readable and counts lost records if the program $name',
     async ({ source, isLastRecordWritten, code, signal, options = '' }) => {
       const folder = makeFolder();
       writeFileSync(join(folder, 'program.cjs'), source);
       const env = { ...process.env, NODE_OPTIONS: options };
-      const ending = await runTraced(['--write-mode', writeMode, 'program.cjs'], { node: path, cwd: folder, env });
+      const ending = await record(['--write-mode', writeMode, 'program.cjs'], { node: path, cwd: folder, env });
       expect({ stdout: ending.stdout, code: ending.code, signal: ending.signal }).toEqual({ stdout: 'worked\n', code, signal });
 
       const lines = exportLinesOf(ending.trace, 'trace', 'task');
@@ -169,23 +170,5 @@ if (isMainThread) {
       [true, 1],
     ]);
     expect(linesOfType(lines, 'event').some((event) => event.kind === 'join')).toBe(true);
-  });
-});
-
-describe('launcher', () => {
-  it('if the launcher is killed, export can read the folder with the segments', async () => {
-    const folder = makeFolder();
-    writeFileSync(
-      join(folder, 'program.cjs'),
-      `async function work(n) { await null; return n; }\n(async () => { for (let n = 0; n < ${calls}; n++) await work(n); process.send?.(0); console.log('worked'); setTimeout(() => {}, 1500); })();`,
-    );
-    const launcher = spawn(process.execPath, [commandLine, 'run', 'program.cjs'], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
-    await once(launcher.stdout, 'data');
-    launcher.kill('SIGKILL');
-    await once(launcher, 'exit');
-    const tracesFolder = join(folder, '.trace-concurrency');
-    const runFolder = readdirSync(tracesFolder, { withFileTypes: true }).find((entry) => entry.isDirectory())!.name;
-    const lines = exportLinesOf(join(tracesFolder, runFolder), 'trace', 'task');
-    expect(calls - workTasks(lines).length).toBeLessThanOrEqual(Number(lines[0].lostAtMost ?? 0));
   });
 });

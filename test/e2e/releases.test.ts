@@ -3,6 +3,7 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { withoutAutomaticLooks } from '../support/anySpeed.ts';
 import {
   clusterRelease,
   type Fields,
@@ -15,8 +16,9 @@ import {
   secondRelease,
   storeRelease,
 } from '../support/releases.ts';
+import { record } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
-import { commandLine, type Ending, exportLinesOf, makeFolder, programs, run } from './support/runs.ts';
+import { exportLinesOf, makeFolder, programs, run } from './support/runs.ts';
 
 /** A folder with the programs of the fixtures. */
 function makeProject(): string {
@@ -26,11 +28,9 @@ function makeProject(): string {
   return folder;
 }
 
-const call = (cwd: string, ...args: readonly string[]): Promise<Ending> => run(process.execPath, [commandLine, ...args], { cwd });
-
 describe('a program for an earlier release', () => {
   it('finds the fields of the releases in run --json', async () => {
-    const { stderr } = await call(makeProject(), 'run', '--json', '--level', 'full', 'app.mjs');
+    const { stderr } = await runCliHere(makeProject(), 'run', '--json', '--level', 'full', 'app.mjs');
     // Stalls and findings depend on the load of the machine.
     const fields = { stalls: [], findings: [] };
     for (const release of [firstRelease, secondRelease, storeRelease, clusterRelease])
@@ -39,12 +39,27 @@ describe('a program for an earlier release', () => {
 
   it('records with --level light and --recording', async () => {
     const cwd = makeProject();
-    // It has no callback that could stall and start a closer look.
+    // The command line can't turn closer looks off, so its program has no callback that could stall and start one.
     writeFileSync(join(cwd, 'empty.cjs'), '');
-    const { code, stderr } = await call(cwd, 'run', '--json', '--level', 'light', '--recording', 'buffered', '-o', 'a.ctrace', 'empty.cjs');
+    const { code, stderr } = await runCliHere(
+      cwd,
+      'run',
+      '--json',
+      '--level',
+      'light',
+      '--recording',
+      'buffered',
+      '-o',
+      'a.ctrace',
+      'empty.cjs',
+    );
     expect([code, JSON.parse(stderr).level]).toEqual([0, 'light']);
-    const info: unknown = JSON.parse((await runCliHere(cwd, 'info', 'a.ctrace', '--json')).stdout);
-    expect(info).toMatchObject({ level: 'watch', recordings: [{ recording: 'buffered' }] });
+    const args = ['--level', 'light', '--recording', 'buffered', 'steps.mjs', '50'];
+    const { trace } = await record(args, { node: process.execPath, cwd, thresholds: withoutAutomaticLooks });
+    for (const path of ['a.ctrace', trace]) {
+      const info: unknown = JSON.parse((await runCliHere(cwd, 'info', path, '--json')).stdout);
+      expect(info).toMatchObject({ level: 'watch', recordings: [{ recording: 'buffered' }] });
+    }
   });
 
   it.each(['6ffe40f/full.ctrace', '6ffe40f/light.ctrace', '65a7b36e/full.ctrace', '98e7869a/full.ctrace'])(
@@ -91,7 +106,7 @@ describe('what a release has stored', () => {
     const cwd = makeProject();
     const trace = join(firstRelease, 'full.ctrace');
     const [explained, compared, searched, exported] = [
-      await call(cwd, 'tool', 'explain_wait', JSON.stringify({ trace, target: 'echo' })),
+      await runCliHere(cwd, 'tool', 'explain_wait', JSON.stringify({ trace, target: 'echo' })),
       await runCliHere(cwd, 'diff', trace, trace),
       await runCliHere(cwd, 'find', '1'.repeat(32), firstRelease),
       await runCliHere(cwd, 'export', join(firstRelease, 'folder'), '--format', 'html', '-o', 'run.html'),
@@ -108,7 +123,7 @@ describe('what a release has stored', () => {
   it('is pulled from a store, with all that its release pulled', async () => {
     const cwd = makeProject();
     cpSync(join(storeRelease, 'store'), join(cwd, 'store'), { recursive: true });
-    const pulled = await call(cwd, 'pull', 'store', '--trace-id', '5'.repeat(32), '-o', 'a.ctrace');
+    const pulled = await runCliHere(cwd, 'pull', 'store', '--trace-id', '5'.repeat(32), '-o', 'a.ctrace');
     expect(pulled).toMatchObject({ code: 0, stderr: 'Merged 1 run of 1 machine into a.ctrace\n' });
     for (const type of ['task', 'wait', 'message', 'span']) {
       const released = releasedLines('108ee9d4/pulled').filter((line) => line.type === type);
@@ -119,13 +134,13 @@ describe('what a release has stored', () => {
 
   it('replays the failure of a schedule', async () => {
     const schedule = join(secondRelease, 'bank.schedule.json');
-    const { code, stderr } = await call(makeProject(), 'replay', schedule, '--', process.execPath, '--test', 'bank.test.ts');
+    const { code, stderr } = await runCliHere(makeProject(), 'replay', schedule, '--', process.execPath, '--test', 'bank.test.ts');
     expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure')]);
   });
 
   it('replays the failure of a cluster', async () => {
     const schedule = join(clusterRelease, 'counter.schedule.json');
-    const { code, stderr } = await call(makeProject(), 'replay', schedule, '--start', 'node counter.mjs server', 'counter.mjs');
+    const { code, stderr } = await runCliHere(makeProject(), 'replay', schedule, '--start', 'node counter.mjs server', 'counter.mjs');
     expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure, in the same order')]);
   });
 

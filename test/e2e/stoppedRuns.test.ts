@@ -1,7 +1,7 @@
 // A run that is stopped ends by the signal of the stop, also if its heap snapshot outlasts the grace period.
 
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, it } from 'vitest';
@@ -12,16 +12,17 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { commandLine, makeFolder } from './support/runs.ts';
 import { untilAsleep } from './support/untilAsleep.ts';
 
-// The snapshot takes longer than the grace period, and its reader must run all that time. It then fails instead of computing, because a
-// busy machine could not finish it within its limit. left.test.ts takes a real one.
+// The snapshot reaches its reader only after the grace period, and the reader must run all that time. V8 computes the snapshot meanwhile,
+// so that a busy machine finishes within the limit.
 const waits = `const { prototype } = require('child_process').ChildProcess;
 const { spawn } = prototype;
 prototype.spawn = function (options) {
   spawn.call(this, options);
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${graceMs + 300});
-  this.stdin.on('error', () => {}).write('{');
-  require('fs').writeFileSync('reader', this.stdin.errored ? 'ended' : 'running');
-  throw new Error('given up');
+  const [{ write }, untilMs] = [this.stdin, Date.now() + ${graceMs + 300}];
+  this.stdin.write = function (chunk) {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, untilMs - Date.now());
+    return write.call(this, chunk);
+  };
 };
 void (async () => await require('events').once(require('net').createServer().listen(0, '127.0.0.1'), 'close'))();
 setTimeout(() => console.log(String(process.pid)), 1100);`;
@@ -47,6 +48,5 @@ it.runIf(process.platform !== 'win32').concurrent.for([
   await once(child, 'exit');
   const { trace } = loadTrace(join(cwd, 'run.ctrace'));
   expect(trace.header.ended).toMatchObject(ended);
-  expect(observationsOf(trace, 'heapSnapshot').map(({ outcome }) => outcome)).toEqual(['failed']);
-  expect(readFileSync(join(cwd, 'reader'), 'utf8')).toBe('running');
+  expect(observationsOf(trace, 'heapSnapshot').map(({ outcome }) => outcome)).toEqual(['taken']);
 });

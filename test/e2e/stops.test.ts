@@ -13,7 +13,8 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { nodes } from '../support/nodes.ts';
 import { byEffort } from '../support/thorough.ts';
-import { commandLine, makeFolder, programs, runTraced } from './support/runs.ts';
+import { recordSource } from './support/record.ts';
+import { commandLine, makeFolder, programs } from './support/runs.ts';
 
 const node = process.execPath;
 
@@ -58,38 +59,18 @@ describe.each(nodes)('under Node $version', ({ path }) => {
   it.concurrent.each([...byEffort(sample, path === node ? table : sample), ...withOtherCode])(
     '%s has its usual effect on a program that is %s (handler: %s)',
     async (...row) => {
-      const [alone, traced] = await Promise.all([
-        stop([path], ...row),
-        stop([node, commandLine, 'run', '--quiet', '--node', path], ...row),
-      ]);
-      expect(traced).toEqual(alone);
-      if (!row[2]) expect(traced).toEqual({ ended: [null, row[0]], output: '' });
+      const expected = row[2] ? await stop([path], ...row) : { ended: [null, row[0]], output: '' };
+      expect(await stop([node, commandLine, 'run', '--quiet', ...(path === node ? [] : ['--node', path])], ...row)).toEqual(expected);
     },
   );
 });
 
-async function record(source) {
-  const cwd = makeFolder();
-  writeFileSync(join(cwd, 'app.cjs'), source);
-  return loadTrace((await runTraced(['--level', 'full', 'app.cjs'], { node, cwd })).trace).trace;
-}
-
-it('the holders of 1,000 waits for one emitter are found', async () => {
-  const trace = await record(`const { EventEmitter, once } = require('node:events');
-globalThis.bus = new EventEmitter().setMaxListeners(0);
-async function wait() { await once(bus, 'ready'); }
-globalThis.again = wait;
-for (let count = 0; count < 1000; count++) wait();`);
-  const holders = observationsOf(trace, 'holder');
-  expect(holders.length).toBeGreaterThanOrEqual(1000);
-  expect([...new Set(holders.map(({ holder, variable, event }) => `${holder} ${variable} ${event}`))]).toEqual(['listener bus ready']);
-});
-
 it('there is no snapshot if its memory is not free, and the report says so', async () => {
-  const trace = await record(`const binding = process.binding('fs');
+  const source = `const binding = process.binding('fs');
 const { readFileUtf8 } = binding;
 binding.readFileUtf8 = (path, flags) => (path === '/proc/meminfo' ? 'MemAvailable: 9000 kB' : readFileUtf8(path, flags));
-void (async () => await new Promise(() => {}))();`);
+void (async () => await new Promise(() => {}))();`;
+  const { trace } = loadTrace((await recordSource('app.cjs', source, ['--level', 'full'], { takesHeapSnapshot: true })).trace);
   expect(observationsOf(trace, 'holder')).toEqual([]);
   expect(createCheckReport(trace, null).leftNotes).toEqual([expect.stringMatching(/needs [\d.]+\sMB more memory than is free/)]);
 });

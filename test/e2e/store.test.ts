@@ -5,7 +5,8 @@ import { once } from 'node:events';
 import { existsSync, globSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { commandLine, exportLinesOf, makeFolder, programs, root, run } from './support/runs.ts';
+import { runCliHere } from './support/runCliHere.ts';
+import { commandLine, exportLinesOf, makeFolder, programs, root } from './support/runs.ts';
 
 const node = process.execPath;
 const service = join(programs, 'machines/service.mjs');
@@ -35,18 +36,18 @@ it('a slow request makes both services upload, and its trace id leads to the lin
   await stock.ended;
   expect(indexes()).toHaveLength(2);
 
-  const pulled = await run(node, [commandLine, 'pull', 'store', '--trace-id', traceId, '-o', 'slow.ctrace'], { cwd });
+  const pulled = await runCliHere(cwd, 'pull', 'store', '--trace-id', traceId, '-o', 'slow.ctrace');
   expect(pulled).toMatchObject({ code: 0, stderr: 'Merged 2 runs of 1 machine into slow.ctrace\n' });
   const messages = exportLinesOf(join(cwd, 'slow.ctrace'), 'message');
   expect(messages).toContainEqual(expect.objectContaining({ name: 'GET /slow', send: expect.any(String), receive: expect.any(String) }));
-  const report = await run(node, [commandLine, 'check', 'slow.ctrace'], { cwd });
+  const report = await runCliHere(cwd, 'check', 'slow.ctrace');
   expect(report.stdout).toMatch(/GET \/slow took .*countStock waited .* at service\.mjs:9/);
 
   writeFileSync(join(cwd, globSync('store/v1/**/*.zst', { cwd })[0]), 'damaged');
-  await run(node, [commandLine, 'pull', 'store', '--trace-id', traceId, '-o', 'half.ctrace'], { cwd });
+  await runCliHere(cwd, 'pull', 'store', '--trace-id', traceId, '-o', 'half.ctrace');
   expect(exportLinesOf(join(cwd, 'half.ctrace'), 'trace')[0].gaps).toContainEqual(expect.stringMatching(/In the store: .*zst is left out/));
 
-  const other = await run(node, [commandLine, 'pull', 'store', '--trace-id', 'a'.repeat(32), '-o', 'none.ctrace'], { cwd });
+  const other = await runCliHere(cwd, 'pull', 'store', '--trace-id', 'a'.repeat(32), '-o', 'none.ctrace');
   expect([other.code, existsSync(join(cwd, 'none.ctrace'))]).toEqual([1, false]);
 });
 
@@ -54,7 +55,7 @@ it('a store that cannot be written changes nothing for the program, and the loss
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'store'), 'a file');
   writeFileSync(join(cwd, 'app.mjs'), 'console.log("done"); process.exitCode = 3;');
-  const ending = await run(node, [commandLine, 'run', '--quiet', '--store', 'store', '--out', 'run.ctrace', 'app.mjs'], { cwd });
+  const ending = await runCliHere(cwd, 'run', '--quiet', '--store', 'store', '--out', 'run.ctrace', 'app.mjs');
   expect(ending).toMatchObject({
     code: 3,
     stdout: 'done\n',

@@ -48,7 +48,7 @@ beforeEach(() => {
   storage = join(makeFolder(), 'with space', 'trace-concurrency.trace-concurrency');
   const folders = { dist, traces: join(root, 'traces'), inbox: makeFolder() };
   recording = { ...folders, tag: '', isDebugged: false, level: 'full', limits: noLimits, recordsOutput: true, startPaused: false };
-  env = { XDG_CACHE_HOME: storage, NODE_OPTIONS: withPreload('--no-warnings', enable()) };
+  env = { XDG_CACHE_HOME: process.env.XDG_CACHE_HOME ?? storage, NODE_OPTIONS: withPreload('--no-warnings', enable()) };
 });
 
 describe('a program in a recorded terminal', () => {

@@ -1,6 +1,6 @@
 // Real programs behave the same when traced: same output, errors and exit code.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
@@ -65,34 +65,17 @@ describe.each(nodes)('programs under Node $version', ({ path }) => {
     ['throws a string', 'throwsText.mjs', 'setTimeout(() => {\n  throw "text";\n}, 1);\n'],
     ['has a syntax error', 'syntax.ts', 'async function f(): Promise<void> {\n  await (;\n}\n'],
     ['imports a missing module', 'imports.mjs', "import './nothing.mjs';\nasync function f() { await 1; }\n"],
-    [
-      'exits during a wait',
-      'exits.ts',
-      'async function f(): Promise<void> {\n  await new Promise((r) => setTimeout(r, 5));\n  process.exit(7);\n}\nawait f();\n',
-    ],
-    [
-      'kills itself with a signal',
-      'signals.cjs',
-      'async function f() {\n  await null;\n  process.kill(process.pid, "SIGTERM");\n  await new Promise((r) => setTimeout(r, 1000));\n}\nf();\n',
-    ],
     ['never settles', 'never.mjs', 'console.log("before");\nawait new Promise(() => {});\n'],
   ];
 
   it.each(without(failing, soakOnly))('a program that %s has the same output and exit code when traced', async (_what, name, source) => {
     const folder = makeFolder();
-    mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, name), source);
     const untraced = await run(path, [name], { cwd: folder });
     const traced = await runTraced([name], { node: path, cwd: folder });
     expect(withoutPids({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal })).toEqual(
       withoutPids(untraced),
     );
-  });
-
-  it('Node reports a missing program the same way when traced', async () => {
-    const untraced = await run(path, ['nowhere.ts']);
-    const traced = await runTraced(['nowhere.ts'], { node: path });
-    expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: untraced.stderr, code: untraced.code });
   });
 });
 

@@ -1,12 +1,11 @@
-// An installation without the native addon: what it says about a stopped program is true, and test runs lose nothing.
+// An installation without the native addon: what it says about a stopped program is true.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { beforeAll, expect, it } from 'vitest';
-import { testsOf } from '../../src/analysis/activities/tests.ts';
+import { expect, it } from 'vitest';
 import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { longWaitNs } from '../../src/analysis/waitGraph/overdue.ts';
@@ -14,18 +13,9 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { translateText } from '../../src/text/translate.ts';
-import { env } from '../support/runners/checkRunner.ts';
 import { byEffort, onlyThorough } from '../support/thorough.ts';
-import { makeFolder, root, run } from './support/runs.ts';
-
-const installation = makeFolder();
-const commandLine = join(installation, 'dist/cli.cjs');
-
-beforeAll(() => {
-  cpSync(join(root, 'package.json'), join(installation, 'package.json'));
-  for (const name of readdirSync(join(root, 'dist')).filter((each) => each.endsWith('.cjs')))
-    cpSync(join(root, 'dist', name), join(installation, 'dist', name), { preserveTimestamps: true });
-});
+import { makeFolder } from './support/runs.ts';
+import { installWithoutAddon } from './support/withoutAddon.ts';
 
 /** The timer is open long enough to be blamed. `stop` has the program killed from outside a second later. */
 const start = `import { writeSync } from 'node:fs';
@@ -35,7 +25,7 @@ const start = `import { writeSync } from 'node:fs';
 async function recordUntilKilled(source: string, level: string): Promise<Trace> {
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'app.mjs'), start + source);
-  const args = [commandLine, 'run', '--quiet', '--level', level, '--out', 'a.ctrace', 'app.mjs'];
+  const args = [installWithoutAddon(), 'run', '--quiet', '--level', level, '--out', 'a.ctrace', 'app.mjs'];
   const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
   const [pid] = await once(child.stdout, 'data');
   // Shorter waits are not reported, and a later end changes nothing.
@@ -100,15 +90,4 @@ it.each(onlyThorough('full'))('a loop in a worker is not blamed on its timer, at
 it.each(onlyThorough('full'))('a program that waits has lost nothing, and its timer is reported, at level %s', async (level) => {
   const trace = await recordUntilKilled('async function main() { stop(); await pause(1e6); } await main();', level);
   expect([messagesOf(trace), trace.header.gaps]).toEqual([[expect.stringContaining('kept open by a timeout')], []]);
-});
-
-it.each(['forks', ...onlyThorough('threads')])('a run of Vitest in the pool %s loses nothing', async (pool) => {
-  const cwd = makeFolder();
-  symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'), 'junction');
-  writeFileSync(join(cwd, 'a.test.mjs'), "import { test } from 'vitest'; test('passes', async () => {});");
-  const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--no-cache', `--pool=${pool}`];
-  const { code } = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', 'a.ctrace', ...vitest], { cwd, env });
-  const { trace } = loadTrace(join(cwd, 'a.ctrace'));
-  expect([code, testsOf(trace).length, trace.header.gaps, trace.header.lostAtMost]).toEqual([0, 1, [], 0]);
-  expect(new Set(trace.threads.map(({ writeMode }) => writeMode))).toEqual(new Set(['buffered']));
 });

@@ -1,26 +1,19 @@
-// `info` and `export` with missing, damaged or foreign files, and invalid command lines.
-
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { chunkKinds, containerHeaderBytes, containerMagic } from '../../../src/model/stored/container.ts';
 import { encodeContainer, endChunk, manifestChunk } from '../../../src/model/stored/encodeContainer.ts';
 import { testManifest } from '../../support/recordStream.ts';
 import { byEffort, isThorough, onlyThorough } from '../../support/thorough.ts';
-import { commandLine, makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
+import { makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
+import { recordSource } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 
 const work = 'async function step(n) { await null; return n }\nfor (let i = 0; i < 4000; i++) await step(i);\nsetTimeout(() => {}, 30)';
 let validTrace: Buffer;
 
-beforeAll(() => {
-  const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-test-'));
-  writeFileSync(join(folder, 'app.mjs'), work);
-  execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs'], { cwd: folder });
-  validTrace = readFileSync(join(folder, 'a.ctrace'));
-  rmSync(folder, { recursive: true });
+beforeAll(async () => {
+  validTrace = readFileSync((await recordSource('app.mjs', work)).trace);
 });
 
 /** Runs `info` and `export` on the same input: both must read it in the same way. */
@@ -106,7 +99,7 @@ describe('info and export, with a damaged trace', () => {
           join(folder, 'x'),
           validTrace.subarray(0, containerHeaderBytes + Math.floor(((validTrace.length - containerHeaderBytes) * part) / 12)),
         );
-        const { code, stderr } = await runCli(folder, 'info', 'x');
+        const { code, stderr } = await runCliHere(folder, 'info', 'x');
         expect(stderr).not.toContain('    at ');
         expect([0, 3]).toContain(code);
       }
@@ -116,7 +109,7 @@ describe('info and export, with a damaged trace', () => {
 describe('export', () => {
   it('keeps the existing output file when it fails, and leaves no partial file', async () => {
     const folder = makeFolder({ 'x.ctrace': 'no trace', out: 'precious' });
-    expect((await runCli(folder, 'export', 'x.ctrace', '--format', 'html', '-o', 'out')).code).toBe(3);
+    expect((await runCliHere(folder, 'export', 'x.ctrace', '--format', 'html', '-o', 'out')).code).toBe(3);
     expect([readFileSync(join(folder, 'out'), 'utf8'), readdirSync(folder).sort()]).toEqual(['precious', ['out', 'x.ctrace']]);
   });
 
@@ -144,8 +137,11 @@ describe('export', () => {
   it('exports the requested part of a run', async () => {
     const folder = makeFolder();
     writeFileSync(join(folder, 'x.ctrace'), validTrace);
-    const { stdout } = await runCli(folder, 'export', 'x.ctrace', '--format', 'ndjson', '-o', '-', '--to', '1ms');
-    expect(JSON.parse(stdout.split('\n', 1)[0])).toMatchObject({ type: 'trace', excerpt: { fromNs: 0, toNs: 1e6 } });
+    await runCliHere(folder, 'export', 'x.ctrace', '--format', 'ndjson', '-o', 'out', '--to', '1ms');
+    expect(JSON.parse(readFileSync(join(folder, 'out'), 'utf8').split('\n', 1)[0])).toMatchObject({
+      type: 'trace',
+      excerpt: { fromNs: 0, toNs: 1e6 },
+    });
   });
 
   it('asks for a part of a run that does not fit into memory', async () => {
@@ -156,7 +152,7 @@ describe('export', () => {
       join(folder, 'x.ctrace'),
       encodeContainer([manifestChunk(testManifest), frame, endChunk({ threads: 1, frames: 1, cut: [] })]),
     );
-    const { stderr, code } = await runCli(folder, 'export', 'x.ctrace', '--format', 'ndjson', '-o', 'out');
+    const { stderr, code } = await runCliHere(folder, 'export', 'x.ctrace', '--format', 'ndjson', '-o', 'out');
     expect([code, stderr]).toEqual([2, expect.stringContaining('at most 10,000,000 can be exported at a time; choose a time range')]);
     expect(readdirSync(folder)).toEqual(['x.ctrace']);
   });
@@ -172,10 +168,10 @@ describe('export', () => {
 
   it('reads the folder of a run that could not be packed', async () => {
     const folder = makeFolder({ 'app.mjs': `(await import("node:fs")).mkdirSync("b.ctrace")` });
-    await runCli(folder, 'run', '--quiet', '--out', 'b.ctrace', 'app.mjs');
-    const ofFolder = await runCli(folder, 'export', 'b', '--format', 'ndjson', '-o', '-');
+    await runCliHere(folder, 'run', '--quiet', '--out', 'b.ctrace', 'app.mjs');
+    const ofFolder = await runCliHere(folder, 'export', 'b', '--format', 'ndjson', '-o', 'out');
     expect(ofFolder).toMatchObject({ code: 0, stderr: '' });
-    expect(ofFolder.stdout.split('\n', 1)[0]).toContain('"ended":{"code":0,"signal":null}');
+    expect(readFileSync(join(folder, 'out'), 'utf8').split('\n', 1)[0]).toContain('"ended":{"code":0,"signal":null}');
   });
 });
 
@@ -236,14 +232,14 @@ describe('the command line', () => {
       ['pause', name],
       [name],
     ];
-    const results = await Promise.all(starting.map((args) => runCli(folder, ...args)));
-    for (const args of reading) results.push(await runCliHere(folder, ...args));
+    const results = [];
+    for (const args of [...starting, ...reading]) results.push(await runCliHere(folder, ...args));
     const printed = results.map(({ stdout, stderr }) => stdout + stderr);
     expect(printed.filter((text) => !text.includes('b.ctrace'))).toEqual([]);
     expect(printed.filter((text) => /[^\P{Cc}\n]|\p{Bidi_Control}/u.test(text))).toEqual([]);
   });
 
   it('prints its version', async () => {
-    expect((await runCli(makeFolder(), '--version')).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
+    expect((await runCliHere(makeFolder(), '--version')).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
   });
 });

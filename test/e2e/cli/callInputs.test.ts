@@ -1,46 +1,48 @@
 // Reports name calls by their inputs in a trace with values.
 
-import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { withInputsOnPath } from '../../../src/analysis/calls/callInputs.ts';
 import { collectFindings, findingsWithoutInputs } from '../../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { translateText } from '../../../src/text/translate.ts';
-import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
+import { lazily } from '../support/inTurn.ts';
+import { recordSource } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 
-async function record(source: string): Promise<string> {
-  const cwd = realpathSync(makeFolder({ 'app.mjs': source }));
-  await runCli(cwd, 'run', '--quiet', '--variables', '--out', 'run.ctrace', 'app.mjs');
-  return cwd;
+const id = 'ab'.repeat(16);
+// A wait is not on the critical path if the thread was held until it was due, which a pause can do only to one of them.
+const source = `async function travel(city) {
+  for (let day = 0; day < 10; day++) await new Promise((done) => setTimeout(done, 20));
 }
+await travel('Rome');
+import { createServer, get } from 'node:http';
+async function greet(city) {}
+const server = createServer((_, response) => greet('Lima').then(() => response.end())).listen(0, '127.0.0.1', () => {
+  const headers = { traceparent: '00-${id}-${id.slice(16)}-01' };
+  get({ host: '127.0.0.1', port: server.address().port, headers, agent: false }, (response) => server.close(void response.resume()));
+});
+async function visit(city) { await new Promise(() => {}); }
+void Promise.all([visit('Oslo'), visit('Lima')]);`;
+
+const recorded = lazily(() => recordSource('app.mjs', source, ['--variables']));
 
 it('a finding about several calls lists them, and keeps its id', async () => {
-  const cwd = await record(`async function visit(city) { await new Promise(() => {}); }
-await Promise.all([visit('Oslo'), visit('Lima')]);`);
-  const { trace } = loadTrace(join(cwd, 'run.ctrace'));
-  const [named, plain] = [collectFindings(trace)[0]!, findingsWithoutInputs(trace)[0]!];
+  const { trace } = loadTrace((await recorded()).trace);
+  const [named, plain] = [collectFindings(trace), findingsWithoutInputs(trace)].map(
+    (all) => all.find(({ rule }) => rule === 'never-settled')!,
+  );
   expect(translateText(named.message)).toBe(`${translateText(plain.message)} This involves visit('Oslo'), visit('Lima').`);
   expect(named.id).toBe(plain.id);
 });
 
 it('a line of the critical path is named by the call that has spent its time', async () => {
-  const cwd = await record(`async function visit(city) {
-  await new Promise((done) => setTimeout(done, 50));
-}
-await visit('Lima');`);
+  const { cwd, trace } = await recorded();
   const line = { file: join(cwd, 'app.mjs'), line: 2, column: 1 };
-  expect(withInputsOnPath(loadTrace(join(cwd, 'run.ctrace')).trace, 'waiting in visit', line)).toBe("waiting in visit('Lima')");
+  expect(withInputsOnPath(loadTrace(trace).trace, 'waiting in travel', line)).toBe("waiting in travel('Rome')");
 });
 
 it('find names the first call of a request', async () => {
-  const id = 'ab'.repeat(16);
-  const cwd = await record(`import { createServer, get } from 'node:http';
-async function visit(city) {}
-const server = createServer((_, response) => visit('Lima').then(() => response.end())).listen(0, '127.0.0.1', () => {
-  const headers = { traceparent: '00-${id}-${id.slice(16)}-01' };
-  get({ host: '127.0.0.1', port: server.address().port, headers, agent: false }, (response) => server.close(void response.resume()));
-});`);
-  expect((await runCliHere(cwd, 'find', id, 'run.ctrace')).stdout).toContain("visit('Lima')");
+  const { cwd, trace } = await recorded();
+  expect((await runCliHere(cwd, 'find', id, trace)).stdout).toContain("greet('Lima')");
 });

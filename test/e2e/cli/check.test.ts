@@ -8,8 +8,9 @@ import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import type { CheckReport, ReportedFinding } from '../../../src/cli/check/checkReport.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
-import { makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
-import { record as recordHere } from '../support/record.ts';
+import { makeFolder } from '../../unit/cli/commandLine.ts';
+import { lazily } from '../support/inTurn.ts';
+import { recordSource } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 import { commandLine } from '../support/runs.ts';
 
@@ -23,15 +24,13 @@ void save();
 `;
 
 /** Records `source` and returns a function that runs `check` on its trace. */
-async function record(
-  source: string,
-  takesHeapSnapshot = false,
-): Promise<{ readonly folder: string; readonly check: (...options: string[]) => Promise<ProcessResult> }> {
-  const folder = makeFolder({ 'app.mjs': source });
-  const { trace } = await recordHere(['app.mjs'], { node: process.execPath, cwd: folder, takesHeapSnapshot });
+async function record(source: string, takesHeapSnapshot = false) {
+  const { cwd: folder, trace } = await recordSource('app.mjs', source, [], { takesHeapSnapshot });
   copyFileSync(trace, join(folder, 'a.ctrace'));
-  return { folder, check: (...options) => runCliHere(folder, 'check', 'a.ctrace', ...options) };
+  return { folder, check: (...options: string[]) => runCliHere(folder, 'check', 'a.ctrace', ...options) };
 }
+
+const recordFailing = lazily(() => record(failing, true));
 
 /** On a busy machine, there may be additional stalls. */
 const withoutStalls = (findings: readonly ReportedFinding[]): readonly ReportedFinding[] =>
@@ -39,7 +38,7 @@ const withoutStalls = (findings: readonly ReportedFinding[]): readonly ReportedF
 
 describe('check', () => {
   it('prints no error if the reader of its output has gone, and keeps its exit code', async () => {
-    const { folder } = await record(failing);
+    const { folder } = await recordFailing();
     const child = spawn(process.execPath, [commandLine, 'check', 'a.ctrace'], { cwd: folder });
     child.stdout.destroy();
     const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, 'close')]);
@@ -47,13 +46,15 @@ describe('check', () => {
   });
 
   it('predicts the saving for the line of --what-if, and rejects a line without waits', async () => {
-    const { check } = await record(`import { setTimeout } from 'node:timers/promises';\nfor (const ms of [20, 20]) await setTimeout(ms);`);
-    expect((await check('--what-if', 'app.mjs:2')).stdout).toMatch(/If the 2 waits at app.mjs:2 were half as long, the run would end \d/);
+    const { check } = await record(
+      `import { setTimeout } from 'node:timers/promises';\nfor (let round = 0; round < 8; round++) await setTimeout(20);`,
+    );
+    expect((await check('--what-if', 'app.mjs:2')).stdout).toMatch(/If the 8 waits at app.mjs:2 were half as long, the run would end \d/);
     expect(await check('--what-if', 'app.mjs:1')).toMatchObject({ code: 2, stderr: expect.stringContaining('no wait ended at app.mjs:1') });
   });
 
   it('prints one JSON object whose evidence exists in the NDJSON export, and exits with 1 because of the error', async () => {
-    const { folder, check } = await record(failing, true);
+    const { folder, check } = await recordFailing();
     const { stdout, code } = await check('--json');
     const { findings, ...report } = JSON.parse(stdout) as CheckReport;
     expect(code).toBe(1);
@@ -107,11 +108,11 @@ describe('check', () => {
   });
 
   it('prints the properties that GitHub code scanning requires with --sarif', async () => {
-    const { folder } = await record(failing);
+    const { folder } = await recordFailing();
     // URIs are relative to the repository, not to the current folder.
     mkdirSync(join(folder, '.git'));
     mkdirSync(join(folder, 'packages'));
-    const log = JSON.parse((await runCli(join(folder, 'packages'), 'check', '--sarif', join(folder, 'a.ctrace'))).stdout);
+    const log = JSON.parse((await runCliHere(join(folder, 'packages'), 'check', '--sarif', join(folder, 'a.ctrace'))).stdout);
     expect(log).toMatchObject({ $schema: expect.stringContaining('sarif-2.1.0'), version: '2.1.0' });
     const { tool, results } = log.runs[0];
     const text = { text: expect.stringMatching(/./) };
@@ -150,7 +151,7 @@ const server = createServer((_, response) => response.writeHead(500).end()).list
   });
 
   it('prints a list with --markdown, in which names of the program are only text', async () => {
-    const { check } = await record(failing);
+    const { check } = await recordFailing();
     const { stdout } = await check('--markdown');
     expect(stdout).toMatch(/^### app.mjs\n\nExit code 13 after /);
     expect(stdout).toContain(
@@ -160,10 +161,10 @@ const server = createServer((_, response) => response.writeHead(500).end()).list
   });
 
   it('prints the findings with their places as text, and exits with 0 without an error', async () => {
-    const { check } = await record('async function lock() { await new Promise(() => {}); }\nvoid lock();');
-    const { stdout, stderr, code } = await check();
+    const { check } = await recordFailing();
+    const { stdout, stderr, code } = await check('--ignore', 'unhandled-rejection,event-loop-blocked');
     expect({ stderr, code }).toEqual({ stderr: '', code: 0 });
-    expect(stdout).toMatch(/^warning: lock .*\n {2}at app\.mjs:1 \(never-settled\)\n/);
+    expect(stdout).toMatch(/^warning: lock .*\n {2}at app\.mjs:3 \(never-settled\)\n/);
     expect(stdout).toContain('\n  Critical path\n');
   });
 
@@ -198,7 +199,7 @@ const server = createServer((_, response) => response.writeHead(500).end()).list
   });
 
   it('omits ignored rules from the headline and the exit code, and rejects unknown ones', async () => {
-    const { check } = await record(failing);
+    const { check } = await recordFailing();
     const { stdout, code } = await check('--json', '--ignore', 'unhandled-rejection');
     expect([code, JSON.parse(stdout).headline]).toEqual([0, expect.stringMatching(/^lock /)]);
     expect(await check('--ignore', 'never-setled')).toMatchObject({

@@ -5,7 +5,8 @@ import { expect, it } from 'vitest';
 import { checkRun } from '../../../src/cli/check/checkRun.ts';
 import { replayRun } from '../../../src/host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
-import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
+import { makeFolder } from '../../unit/cli/commandLine.ts';
+import { runCliHere } from '../support/runCliHere.ts';
 
 const program = `process.on('unhandledRejection', () => {});
 const fail = (message) => { Promise.reject(new Error(message)); return new Promise(setImmediate); };
@@ -19,7 +20,7 @@ it('check reports the findings of all excerpts of a long run, each once', async 
   const folder = makeFolder({ 'app.mjs': program });
   const path = join(folder, 'a.ctrace');
   // A small limit makes the sections short.
-  await runCli(folder, 'run', '--quiet', '--limit', '1MB', '--out', path, 'app.mjs');
+  await runCliHere(folder, 'run', '--quiet', '--limit', '1MB', '--out', path, 'app.mjs');
   const { report, trace } = checkRun(readRecordedRun(path), 20_000, (part) => replayRun(path, part));
   expect(trace.header.excerpt?.fromNs).toBeGreaterThan(0);
   expect(report.missing).toEqual([]);

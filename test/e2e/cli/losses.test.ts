@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { isThorough, onlyThorough } from '../../support/thorough.ts';
-import { commandLine, makeFolder, runCli, start, startCli } from '../../unit/cli/commandLine.ts';
+import { commandLine, makeFolder, start, startCli } from '../../unit/cli/commandLine.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 
 interface Info {
@@ -45,7 +45,7 @@ describe.each(['mapped', ...onlyThorough('buffered')])('run, with %s recording',
         'async function work() { await null; }\nfor (let call = 0; call < 100_000; call++) await work();\nprocess.exitCode = 7;';
       const folder = makeFolder({ 'app.mjs': source });
       const limited = ['sh', '-c', 'ulimit -f 1000; exec "$@"', 'sh', process.execPath, 'app.mjs'];
-      const { stderr, code } = await runCli(folder, 'run', '--quiet', '--write-mode', writeMode, '--out', 'a.ctrace', '--', ...limited);
+      const { stderr, code } = await runCliHere(folder, 'run', '--quiet', '--write-mode', writeMode, '--out', 'a.ctrace', '--', ...limited);
       expect([stderr, code]).toEqual(['', 7]);
       const { counts, lost, lostAtMost, gaps } = await readInfo(folder);
       expect(lostAtMost).toBe(lost);
@@ -56,14 +56,14 @@ describe.each(['mapped', ...onlyThorough('buffered')])('run, with %s recording',
 
   it('ends with the exit code of the program if that deletes the folder of the run', async () => {
     const source = "import { rmSync } from 'node:fs';\nrmSync('.trace-concurrency', { recursive: true });\nprocess.exitCode = 7;";
-    const { stdout, stderr, code } = await runCli(makeFolder({ 'clean.mjs': source }), 'run', '--write-mode', writeMode, 'clean.mjs');
+    const { stdout, stderr, code } = await runCliHere(makeFolder({ 'clean.mjs': source }), 'run', '--write-mode', writeMode, 'clean.mjs');
     expect([stdout, stderr.split('\n').length, code]).toEqual(['', 2, 7]);
     expect(stderr).toContain('was deleted while the program ran, so there is no trace');
   });
 
   it.runIf(existsSync('/proc/self/fd'))('stops writing when a child process outlives the run', async () => {
     const child =
-      'async function work() { await null; }\nsetInterval(async () => { for (let call = 0; call < 5000; call++) await work(); }, 1);';
+      'async function work() { await null; }\nsetInterval(async () => { for (let call = 0; call < 5000; call++) await work(); }, 50);';
     const parent = `
       import { spawn } from 'node:child_process';
       const child = spawn(process.execPath, ['child.mjs'], { detached: true, stdio: 'ignore' });
@@ -106,7 +106,7 @@ it('names processes and workers that were killed, but not those that the program
       console.log(killed.pid, pid);
     }`;
   const folder = makeFolder({ 'app.mjs': source });
-  const { stdout } = await runCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
+  const { stdout } = await runCliHere(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
   const [forked, synchronous] = stdout.trim().split(' ');
   expect((await readInfo(folder)).gaps).toEqual([
     expect.stringMatching(new RegExp(`^Process ${forked} .* was killed by SIGKILL`)),

@@ -1,14 +1,16 @@
 // `trace-concurrency mcp`, called by the client of the official SDK.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { explorationMarkdown } from '../../../src/cli/explore/explorationText.ts';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { toolNames } from '../../../src/protocol/agentTools.ts';
 import { byEffort, onlyThorough } from '../../support/thorough.ts';
-import { commandLine, makeFolder, startCli, traces } from '../../unit/cli/commandLine.ts';
+import { commandLine, makeFolder, runCli, startCli, traces } from '../../unit/cli/commandLine.ts';
+import { callHere } from './callHere.ts';
 
 const timeout = 120_000;
 vi.setConfig({ testTimeout: 2 * timeout });
@@ -21,12 +23,6 @@ save();
 writeFileSync('part', String(process.pid));
 renameSync('part', 'pid');
 console.log('started');`;
-
-const flakyProgram = `import { stat } from 'node:fs/promises';
-let stats;
-const load = async () => { stats = await stat('.'); };
-void load();
-setTimeout(() => { if (!stats) throw new Error('too late'); }, 20);`;
 
 async function connect(program: string, ...options: readonly string[]) {
   const folder = makeFolder({ 'app.mjs': program });
@@ -43,50 +39,68 @@ async function connect(program: string, ...options: readonly string[]) {
   return { folder, client, transport, call };
 }
 
-it('lists its tools, of which only those that run a command are not read-only', async () => {
-  const { tools } = await (await connect('')).client.listTools();
-  expect(tools.map(({ name, annotations }) => [name, annotations?.readOnlyHint])).toEqual(
+const rejecting = `for await (const _ of process.stdin);
+process.on('unhandledRejection', () => console.log('first\\n' + 'line\\n'.repeat(5000) + '\\x1b[31m# last'));
+if (process.argv[2] !== 'fine') (async () => { await 0; throw new Error('boom'); })();`;
+
+it('lists its tools, of which only those that run a command are not read-only, and calls them at once with its options', async () => {
+  const { folder, client, call } = await connect(rejecting, '--traces', 'runs', '--ignore', 'unhandled-rejection');
+  expect((await client.listTools()).tools.map(({ name, annotations }) => [name, annotations?.readOnlyHint])).toEqual(
     toolNames.map((name) => [name, name !== 'record' && name !== 'explore']),
   );
+  await expect(call('findings', {})).rejects.toThrow('found no trace');
+  const answers = await Promise.all(['fine', 'b'].map((run) => call('record', { command: ['app.mjs', run], timeoutSeconds: 600 })));
+  expect(answers[1]).not.toContain('unhandled-rejection');
+  const [traceA, traceB] = answers.map((answer) => /Trace: `(runs.+)`/.exec(answer)![1]);
+  expect(await callHere(folder, 'compare', { traceA, traceB })).toContain('`app.mjs:3`');
 });
 
 it('records a command without input, and returns its findings and the end of its output', async () => {
-  const { call } = await connect(`for await (const _ of process.stdin);
-process.on('unhandledRejection', () => console.log('first\\n' + 'line\\n'.repeat(5000) + '\\x1b[31m# last'));
-(async () => { await 0; throw new Error('boom'); })();`);
-  await expect(call('findings', {})).rejects.toThrow('found no trace');
-  const answer = await call('record', { command: ['node', 'app.mjs'], timeoutSeconds: 600 });
+  const folder = makeFolder({ 'app.mjs': rejecting });
+  const answer = await callHere(folder, 'record', { command: ['node', 'app.mjs'], timeoutSeconds: 600 });
   expect(answer).toMatch(/unhandled-rejection `app.mjs:3`: .*boom/);
   expect(answer).toMatch(/End of the output:\n\n {4}…\n( {4}line\n)+ {4}# last$/);
-  expect(answer).toContain((await call('findings', {})).split('Trace: ')[1]);
+  expect(answer).toContain((await callHere(folder, 'findings', {})).split('Trace: ')[1]);
 });
 
 it('stops a hanging program at the time limit, and answers questions about its waits', async () => {
-  const { call } = await connect(hanging);
+  const folder = makeFolder({ 'app.mjs': hanging });
   let answer = '';
-  // A busy machine can take longer than the limit to start the program.
-  for (let timeoutSeconds = 1; !answer.endsWith('    started'); timeoutSeconds *= 3)
-    answer = await call('record', { command: ['app.mjs'], timeoutSeconds });
-  expect(answer).toContain('stopped at the time limit');
+  // A busy machine can take longer than the limit to start the program. The limit ends all children of the tool's process.
+  for (let timeoutSeconds = 1; !answer.endsWith('    started\n'); timeoutSeconds *= 3) {
+    const result = await runCli(folder, 'tool', '--no-heap-snapshot', 'record', JSON.stringify({ command: ['app.mjs'], timeoutSeconds }));
+    answer = result.stdout;
+    expect(answer, result.stderr).toContain('stopped at the time limit');
+  }
   const [, id] = /- (w\d+): save .*`app.mjs:3`/.exec(answer)!;
-  expect(await call('explain_wait', { target: './app.mjs:3' })).toMatch(/It depends on:\n.*lock.*`app.mjs:2`/);
-  expect(await call('find_concurrent', { target: id })).toMatch(/save \(t\d+\) started waiting/);
-  await expect(call('explain_wait', { target: 'pp.mjs:3' })).rejects.toThrow('found no wait');
+  expect(await callHere(folder, 'explain_wait', { target: './app.mjs:3' })).toMatch(/It depends on:\n.*lock.*`app.mjs:2`/);
+  expect(await callHere(folder, 'find_concurrent', { target: id })).toMatch(/save \(t\d+\) started waiting/);
+  await expect(callHere(folder, 'explain_wait', { target: 'pp.mjs:3' })).rejects.toThrow('found no wait');
 });
 
-it('compares two runs that were recorded at the same time, with the options of the server', async () => {
-  const program = `process.on('unhandledRejection', () => {});\nif (process.argv[2] === 'b') (async () => { await 0; throw new Error('boom'); })();`;
-  const { call } = await connect(program, '--traces', 'runs', '--ignore', 'unhandled-rejection');
-  const answers = await Promise.all(['a', 'b'].map((run) => call('record', { command: ['app.mjs', run], timeoutSeconds: 600 })));
-  expect(answers[1]).not.toContain('unhandled-rejection');
-  const [traceA, traceB] = answers.map((answer) => /Trace: `(runs.+)`/.exec(answer)![1]);
-  expect(await call('compare', { traceA, traceB })).toContain('`app.mjs:2`');
+it('explores a program, and returns the end of its output if it fails', async () => {
+  const folder = makeFolder({ 'fails.cjs': "setTimeout(() => { throw new Error('too late'); });", 'fine.cjs': 'setTimeout(() => {});' });
+  const explore = (program: string, runs: number) => callHere(folder, 'explore', { command: [program], runs, timeoutSeconds: 600 });
+  expect(await explore('fails.cjs', 1)).toMatch(/End of the output:.*Error: too late/s);
+  const runs = byEffort(2, 5);
+  expect(await explore('fine.cjs', runs)).toContain(`No failure in ${runs} schedules`);
+});
+
+it('the answer to a search names the two events whose order decides', () => {
+  const report = JSON.parse(readFileSync(join(import.meta.dirname, '../../fixtures/editor/race/report.json'), 'utf8'));
+  expect(explorationMarkdown(report)).toMatch(/It fails when .*bank.js:4.* before .*bank.js:5/);
+});
+
+it('stops an exploration at the time limit, and says so', async () => {
+  const folder = makeFolder({ 'app.mjs': 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);' });
+  const { stdout } = await runCli(folder, 'tool', 'explore', JSON.stringify({ command: ['app.mjs'], timeoutSeconds: 1 }));
+  expect(stdout).toMatch(/stopped at the time limit.*increase timeoutSeconds/);
 });
 
 it.each(['the call is canceled', ...onlyThorough('the server is killed')])(
   'stops the program and keeps its trace when %s',
   async (reason) => {
-    const { folder, transport, call } = await connect(hanging);
+    const { folder, transport, call } = await connect(hanging, '--no-heap-snapshot');
     const controller = new AbortController();
     const answer = call('record', { command: ['app.mjs'], timeoutSeconds: 600 }, controller.signal);
     const pid = await vi.waitFor(() => Number(readFileSync(join(folder, 'pid'), 'utf8')), timeout);
@@ -98,21 +112,6 @@ it.each(['the call is canceled', ...onlyThorough('the server is killed')])(
   },
 );
 
-it('explores a program until it fails, and finds no failure after the fix', async () => {
-  const { folder, call } = await connect(flakyProgram);
-  const found = await call('explore', { command: ['app.mjs'], timeoutSeconds: 600 });
-  expect(found).toMatch(/It fails when .*app.mjs:\d.* before .*app.mjs:\d/);
-  expect(found).toMatch(/End of the output:.*Error: too late/s);
-  writeFileSync(join(folder, 'app.mjs'), flakyProgram.replace('void load', 'await load'));
-  const runs = byEffort(2, 5);
-  expect(await call('explore', { command: ['app.mjs'], runs, timeoutSeconds: 600 })).toContain(`No failure in ${runs} schedules`);
-});
-
-it('stops an exploration at the time limit, and says so', async () => {
-  const { call } = await connect('for (;;);');
-  expect(await call('explore', { command: ['app.mjs'], timeoutSeconds: 1 })).toMatch(/stopped at the time limit.*increase timeoutSeconds/);
-});
-
 it.each(['2025-11-25', ...onlyThorough('2026-07-28')])('reports the progress of a long call, in the revision %s', async (revision) => {
   const client = new Client(
     { name: 'test', version: '1' },
@@ -120,7 +119,9 @@ it.each(['2025-11-25', ...onlyThorough('2026-07-28')])('reports the progress of 
   );
   const cwd = makeFolder({ 'app.mjs': hanging });
   onTestFinished(() => client.close());
-  await client.connect(new StdioClientTransport({ command: process.execPath, args: [commandLine, 'mcp'], cwd }), { timeout });
+  await client.connect(new StdioClientTransport({ command: process.execPath, args: [commandLine, 'mcp', '--no-heap-snapshot'], cwd }), {
+    timeout,
+  });
   expect(client.getNegotiatedProtocolVersion()).toBe(revision);
   const controller = new AbortController();
   const request = { name: 'record', arguments: { command: ['app.mjs'], timeoutSeconds: 600 } };

@@ -3,7 +3,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { commandLine, makeFolder, runCli, start, traces } from '../../unit/cli/commandLine.ts';
+import { commandLine, makeFolder, start, traces } from '../../unit/cli/commandLine.ts';
+import { runCliHere } from '../support/runCliHere.ts';
 
 const listsModes = `
   import { readdirSync, statSync } from 'node:fs';
@@ -48,11 +49,11 @@ describe('the trace of a program with secrets', () => {
   it('contains none of them, and nothing that the NDJSON export does not contain', async () => {
     const folder = makeFolder({ 'app.mjs': holdsSecrets, 'worker.mjs': '' });
     const secretArguments = ['--password', 'secretQ', '--key=secretR', 'https://secretS@host/', 'plainI'];
-    expect(await runCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs', ...secretArguments)).toMatchObject({
+    expect(await runCliHere(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs', ...secretArguments)).toMatchObject({
       code: 0,
       stderr: '',
     });
-    await runCli(folder, 'export', 'a.ctrace', '--format', 'ndjson', '-o', 'a.ndjson');
+    await runCliHere(folder, 'export', 'a.ctrace', '--format', 'ndjson', '-o', 'a.ndjson');
     expect(wordsIn(join(folder, 'a.ctrace'), /secret[A-Z]/g)).toEqual([]);
     const plain = wordsIn(join(folder, 'a.ctrace'), /plain[A-Z]/g);
     expect(plain).toEqual(expect.arrayContaining(['plainA', 'plainB', 'plainD', 'plainF', 'plainH', 'plainI', 'plainJ', 'plainK']));
@@ -68,7 +69,7 @@ describe('the trace of a program with secrets in commands that are not Node.js',
   ])('contains $words with the options $options', async ({ options, words }) => {
     const folder = makeFolder({ 'app.cjs': spawns });
     const command = ['sh', '-c', `NAME=plainB "${process.execPath}" app.cjs`];
-    expect(await runCli(folder, 'run', '--quiet', ...options, '--out', 'a.ctrace', '--', ...command)).toMatchObject({ code: 0 });
+    expect(await runCliHere(folder, 'run', '--quiet', ...options, '--out', 'a.ctrace', '--', ...command)).toMatchObject({ code: 0 });
     expect(wordsIn(join(folder, 'a.ctrace'), /(?:plain|secret)[A-Z]/g)).toEqual(words);
   });
 });
@@ -77,14 +78,14 @@ describe('run --no-output', () => {
   it('does not record what the program prints', async () => {
     const prints = `console.log('plainA'); process.stdout.write('plainB\\n'); process.stderr.write('plainC\\n'); performance.mark('plainD')`;
     const folder = makeFolder({ 'app.mjs': prints });
-    const { stdout, stderr } = await runCli(folder, 'run', '--quiet', '--no-output', '--out', 'a.ctrace', 'app.mjs');
+    const { stdout, stderr } = await runCliHere(folder, 'run', '--quiet', '--no-output', '--out', 'a.ctrace', 'app.mjs');
     expect([stdout, stderr]).toEqual(['plainA\nplainB\n', 'plainC\n']);
     expect(wordsIn(join(folder, 'a.ctrace'), /plain[A-Z]/g)).toEqual(['plainD']);
   });
 });
 
 describe.runIf(process.platform !== 'win32')('files of a run', () => {
-  it('can only be read by their owner, during the run and afterwards', async () => {
+  it('can only be read by their owner, during the run and afterwards, and are exported with the permissions that the umask allows', async () => {
     const folder = makeFolder({ 'app.mjs': listsModes });
     const line = `umask 0; exec "${process.execPath}" "${commandLine}" run --quiet app.mjs`;
     const modes = JSON.parse((await start(folder, 'sh', ['-c', line]).ended).stdout) as readonly (readonly [string, string])[];
@@ -92,13 +93,8 @@ describe.runIf(process.platform !== 'win32')('files of a run', () => {
     expect(modes.filter(([name, mode]) => mode !== (name === '' ? '700' : '600'))).toEqual([]);
     const trace = join(folder, '.trace-concurrency', traces(folder)[0]);
     expect((statSync(trace).mode & 0o777).toString(8)).toBe('600');
-  });
-
-  it('are exported with the permissions that the umask allows', async () => {
-    const folder = makeFolder({ 'app.mjs': '' });
-    await runCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
-    const line = `umask 026; exec "${process.execPath}" "${commandLine}" export a.ctrace --format ndjson -o out`;
-    await start(folder, 'sh', ['-c', line]).ended;
+    const umask = process.umask(0o026);
+    await runCliHere(folder, 'export', trace, '--format', 'ndjson', '-o', 'out').finally(() => process.umask(umask));
     expect((statSync(join(folder, 'out')).mode & 0o777).toString(8)).toBe('640');
   });
 });

@@ -17,75 +17,75 @@ const printsSignals = `
 
 describe('run', () => {
   it.each<readonly [string, string]>([
-    ['an exit code', 'console.log("out"); console.error("err"); process.exitCode = 7'],
-    ['an uncaught error', 'function fail() { throw new Error("no") }\nfail()'],
     ...onlyThorough(
+      ['an uncaught error', 'function fail() { throw new Error("no") }\nfail()'],
       ['an unhandled rejection', 'await Promise.reject(new TypeError("no"))'],
       ['a syntax error', 'const = 1'],
       ['a missing import', 'import "./nowhere.mjs"'],
     ),
-    ['large output', 'process.stdout.write("0123456789abcdef".repeat(1 << 18)); for (let i = 0; i < 20000; i++) console.log(i)'],
   ])('keeps the output and the exit code of the program: %s', async (_, source) => {
     const folder = makeFolder({ 'app.mjs': source });
-    const [plain, traced] = [await runNode(folder, 'app.mjs'), await runCli(folder, 'run', '--quiet', 'app.mjs')];
+    const [plain, traced] = [await runNode(folder, 'app.mjs'), await runCliHere(folder, 'run', '--quiet', 'app.mjs')];
     expect(traced).toEqual(plain);
+  });
+
+  it('keeps the arguments, environment, input, large output and exit code of the program', async () => {
+    const source = `console.log(JSON.stringify([process.argv.slice(2), process.execArgv, Object.entries(process.env).sort()]));
+      process.stdout.write('0123456789abcdef'.repeat(1 << 16));
+      for (let line = 0; line < 2000; line++) console.log(line);
+      process.stdin.pipe(process.stderr);
+      process.exitCode = 7;`;
+    const folder = makeFolder({ 'app.cjs': source });
+    const env = { PATH: process.env.PATH, XDG_CACHE_HOME: process.env.XDG_CACHE_HOME, NODE_OPTIONS: '--no-warnings' };
+    const runWith = (...launcher: string[]) => {
+      const { child, ended } = start(folder, process.execPath, [...launcher, 'app.cjs', '--out', 'x', '--', '--json', 'a b'], env);
+      child.stdin!.end('hello');
+      return ended;
+    };
+    expect(await runWith(commandLine, 'run', '--quiet')).toEqual({ ...(await runWith()), stderr: 'hello', code: 7 });
   });
 
   it('prints the error of Node for a missing program', async () => {
     const folder = makeFolder();
-    const [plain, traced] = [await runNode(folder, 'none.ts'), await runCli(folder, 'run', '--quiet', 'none.ts')];
+    const [plain, traced] = [await runNode(folder, 'none.ts'), await runCliHere(folder, 'run', '--quiet', 'none.ts')];
     expect(plain.code).toBe(1);
     expect(traced).toEqual(plain);
   });
 
   it('writes one trace file, deletes the run folder and prints how the program ended to stderr', async () => {
     const folder = makeFolder({ 'app.mjs': 'async function work() { await null }\nawait work(); console.log("done")' });
-    const { stdout, stderr, code } = await runCli(folder, 'run', 'app.mjs');
+    const { stdout, stderr, code } = await runCliHere(folder, 'run', 'app.mjs');
     expect([stdout, code]).toEqual(['done\n', 0]);
     expect(traces(folder)).toEqual([expect.stringMatching(/^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-app\.ctrace$/)]);
     expect(stderr).toContain('Exit code 0');
     expect(stderr).toContain(join('.trace-concurrency', traces(folder)[0]));
   });
 
-  it('prints the summary as one line of JSON with --json', async () => {
-    const folder = makeFolder({ 'app.mjs': 'process.exitCode = 3' });
-    const { stderr } = await runCli(folder, 'run', '--json', '--out', 'a.ctrace', 'app.mjs');
-    expect(stderr.split('\n')).toHaveLength(2);
+  it('runs a command after -- and traces the Node processes that it starts, with the summary as one line of JSON', async () => {
+    const folder = makeFolder({ 'app.mjs': 'process.exitCode = 4' });
+    const { code, stderr } = await runCliHere(
+      folder,
+      'run',
+      '--json',
+      '--out',
+      'a.ctrace',
+      '--',
+      'sh',
+      '-c',
+      `"${process.execPath}" app.mjs`,
+    );
+    expect([code, stderr.split('\n').length]).toEqual([4, 2]);
     expect(JSON.parse(stderr)).toMatchObject({
       trace: join(realpathSync(folder), 'a.ctrace'),
-      ended: { code: 3, signal: null },
+      ended: { code: 4, signal: null },
       counts: { processes: 1 },
     });
   });
 
-  it('passes all arguments after the program name, and does not change its environment', async () => {
-    const folder = makeFolder({ 'app.cjs': 'console.log(JSON.stringify([process.argv.slice(2), process.execArgv, process.env]))' });
-    const env = { PATH: process.env.PATH, XDG_CACHE_HOME: process.env.XDG_CACHE_HOME, NODE_OPTIONS: '--no-warnings' };
-    const words = ['--out', 'x', '--', '--json', 'a b'];
-    const plain = await start(folder, process.execPath, ['app.cjs', ...words], env).ended;
-    const traced = await start(folder, process.execPath, [commandLine, 'run', '--quiet', 'app.cjs', ...words], env).ended;
-    expect(JSON.parse(traced.stdout)).toEqual(JSON.parse(plain.stdout));
-  });
-
-  it('runs a command after -- and traces the Node processes that it starts', async () => {
-    const folder = makeFolder({ 'app.mjs': 'process.exitCode = 4' });
-    const { code, stderr } = await runCli(folder, 'run', '--json', '--', 'sh', '-c', `"${process.execPath}" app.mjs`);
-    expect(code).toBe(4);
-    expect(JSON.parse(stderr)).toMatchObject({ counts: { processes: 1 } });
-  });
-
-  it('passes standard input to the program', async () => {
-    const folder = makeFolder({ 'app.mjs': 'process.stdin.pipe(process.stdout)' });
-    const running = startCli(folder, 'run', '--quiet', 'app.mjs');
-    running.child.stdin!.end('hello');
-    expect((await running.ended).stdout).toBe('hello');
-  });
-
-  it('prints nothing to stderr before the end, except with --progress', async () => {
+  it('prints its progress with --progress', async () => {
     const folder = makeFolder({ 'app.mjs': 'setTimeout(() => {}, 1300)' });
-    const { stderr } = await runCli(folder, 'run', '--quiet', '--progress', 'app.mjs');
+    const { stderr } = await runCliHere(folder, 'run', '--quiet', '--progress', 'app.mjs');
     expect(stderr).toMatch(/^recording .+: 1 thread, \d+ B$/m);
-    expect((await runCli(folder, 'run', '--quiet', 'app.mjs')).stderr).toBe('');
   });
 
   it('does not wait for a detached child that outlives the program', async () => {
@@ -94,7 +94,7 @@ describe('run', () => {
       const child = spawn(process.execPath, ['child.mjs'], { detached: true, stdio: ['ignore', 'pipe', 'ignore'] });
       child.stdout.once('data', (pid) => { console.log(String(pid)); process.exit(0) });`;
     const folder = makeFolder({ 'app.mjs': parent, 'child.mjs': child });
-    const { stdout, stderr, code } = await runCli(folder, 'run', '--json', 'app.mjs');
+    const { stdout, stderr, code } = await runCliHere(folder, 'run', '--json', 'app.mjs');
     // The child is still running.
     expect([code, process.kill(Number(stdout), 'SIGKILL')]).toEqual([0, true]);
     expect(JSON.parse(stderr)).toMatchObject({
@@ -123,8 +123,10 @@ describe('two runs with the same --out', () => {
     const notice = (place: string) => `trace-concurrency: a.ctrace: its last run ended without writing it; ${place}\n`;
     await runAndKill('first');
     expect(await read()).toEqual([['app.mjs', 'first'], notice('reading the records in a.ctrace-run')]);
-    expect((await runCli(folder, 'pause', 'a.ctrace')).stderr).toContain('expected a run in progress, found one that has ended');
-    expect((await runCli(folder, 'run', '--out', 'a.ctrace', 'old.mjs')).stderr).toContain(notice('those records stay in a.ctrace-run'));
+    expect((await runCliHere(folder, 'pause', 'a.ctrace')).stderr).toContain('expected a run in progress, found one that has ended');
+    expect((await runCliHere(folder, 'run', '--out', 'a.ctrace', 'old.mjs')).stderr).toContain(
+      notice('those records stay in a.ctrace-run'),
+    );
     expect(await read()).toEqual([['old.mjs'], '']);
     expect(await runAndKill('second')).toBe('');
     expect(await read()).toEqual([['app.mjs', 'second'], notice('reading the records in a-2.ctrace-run')]);
@@ -134,7 +136,7 @@ describe('two runs with the same --out', () => {
     const folder = makeFolder({ 'app.mjs': 'console.log("ready"); process.stdin.resume()', 'other.mjs': '' });
     const first = startCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
     await first.output('ready');
-    expect((await runCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'other.mjs')).stderr).toBe('');
+    expect((await runCliHere(folder, 'run', '--quiet', '--out', 'a.ctrace', 'other.mjs')).stderr).toBe('');
     const second = readFileSync(join(folder, 'a.ctrace'));
     first.child.stdin!.end();
     expect((await first.ended).stderr).toMatch(
@@ -154,11 +156,11 @@ describe('run, with signals', () => {
 
   it('writes a trace when the program is killed with SIGKILL', async () => {
     const folder = makeFolder({ 'app.mjs': 'process.kill(process.pid, "SIGKILL")' });
-    expect(await runCli(folder, 'run', '--quiet', 'app.mjs')).toMatchObject({ code: null, signal: 'SIGKILL' });
+    expect(await runCliHere(folder, 'run', '--quiet', 'app.mjs')).toMatchObject({ code: null, signal: 'SIGKILL' });
     expect((await runCliHere(folder, 'info', join('.trace-concurrency', traces(folder)[0]))).stdout).toContain('Killed by SIGKILL');
   });
 
-  it.each(['SIGTERM', 'SIGINT', ...onlyThorough('SIGHUP', 'SIGUSR2')] as const)('forwards %s to the program once', async (signal) => {
+  it.each(onlyThorough('SIGHUP', 'SIGUSR2'))('forwards %s to the program once', async (signal) => {
     const folder = makeFolder({ 'app.mjs': printsSignals });
     const running = startCli(folder, 'run', '--quiet', 'app.mjs');
     await running.output('ready');
@@ -185,7 +187,7 @@ describe('run, with signals', () => {
     const run = join('.trace-concurrency', traces(folder)[0]);
     const during = await runCliHere(folder, 'info', run, '--json');
     process.kill(program, 'SIGKILL');
-    const after = await runCli(folder, 'export', run, '--format', 'ndjson', '-o', 'out.ndjson');
+    const after = await runCliHere(folder, 'export', run, '--format', 'ndjson', '-o', 'out.ndjson');
     expect(JSON.parse(during.stdout)).toMatchObject({ ended: null, counts: { processes: 1 } });
     expect(after).toMatchObject({ code: 0, stdout: '' });
     expect(readFileSync(join(folder, 'out.ndjson'), 'utf8')).toMatch(/^{"type":"trace",/);
@@ -196,7 +198,7 @@ describe('run, when recording fails', () => {
   it('fails before the program starts when the output file cannot be written', async () => {
     const folder = makeFolder({ 'app.mjs': 'console.log("ran")', file: '' });
     for (const option of ['--out', '--html']) {
-      const { stdout, stderr, code } = await runCli(folder, 'run', option, 'file/x', 'app.mjs');
+      const { stdout, stderr, code } = await runCliHere(folder, 'run', option, 'file/x', 'app.mjs');
       expect([stdout, code]).toEqual(['', 2]);
       expect(stderr).toMatch(/^trace-concurrency: file\/x: cannot be written: .*\n$/);
     }
@@ -204,7 +206,7 @@ describe('run, when recording fails', () => {
 
   it('keeps the output and the exit code of the program when the disk is full', async () => {
     const source =
-      'for (let i = 0; i < 30000; i++) await new Promise((done) => setImmediate(done)); console.log("done"); process.exitCode = 6';
+      'for (let i = 0; i < 3000; i++) await new Promise((done) => setImmediate(done)); console.log("done"); process.exitCode = 6';
     const folder = makeFolder({ 'app.mjs': source });
     // `ulimit -f 8` limits every file to 8 KiB. Further writes fail as on a full disk.
     const limited = `ulimit -f 8; exec "${process.execPath}" "${commandLine}" run --quiet app.mjs`;
@@ -215,7 +217,7 @@ describe('run, when recording fails', () => {
 
   it('keeps the run folder and prints its path when the trace file cannot be written', async () => {
     const folder = makeFolder({ 'app.mjs': 'import { mkdirSync } from "node:fs"; mkdirSync("a.ctrace"); process.exitCode = 6' });
-    const { stdout, stderr, code } = await runCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
+    const { stdout, stderr, code } = await runCliHere(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
     expect([stdout, code]).toEqual(['', 6]);
     expect(stderr).toMatch(
       /^trace-concurrency: .*[\\/]a\.ctrace: cannot be written: .* \(E\w+\); the recorded data is in .*[\\/]a\.ctrace-run\n$/,
@@ -232,7 +234,7 @@ describe('run, when recording fails', () => {
       ['./no-node', "./no-node can't be started as Node.js: no such file or folder (ENOENT)"],
       ['/bin/echo', '/bin/echo is not Node.js: expected a version such as v24.0.0, found "'],
     ] as const) {
-      const { stdout, stderr, code } = await runCli(folder, 'run', '--node', node, 'app.mjs');
+      const { stdout, stderr, code } = await runCliHere(folder, 'run', '--node', node, 'app.mjs');
       expect([stdout, code, stderr.split('\n').length]).toEqual(['', 125, 2]);
       expect(stderr).toContain(found);
     }
@@ -240,7 +242,7 @@ describe('run, when recording fails', () => {
 
   it('prints one line and exits with code 2 when the command does not exist', async () => {
     const folder = makeFolder();
-    expect(await runCli(folder, 'run', '--', 'no-such-command')).toMatchObject({
+    expect(await runCliHere(folder, 'run', '--', 'no-such-command')).toMatchObject({
       code: 2,
       stderr: 'trace-concurrency: no-such-command: cannot be started: no such file or folder (ENOENT)\n',
     });

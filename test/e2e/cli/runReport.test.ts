@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { reportRun } from '../../../src/cli/summary/runReport.ts';
 import { widthOf } from '../../../src/cli/terminal/printable.ts';
-import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
+import { makeFolder } from '../../unit/cli/commandLine.ts';
+import { runCliHere } from '../support/runCliHere.ts';
 
 /** Eight functions that never settle, and an uncaught error. */
 const failing = `
@@ -18,7 +19,7 @@ setTimeout(() => { throw new TypeError('late'); }, 5);
 /** Runs the program and returns the lines of the report in a terminal of 80 columns. */
 async function reportInTerminal(source: string): Promise<readonly string[]> {
   const folder = makeFolder({ 'app.mjs': source });
-  const { code } = await runCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
+  const { code } = await runCliHere(folder, 'run', '--quiet', '--no-heap-snapshot', '--out', 'a.ctrace', 'app.mjs');
   vi.stubEnv('NO_COLOR', '1');
   const parts: string[] = [];
   const terminal = { isTTY: true, columns: 80, rows: 24, write: (part: string) => parts.push(part) } as unknown as NodeJS.WriteStream;
@@ -44,8 +45,8 @@ describe('report of a run', () => {
     const path = join('packages', 'a-folder-with-a-long-name', 'another-folder-with-a-long-name', 'program.mjs');
     mkdirSync(join(folder, path, '..'), { recursive: true });
     writeFileSync(join(folder, path), 'async function compute() { await null; }\nawait compute();');
-    const { stderr } = await runCli(folder, 'run', '--out', 'a.ctrace', path);
+    const { stderr } = await runCliHere(folder, 'run', '--out', 'a.ctrace', path);
     expect(stderr).toContain('Exit code 0');
-    expect((await runCli(folder, 'info', 'a.ctrace')).stdout).toContain(` ${path}:1\n`);
+    expect((await runCliHere(folder, 'info', 'a.ctrace')).stdout).toContain(` ${path}:1\n`);
   });
 });

@@ -1,16 +1,16 @@
 // Where the values of `--variables` appear on the command line, and where they must not.
 
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gunzipSync, zstdDecompressSync } from 'node:zlib';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { exploredRunToShare } from '../../../src/cli/output/sharedValues.ts';
 import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import { withoutValues } from '../../../src/model/stored/withoutValues.ts';
 import { traceStartTag } from '../../../src/protocol/pageElements.ts';
 import { importWithEditor } from '../../support/importWithEditor.ts';
-import { commandLine, runCli } from '../../unit/cli/commandLine.ts';
+import { commandLine } from '../../unit/cli/commandLine.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 
 const marker = 'Zorvath';
@@ -20,16 +20,10 @@ const programs = {
 }
 await visit('Zor' + 'vath');`,
   'fine.mjs': `const city = 'Zor' + 'vath';`,
-  'race.mjs': `let city = 'Zor' + 'vath';
-import('node:fs').then((fs) => {
-  fs.stat('.', () => { city = 'Oslo'; });
-  setTimeout(() => { if (city !== 'Oslo') throw new Error('too early'); }, 50);
-});`,
 };
 let cwd = '';
 let summary = '';
 const here = (line: string): ReturnType<typeof runCliHere> => runCliHere(cwd, ...line.split(' '));
-const cli = (line: string): ReturnType<typeof runCli> => runCli(cwd, ...line.split(' '));
 const read = (name: string): string => readFileSync(join(cwd, name), 'utf8');
 const recordsOfPage = (name: string): Buffer => gunzipSync(Buffer.from(read(name).split(traceStartTag).at(-1)!.split('<')[0]!, 'base64'));
 
@@ -42,11 +36,10 @@ function uploadsHaveMarker(store: string): boolean {
   });
 }
 
-beforeAll(() => {
+beforeAll(async () => {
   cwd = mkdtempSync(join(tmpdir(), 'trace-concurrency-test-'));
   for (const [name, text] of Object.entries(programs)) writeFileSync(join(cwd, name), text);
-  const args = 'run --variables --store store --html run.html --out run.ctrace app.mjs'.split(' ');
-  summary = spawnSync(process.execPath, [commandLine, ...args], { cwd, encoding: 'utf8' }).stderr;
+  summary = (await here('run --variables --store store --html run.html --out run.ctrace app.mjs')).stderr;
 });
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 
@@ -108,26 +101,29 @@ it('the editor shares a view without values, and offers to include them', async 
 it('a store gets values only on request', async () => {
   expect(summary).toContain('add --store-variables');
   expect(uploadsHaveMarker('store')).toBe(false);
-  await cli('run --quiet --variables --store-variables --store asked app.mjs');
+  await here('run --quiet --variables --store-variables --store asked app.mjs');
   expect(uploadsHaveMarker('asked')).toBe(true);
 });
 
 it('a glob without a match is reported, and "No findings" says what to do about a wrong result', async () => {
-  expect((await cli('run --variables-in other.js --out none.ctrace fine.mjs')).stderr).toContain('No values were recorded');
+  expect((await here('run --variables-in other.js --out none.ctrace fine.mjs')).stderr).toContain('No values were recorded');
   expect((await here('check none.ctrace')).stdout).toContain('No findings\nFor a wrong result');
 });
 
 it('an agent records values and asks why', async () => {
-  await cli('tool record {"command":["fine.mjs"],"variables":true}');
+  await here('tool record {"command":["fine.mjs"],"variables":true}');
   expect((await here('tool why {"target":"fine.mjs:1"}')).stdout).toContain(marker);
 });
 
-it('explore and replay record values in the same order, and the page of explore has none', async () => {
-  await cli('explore --variables-in race.mjs --jobs 1 --out race.schedule.json race.mjs');
-  expect((await here('why race-failing.ctrace race.mjs:1')).stdout).toContain(marker);
-  expect(recordsOfPage('race-failing.html').includes(marker)).toBe(false);
-  expect((await cli('replay race.schedule.json --variables --trace again.ctrace')).stderr).toContain('in the same order');
-  expect((await here('why again.ctrace race.mjs:1')).stdout).toContain(marker);
+it('a replay records values, and the trace for the page of explore has none', async () => {
+  await here('explore --runs 1 --out fine.schedule.json fine.mjs');
+  await here('replay fine.schedule.json --variables --trace again.ctrace');
+  expect((await here('why again.ctrace fine.mjs:1')).stdout).toContain(marker);
+  const run = readRun(readFileSync(join(cwd, 'again.ctrace')));
+  const hasMarker = ({ threads }) => threads.some(({ frames }) => frames.some(({ payload }) => Buffer.from(payload).includes(marker)));
+  const notice = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => notice.mockRestore());
+  expect([run, exploredRunToShare(run)].map(hasMarker)).toEqual([true, false]);
 });
 
 it.each([

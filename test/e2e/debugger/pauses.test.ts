@@ -75,8 +75,8 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     return { debuggee, detach: program.detach, folder: program.folder, read: () => loadTrace(program.folder).trace };
   }
 
-  it('the trace has the stopped task and its callers while the thread is held', async () => {
-    const { debuggee, read } = await stopAt(4, 'name === "b"');
+  it('the trace has the stopped task and its callers while the thread is held, and functions that the debugger calls are tasks', async () => {
+    const { debuggee, detach, read } = await stopAt(4, 'name === "b"');
     const position = await positionOf(debuggee);
     const trace = read();
     const task = findTask(trace, position)!;
@@ -85,6 +85,14 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     expect(findTask(trace, { ...position, taskId: 0 })).toEqual(task);
     const stack = asyncStackOf(trace, task).map(({ relation, name, source }) => `${relation} ${name} ${source?.line}`);
     expect(stack.slice(0, 2)).toEqual(['awaiter main 7', 'creator setTimeout 10']);
+
+    await debuggee.evaluate('void load("x").then(() => setImmediate(String))');
+    expect(await positionOf(debuggee)).toEqual(position);
+    await detach();
+    const whole = read();
+    const calls = [...indexes(0, whole.tasks.count)].filter((each) => whole.strings[whole.tasks.name[each]] === 'load');
+    expect(calls.map((each) => outcomes[whole.tasks.outcome[each]])).toEqual(Array(5).fill('fulfilled'));
+    expect(checkTrace(whole)).toEqual([]);
   });
 
   it('a pause is neither running time nor a stall', async () => {
@@ -113,18 +121,6 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     const stallsBefore = (stop: number): number =>
       spansOf(trace, 'stall').filter(([from]) => from >= stops[stop - 1] && from < stops[stop]).length;
     expect([2, 3, 4].map(stallsBefore)).toEqual([0, 0, 1]);
-  });
-
-  it('functions that the debugger calls are tasks like any other', async () => {
-    const { debuggee, detach, read } = await stopAt(3);
-    const position = await positionOf(debuggee);
-    await debuggee.evaluate('void load("x").then(() => setImmediate(String))');
-    expect(await positionOf(debuggee)).toEqual(position);
-    await detach();
-    const trace = read();
-    const calls = [...indexes(0, trace.tasks.count)].filter((task) => trace.strings[trace.tasks.name[task]] === 'load');
-    expect(calls.map((task) => outcomes[trace.tasks.outcome[task]])).toEqual(Array(5).fill('fulfilled'));
-    expect(checkTrace(trace)).toEqual([]);
   });
 
   it('generated conditions stop only for their task, overlapping call or message', async () => {

@@ -57,37 +57,24 @@ process.on('unhandledRejection', () => {});
 await (async (other = later(0)) => { await other; await tick(1); })();
 `;
 
-it('random programs have the same trace under a debugger', async () => {
-  const bodies = fc.sample(program, { numRuns: byEffort(50, 150) });
+const canceledReturns = [
+  'out: try { return later(1); } finally { break out; }',
+  'try { return later(1); } finally { return 2; }',
+  'try { return later(1); } finally { if (log) return; else log(); }',
+  'try { return later(1); } finally { return await later(2); }',
+  'try { return later(1); } finally { if (!log) return; }',
+  'try { try { return later(1); } finally { throw 2; } } catch {}',
+  'try { return 1; } finally { return() => {} }',
+];
+const withoutGlobals = `const originals = { Number, Proxy };
+  Number = Proxy = undefined;
+  await (async () => await 1)();
+  Object.assign(globalThis, originals);`;
+
+it('random programs, returns that a finally block cancels, and replaced global classes have the same trace under a debugger', async () => {
+  const bodies = [withoutGlobals, ...canceledReturns, ...fc.sample(program, { numRuns: byEffort(30, 150) })];
   const file = join(makeFolder(), 'random.mjs');
   writeFileSync(file, prelude + bodies.map((body) => `await (async () => {${body}})().then(log, caught);`).join('\n'));
-  await expectSameTrace(process.execPath, file, 'full');
-});
-
-it('a return that a finally block cancels has the same trace under a debugger', async () => {
-  const file = join(makeFolder(), 'canceled.mjs');
-  const bodies = [
-    'out: try { return later(1); } finally { break out; }',
-    'try { return later(1); } finally { return 2; }',
-    'try { return later(1); } finally { if (log) return; else log(); }',
-    'try { return later(1); } finally { return await later(2); }',
-    'try { return later(1); } finally { if (!log) return; }',
-    'try { try { return later(1); } finally { throw 2; } } catch {}',
-    'try { return 1; } finally { return() => {} }',
-  ];
-  writeFileSync(file, prelude + bodies.map((body) => `await (async () => {${body}})().then(log, caught);`).join('\n'));
-  await expectSameTrace(process.execPath, file, 'full');
-});
-
-it('a program that replaces global classes has the same trace under a debugger', async () => {
-  const file = join(makeFolder(), 'stubs.mjs');
-  writeFileSync(
-    file,
-    `const originals = { Number, Proxy };
-    Number = Proxy = undefined;
-    await (async () => await 1)();
-    Object.assign(globalThis, originals);`,
-  );
   await expectSameTrace(process.execPath, file, 'full');
 });
 

@@ -1,7 +1,7 @@
 // The forms of TypeScript projects that `run` must execute like their own tool.
 
 import { byEffort } from '../../support/thorough.ts';
-import { type Files, hang } from './project.ts';
+import { type Files, hang, markedLine } from './project.ts';
 
 export interface Form {
   /** `tsc` compiles to `dist`, and Node.js runs that. */
@@ -267,3 +267,27 @@ import { five } from '@x/one';\nconsole.log(b, c, kind, five, typeof require.ext
     },
   },
 };
+
+/** `npm test` keeps a form for each way to choose the kind of module, and for each kind of decorators. */
+export const furtherForms = [
+  'a child process',
+  'CommonJS by tsconfig.json',
+  'decorators with metadata in ES modules',
+  'CommonJS with subpath imports',
+  'the target ES5 of a project that tsc only checks',
+  'class fields of an old target, in a referenced project',
+  'no "type", written for Node.js',
+  'ES modules that export the types of other files, with imports of the output folder',
+  'no "type", with enums and parameter properties',
+  'no "type", with a top-level await in an imported file',
+  'no "type", with a package whose names Node.js does not see, a cycle and import()',
+  'outdated output beside its source, JavaScript with exports, hoisted imports and the aliases of the entry point',
+  'constant enums of declaration files, in a strict script',
+  'classes for the target ES5, in a sloppy script',
+];
+
+/** What the program prints, with its own tool and with `run`. */
+export function stdoutOf({ output, files }: Form): string {
+  // The call that prints its position is on the line before the mark.
+  return `${output}\n${markedLine(files).replace(/\d+$/, (line) => String(Number(line) - 1))}\n`;
+}

@@ -7,7 +7,7 @@ import { isInPackage } from '../../../src/model/userCode.ts';
 import { headlineOf } from '../../../src/report/headline.ts';
 import { isWhole } from '../../../src/report/missing.ts';
 import { record } from '../support/record.ts';
-import { commandLine, run } from '../support/runs.ts';
+import { runCliHere } from '../support/runCliHere.ts';
 import { check, writeProject } from './project.ts';
 
 const node = process.execPath;
@@ -17,8 +17,8 @@ Promise.all([add(), add()]);`;
 
 it('every report first says that none of the files was instrumented', async () => {
   const cwd = writeProject({ 'node_modules/app/main.js': lostUpdate });
-  const { stderr } = await run(node, [commandLine, 'run', '--out', 'run.ctrace', 'node_modules/app/main.js'], { cwd });
-  const { stdout } = await run(node, [commandLine, 'check', 'run.ctrace'], { cwd });
+  const { stderr } = await runCliHere(cwd, 'run', '--out', 'run.ctrace', 'node_modules/app/main.js');
+  const { stdout } = await runCliHere(cwd, 'check', 'run.ctrace');
   const { trace } = loadTrace(`${cwd}/run.ctrace`);
   const { headline, missing } = createCheckReport(trace, null);
   for (const text of [stderr, stdout, headline, missing[0], headlineOf(trace, [], [])])

@@ -1,6 +1,5 @@
-// Writes small projects that use the pinned compilers and loaders, and reads the findings of their traces.
+// Writes small projects, and reads the findings of their traces.
 
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
@@ -8,13 +7,7 @@ import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { makeFolder, root } from '../support/runs.ts';
 
-export const tools = join(
-  execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), 'loaders'], { encoding: 'utf8' }),
-  'node_modules',
-);
 export const tsx = join(root, 'node_modules/tsx/dist/cli.mjs');
-export const tsNode = join(tools, 'ts-node/dist/bin.js');
-export const tsc = join(tools, 'typescript/bin/tsc');
 
 /** Contents by path. Objects are written as JSON. */
 export type Files = Readonly<Record<string, string | object>>;
@@ -29,19 +22,23 @@ async function stuck(ms: number): Promise<void> {
 stuck(1);
 `;
 
-/** The packages are installed in the parent folder, so that a project can have a node_modules of its own. */
-export function writeProject(files: Files, hasTools = true): string {
+/** `tools`: a node_modules folder. It is linked into the parent folder, so that a project can have one of its own. */
+export function writeProject(files: Files, tools?: string): string {
   // Wine has no junctions, so there the parent is beside the packages.
-  const isBeside = hasTools && process.env.WINEPREFIX !== undefined;
+  const isBeside = tools !== undefined && process.env.WINEPREFIX !== undefined;
   const parent = isBeside ? mkdtempSync(join(dirname(tools), 'test-')) : realpathSync(makeFolder());
   onTestFinished(() => rmSync(parent, { recursive: true, force: true }));
-  if (hasTools && !isBeside) symlinkSync(tools, join(parent, 'node_modules'), 'junction');
+  if (tools !== undefined && !isBeside) symlinkSync(tools, join(parent, 'node_modules'), 'junction');
+  return writeFiles(join(parent, 'project'), files);
+}
+
+export function writeFiles(folder: string, files: Files): string {
   for (const [name, content] of Object.entries(files)) {
-    const path = join(parent, 'project', name);
+    const path = join(folder, name);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, typeof content === 'string' ? content : JSON.stringify(content));
   }
-  return join(parent, 'project');
+  return folder;
 }
 
 /** `file:line` of the comment `// HERE`. */

@@ -2,7 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { record } from '../support/record.ts';
-import { commandLine, root, run } from '../support/runs.ts';
+import { runCliHere } from '../support/runCliHere.ts';
+import { root, run } from '../support/runs.ts';
 import { check, type Files, tracesIn, writeProject } from './project.ts';
 
 const node = process.execPath;
@@ -10,16 +11,6 @@ const stuck = 'async function stuck() { await new Promise(() => {}); } stuck();'
 
 /** The files, the arguments of `run`, and what is missing. */
 const cases: Readonly<Record<string, readonly [Files, readonly string[], ...RegExp[]]>> = {
-  'a script of node:vm': [
-    { 'app.js': `require('node:vm').runInThisContext('${stuck}', { filename: __dirname + '/plugin.js' });` },
-    ['app.js'],
-    /^Not instrumented: .*plugin\.js, because it runs through node:vm\.$/,
-  ],
-  'a data: URL': [
-    { 'app.mjs': `import(${JSON.stringify(`data:text/javascript,${encodeURIComponent(stuck)}`)});` },
-    ['app.mjs'],
-    /a module in a data: URL, because/,
-  ],
   'an entry point among the packages': [
     { 'node_modules/a/app.ts': stuck },
     ['node_modules/a/app.ts'],
@@ -27,11 +18,6 @@ const cases: Readonly<Record<string, readonly [Files, readonly string[], ...RegE
     /app\.ts, because it is in node_modules/,
   ],
   'the code of --eval': [{ 'app.js': '' }, ['--', node, '-e', stuck], /^Not instrumented: the code of --eval, because/],
-  'a function that declares an inner function twice': [
-    { 'app.js': '\nasync function twice() { function a() {} function a() {} await 1; } twice();' },
-    ['app.js'],
-    /^Not instrumented: twice at .*app\.js:2, because it declares/,
-  ],
   'syntax that only V8 knows': [
     { 'app.js': `%IsSmi(1); ${stuck}` },
     ['--', node, '--allow-natives-syntax', 'app.js'],
@@ -76,10 +62,20 @@ describe('the trace says what is missing', () => {
   });
 });
 
-it('the summary and check give no all-clear for a run with code that was not instrumented', async () => {
-  const cwd = writeProject(cases['a script of node:vm'][0]);
-  const { stderr } = await run(node, [commandLine, 'run', '--out', 'run.ctrace', 'app.js'], { cwd });
+it('the summary and check give no all-clear for a run with a doubled inner function, a script of node:vm and a data: URL', async () => {
+  const cwd = writeProject({
+    'app.js': `require('node:vm').runInThisContext('${stuck}', { filename: __dirname + '/plugin.js' });
+      async function twice() { function a() {} function a() {} await 1; } twice();
+      import(${JSON.stringify(`data:text/javascript,${encodeURIComponent(stuck)}`)});`,
+  });
+  const { stderr } = await runCliHere(cwd, 'run', '--no-heap-snapshot', '--out', 'run.ctrace', 'app.js');
+  expect(check(`${cwd}/run.ctrace`).missing).toEqual([
+    expect.stringMatching(/^Not instrumented: twice at .*app\.js:2, because it declares/),
+    expect.stringMatching(/^Not instrumented: .*plugin\.js, because it runs through node:vm\.$/),
+    expect.stringMatching(/a module in a data: URL, because/),
+  ]);
   expect(stderr).toMatch(/missing: Not instrumented:\s.*plugin\.js/s);
-  const { stdout } = await run(node, [commandLine, 'check', 'run.ctrace'], { cwd });
-  expect(stdout).toMatch(/No findings in the checked part.*Not instrumented:\s.*plugin\.js/s);
+  expect((await runCliHere(cwd, 'check', 'run.ctrace')).stdout).toMatch(
+    /No findings in the checked part.*Not instrumented:\s.*plugin\.js/s,
+  );
 });

@@ -1,15 +1,10 @@
-// Random and damaged traces. `npm run soak -- fuzz` reads many more of them.
-
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { fuzzedTrace } from '../../support/fuzz/fuzzedTrace.ts';
 import { LimitedReader } from '../../support/fuzz/limitedReader.ts';
 import { seed as runSeed } from '../../support/seed.ts';
 import { byEffort } from '../../support/thorough.ts';
-import { commandLine } from '../../unit/cli/commandLine.ts';
+import { recordSource } from '../support/record.ts';
 
 const program = `
 import { Worker } from 'node:worker_threads';
@@ -23,12 +18,11 @@ const seeds = Array.from({ length: byEffort(2, 36) }, (_, index) => runSeed + in
 const reader = new LimitedReader({ cpuMs: 10_000, mb: 1500 });
 let recorded: Uint8Array;
 
-beforeAll(() => {
-  const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-test-'));
-  writeFileSync(join(folder, 'app.mjs'), program);
-  execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs'], { cwd: folder });
-  recorded = readFileSync(join(folder, 'a.ctrace'));
-  rmSync(folder, { recursive: true });
+import { traceBytes } from '../../support/fuzz/traceBytes.ts';
+import { end, thread } from './rawThreads.ts';
+
+beforeAll(async () => {
+  recorded = readFileSync((await recordSource('app.mjs', program)).trace);
 });
 afterAll(() => reader.close());
 
@@ -37,4 +31,9 @@ it('every reader finishes random and damaged traces, with a result or a clear er
     const problems = await reader.read(fuzzedTrace(seed, [recorded], 20_000));
     expect(problems, `seed ${seed}`).toEqual([]);
   }
+});
+
+it('every reader finishes a trace with kinds that only a newer release knows', async () => {
+  const unknown = thread({}, [['mark', 1, 200, 'a'], ['span', 1, 99, 1, 1, 'a'], ['endpoint', 99, 'a'], ['write', 1, 1, 0, 5], end]);
+  expect(await reader.read(traceBytes([unknown]))).toEqual([]);
 });

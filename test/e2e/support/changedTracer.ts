@@ -2,14 +2,24 @@
 
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeFolder, root, run } from './runs.ts';
+import { runCliHere } from './runCliHere.ts';
+import { makeFolder, root } from './runs.ts';
 
-/** `change` gets the code of the bundle, in which the names of the source are kept. */
+let dist: string | undefined;
+
+/** `change` gets the code of the bundle, in which the names of the source are kept. Calls must not overlap. */
 export async function runWithChangedTracer(change, source) {
-  const [dist, cwd] = [join(makeFolder(), 'dist'), makeFolder()];
-  cpSync(join(root, 'dist'), dist, { recursive: true });
-  writeFileSync(join(dist, 'tracer.cjs'), change(readFileSync(join(dist, 'tracer.cjs'), 'utf8')));
+  // All runs share the copy, so that the code of the other bundles comes from the cache.
+  if (dist === undefined) {
+    dist = join(makeFolder(), 'dist');
+    cpSync(join(root, 'dist'), dist, { recursive: true });
+    cpSync(join(root, 'package.json'), join(dist, '../package.json'));
+  }
+  const cwd = makeFolder();
+  writeFileSync(join(dist, 'tracer.cjs'), change(readFileSync(join(root, 'dist/tracer.cjs'), 'utf8')));
   writeFileSync(join(cwd, 'app.cjs'), source);
-  const args = [join(dist, 'cli.cjs'), 'run', '--level', 'full', '--out', 'run.ctrace', 'app.cjs'];
-  return { ...(await run(process.execPath, args, { cwd })), trace: join(cwd, 'run.ctrace') };
+  return {
+    ...(await runCliHere({ cwd, dist }, 'run', '--level', 'full', '--out', 'run.ctrace', 'app.cjs')),
+    trace: join(cwd, 'run.ctrace'),
+  };
 }

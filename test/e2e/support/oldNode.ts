@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { mkdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import { cacheFolder } from '../../../src/host/files/cacheFolder.ts';
 import { findOnPath } from '../../../src/host/system/commands.ts';
 import { commandLine, type Ending, makeFolder } from './runs.ts';
 
@@ -42,6 +43,12 @@ export function makeMachine(): Machine {
       return join(cwd, path);
     },
   };
+}
+
+/** Gives the machine the cache of the tests. With an empty one, each process would compile its code again. */
+export function withWarmCache(machine: Machine): Machine {
+  machine.env.XDG_CACHE_HOME = dirname(cacheFolder(process.env, process.platform));
+  return machine;
 }
 
 export interface Session {

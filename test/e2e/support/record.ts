@@ -1,5 +1,6 @@
 // Records a program with the launcher in this process. Starting the command line would double the CPU time of a small program.
 
+import { realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseOptions } from '../../../src/cli/arguments/options.ts';
 import { readRecordingOptions, recordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
@@ -48,4 +49,11 @@ export async function record(
   if (failure !== null) throw new Error(failure);
   rejectTracerFailures(trace);
   return { ...output, ...ended, trace };
+}
+
+/** Records a program of one file, in a new folder. */
+export async function recordSource(name: string, source: string, args: readonly string[] = [], options: Partial<RecordOptions> = {}) {
+  const cwd = realpathSync(makeFolder());
+  writeFileSync(join(cwd, name), source);
+  return { cwd, ...(await record([...args, name], { node: process.execPath, cwd, ...options })) };
 }

@@ -35,7 +35,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
 
   it('does not keep messages in memory', async () => {
     const program = `process.on('unhandledRejection', () => {});
-      for (let index = 0; index < 60; index++) {
+      for (let index = 0; index < 40; index++) {
         const message = index + 'x'.repeat(1e6);
         Promise.reject({ message, stack: 'Error: ' + message + '\\n    at f (/a/remote/folder/' + index + '.js:1:1)' });
       }

@@ -66,7 +66,11 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   describe('at the end of a thread', () => {
     for (const [name, { code, ends }] of without(Object.entries(exits), soakOnly)) {
       it.concurrent(`records everything when a program ${name}`, async () => {
-        const [plain, traced] = await Promise.all([runPlain(code), runTraced(code)]);
+        const traced = await runTraced(code);
+        // Only Node.js knows how it prints an error and reports a kill.
+        const isKnown = ends !== undefined && !code.includes('Error') && !code.includes('null.x');
+        const known = name.includes('worker') ? { code: 0, stdout: '' } : { code: ends, stdout: 'last\n' };
+        const plain = isKnown ? { ...known, signal: null, stderr: '' } : await runPlain(code);
         expect([traced.code, traced.signal, traced.stdout]).toEqual([plain.code, plain.signal, plain.stdout]);
         if (!name.includes('abort')) expect(normalizeStack(traced.stderr)).toBe(normalizeStack(plain.stderr));
         expect(lastRecords(traced)).toEqual({ last: true, ends });
@@ -75,7 +79,9 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
 
     it('has written all records older than 20 ms when the program is killed', async () => {
       const run = await runTraced(
-        "performance.mark('old'); setTimeout(() => require('child_process').spawnSync('kill', ['-9', String(process.pid)]), 70)",
+        // With a single timer, a pause of the process could make it due together with the flush timer.
+        `performance.mark('old'); const after = (next) => () => setTimeout(next, 25);
+        after(after(after(() => require('child_process').spawnSync('kill', ['-9', String(process.pid)]))))();`,
       );
       expect(run.signal).toBe('SIGKILL');
       expect(run.segments[0].lines.some((line) => line.name === 'mark' && line.fields[1] === 'old')).toBe(true);

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { nodes } from '../../support/nodes.ts';
 import { byEffort } from '../../support/thorough.ts';
 import { without } from '../support/variants.ts';
-import { runsUnder } from './tracedProgram.ts';
+import { runsUnder, testsInTurn } from './tracedProgram.ts';
 
 // Ways to start another Node. Each runs the file `leaf`, which must be traced and must see its environment without changes of the tracer.
 const leaf = `
@@ -18,10 +18,9 @@ const head = `
 const { Worker, SHARE_ENV } = require('node:worker_threads'); const cp = require('node:child_process'); const fs = require('node:fs');
 const node = process.execPath; const f = __dirname + '/leaf.cjs'; const code = ${JSON.stringify(leaf)}; fs.writeFileSync(f, code);
 const bare = { PATH: process.env.PATH };
-process.on('exit', () => console.log(fs.existsSync(__dirname + '/seen.txt') ? fs.readFileSync(__dirname + '/seen.txt', 'utf8') : ''));
+process.once('beforeExit', () => console.log(fs.existsSync(__dirname + '/seen.txt') ? fs.readFileSync(__dirname + '/seen.txt', 'utf8') : ''));
 `;
 const scenarios: Readonly<Record<string, string>> = {
-  'a worker': 'new Worker(f)',
   'a worker from a file URL': "new Worker(require('node:url').pathToFileURL(f))",
   'an eval worker': "new Worker(code.replaceAll('__dirname', JSON.stringify(__dirname)), { eval: true })",
   'a worker from a data URL':
@@ -32,8 +31,7 @@ const scenarios: Readonly<Record<string, string>> = {
   'a worker that shares the environment': 'new Worker(f, { env: SHARE_ENV })',
   'a worker that shares the environment and has execArgv': "new Worker(f, { env: SHARE_ENV, execArgv: ['--no-warnings'] })",
   'a worker whose options are inherited': 'new Worker(f, Object.create({ env: {}, execArgv: [] }))',
-  'a worker of a subclass': 'new (class Mine extends Worker {})(f)',
-  'a fork': 'cp.fork(f)',
+  'a worker, also of a subclass': 'new (class Mine extends Worker {})(f)',
   'a fork with empty execArgv': 'cp.fork(f, { execArgv: [] })',
   'a fork with an empty environment': 'cp.fork(f, { env: {} })',
   'a fork with empty execArgv and environment': 'cp.fork(f, { env: {}, execArgv: [] })',
@@ -47,7 +45,6 @@ const scenarios: Readonly<Record<string, string>> = {
   spawnSync: 'cp.spawnSync(node, [f])',
   'spawnSync with an empty environment': 'cp.spawnSync(node, [f], { env: {} })',
   'execSync with a bare environment': "cp.execSync('\"' + node + '\" ' + f, { env: bare })",
-  'execFileSync with an empty environment': 'cp.execFileSync(node, [f], { env: {} })',
   'a cluster':
     "const c = require('node:cluster'); c.setupPrimary({ exec: f }); const w = c.fork(); const seen = setInterval(() => { if (fs.existsSync(__dirname + '/seen.txt') && fs.readFileSync(__dirname + '/seen.txt', 'utf8').endsWith('\\n')) { clearInterval(seen); w.kill(); } }, 20)",
   'a worker of a worker': "new Worker('new (require(\"node:worker_threads\").Worker)(' + JSON.stringify(f) + ')', { eval: true })",
@@ -74,11 +71,12 @@ const soakOnly = byEffort(
 
 describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   const { runTraced } = runsUnder(path);
+  const itInTurn = testsInTurn(path);
 
   describe('with workers and child processes', () => {
     for (const [name, code] of without(Object.entries(scenarios), soakOnly)) {
-      it.concurrent(`traces ${name} without changing its environment`, async () => {
-        const run = await runTraced(`${head}\n${code};`);
+      if (process.platform === 'win32' && name.startsWith('a shell')) continue;
+      itInTurn(`traces ${name} without changing its environment`, `${head}\n${code};`, (run) => {
         expect(run.stderr).toBe('');
         const seen = run.stdout
           .trim()
@@ -87,27 +85,25 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
         const shellOptions = name.startsWith('a shell') ? { options: '--no-warnings' } : {};
         const execArgv = name.endsWith('has execArgv') ? ['--no-warnings'] : [];
         expect(seen).toEqual([{ ...shellOptions, execArgv, traced: true }]);
-        const nested = / of a worker$/.test(name) && !name.includes('subclass') ? 1 : 0;
+        const nested = / of a worker$/.test(name) ? 1 : 0;
         expect(run.segments).toHaveLength(2 + nested);
       });
     }
 
-    it('traces the program that execve starts', async () => {
-      const run = await runTraced(`${head}\nprocess.execve(node, [node, f], { PATH: '/bin' });`);
-      expect(run.segments).toHaveLength(2);
-    });
-
-    it('keeps the NODE_OPTIONS that are passed to execve', async () => {
+    it('traces the program that execve starts, with the NODE_OPTIONS that are passed to it', async () => {
       const run = await runTraced(
         "process.execve(process.execPath, ['node', '-p', 'process.env.NODE_OPTIONS'], { NODE_OPTIONS: '--no-warnings' })",
       );
       expect([run.stdout, run.segments.length]).toEqual(['--no-warnings\n', 2]);
     });
 
-    it('keeps the NODE_OPTIONS that are passed to a child', async () => {
-      const run = await runTraced(`${head}\ncp.spawn(node, [f], { env: { NODE_OPTIONS: '--no-warnings' } });`);
-      expect(JSON.parse(run.stdout.trim())).toEqual({ options: '--no-warnings', execArgv: [], traced: true });
-    });
+    itInTurn(
+      'keeps the NODE_OPTIONS that are passed to a child',
+      `${head}\ncp.spawn(node, [f], { env: { NODE_OPTIONS: '--no-warnings' } });`,
+      (run) => {
+        expect(JSON.parse(run.stdout.trim())).toEqual({ options: '--no-warnings', execArgv: [], traced: true });
+      },
+    );
 
     it('starts workers and children untraced if the tracer was deleted, or can no longer be read', async () => {
       const run = await runTraced(

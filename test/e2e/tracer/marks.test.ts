@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { markKinds, spanKinds } from '../../../src/model/vocabulary.ts';
 import { nodes } from '../../support/nodes.ts';
-import { runsUnder, type TracedRun } from './tracedProgram.ts';
+import { runsUnder, type TracedRun, testsInTurn } from './tracedProgram.ts';
 
 function marks(run: TracedRun): string[] {
   return run.segments
@@ -56,23 +56,27 @@ const hostileErrors = `
 
 describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   const { runTraced } = runsUnder(path);
+  const itInTurn = testsInTurn(path, { env: { NODE_OPTIONS: '--expose-gc' }, contract: { origin: '0' } });
 
   describe('with marks', () => {
-    it('records each line of the console and the standard streams once', async () => {
-      const run = await runTraced(`
+    itInTurn(
+      'records each line of the console and the standard streams once',
+      `
       console.log('one %s', 1); console.error('two'); process.stdout.write('thr'); process.stdout.write('ee\\nfour\\nfi');
-      process.stderr.write(Buffer.from('six\\n')); console.log('x'.repeat(300)); process.stdout.write('ve\\n');`);
-      expect(marks(run)).toEqual([
-        'console: one 1',
-        'console: two',
-        'stdout: three',
-        'stdout: four',
-        'stderr: six',
-        `console: ${'x'.repeat(200)}`,
-        'stdout: five',
-      ]);
-      expect(run.stdout).toBe(`one 1\nthree\nfour\nfi${'x'.repeat(300)}\nve\n`);
-    });
+      process.stderr.write(Buffer.from('six\\n')); console.log('x'.repeat(300)); process.stdout.write('ve\\n');`,
+      (run) => {
+        expect(marks(run)).toEqual([
+          'console: one 1',
+          'console: two',
+          'stdout: three',
+          'stdout: four',
+          'stderr: six',
+          `console: ${'x'.repeat(200)}`,
+          'stdout: five',
+        ]);
+        expect(run.stdout).toBe(`one 1\nthree\nfour\nfi${'x'.repeat(300)}\nve\n`);
+      },
+    );
 
     it('keeps a `write` that the program has wrapped before it used stderr, and records its lines once', async () => {
       const run = await runTraced(`
@@ -82,22 +86,25 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
       expect(marks(run)).toEqual(['stdout: first', 'stderr: second', 'stdout: true']);
     });
 
-    it('records lines that are written to the file descriptors 1 and 2, as loggers do', async () => {
-      const run = await runTraced(`
+    itInTurn(
+      'records lines that are written to the file descriptors 1 and 2, as loggers do',
+      `
       const fs = require('node:fs'); fs.writeSync(1, 'by text\\n'); fs.writeSync(2, Buffer.from('no by bytes\\n'), 3);
       fs.writevSync(1, [Buffer.from('in '), Buffer.from('parts\\n')]); fs.writeFileSync(2, 'as a file\\n'); fs.writeSync(1, 'aGV4Cg==', null, 'base64');
-      fs.write(1, 'later\\n', () => fs.createWriteStream(null, { fd: 1, autoClose: false }).write('a stream\\n'));`);
-      expect(marks(run)).toEqual([
-        'stdout: by text',
-        'stderr: by bytes',
-        'stdout: in parts',
-        'stderr: as a file',
-        'stdout: hex',
-        'stdout: later',
-        'stdout: a stream',
-      ]);
-      expect(run.stdout).toBe('by text\nin parts\nhex\nlater\na stream\n');
-    });
+      fs.write(1, 'later\\n', () => fs.createWriteStream(null, { fd: 1, autoClose: false }).write('a stream\\n'));`,
+      (run) => {
+        expect(marks(run)).toEqual([
+          'stdout: by text',
+          'stderr: by bytes',
+          'stdout: in parts',
+          'stderr: as a file',
+          'stdout: hex',
+          'stdout: later',
+          'stdout: a stream',
+        ]);
+        expect(run.stdout).toBe('by text\nin parts\nhex\nlater\na stream\n');
+      },
+    );
 
     it('records each line once when stdout is a file', async () => {
       const run = await runTraced(`
@@ -112,58 +119,61 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
       ]);
     });
 
-    it('records no output when the launch contract disables it', async () => {
-      const run = await runTraced("console.log('one'); process.stdout.write('two\\n')", { contract: { recordsOutput: false } });
-      expect(marks(run)).toEqual([]);
-    });
-
-    it('records performance.mark and performance.measure with their details', async () => {
-      const run = await runTraced(`
+    itInTurn(
+      'records performance.mark and performance.measure with their details',
+      `
       performance.mark('a', { detail: { term: 4 } }); const s = performance.now(); while (performance.now() < s + 5);
-      performance.mark('b'); performance.measure('from a to b', 'a', 'b'); performance.mark('big', { detail: 1n });`);
-      expect(marks(run)).toEqual(['performance.mark: a {"term":4}', 'performance.mark: b', 'performance.mark: big']);
-      const measures = spans(run).filter((span) => span.kind !== 'gc');
-      expect(measures).toHaveLength(1);
-      const [measure] = measures;
-      expect([measure.kind, measure.text]).toEqual(['performance.measure', 'from a to b']);
-      expect(measure.ms).toBeGreaterThanOrEqual(5);
-      expect(measure.agoMs).toBeGreaterThanOrEqual(measure.ms);
-    });
+      performance.mark('b'); performance.measure('from a to b', 'a', 'b'); performance.mark('big', { detail: 1n });`,
+      (run) => {
+        expect(marks(run)).toEqual(['performance.mark: a {"term":4}', 'performance.mark: b', 'performance.mark: big']);
+        const measures = spans(run).filter((span) => span.kind !== 'gc' && span.kind !== 'stall');
+        expect(measures).toHaveLength(1);
+        const [measure] = measures;
+        expect([measure.kind, measure.text]).toEqual(['performance.measure', 'from a to b']);
+        expect(measure.ms).toBeGreaterThanOrEqual(5);
+        expect(measure.agoMs).toBeGreaterThanOrEqual(measure.ms);
+      },
+    );
 
-    it('records uncaught exceptions, including those that the program handles, and unhandled rejections', async () => {
-      const run = await runTraced(`
+    itInTurn(
+      'records uncaught exceptions, including those that the program handles, and unhandled rejections',
+      `
       process.on('uncaughtException', () => {}); setTimeout(() => { throw new TypeError('first'); }, 1);
-      setTimeout(() => Promise.reject(new RangeError('second')), 20);`);
-      expect(marks(run)).toEqual(['uncaughtException: TypeError: first', 'unhandledRejection: RangeError: second']);
-    });
+      process.once('uncaughtException', () => setTimeout(() => Promise.reject(new RangeError('second'))));`,
+      (run) => {
+        expect(marks(run)).toEqual(['uncaughtException: TypeError: first', 'unhandledRejection: RangeError: second']);
+      },
+    );
 
-    it('records an unhandled rejection for which the program has a listener, and calls the listener', async () => {
-      const run = await runTraced(
-        "process.on('unhandledRejection', (e) => console.log('got', e.message)); Promise.reject(new RangeError('mine'))",
-      );
-      expect(marks(run)).toEqual(['unhandledRejection: RangeError: mine', 'console: got mine']);
-      expect(run.code).toBe(0);
-    });
+    itInTurn(
+      'records an unhandled rejection for which the program has a listener, and calls the listener',
+      "process.on('unhandledRejection', (e) => console.log('got', e.message)); Promise.reject(new RangeError('mine'))",
+      (run) => {
+        expect(marks(run)).toEqual(['unhandledRejection: RangeError: mine', 'console: got mine']);
+        expect(run.code).toBe(0);
+      },
+    );
 
-    it('records a rejection once, however often the program has replaced and restored process.emit', async () => {
-      const run = await runTraced(`process.on('unhandledRejection', () => {});
+    itInTurn(
+      'records a rejection once, however often the program has replaced and restored process.emit',
+      `process.on('unhandledRejection', () => {});
         const replace = () => { const saved = process.emit; process.emit = function (...args) { return saved.apply(this, args); }; return saved; };
         for (let count = 0; count < 20_000; count++) process.emit = replace();
         replace();
-        Promise.reject('first'); Promise.reject('second');`);
-      expect(run.code).toBe(0);
-      expect(marks(run)).toEqual(['unhandledRejection: first', 'unhandledRejection: second']);
-    });
+        Promise.reject('first'); Promise.reject('second');`,
+      (run) => {
+        expect(run.code).toBe(0);
+        expect(marks(run)).toEqual(['unhandledRejection: first', 'unhandledRejection: second']);
+      },
+    );
 
     it('records the name and message of a DOMException', async () => {
       const run = await runTraced("Promise.reject(new DOMException('too late', 'TimeoutError'))");
       expect(marks(run)).toEqual(['unhandledRejection: TimeoutError: too late']);
     });
 
-    it('runs no code of the program to describe an error, and leaves its stack unformatted', async () => {
-      const { runPlain, runTraced } = runsUnder(path);
-      const plain = await runPlain(hostileErrors);
-      const run = await runTraced(hostileErrors);
+    itInTurn('runs no code of the program to describe an error, and leaves its stack unformatted', hostileErrors, async (run, runPlain) => {
+      const plain = await runPlain();
       expect(run.stdout).toBe(plain.stdout);
       expect(run.stdout).toContain('formatted changed\n');
       expect(marks(run).filter((mark) => !mark.startsWith('console'))).toEqual(
@@ -183,41 +193,39 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
       );
     });
 
-    it('records a signal for which the program has a listener', async () => {
-      const run = await runTraced(
+    if (process.platform !== 'win32')
+      itInTurn(
+        'records a signal for which the program has a listener',
         "process.on('SIGUSR2', () => clearInterval(i)); const i = setInterval(() => {}, 1e3); setTimeout(() => process.kill(process.pid, 'SIGUSR2'), 5)",
+        (run) => {
+          expect(marks(run)).toEqual(['signal: SIGUSR2']);
+        },
       );
-      expect(marks(run)).toEqual(['signal: SIGUSR2']);
-    });
   });
 
   describe('with spans', () => {
-    it('records a stall for a callback that blocked the event loop, and for one whose microtasks did', async () => {
-      const run = await runTraced(
-        `
+    itInTurn(
+      'records a stall for a callback that blocked the event loop, and for one whose microtasks did',
+      `
       const ran = []; const now = () => Number(process.hrtime.bigint()) / 1e6;
       const busy = () => { const s = now(); while (now() < s + 70); ran.push([s, now()]); };
       setTimeout(busy, 1); setTimeout(() => { Promise.resolve().then(busy); }, 100); setTimeout(() => {}, 300);
-      process.on('exit', () => console.log(JSON.stringify(ran)));`,
-        { contract: { origin: '0' } },
-      );
-      const ran = JSON.parse(run.stdout) as readonly (readonly [from: number, to: number])[];
-      // On a busy machine, there can be further stalls.
-      const stalls = spans(run).filter((span) => span.kind === 'stall');
-      const containing = ran.map(([from, to]) => stalls.filter(({ startMs, ms }) => startMs <= from && startMs + ms >= to - 0.1));
-      expect(containing.map((all) => all.length)).toEqual([1, 1]);
-      expect(containing[0]).not.toEqual(containing[1]);
+      process.once('beforeExit', () => console.log(JSON.stringify(ran)));`,
+      (run) => {
+        const ran = JSON.parse(run.stdout) as readonly (readonly [from: number, to: number])[];
+        // On a busy machine, there can be further stalls.
+        const stalls = spans(run).filter((span) => span.kind === 'stall');
+        const containing = ran.map(([from, to]) => stalls.filter(({ startMs, ms }) => startMs <= from && startMs + ms >= to - 0.1));
+        expect(containing.map((all) => all.length)).toEqual([1, 1]);
+        expect(containing[0]).not.toEqual(containing[1]);
+      },
+    );
+
+    itInTurn('records no stall while the event loop is idle', 'setTimeout(() => { gc(); setTimeout(() => {}, 2500); }, 1)', (run) => {
+      expect(spans(run).filter((span) => span.kind === 'stall' && span.ms > 2000)).toEqual([]);
     });
 
-    it('records no stall while the event loop is idle', async () => {
-      const run = await runTraced('setTimeout(() => { globalThis.gc?.(); setTimeout(() => {}, 1500); }, 1)', {
-        env: { NODE_OPTIONS: '--expose-gc' },
-      });
-      expect(spans(run).filter((span) => span.kind === 'stall' && span.ms > 1000)).toEqual([]);
-    });
-
-    it('records garbage collections', async () => {
-      const run = await runTraced('gc(); setTimeout(() => {}, 10)', { env: { NODE_OPTIONS: '--expose-gc' } });
+    itInTurn('records garbage collections', 'gc(); setTimeout(() => {}, 10)', (run) => {
       expect(spans(run).map((span) => [span.kind, span.text])).toContainEqual(['gc', 'major']);
     });
   });

@@ -8,7 +8,7 @@ import { rejectTracerFailures } from '../support/runs.ts';
 const failuresIn = (trace) =>
   Array.from(readFileSync(trace, 'latin1').matchAll(/Tracing of ([\w ]+) failed in this thread: TypeError: planted/g), ([, name]) => name);
 
-it.concurrent.each([
+it.each([
   ['the start', 'start(tracer); plant();'],
   ['a listener', 'return { ...start(tracer), afterActivity: plant, beforeEnd: plant };'],
 ])('an error in %s of each feature is in the trace', async (_, body) => {

@@ -1,14 +1,16 @@
 // Runs small programs with the built tracer, and reads their records.
 
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { it } from 'vitest';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { type LaunchContract, launchVariable, noLimits } from '../../../src/model/contract/launch.ts';
 import type { LevelOption } from '../../../src/model/contract/levels.ts';
 import { testManifest } from '../../support/recordStream.ts';
 import { type Line, readLines } from '../../unit/tracer/recordLines.ts';
+import { inTurn, lazily, separator, splitOutput } from '../support/inTurn.ts';
 import { root } from '../support/runs.ts';
 
 interface Segment {
@@ -62,14 +64,56 @@ export function runsUnder(node: string): Runs {
   };
 }
 
-async function run(node: string, source: string, options: TracedOptions, sharedPreload: string | undefined): Promise<TracedRun> {
+type Check = (traced: TracedRun, runPlain: () => Promise<TracedRun>) => unknown;
+
+/**
+ * Returns a function that defines a test of a program. All its programs run in one process, so none may end it. Each test gets its own
+ * part of the output and the records. A source that starts with `import` is an ES module.
+ */
+export function testsInTurn(node: string, options: TracedOptions = {}): (title: string, source: string, check: Check) => void {
+  const sources: string[] = [];
+  const runAll = async (preloadFile?: string) => splitRun(await run(node, sources, options, preloadFile), sources.length);
+  const [plain, traced] = [lazily(runAll), lazily(() => runAll(copyPreload()))];
+  return (title, source, check) => {
+    const at = sources.push(source) - 1;
+    it(title, async () => void (await check((await traced())[at], async () => (await plain())[at])));
+  };
+}
+
+function splitRun(whole: TracedRun, count: number): readonly TracedRun[] {
+  const [main = { file: '', lines: [] }, ...others] = whole.segments;
+  const separators = main.lines.flatMap(({ name, fields }, at) => (name === 'mark' && fields[1] === separator ? at : []));
+  return splitOutput(whole, count).map((output, turn) => {
+    // There is a separator for each stream.
+    const [from, to] = [separators[2 * turn + 1], separators[2 * turn + 2]];
+    const [fromNs, toNs] = [main.lines[from]?.timeNs, main.lines[to]?.timeNs ?? Infinity];
+    const startNs = ({ lines }: Segment) => lines.find(({ timeNs }) => timeNs > 0).timeNs;
+    const started = others.filter((segment) => fromNs <= startNs(segment) && startNs(segment) < toNs);
+    return { ...whole, ...output, segments: [{ ...main, lines: main.lines.slice(from + 1, to) }, ...started] };
+  });
+}
+
+function writeProgram(folder: string, source: string, file = /^\s*import /.test(source) ? 'program.mjs' : 'program.cjs'): string {
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, file), source);
+  return join(folder, file);
+}
+
+async function run(
+  node: string,
+  source: string | readonly string[],
+  options: TracedOptions,
+  sharedPreload: string | undefined,
+): Promise<TracedRun> {
   const folder = mkdtempSync(join(tmpdir(), 'tracer-run-'));
   const copiesTracer = sharedPreload !== undefined && options.copiesTracer === true;
   const preloadFile = copiesTracer ? join(folder, 'tracer/preload.cjs') : sharedPreload;
   try {
     if (copiesTracer) cpSync(built, join(folder, 'tracer'), { recursive: true });
-    const program = join(folder, options.file ?? 'program.cjs');
-    writeFileSync(program, source);
+    const program =
+      typeof source === 'string'
+        ? [writeProgram(folder, source, options.file)]
+        : [inTurn, ...source.map((each, at) => writeProgram(join(folder, `${at}`), each))];
     writeManifest(folder, testManifest);
     const environment: NodeJS.ProcessEnv = { ...process.env, ...options.env };
     if (preloadFile !== undefined) {
@@ -89,7 +133,7 @@ async function run(node: string, source: string, options: TracedOptions, sharedP
       environment[launchVariable] = JSON.stringify(contract);
       environment.NODE_OPTIONS = `${environment.NODE_OPTIONS ?? ''} --require=${JSON.stringify(preloadFile)}`.trim();
     }
-    const result = await runToEnd(node, [program, ...(options.args ?? [])], environment, folder);
+    const result = await runToEnd(node, [...program, ...(options.args ?? [])], environment, folder);
     return { ...result, segments: readSegments(folder) };
   } finally {
     rmSync(folder, { recursive: true, force: true });

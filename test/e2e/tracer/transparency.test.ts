@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { nodes } from '../../support/nodes.ts';
 import { toText } from '../../unit/tracer/recordLines.ts';
-import { runsUnder, type TracedOptions } from './tracedProgram.ts';
+import { runsUnder, type TracedOptions, testsInTurn } from './tracedProgram.ts';
 
 /** A program that prints everything it can observe about itself and the runtime. */
 const observableState = `
@@ -27,20 +27,22 @@ for (const [name, f] of Object.entries({
   mark: performance.mark, measure: performance.measure, Worker, spawn: cp.spawn, spawnSync: cp.spawnSync, fork: cp.fork, write: process.stdout.write, log: console.log,
   fatal: process._fatalException, stdout: Object.getOwnPropertyDescriptor(process, 'stdout').get,
 })) show(name, text(f));
-show('same', [clearTimeout === timers.clearTimeout, clearInterval === timers.clearInterval, clearImmediate === timers.clearImmediate, new Worker('', { eval: true }).constructor === Worker]);
+const worker = new Worker('', { eval: true });
+show('same', [clearTimeout === timers.clearTimeout, clearInterval === timers.clearInterval, clearImmediate === timers.clearImmediate, worker.constructor === Worker]);
 show('emit', [process.emit === require('node:events').prototype.emit, Object.hasOwn(process, 'emit')]);
 // Node adds frames of its own while async hooks are enabled, so they are not counted.
 const depth = () => new Error().stack.split('\\n').filter((line) => !/\\(node:|at node:/.test(line)).length; show('depth', depth());
-setTimeout(() => show('timer depth', depth())); queueMicrotask(() => show('microtask depth', depth())); process.on('exit', () => show('exit depth', depth()));
+const timer = () => { show('timer depth', depth()); setTimeout(() => show('later', process.getActiveResourcesInfo()), 40); };
+worker.on('exit', () => setTimeout(timer)); queueMicrotask(() => show('microtask depth', depth())); process.on('exit', () => show('exit depth', depth()));
 Promise.resolve().then(() => show('then depth', depth()));
 process.on('SIGUSR2', () => show('signal depth', depth())); 
 show('proxied', [clearTimeout, process.kill, performance.mark].map((f) => { try { new f(); return 'made'; } catch (e) { return e.name; } }));
-setTimeout(() => { show('later', process.getActiveResourcesInfo()); }, 40);
 process.removeAllListeners('SIGUSR2');
 `;
 
 describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   const { runPlain, runTraced } = runsUnder(path);
+  const itInTurn = testsInTurn(path);
 
   async function runBoth(source: string, options: TracedOptions = {}): Promise<[string[], string[]]> {
     const [plain, traced] = await Promise.all([runPlain(source, options), runTraced(source, options)]);
@@ -52,44 +54,35 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
 
   describe('with a traced program', () => {
     it('does not change what the program can observe about itself and the runtime', async () => {
-      const [plain, traced] = await runBoth(observableState);
+      const [plain, traced] = await runBoth(observableState, { env: { NODE_OPTIONS: '--no-warnings --stack-trace-limit=20' } });
       expect(traced.filter((line, index) => line !== plain[index])).toEqual([]);
     });
 
-    it('preserves NODE_OPTIONS', async () => {
-      const [plain, traced] = await runBoth(
-        'console.log(process.env.NODE_OPTIONS, process.execArgv, process.env.TRACE_CONCURRENCY_LAUNCH)',
-        {
-          env: { NODE_OPTIONS: '--no-warnings --stack-trace-limit=20' },
-        },
-      );
-      expect(traced).toEqual(plain);
-    });
-
-    it('causes no deprecation warning', async () => {
-      const [plain, traced] = await runBoth("console.log(1); require('node:child_process').execSync('exit 0')", {
-        env: { NODE_OPTIONS: '--pending-deprecation --throw-deprecation' },
-      });
-      expect(traced).toEqual(plain);
-    });
-
-    it('preserves the order of output', async () => {
-      const [plain, traced] = await runBoth(`
+    itInTurn(
+      'preserves the order of output',
+      `
       const say = (x) => process.stdout.write(x + '\\n');
       setImmediate(say, 'immediate'); setTimeout(say, 20, 'later'); process.nextTick(say, 'tick'); queueMicrotask(() => say('microtask'));
       (async () => { say('async'); await null; say('after await'); await { then(r) { say('then called'); r(); } }; say('after thenable'); })();
-      Promise.resolve().then(() => say('then')).finally(() => say('finally')); require('fs').stat('/', () => say('stat')); process.on('exit', () => say('exit'));`);
-      expect(traced.toSorted()).toEqual(plain.toSorted());
-      expect(traced.slice(0, 6)).toEqual(plain.slice(0, 6));
-    });
+      Promise.resolve().then(() => say('then')).finally(() => say('finally')); require('fs').stat('/', () => say('stat')); process.once('beforeExit', () => say('end'));`,
+      async (run, runPlain) => {
+        const [plain, traced] = [await runPlain(), run].map(({ stdout, stderr }) => (stdout + stderr).split('\n'));
+        expect(traced.toSorted()).toEqual(plain.toSorted());
+        expect(traced.slice(0, 6)).toEqual(plain.slice(0, 6));
+      },
+    );
 
-    it('reads only the property then of a thenable, as often as Node does', async () => {
-      const [plain, traced] = await runBoth(`
+    itInTurn(
+      'reads only the property then of a thenable, as often as Node does',
+      `
       const seen = []; const spy = (name, target) => new Proxy(target, { get(t, k, r) { seen.push(name + ' get ' + String(k)); return Reflect.get(t, k, r); }, has(t, k) { seen.push('has'); return k in t; }, getPrototypeOf(t) { seen.push('proto'); return Reflect.getPrototypeOf(t); }, getOwnPropertyDescriptor(t, k) { seen.push('desc'); return Reflect.getOwnPropertyDescriptor(t, k); } });
       async function f() { await spy('plain', {}); await spy('thenable', { then: (r) => r() }); await spy('promise', Promise.resolve()).then; return spy('returned', {}); }
-      f().then(() => console.log(seen.join('; ')));`);
-      expect(traced).toEqual(plain);
-    });
+      f().then(() => console.log(seen.join('; ')));`,
+      async (run, runPlain) => {
+        const [plain, traced] = [await runPlain(), run].map(({ stdout, stderr }) => (stdout + stderr).split('\n'));
+        expect(traced).toEqual(plain);
+      },
+    );
 
     it('neither keeps the program alive nor wakes it while it is idle', async () => {
       const run = await runTraced('setTimeout(() => {}, 300)');

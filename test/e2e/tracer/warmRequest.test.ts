@@ -16,6 +16,9 @@ features.push({ name: 'counts', start: ({ recorder }) => void Object.definePrope
 const source = `const { Worker, isMainThread, workerData } = require('node:worker_threads');
 if (isMainThread) {
   const counts = [];
+  const { nextTick } = process;
+  work.ticks = 0;
+  process.nextTick = (...args) => (work.ticks++, nextTick(...args));
   const { IncomingMessage, ServerResponse } = require('node:http');
   const useUpBudgets = () => Array.from({ length: 2100 }, () => new ServerResponse(new IncomingMessage()).req.destroy());
   const server = require('node:http').createServer(async (request, response) => {
@@ -44,11 +47,13 @@ it('a warm request takes a known number of wrapper calls, stacks and records', a
       .map((each, at) => each[key] - counts[at][key])
       .sort((a, b) => a - b)[50];
   expect(counts[0].stacks).toBeGreaterThan(0);
+  // Versions of Node.js differ in their ticks for a request.
+  const moreTicks = usual('ticks') - 7;
   expect({ wrappers: usual('wrappers'), stacks: usual('stacks'), records: usual('records') }).toEqual({
     // One of them is `write` of all sockets, because stdout is a pipe.
-    wrappers: 22,
+    wrappers: 22 + moreTicks,
     stacks: 0,
-    records: 40,
+    records: 40 + 3 * moreTicks,
   });
 });
 

@@ -5,12 +5,13 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { withCompileCache } from '../../support/compileCache.ts';
 import { nodes } from '../../support/nodes.ts';
+import { inTurn, splitOutput } from '../support/inTurn.ts';
 
 const fixture = (name: string): string => fileURLToPath(new URL(`../../fixtures/transform/${name}`, import.meta.url));
 const loader = new URL('./loadInstrumented.ts', import.meta.url).href;
 // A loader of any kind changes how Node starts a program, so the original program gets an empty one.
 const noLoader = 'data:text/javascript,';
-const tsx = fileURLToPath(import.meta.resolve('tsx/cli'));
+const tsx = import.meta.resolve('tsx');
 
 interface Outcome {
   readonly stdout: string;
@@ -28,26 +29,25 @@ function run(node: string, ...args: readonly string[]): Promise<Outcome> {
 }
 
 describe.each(nodes)('transform, under Node $version', ({ version, path }) => {
-  async function expectSame(name: string, plain: readonly string[]): Promise<Outcome> {
-    const [expected, instrumented] = await Promise.all([run(path, ...plain, fixture(name)), run(path, '--import', loader, fixture(name))]);
+  async function expectSame(names: readonly string[], plain: readonly string[]): Promise<Outcome> {
+    const args = [inTurn, ...names.map(fixture)];
+    const [expected, instrumented] = await Promise.all([run(path, ...plain, ...args), run(path, '--import', loader, ...args)]);
     expect(instrumented).toEqual(expected);
     return expected;
   }
 
-  it.each(['order.mjs', 'sloppy.cjs'])('preserves the output of %s', async (name) => {
-    const { stdout, code } = await expectSame(name, ['--import', noLoader]);
-    expect([stdout === '', code]).toEqual([false, 0]);
-  });
-
   // V8 supports `using` since Node 24.
   const isKnown = version !== '22';
-  it(isKnown ? 'preserves the output of using.mjs' : 'preserves the syntax error of using.mjs', async () => {
-    const { stdout, code, errors } = await expectSame('using.mjs', ['--import', noLoader]);
-    expect([stdout === '', code, errors]).toEqual(isKnown ? [false, 0, []] : [true, 1, ['SyntaxError']]);
+  it.each([
+    [['order.mjs', 'sloppy.cjs', ...(isKnown ? ['using.mjs'] : [])], 'Node', ['--import', noLoader]],
+    [['syntax.ts', 'assignment.cts', 'element.tsx'], 'tsx', ['--import', tsx]],
+  ])('preserves the output of %j, compared with %s', async (names, _tool, plain) => {
+    const { stdout, code, errors } = await expectSame(names, plain);
+    expect([splitOutput({ stdout, stderr: '' }, names.length).filter((each) => each.stdout === ''), code, errors]).toEqual([[], 0, []]);
   });
 
-  it.each(['syntax.ts', 'assignment.cts', 'element.tsx'])('preserves the output of %s, compared with tsx', async (name) => {
-    const { stdout, code } = await expectSame(name, [tsx]);
-    expect([stdout === '', code]).toEqual([false, 0]);
-  });
+  if (!isKnown)
+    it('preserves the syntax error of using.mjs', async () => {
+      expect(await expectSame(['using.mjs'], ['--import', noLoader])).toMatchObject({ code: 1, errors: ['SyntaxError'] });
+    });
 });

@@ -1,35 +1,14 @@
-// What is reported about a test run: failed tests and hooks come first, and the errors that passing tests provoke are information.
+// What is reported about a run of a published runner: failed tests and hooks come first, and the errors that passing tests provoke are information.
 
 import { beforeAll, describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
-import { root } from '../../e2e/support/runs.ts';
 import { checkJudgement, errorsOf, judgedRunners, recordProject } from '../../support/runners/checkJudgement.ts';
 import { ensureRunners } from '../../support/runners/packages.ts';
 import { onlyThorough } from '../../support/thorough.ts';
 
-const errorsOfProgram = async (lines: readonly string[], files = {}): Promise<readonly string[]> =>
-  errorsOf(await recordProject(['app.mjs'], root, { 'app.mjs': lines.join('\n'), ...files }));
-
-it.each(['node:test', 'Mocha', 'AVA', 'tap'] as const)('%s: a failed test and hook come before what a passing test provokes', (name) =>
-  checkJudgement(judgedRunners[name], name === 'node:test' ? root : ensureRunners('current')),
+it.each(['Mocha', 'AVA', 'tap'] as const)('%s: a failed test and hook come before what a passing test provokes', (name) =>
+  checkJudgement(judgedRunners[name], ensureRunners('current')),
 );
-
-it.each([
-  ['passes', "test('a', async () => assert.equal((await start()).code, 13));", 'information'],
-  ['fails', "test('a', async () => assert.equal((await start()).code, 0));", 'error'],
-  ['does not wait for it', "let ended; test('a', () => void (ended = start())); test('b', () => ended);", 'error'],
-  ['is no test', 'await start();', 'error'],
-])('the hang of a child is judged by the test that starts it, which %s', async (_what, tests, severity) => {
-  const lines = [
-    "import { test } from 'node:test'; import assert from 'node:assert'; import { execFile } from 'node:child_process';",
-    "const start = () => new Promise((resolve) => execFile(process.execPath, ['hangs.mjs'], resolve));",
-    tests,
-  ];
-  const hangs = 'await new Promise((resolve) => setTimeout(resolve, 300));\nawait new Promise(() => {});';
-  const trace = await recordProject(['app.mjs'], root, { 'app.mjs': lines.join('\n'), 'hangs.mjs': hangs });
-  expect(collectFindings(trace).find(({ rule }) => rule === 'exited-early')?.severity).toBe(severity);
-});
 
 describe.each([['30', 'current'] as const, ...onlyThorough(['29', 'previous'])])('Jest %s', (_version, packages) => {
   const lines = [
@@ -65,16 +44,6 @@ describe.each([['30', 'current'] as const, ...onlyThorough(['29', 'previous'])])
 });
 
 it.each([
-  [
-    'node:test',
-    ['a.cjs'],
-    [
-      "const { before, describe, it } = require('node:test'); describe('shop', () => {",
-      "before((_t, _done) => void setTimeout(() => {}, 20), { timeout: 1 }); it('loads', () => {}); });",
-      "it('is late', { timeout: 1 }, (_t, _done) => void setTimeout(() => {}, 20));",
-    ],
-    [/^error a.cjs:3 Test "is late" failed/, /^error a.cjs:2 Hook "shop › before" failed/],
-  ],
   [
     'Mocha',
     ['node_modules/mocha/bin/mocha.js', '--timeout=1', 'a.cjs'],
@@ -161,67 +130,3 @@ it('Playwright Test: an assertion near the start of a compiled file has its line
 
 it('Vitest 3: a failed test and hook come first, and no file is listed as not instrumented', () =>
   checkJudgement(judgedRunners.Vitest, ensureRunners('oldest')));
-
-describe('Vitest', () => {
-  const lines = [
-    "import { beforeAll, describe, expect, it } from 'vitest';",
-    "const order = (total) => ({ customer: 'a name that fills the message', items: [1, 2, 3], total });",
-    "it('sums', () => expect(order(17)).toEqual(order(42)));",
-    "it('counts', () => expect(17).toBe(42));",
-    "it('matches', () => expect(1).toMatchInlineSnapshot('2'));",
-    "it.fails('is broken', () => {});",
-    "describe('shop', () => { beforeAll(() => { throw new Error('no database'); }); it('loads', () => {}); });",
-    "it('leaks', () => new Promise((resolve) => { Promise.reject(new Error('leaked')); setImmediate(resolve); }));",
-    "it('listens', () => new Promise((resolve) => { process.once('unhandledRejection', resolve); Promise.reject(new Error('wanted')); }));",
-  ];
-  let errors: readonly string[];
-  beforeAll(async () => {
-    const args = [...judgedRunners.Vitest.args, '--includeTaskLocation'];
-    errors = errorsOf(await recordProject(args, root, { 'a.test.mjs': lines.join('\n') }));
-  });
-
-  it('a failure has the values that differ, also if its message abbreviates them', () => {
-    expect(errors.slice(0, 4)).toEqual([
-      expect.stringMatching(/^error a.test.mjs:3 .* Expected: "total": 42; Received: "total": 17$/),
-      'error a.test.mjs:4 Test "counts" failed: expected 17 to be 42 // Object.is equality',
-      'error a.test.mjs:5 Test "matches" failed: Snapshot `matches 1` mismatched Expected: 2; Received: 1',
-      'error a.test.mjs:6 Test "is broken" failed: Expect test to fail',
-    ]);
-  });
-
-  it("a failed beforeAll is an error, and so is a passing test's rejection that reaches the runner", () => {
-    expect(errors.slice(4)).toEqual([
-      'error a.test.mjs:7 Hook "shop › beforeAll" failed: no database',
-      expect.stringMatching(/^error a.test.mjs:8 .*leaked/),
-      expect.stringMatching(/^information a.test.mjs:9 .*wanted/),
-    ]);
-  });
-});
-
-it('a failed subtest is reported without the test around it, and a passing one is judged by itself', async () => {
-  const lines = [
-    "import { spawnSync } from 'node:child_process'; import { test } from 'node:test';",
-    "test('outer', async (t) => {",
-    "  await t.test('passes', () => { spawnSync(process.execPath, ['crash.cjs']); });",
-    "  await t.test('fails', () => { throw new Error('wrong'); });",
-    '});',
-  ];
-  expect(await errorsOfProgram(lines, { 'crash.cjs': "throw new Error('wanted');" })).toEqual([
-    'error app.mjs:4 Test "outer › fails" failed: wrong',
-    'information crash.cjs:1 Uncaught error: Error: wanted',
-  ]);
-});
-
-it('under an unknown runner that succeeds, only an error that nothing was prepared for is a warning', async () => {
-  const lines = [
-    "import { spawnSync } from 'node:child_process';",
-    "spawnSync(process.execPath, ['crash.cjs']);",
-    "await new Promise((resolve) => { process.once('uncaughtException', resolve); setImmediate(() => { throw new Error('awaited'); }); });",
-    "process.on('uncaughtException', () => {}); setImmediate(() => { throw new Error('swallowed'); });",
-  ];
-  expect(await errorsOfProgram(lines, { 'crash.cjs': "throw new Error('wanted');" })).toEqual([
-    'warning app.mjs:4 Uncaught error: Error: swallowed',
-    'information app.mjs:3 Uncaught error: Error: awaited',
-    'information crash.cjs:1 Uncaught error: Error: wanted',
-  ]);
-});

@@ -8,11 +8,12 @@ import { listAnnouncements, readAnnouncement } from '../../../src/host/auto/inbo
 import { adoptRun } from '../../../src/host/launch/adoptRun.ts';
 import { noLimits } from '../../../src/model/contract/launch.ts';
 import { withPreload } from '../../../src/model/contract/nodeOptions.ts';
-import { check, type Files, hang, markedLine, tools, tracesIn, tsNode, tsx, writeProject } from '../../e2e/projects/project.ts';
+import { check, type Files, hang, markedLine, tracesIn, tsx, writeProject } from '../../e2e/projects/project.ts';
 import { record } from '../../e2e/support/record.ts';
-import { commandLine, type Ending, makeFolder, root, run } from '../../e2e/support/runs.ts';
+import { type Ending, makeFolder, root, run } from '../../e2e/support/runs.ts';
 import { without } from '../../e2e/support/variants.ts';
 import { withCompileCache } from '../../support/compileCache.ts';
+import { tools, tsNode } from '../../support/loaders.ts';
 import { nodes } from '../../support/nodes.ts';
 import { byEffort, isThorough } from '../../support/thorough.ts';
 
@@ -108,68 +109,14 @@ const ways: Readonly<Record<string, Way>> = {
   },
 };
 
-it('the rules see through the imports and wrappers in the CommonJS of tsx', async () => {
-  const source = `import { setTimeout as sleep } from 'node:timers/promises';
-import { store } from './store';
-const isAdmin = async () => false;
-async function add() {
-  const seen = store.n;
-  await sleep(1);
-  store.n = seen + 1;
-}
-async function main() {
-  sleep(1);
-  await Promise.all([add(), add()]);
-}
-if (isAdmin()) main();
-import write from './orders.js';
-(async () => { write(); console.log('a'); })();`;
-  const cwd = writeProject({
-    'package.json': { type: 'commonjs' },
-    'store.ts': 'export const store = { n: 0 };',
-    'orders.ts': 'export default async function save() { await new Promise((done) => setTimeout(done)); }',
-    'app.ts': source,
-  });
-  const { findings, messages } = check((await record(['--', process.execPath, tsx, 'app.ts'], { node: process.execPath, cwd })).trace);
-  expect(findings.toSorted()).toEqual([
-    'not-awaited app.ts:10',
-    'not-awaited app.ts:13',
-    'not-awaited app.ts:15',
-    'read-await-write app.ts:7',
-  ]);
-  expect(messages).toContainEqual(expect.stringContaining('An update of store.n was lost'));
-  expect(messages).toContainEqual(expect.stringMatching(/^save\(\) is not awaited/));
-});
-
-it('after a switch from an old Node.js, a test runner that tries to import a file falls back to its loader', async () => {
-  const runner = "import('./app.ts').catch((error) => { console.log(error.code); require('./app.ts'); });";
-  const cwd = writeProject({ ...filesOf('commonjs'), 'runner.cjs': runner });
-  const env = { ...process.env, TRACE_CONCURRENCY_SWITCHED: commandLine };
-  const { stdout } = await run(
-    process.execPath,
-    [commandLine, 'run', '--no-heap-snapshot', '--', 'node', '-r', './own.cjs', 'runner.cjs'],
-    { cwd, env },
-  );
-  expect(stdout).toMatch(/^ERR_UNKNOWN_FILE_EXTENSION\n4\n/);
-});
-
 /** Further modes of loaders that have another case. */
 const soakOnly = byEffort(['@babel/register', 'ts-node with type checks', '@swc-node/register for ES modules', 'tsx for CommonJS'], []);
 
 describe.each(nodes)('under Node $version', ({ path: node }) => {
   const stuck = 'async function stuck() {\n  await new Promise(() => {}); // HERE\n}\nstuck();';
 
-  it.each([
-    ['that an asynchronous hook leaves to Node.js', ['--no-warnings', '--loader', 'data:text/javascript,', 'a.cjs']],
-    ['that the program compiles itself', ['compiles.cjs']],
-  ])('a CommonJS file %s is instrumented', async (_name, args) => {
-    const compiles = "const file = require.resolve('./a.cjs'); module._compile(require('fs').readFileSync(file, 'utf8'), file);";
-    const cwd = writeProject({ 'a.cjs': stuck, 'compiles.cjs': compiles });
-    expect(check((await record(['--', node, ...args], { node, cwd })).trace).findings).toEqual(['never-settled a.cjs:2']);
-  });
-
   it('a CommonJS file that Node.js strips although ts-node is its loader is instrumented', async () => {
-    const cwd = writeProject({ ...filesOf('module'), 'a.cts': stuck });
+    const cwd = writeProject({ ...filesOf('module'), 'a.cts': stuck }, tools);
     const { trace } = await record(['--', node, tsNode, '--esm', '--transpileOnly', 'a.cts'], { node, cwd });
     expect(check(trace).findings).toEqual(['never-settled a.cts:2']);
   });
@@ -178,18 +125,9 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     ['module', ['--esm'], 'ERR_MODULE_NOT_FOUND'],
     ['commonjs', [], 'MODULE_NOT_FOUND'],
   ] as const)('an import that ts-node does not resolve still fails, in the format %s', async (type, options, code) => {
-    const cwd = writeProject({ ...filesOf(type), 'a.ts': "import './b.cjs';", 'b.cts': '' });
+    const cwd = writeProject({ ...filesOf(type), 'a.ts': "import './b.cjs';", 'b.cts': '' }, tools);
     const { stderr } = await record(['--', node, tsNode, ...options, '--transpileOnly', 'a.ts'], { node, cwd });
     expect(stderr).toContain(`code: '${code}'`);
-  });
-
-  it('an import that Node.js refuses still fails if the program has a loader to fall back to', async () => {
-    const runner = "import('./app.ts').catch((error) => { console.log(error.code); require('./app.ts'); });";
-    const cwd = writeProject({ ...filesOf('commonjs'), 'package.json': {}, 'runner.cjs': runner });
-    const args = ['--no-warnings', '-r', './own.cjs', 'runner.cjs'];
-    const { stdout } = await record(['--', node, ...args], { node, cwd });
-    expect(stdout).toMatch(/^ERR_MODULE_NOT_FOUND\n/);
-    expect(stdout).toBe((await run(node, args, { cwd })).stdout);
   });
 
   const cases = Object.entries(loaders).map(([name, loader], index) => {
@@ -202,7 +140,7 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     async ({ loader, ways: names }) => {
       const [type, args, output, lack] = loader;
       const files = filesOf(type);
-      const cwd = writeProject(files);
+      const cwd = writeProject(files, tools);
       const alone = await run(node, args, { cwd, env: withCompileCache });
       expect(alone).toEqual({ stdout: expect.stringContaining(output), stderr: '', code: 0, signal: null });
       for (const name of names) {

@@ -1,4 +1,4 @@
-// options: --disallow-code-generation-from-strings
+// options: --disallow-code-generation-from-strings --disable-proto=delete
 import { Worker } from 'node:worker_threads';
 
 async function work() { await null; try { console.log(new Function('return 1')()); } catch (error) { console.log(error.stack); } throw new Error('worked'); }

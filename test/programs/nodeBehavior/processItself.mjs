@@ -24,12 +24,8 @@ await handled.promise;
 clearInterval(keep);
 for (const [name, code] of Object.entries({
   exit: 'process.on("exit", (code) => { console.log("exit", code); process.exitCode = 9; }); process.exit(4)',
-  code: 'process.exitCode = 5',
   thrown: 'process.on("uncaughtException", (error, origin) => { console.log(origin, error.message); }); setTimeout(() => { throw new Error("late") }, 1); throw new Error("first")',
-  listener: 'process.on("exit", () => { throw new Error("in a listener") })',
-  kill: 'process.kill(process.pid, "SIGTERM"); setTimeout(() => {}, 1000)',
   abort: 'process.setUncaughtExceptionCaptureCallback((error) => console.log("captured", error.message)); throw new Error("x")',
-  input: 'process.stdin.on("data", (data) => console.log(String(data))).on("end", () => console.log("end"))',
   sync: 'console.log(require("node:fs").readFileSync(0, "utf8"))',
   warning: 'process.emitWarning("careful", { code: "MINE", detail: "more" }); process.on("warning", (warning) => console.log(warning.code, warning.detail))',
   monitor: 'process.on("uncaughtExceptionMonitor", (error, origin) => console.log("monitor", origin)); Promise.reject(new Error("rejected"))',

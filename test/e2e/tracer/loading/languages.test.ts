@@ -2,38 +2,34 @@
 
 import { mkdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { nodes } from '../../../support/nodes.ts';
 import { onlyThorough } from '../../../support/thorough.ts';
-import { type Bundles, buildBundles, type Outcome, type Program, type Report, run, writeProgram } from './programs.ts';
+import { lazily, splitOutput } from '../../support/inTurn.ts';
+import { joinPrograms, run, sharedBundles, writeProgram } from './programs.ts';
 
 const repository = join(import.meta.dirname, '../../../..');
 
-let bundles: Bundles;
-beforeAll(() => {
-  bundles = buildBundles();
-});
-afterAll(() => bundles.remove());
-
-interface Request {
-  readonly files: Program;
-  readonly args: readonly string[];
-}
-
-async function runInstrumented(node: string, { files, args }: Request): Promise<Outcome & { readonly report: Report }> {
-  const folder = writeProgram(files);
-  try {
-    const { report, stdout, stderr, status } = await run({ node, folder, args, bundles });
-    const relative = (text: string): string => text.replaceAll(realpathSync(folder), '<folder>').replaceAll('\\', '/');
-    return {
-      status,
-      stdout: relative(stdout),
-      stderr: relative(stderr),
-      report: JSON.parse(JSON.stringify(report), (_, value) => (typeof value === 'string' ? relative(value) : value)),
-    };
-  } finally {
+/** Returns a function that defines a test of a program. All its programs run in one process. */
+function testsInTurn(node: string) {
+  const programs = [];
+  const runAll = lazily(async () => {
+    const { files, args } = joinPrograms(programs);
+    const folder = realpathSync(writeProgram(files));
+    const { report, ...outcome } = await run({ node, folder, args, bundles: sharedBundles() });
     rmSync(folder, { recursive: true });
-  }
+    return splitOutput(outcome, programs.length).map(({ stdout, stderr }, at) => {
+      const relative = (text: string): string => text.replaceAll(join(folder, `${at}`), '<folder>').replaceAll('\\', '/');
+      const sources = report.sources
+        .map(({ path, sites }) => ({ path: relative(path), sites }))
+        .filter(({ path }) => path.startsWith('<folder>/'));
+      return { stdout: relative(stdout), stderr: relative(stderr), report: { ...report, sources } };
+    });
+  });
+  return (title: string, program, check) => {
+    const at = programs.push(program) - 1;
+    it(title, async () => check((await runAll())[at]));
+  };
 }
 
 const react = `export const createElement = (type, props, ...children) => [type, props, ...children];\nexport const Fragment = 'fragment';\n`;
@@ -58,24 +54,28 @@ new Service().fetch(1).then(console.log);
 `;
 
 describe.each(nodes)('the module loader, under Node $version', ({ path: node }) => {
-  it('runs .tsx and .jsx files as entry point, import and require', async () => {
-    const { stdout, stderr } = await runInstrumented(node, {
+  const itInTurn = testsInTurn(node);
+
+  itInTurn(
+    'runs .tsx and .jsx files',
+    {
       files: {
         'package.json': '{"type":"module"}',
         'react.mjs': react,
         'a.tsx': `import * as React from './react.mjs';\nimport { B } from './b.jsx';\nenum Size { Big = 2 }\nasync function A(x: number) { await null; return <><B n={x}>text</B><i/></>; }\nconsole.log(JSON.stringify(await A(Size.Big)));\n`,
         'b.jsx': `import * as React from './react.mjs';\nexport async function B() { await null; return <b/>; }\nB.toJSON = () => 'B';\n`,
-        'c.cjs': `const { C } = require('./d.jsx'); C().then((x) => console.log(JSON.stringify(x)));\n`,
-        'd.jsx': '',
       },
       args: ['a.tsx'],
-    });
-    expect(stderr).toBe('');
-    expect(stdout).toBe('["fragment",null,["B",{"n":2},"text"],["i",null]]\n');
-  });
+    },
+    ({ stdout, stderr }) => {
+      expect(stderr).toBe('');
+      expect(stdout).toBe('["fragment",null,["B",{"n":2},"text"],["i",null]]\n');
+    },
+  );
 
-  it('uses the JSX runtime from tsconfig.json', async () => {
-    const { stdout, stderr } = await runInstrumented(node, {
+  itInTurn(
+    'uses the JSX runtime from tsconfig.json',
+    {
       files: {
         'package.json': '{"type":"commonjs"}',
         'tsconfig.json': '{"extends":"./base.json"}',
@@ -86,46 +86,57 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
         'b.tsx': `exports.B = async (n: number) => { await null; return <b n={n}/>; };\n`,
       },
       args: ['a.cjs'],
-    });
-    expect(stderr.replace(/.*ExperimentalWarning.*\n.*\n/, '')).toBe('');
-    expect(stdout).toBe('["b",{"n":1}]\n');
-  });
+    },
+    ({ stdout, stderr }) => {
+      expect(stderr.replace(/.*ExperimentalWarning.*\n.*\n/, '')).toBe('');
+      expect(stdout).toBe('["b",{"n":1}]\n');
+    },
+  );
 
-  it('keeps the source location of an error in a .tsx file', async () => {
-    const { stdout } = await runInstrumented(node, {
+  itInTurn(
+    'keeps the source location of an error in a .tsx file',
+    {
       files: {
         'a.tsx': `const React = { createElement: (...all: unknown[]) => all };\nasync function A(x: number) { const e = <p>{x}</p>; await null; throw new Error(String(e.length)); }\nA(1).catch((error) => console.log(error.stack.split('\\n')[1]));\nexport {};\n`,
       },
       args: ['a.tsx'],
-    });
-    expect(stdout).toBe('    at A (<folder>/a.tsx:2:71)\n');
-  });
+    },
+    ({ stdout }) => {
+      expect(stdout).toBe('    at A (<folder>/a.tsx:2:71)\n');
+    },
+  );
 
-  it('compiles standard decorators', async () => {
-    const { stdout, stderr } = await runInstrumented(node, { files: { 'a.mts': decorated }, args: ['a.mts'] });
+  itInTurn('compiles standard decorators', { files: { 'a.mts': decorated }, args: ['a.mts'] }, ({ stdout, stderr }) => {
     expect(stderr).toBe('');
     expect(stdout).toBe("[ 'fetch' ] 1\n    at Service.fetch (<folder>/a.mts:5:74)\n");
   });
 
-  it('supports experimentalDecorators', async () => {
-    const { stdout, stderr, report } = await runInstrumented(node, {
+  itInTurn(
+    'supports experimentalDecorators',
+    {
       files: { 'a.cts': legacy, 'tsconfig.json': '{"compilerOptions":{"experimentalDecorators":true}}' },
       args: ['a.cts'],
-    });
-    expect({ stderr, notes: report.notes }).toEqual({ stderr: '', notes: [] });
-    expect(stdout).toBe('object fetch\n1\n');
-  });
+    },
+    ({ stdout, stderr, report }) => {
+      expect({ stderr, notes: report.notes }).toEqual({ stderr: '', notes: [] });
+      expect(stdout).toBe('object fetch\n1\n');
+    },
+  );
 
-  it.each(['a.mjs', ...onlyThorough('a.mts')])('compiles %s, whose only special syntax is a decorator', async (file) => {
-    const { stdout, stderr } = await runInstrumented(node, {
-      files: {
-        [file]: `const name = (value, context) => console.log(context.kind, typeof value);\n@name\nclass Empty {}\nexport { Empty };\n`,
+  for (const file of ['a.mjs', ...onlyThorough('a.mts')])
+    itInTurn(
+      `compiles ${file}, whose only special syntax is a decorator`,
+      {
+        files: {
+          [file]: `const name = (value, context) => console.log(context.kind, typeof value);\n@name\nclass Empty {}\nexport { Empty };\n`,
+        },
+        args: [file],
       },
-      args: [file],
-    });
-    expect(stderr).toBe('');
-    expect(stdout).toBe('class function\n');
-  });
+      ({ stdout, stderr }) => {
+        expect(stderr).toBe('');
+        expect(stdout).toBe('class function\n');
+      },
+    );
 
   it.each(['a.ts', ...onlyThorough('a.mts')])('works together with tsx: %s', async (entry) => {
     const program = `import { b } from './b.ts';\nenum E { X = 1 }\nasync function f(x: number): Promise<number> { await b(x); throw new Error('boom' + E.X); }\nf(1).catch((e: Error) => { console.log(e.stack, f.toString()); return f(2); });\n`;
@@ -137,7 +148,7 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
     }
     const args = ['--require', './node_modules/tsx/dist/preflight.cjs', '--import', './node_modules/tsx/dist/loader.mjs', entry];
     const plain = await run({ node, folder, args });
-    const { report, ...instrumented } = await run({ node, folder, args, bundles });
+    const { report, ...instrumented } = await run({ node, folder, args, bundles: sharedBundles() });
     rmSync(folder, { recursive: true });
     expect(instrumented).toEqual({ stdout: plain.stdout, stderr: plain.stderr, status: 1 });
     expect(report.sources[0].sites.map(({ name, line, column }) => [name, line, column])).toEqual([
@@ -147,8 +158,9 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
     ]);
   });
 
-  it('resolves imports as TypeScript does when Node cannot', async () => {
-    const { stdout, stderr } = await runInstrumented(node, {
+  itInTurn(
+    'resolves imports as TypeScript does when Node cannot',
+    {
       files: {
         'package.json': '{"type":"module"}',
         'tsconfig.json': '{"compilerOptions":{"paths":{"@app/*":["./src/*"],"#one":["./src/b.ts"]}}}',
@@ -162,26 +174,30 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
         'src/h.cts': 'exports.h = 4 as number;\n',
       },
       args: ['a.ts'],
-    });
-    expect(stderr.replace(/.*ExperimentalWarning.*\n.*\n/, '')).toBe('');
-    expect(stdout).toBe('1 2 3 44 1 1\n');
-  });
+    },
+    ({ stdout, stderr }) => {
+      expect(stderr.replace(/.*ExperimentalWarning.*\n.*\n/, '')).toBe('');
+      expect(stdout).toBe('1 2 3 44 1 1\n');
+    },
+  );
 
-  it('records the sites of a compiled file at the locations in its source map', async () => {
-    const map = { version: 3, sources: ['../src/one.ts', '../src/two.ts'], names: [], mappings: 'AAGA;ACOA' };
-    const { report, stdout } = await runInstrumented(node, {
+  itInTurn(
+    'records the sites of a compiled file at the locations in its source map',
+    {
       files: {
         'dist/a.js': `async function f() { return 1 }\nasync function g() { return 2 }\n//# sourceMappingURL=a.js.map\n`,
-        'dist/a.js.map': JSON.stringify(map),
+        'dist/a.js.map': JSON.stringify({ version: 3, sources: ['../src/one.ts', '../src/two.ts'], names: [], mappings: 'AAGA;ACOA' }),
       },
       args: ['dist/a.js'],
-    });
-    expect(stdout).toBe('');
-    expect(report.sources.map(({ path, sites }) => [path, sites.map(({ name, line, column }) => `${name} ${line}:${column}`)])).toEqual([
-      ['<folder>/src/one.ts', ['f 4:1']],
-      ['<folder>/src/two.ts', ['g 11:1']],
-    ]);
-  });
+    },
+    ({ report, stdout }) => {
+      expect(stdout).toBe('');
+      expect(report.sources.map(({ path, sites }) => [path, sites.map(({ name, line, column }) => `${name} ${line}:${column}`)])).toEqual([
+        ['<folder>/src/one.ts', ['f 4:1']],
+        ['<folder>/src/two.ts', ['g 11:1']],
+      ]);
+    },
+  );
 
   it('instruments a linked package of the workspace, but no package in node_modules', async () => {
     const folder = writeProgram({
@@ -192,7 +208,7 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
       'linked/package.json': '{"exports":"./index.mjs"}',
     });
     symlinkSync(join(folder, 'linked'), join(folder, 'app/node_modules/linked'), 'junction');
-    const { stdout, report } = await run({ node, folder, args: ['app/a.mjs'], bundles });
+    const { stdout, report } = await run({ node, folder, args: ['app/a.mjs'], bundles: sharedBundles() });
     rmSync(folder, { recursive: true });
     expect(stdout).toBe('1 2\n');
     expect(report.sources.map(({ path }) => path.slice(folder.length).replaceAll('\\', '/')).sort()).toEqual([

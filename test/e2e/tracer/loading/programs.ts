@@ -1,20 +1,23 @@
 // Runs small programs with and without the module loader of the tracer.
 
 import { execFile } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { buildSync } from 'esbuild';
+import { inTurn, lazily } from '../../support/inTurn.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 
 export interface Bundles {
   readonly folder: string;
   readonly preload: string;
-  remove(): void;
 }
 
-export function buildBundles(): Bundles {
+/** The folder is also the cache, so only the first program compiles the bundles. */
+export const sharedBundles = lazily(buildBundles);
+
+function buildBundles(): Bundles {
   const folder = mkdtempSync(join(tmpdir(), 'loading-bundles-'));
   buildSync({
     absWorkingDir: root,
@@ -27,7 +30,7 @@ export function buildBundles(): Bundles {
     minify: true,
   });
   for (const name of ['transform.cjs', 'resolve.cjs', 'compile.cjs']) copyFileSync(join(root, 'dist', name), join(folder, name));
-  return { folder, preload: join(folder, 'preload.cjs'), remove: () => rmSync(folder, { recursive: true }) };
+  return { folder, preload: join(folder, 'preload.cjs') };
 }
 
 /** Contents by file name. */
@@ -40,6 +43,12 @@ export function writeProgram(files: Program): string {
     writeFileSync(join(folder, name), text);
   }
   return folder;
+}
+
+/** Joins programs, each in a folder of its own, into one that runs them in turn. Their only argument is their entry point. */
+export function joinPrograms(programs): { readonly files: Program; readonly args: readonly string[] } {
+  const files = programs.flatMap((program, at) => Object.entries(program.files).map(([name, text]) => [`${at}/${name}`, text]));
+  return { files: Object.fromEntries(files), args: [inTurn, ...programs.map(({ args }, at) => `${at}/${args[0]}`)] };
 }
 
 export interface Outcome {

@@ -1,47 +1,13 @@
 // Programs that must have the same output and exit code with the module loader as without it.
 
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { nodes } from '../../../support/nodes.ts';
 import { byEffort, isThorough } from '../../../support/thorough.ts';
+import { splitOutput } from '../../support/inTurn.ts';
 import { without } from '../../support/variants.ts';
-import { type Bundles, buildBundles, type Outcome, type RunRequest, run, writeProgram } from './programs.ts';
+import { joinPrograms, sharedBundles } from './programs.ts';
+import { expectSameOutput, furtherCases } from './sameOutput.ts';
 import { cases } from './transparencyCases.ts';
-
-const emptyHook = join(import.meta.dirname, '../../../fixtures/tracer/emptyLoadHook.cjs');
-
-interface VersionDifference {
-  readonly does: string;
-  expected(plain: PlainRun): Promise<Outcome>;
-}
-
-/** Programs that behave differently on one Node version, with the outcome to expect there. */
-const versionDifferences: Readonly<Record<string, Readonly<Record<string, VersionDifference>>>> = {
-  '22': {
-    // With any load hook, Node 22 links CommonJS modules differently and gives a shorter error for a missing export.
-    'an import of a missing export': {
-      does: 'as with any load hook',
-      expected: ({ args, ...plain }) => runPlain({ ...plain, args: ['--require', emptyHook, ...args] }),
-    },
-    // Node 22 reads the source from disk again, at the column in the instrumented code. The tracer cannot correct that.
-    'an assertion error that quotes the source': {
-      does: 'as without the tracer, except for the quoted source',
-      async expected(plain) {
-        const { stdout, ...rest } = await runPlain(plain);
-        expect(stdout).toContain('assert(await is(false))');
-        return { ...rest, stdout: stdout.replace('assert(await is(false))', 'f()') };
-      },
-    },
-  },
-};
-
-type PlainRun = Pick<RunRequest, 'node' | 'folder' | 'args'>;
-
-async function runPlain(request: PlainRun): Promise<Outcome> {
-  const { report: _report, ...outcome } = await run(request);
-  return outcome;
-}
 
 /** Further examples of what the other cases check. */
 const soakOnly = byEffort(
@@ -70,40 +36,45 @@ const soakOnly = byEffort(
   [],
 );
 
-/** `npm test` runs these a second time, from the cache. The soak test does that for all cases. */
-const withWarmCache = [
+/** These need no options and don't end their process, so they share one. */
+const harmless = [
   'an ES module with awaits',
+  'CommonJS with awaits',
+  'a .js file that is an ES module by its syntax',
+  'TypeScript as ES module',
   'TypeScript as CommonJS',
+  'an error stack of async functions',
   'an error stack in TypeScript',
-  'a fatal rejection',
+  'a missing module',
+  'CommonJS imported by an ES module',
+  'an ES module required',
+  'valid and invalid JSON files',
   'toString of many kinds of functions',
-  'source maps with --enable-source-maps',
-  'a .js file that is an ES module only by its await',
+  'an inspection of patched built-in functions',
+  'a custom Error.prepareStackTrace',
+  'an error from a worker',
+  'a hashbang and a directive',
+  'a query in the specifier',
+  'a package path that is not exported',
+  'captureStackTrace with a custom stackTraceLimit',
 ];
 
-let bundles: Bundles;
-beforeAll(() => {
-  bundles = buildBundles();
-});
-afterAll(() => bundles.remove());
+/** `npm test` runs these a second time, from the cache. The soak test does that for all cases. */
+const withWarmCache = ['source maps with --enable-source-maps', 'a .js file that is an ES module only by its await'];
 
-describe.each(nodes)('the module loader, under Node $version', ({ version, path: node }) => {
-  const programs = without(Object.entries(cases), soakOnly).map(([name, program]) => {
-    const { does = 'as without the tracer', expected = runPlain } = versionDifferences[version]?.[name] ?? {};
-    return { name, does, expected, ...program };
+describe.each(nodes)('the module loader, under Node $version', (node) => {
+  it('runs the programs that succeed as without the tracer, also from the cache', async () => {
+    const outcome = await expectSameOutput(
+      node,
+      sharedBundles(),
+      'harmless',
+      ['cold', 'warm'],
+      joinPrograms(harmless.map((name) => cases[name])),
+    );
+    expect(splitOutput(outcome, harmless.length).filter(({ stdout }) => stdout === '')).toEqual([]);
   });
 
-  it.concurrent.each(programs)('runs $name $does', async ({ name, files, args, expected }) => {
-    const folder = writeProgram(files);
-    try {
-      const outcome = await expected({ node, folder, args });
-      for (const pass of isThorough || withWarmCache.includes(name) ? ['cold', 'warm'] : ['cold']) {
-        const { report, ...instrumented } = await run({ node, folder, args, bundles });
-        expect({ pass, ...instrumented }).toEqual({ pass, ...outcome });
-        expect(report.notes).toEqual([]);
-      }
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+  it.each(without(Object.keys(cases), [...soakOnly, ...harmless, ...furtherCases]))('runs %s as without the tracer', async (name) => {
+    await expectSameOutput(node, sharedBundles(), name, isThorough || withWarmCache.includes(name) ? ['cold', 'warm'] : ['cold']);
   });
 });

@@ -2,24 +2,23 @@
 
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../../../support/nodes.ts';
-import { runsUnder } from '../tracedProgram.ts';
+import { runsUnder, testsInTurn } from '../tracedProgram.ts';
+
+function expectSame(traced, plain) {
+  const comparable = ({ stdout, stderr, code }) => `${stdout}\n${stderr}\n${code}`.replaceAll(/tracer-run-\w+/g, 'folder');
+  expect(comparable(traced)).toBe(comparable(plain));
+  expect(plain.stdout).not.toBe('');
+}
 
 describe.each(nodes)('the patches for messages, under Node $version', ({ path }) => {
   const { runPlain, runTraced } = runsUnder(path);
 
-  /** Expects the same output and exit code with and without the tracer. */
-  async function expectSame(source: string, file?: string): Promise<void> {
-    const options = file === undefined ? {} : { file };
-    const [plain, traced] = await Promise.all([runPlain(source, options), runTraced(source, options)]);
-    const withoutFolder = (text: string): string => text.replaceAll(/tracer-run-\w+/g, 'folder');
-    expect(withoutFolder(traced.stdout)).toBe(withoutFolder(plain.stdout));
-    expect(withoutFolder(traced.stderr)).toBe(withoutFolder(plain.stderr));
-    expect(traced.code).toBe(plain.code);
-    expect(plain.stdout).not.toBe('');
-  }
+  const itInTurn = testsInTurn(path);
+  const itIsSame = (title, source) => itInTurn(title, source, async (traced, plain) => expectSame(traced, await plain()));
 
-  it('preserve the names, lengths, property descriptors and identities of the patched functions', async () => {
-    await expectSame(`
+  itIsSame(
+    'preserve the names, lengths, property descriptors and identities of the patched functions',
+    `
     const threads = require('node:worker_threads');
     const { ChildProcess } = require('node:child_process');
     const { TCP } = process.binding('tcp_wrap');
@@ -42,22 +41,24 @@ describe.each(nodes)('the patches for messages, under Node $version', ({ path })
     console.log(channel instanceof MessageChannel, channel.constructor === MessageChannel, Object.keys(channel).join(), Object.prototype.toString.call(channel));
     console.log(channel.port1.constructor === MessagePort, Reflect.ownKeys(channel.port1).map(String).join());
     channel.port1.close();
-  `);
-  });
+  `,
+  );
 
-  it('preserve the stack of a datagram listener', async () => {
-    await expectSame(`
+  itIsSame(
+    'preserve the stack of a datagram listener',
+    `
     const socket = require('node:dgram').createSocket('udp4');
     socket.once('message', () => {
       console.log(new Error('here').stack.replaceAll(/\\(.*?\\)/g, ''), process.getActiveResourcesInfo().join(), socket.listenerCount('message'));
       socket.close();
     });
     socket.bind(0, '127.0.0.1', () => socket.send('hello', socket.address().port, '127.0.0.1'));
-  `);
-  });
+  `,
+  );
 
-  it('preserve the stack of a port listener', async () => {
-    await expectSame(`
+  itIsSame(
+    'preserve the stack of a port listener',
+    `
     const { port1, port2 } = new MessageChannel();
     const printStack = () => console.log(new Error('here').stack.replaceAll(/\\(.*?\\)/g, ''));
     port1.on('close', printStack).on('message', () => {
@@ -65,11 +66,11 @@ describe.each(nodes)('the patches for messages, under Node $version', ({ path })
       port1.close();
     });
     port2.postMessage('hello');
-  `);
-  });
+  `,
+  );
 
   it('do not open standard streams that the program does not use', async () => {
-    await expectSame(`
+    const source = `
     const { getActiveResourcesInfo } = process;
     require('node:fs').writeSync(1, getActiveResourcesInfo.call(process).join() + '\\n');
     const made = [];
@@ -77,11 +78,13 @@ describe.each(nodes)('the patches for messages, under Node $version', ({ path })
     process.stderr.write('');
     process.stdout.write('');
     require('node:fs').writeSync(1, made.filter((type) => type === 'PIPEWRAP').join() + '\\n');
-  `);
+  `;
+    expectSame(await runTraced(source), await runPlain(source));
   });
 
-  it('preserve subclasses, missing arguments and the errors of invalid calls', async () => {
-    await expectSame(`
+  itIsSame(
+    'preserve subclasses, missing arguments and the errors of invalid calls',
+    `
     const threads = require('node:worker_threads');
     const attempt = (action) => { try { console.log(action()); } catch (error) { console.log(error.name, error.code, error.message); } };
     class Sub extends threads.Worker { constructor(...rest) { super(...rest); this.own = new.target === Sub; } }
@@ -102,11 +105,12 @@ describe.each(nodes)('the patches for messages, under Node $version', ({ path })
     attempt(() => port1.postMessage(() => {}));
     attempt(() => Object.hasOwn(MessagePort.prototype, 'postMessage'));
     port1.close();
-  `);
-  });
+  `,
+  );
 
-  it('preserve the order in which postMessage calls getters', async () => {
-    await expectSame(`
+  itIsSame(
+    'preserve the order in which postMessage calls getters',
+    `
     const seen = [];
     const { port1, port2 } = new MessageChannel();
     const moving = new MessageChannel();
@@ -115,11 +119,12 @@ describe.each(nodes)('the patches for messages, under Node $version', ({ path })
     port1.postMessage(1, new Proxy([], { get: (target, name) => (seen.push(String(name)), target[name]), has: (target, name) => (seen.push('has'), name in target) }));
     console.log(seen.join());
     port2.once('message', () => { port1.close(); moving.port2.close(); });
-  `);
-  });
+  `,
+  );
 
-  it('add no visible listeners to workers, ports, children and sockets', async () => {
-    await expectSame(`
+  itIsSame(
+    'add no visible listeners to workers, ports, children and sockets',
+    `
     const { fork } = require('node:child_process');
     const net = require('node:net');
     if (process.send) { process.send('hi'); process.disconnect(); return; }
@@ -129,21 +134,20 @@ describe.each(nodes)('the patches for messages, under Node $version', ({ path })
       const server = net.createServer((socket) => { console.log(socket.eventNames().map(String), Reflect.ownKeys(socket._handle).map(String).join()); socket.end('x'); server.close(); });
       server.listen(0, () => net.connect(server.address().port).resume());
     });
-  `);
-  });
+  `,
+  );
 
-  it('patch the ESM exports and the globals in the same way', async () => {
-    await expectSame(
-      `
+  itIsSame(
+    'patch the ESM exports and the globals in the same way',
+    `
     import threads, { BroadcastChannel, MessageChannel, Worker } from 'node:worker_threads';
     console.log(Worker === threads.Worker, MessageChannel === globalThis.MessageChannel, BroadcastChannel === threads.BroadcastChannel);
     `,
-      'program.mjs',
-    );
-  });
+  );
 
-  it('neither keep the process alive nor end it early', async () => {
-    await expectSame(`
+  itIsSame(
+    'neither keep the process alive nor end it early',
+    `
     const { Worker, BroadcastChannel, MessageChannel } = require('node:worker_threads');
     new MessageChannel();
     new BroadcastChannel('x').unref();
@@ -153,6 +157,6 @@ describe.each(nodes)('the patches for messages, under Node $version', ({ path })
     port1.postMessage(1);
     console.log(port2.hasRef(), port1.hasRef());
     process.on('exit', () => console.log('exit', process.getActiveResourcesInfo().join()));
-  `);
-  });
+  `,
+  );
 });

@@ -2,12 +2,12 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { nodes } from '../support/nodes.ts';
-import { onlyThorough } from '../support/thorough.ts';
-import { checkTrace } from '../support/traceInvariants.ts';
-import { record } from './support/record.ts';
-import { exportLinesOf, root, run } from './support/runs.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { record } from '../../e2e/support/record.ts';
+import { exportLinesOf, root, run } from '../../e2e/support/runs.ts';
+import { nodes } from '../../support/nodes.ts';
+import { onlyThorough } from '../../support/thorough.ts';
+import { checkTrace } from '../../support/traceInvariants.ts';
 
 interface RealProgram {
   readonly name: string;

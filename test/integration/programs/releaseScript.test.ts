@@ -3,7 +3,7 @@
 import { cpSync, globSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { makeFolder, root, run } from './support/runs.ts';
+import { makeFolder, root, run } from '../../e2e/support/runs.ts';
 
 /** Each real soak test has a stub. Only that of `nodes` fails, which a release runs last. */
 async function release(changelog: string, released = '1.0.0') {

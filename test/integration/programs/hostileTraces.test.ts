@@ -1,14 +1,13 @@
 // Small traces that are made to fill the memory or to take forever: every reader must finish them in a short time.
 
 import { afterAll, describe, expect, it } from 'vitest';
-import { readRun } from '../../../src/model/stored/recordedRun.ts';
-import { codeOf, spanKinds, transports } from '../../../src/model/vocabulary.ts';
-import { replay } from '../../../src/replay/replay.ts';
+import { codeOf, transports } from '../../../src/model/vocabulary.ts';
+import { end, file, thread, times } from '../../e2e/replay/rawThreads.ts';
+import { without } from '../../e2e/support/variants.ts';
 import { LimitedReader } from '../../support/fuzz/limitedReader.ts';
 import { type RawRecord, RecordBytes } from '../../support/fuzz/recordFormat.ts';
-import { threadRecord, traceBytes } from '../../support/fuzz/traceBytes.ts';
+import { traceBytes } from '../../support/fuzz/traceBytes.ts';
 import { byEffort } from '../../support/thorough.ts';
-import { without } from '../support/variants.ts';
 
 /** `npm test` reads smaller traces, in less time. */
 const scaled = (count: number): number => count / byEffort(10, 1);
@@ -30,19 +29,6 @@ const soakOnly = byEffort(
 /** At least four times the CPU time that any of these traces needs. */
 const reader = new LimitedReader({ cpuMs: byEffort(3000, 10_000), mb: 1500 });
 afterAll(() => reader.close());
-
-const file: RawRecord = ['sourceFile', '/app/app.ts', [[0, 'f', 1, 1]]];
-const end: RawRecord = ['end', 1, 0, 0];
-
-function thread(fields: object, ...parts: readonly (readonly RawRecord[])[]): RecordBytes {
-  const records = new RecordBytes().add(threadRecord(fields));
-  for (const part of parts) for (const record of part) records.add(record);
-  return records;
-}
-
-function times(count: number, create: (index: number) => readonly RawRecord[]): readonly RawRecord[] {
-  return Array.from({ length: count }, (_, index) => create(index)).flat();
-}
 
 /** By name: the threads. */
 const traces: Readonly<Record<string, () => readonly RecordBytes[]>> = {
@@ -206,46 +192,7 @@ const traces: Readonly<Record<string, () => readonly RecordBytes[]>> = {
       ]),
     ),
   ],
-  'kinds that only a newer release knows': () => [
-    thread({}, [['mark', 1, 200, 'a'], ['span', 1, 99, 1, 1, 'a'], ['endpoint', 99, 'a'], ['write', 1, 1, 0, 5], end]),
-  ],
 };
-
-it('the replay of a thread ends at a call that no stack has room for', () => {
-  const { threads, manifest } = readRun(
-    traceBytes([
-      thread(
-        {},
-        [file],
-        times(100_000, () => [['enter', 1, 1]]),
-      ),
-    ]),
-  );
-  const { tasks, header } = replay(manifest, threads);
-  expect(tasks.count).toBeLessThanOrEqual(65_536);
-  expect(header.gaps.join()).toContain('expected at most 65535 nested calls');
-});
-
-it('the replay of a run ends after more pauses than a debugger can cause', () => {
-  const { threads, manifest } = readRun(
-    traceBytes(
-      [1, 2].map((pid) =>
-        thread(
-          { pid },
-          times(60_000, () => [['pauseStart', 1]]),
-        ),
-      ),
-    ),
-  );
-  expect(replay(manifest, threads).header.gaps.join()).toContain('expected at most 100000 pauses');
-});
-
-it('activities share a lane when a trace has too many names', () => {
-  const activities = times(51_000, (id) => [['activityStart', 1, id, codeOf(spanKinds, 'request'), `${id}`]]);
-  const { threads, manifest } = readRun(traceBytes([thread({}, activities)]));
-  const { lanes, spans } = replay(manifest, threads);
-  expect([spans.count, lanes[spans.lane[0]].name, lanes[spans.lane[50_999]].name]).toEqual([51_000, '0', '…']);
-});
 
 describe('every reader finishes a small trace with', () => {
   it.each(without(Object.entries(traces), soakOnly))('%s', async (_, create) => {

@@ -1,8 +1,8 @@
 // Memory of the tracer: awaits must not leave garbage that only a major collection removes.
 
 import { describe, expect, it } from 'vitest';
+import { runsUnder } from '../../e2e/tracer/tracedProgram.ts';
 import { nodes } from '../../support/nodes.ts';
-import { runsUnder } from './tracedProgram.ts';
 
 /** Prints by how many bytes the old space grew during many awaits, after all long-lived objects of the tracer have moved there. */
 const awaits = `

@@ -1,10 +1,10 @@
 // The advice for a timeout that delays the exit fits the way in which it was created.
 
 import { expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
-import { translateText } from '../../../src/text/translate.ts';
-import { root } from '../../e2e/support/runs.ts';
-import { recordProject } from '../../support/runners/checkJudgement.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
+import { translateText } from '../../src/text/translate.ts';
+import { recordProject } from '../support/runners/checkJudgement.ts';
+import { root } from './support/runs.ts';
 
 it('a timer of timers/promises that has lost a race is a warning, with advice to pass a signal', async () => {
   const lines = [

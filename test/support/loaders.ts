@@ -1,0 +1,12 @@
+// The pinned compilers and loaders of tools/loaders. Importing this file installs them, so only `integration/packages` does.
+
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { root } from '../e2e/support/runs.ts';
+
+export const tools = join(
+  execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), 'loaders'], { encoding: 'utf8' }),
+  'node_modules',
+);
+export const tsNode = join(tools, 'ts-node/dist/bin.js');
+export const tsc = join(tools, 'typescript/bin/tsc');
