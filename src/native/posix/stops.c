@@ -1,19 +1,26 @@
 // Lets JavaScript look at the program once more before SIGINT or SIGTERM ends it, and on SIGURG.
 //
-// After SIGINT or SIGTERM, no code of the program may run. So their handler never returns: it calls the tracer itself, and then ends the
-// process. That is safe only if it has interrupted the wait of the event loop, where the thread holds no lock and V8 is not running.
-// In every other state, the signal takes effect at once.
+// After SIGINT or SIGTERM, no code of the program may run, and a signal handler may call only async-signal-safe functions. So a stop has
+// three steps:
+//
+// 1. The handler holds the main thread where the signal has found it, and wakes the guard thread.
+// 2. The guard ends the process unless that place is the wait of the event loop. Otherwise it requests an interrupt from V8, which ends the
+//    process as soon as any JavaScript starts, and lets the handler return.
+// 3. The event loop calls the tracer from an ordinary callback, which then ends the process. If it has a callback of the program to run
+//    first, the interrupt wins, and there is no snapshot.
 //
 // The handlers replace only the default ones, so a listener of the program always wins. The state is static, as signal handlers are.
 
 #include "../addon.h"
 
+#include <errno.h>
+#include <poll.h>
 #include <signal.h>
-#include <sys/time.h>
+#include <stdatomic.h>
 #include <unistd.h>
 
-/** Asking whether the event loop waits takes a lock of libuv. If the signal has interrupted its owner, the process ends after this time. */
-#define LOCK_MS 500
+/** The guard takes locks of libuv and V8. If the signal has interrupted their owner, the handler ends the process after this time. */
+#define GUARD_MS 500
 /** Less than the ten seconds after which `docker stop` sends SIGKILL. The launcher knows it as `maxStopDelayMs`. */
 #define SNAPSHOT_MS 8000
 
@@ -23,30 +30,30 @@ static const int signals[] = {SIGINT, SIGTERM, SIGURG};
 static struct {
   napi_env env;
   napi_ref callback;
+  void *isolate;
   uv_async_t async;
+  /** If a timer is due when the handler returns, the event loop does not poll again. It runs this before the timer. */
+  uv_check_t check;
   /** The handlers of Node.js at its start, and those that were last replaced. */
   struct sigaction initial[SIGNAL_COUNT], replaced[SIGNAL_COUNT];
   /** Its signals take effect at once. 0 unless the parent is a part of the program. */
   pid_t parent;
   uv_thread_t thread;
-  volatile sig_atomic_t stop;
+  bool has_guard;
+  uv_sem_t wakes_guard;
+  /** The signal that ends the process, or 0, and the pid that has sent it. */
+  atomic_int stop, sender;
+  atomic_bool is_guarded;
+  bool is_in_tracer;
 } state;
 
-static void end_by(int number) {
+static void restore_handler(int number) {
   sigaction(number, &state.replaced[number == SIGINT ? 0 : 1], NULL);
+}
+
+static void end_by(int number) {
+  restore_handler(number);
   raise(number);
-}
-
-static void on_deadline(int number) {
-  (void)number;
-  end_by(state.stop);
-}
-
-static void set_deadline(int ms) {
-  struct sigaction action = {.sa_handler = on_deadline};
-  struct itimerval timer = {.it_value = {.tv_sec = ms / 1000, .tv_usec = ms % 1000 * 1000}};
-  sigaction(SIGALRM, &action, NULL);
-  setitimer(ITIMER_REAL, &timer, NULL);
 }
 
 static void call_tracer(bool is_stop, pid_t sender) {
@@ -62,16 +69,6 @@ static void call_tracer(bool is_stop, pid_t sender) {
   napi_close_handle_scope(env, scope);
 }
 
-/** Whether the signal has interrupted the wait of the event loop. Only then does its idle time grow. */
-static bool has_interrupted_wait(void) {
-  uv_thread_t self = uv_thread_self();
-  if (!uv_thread_equal(&self, &state.thread)) return false;
-  set_deadline(LOCK_MS);
-  uint64_t idle_ns = uv_metrics_idle_time(state.async.loop);
-  for (uint64_t start_ns = uv_hrtime(); uv_hrtime() == start_ns;) continue;
-  return uv_metrics_idle_time(state.async.loop) > idle_ns;
-}
-
 static void note_child(uv_handle_t *handle, void *found) {
   if (handle->type == UV_PROCESS && uv_is_active(handle)) *(bool *)found = true;
 }
@@ -83,30 +80,87 @@ static bool has_children(void) {
   return found;
 }
 
+/** Whether the main thread is held within the wait of the event loop. Only then does its idle time grow. */
+static bool is_loop_waiting(void) {
+  uint64_t idle_ns = uv_metrics_idle_time(state.async.loop);
+  for (uint64_t start_ns = uv_hrtime(); uv_hrtime() == start_ns;) continue;
+  return uv_metrics_idle_time(state.async.loop) > idle_ns;
+}
+
+static void on_interrupt(void *isolate, void *data) {
+  (void)isolate;
+  (void)data;
+  if (!state.is_in_tracer) end_by(state.stop);
+}
+
+static void guard(void *data) {
+  (void)data;
+  name_thread("trace stops");
+  uv_sem_wait(&state.wakes_guard);
+  if (is_loop_waiting()) {
+    v8.request_interrupt(state.isolate, on_interrupt, NULL);
+    uv_async_send(&state.async);
+    state.is_guarded = true;
+    uv_sleep(SNAPSHOT_MS);
+  }
+  // This thread blocks all signals, so `raise` would have no effect.
+  restore_handler(state.stop);
+  kill(getpid(), state.stop);
+}
+
+/** In the signal handler. Returns false if the guard has not let the main thread go on. */
+static bool wait_for_guard(void) {
+  uv_sem_post(&state.wakes_guard);
+  for (int ms = 0; ms < GUARD_MS && !state.is_guarded; ms++) poll(NULL, 0, 1);
+  return state.is_guarded;
+}
+
 /** A terminal has the pid 0. A second Ctrl+C ends the process at once, but the copy of the first that a parent passes on does not. */
 static void on_signal(int number, siginfo_t *info, void *context) {
   (void)context;
+  int saved_errno = errno, none = 0;
   pid_t sender = info->si_pid;
   if (number == SIGURG) {
     uv_async_send(&state.async);
-  } else if (state.stop != 0) {
+  } else if (!atomic_compare_exchange_strong(&state.stop, &none, number)) {
     if (sender == 0) end_by(number);
   } else {
-    state.stop = number;
+    state.sender = sender;
     bool is_from_program = sender != 0 && (sender == getpid() || sender == state.parent);
     // The thread pool would go on with the requests of the program, for example with the deletion of files.
     bool has_requests = state.async.loop->active_reqs.count > 0;
-    if (!is_from_program && !has_requests && has_interrupted_wait() && !has_children()) {
-      set_deadline(SNAPSHOT_MS);
-      call_tracer(true, sender);
-    }
-    end_by(number);
+    uv_thread_t self = uv_thread_self();
+    if (is_from_program || has_requests || !uv_thread_equal(&self, &state.thread) || !wait_for_guard()) end_by(number);
   }
+  errno = saved_errno;
+}
+
+/** Does not return if a stop is pending. */
+static void finish_stop(void) {
+  if (!state.is_guarded) return;
+  state.is_in_tracer = true;
+  if (!has_children()) call_tracer(true, state.sender);
+  end_by(state.stop);
+}
+
+static void on_check(uv_check_t *check) {
+  (void)check;
+  finish_stop();
 }
 
 static void on_async(uv_async_t *async) {
   (void)async;
+  finish_stop();
   call_tracer(false, 0);
+}
+
+/** Starts the guard thread when it is first needed. Without it, a stop keeps its default handler. */
+static bool has_guard(void) {
+  if (state.has_guard || state.isolate == NULL) return state.has_guard;
+  uv_thread_t thread;
+  state.has_guard = start_thread(&thread, guard, NULL);
+  if (state.has_guard) uv_check_start(&state.check, on_check);
+  return state.has_guard;
 }
 
 static void set_handlers(bool catches_stops, bool catches_requests) {
@@ -125,6 +179,7 @@ static void stop(void *data) {
   (void)data;
   set_handlers(false, false);
   uv_close((uv_handle_t *)&state.async, NULL);
+  uv_close((uv_handle_t *)&state.check, NULL);
 }
 
 static napi_value catch_signals(napi_env env, napi_callback_info info) {
@@ -133,7 +188,7 @@ static napi_value catch_signals(napi_env env, napi_callback_info info) {
   bool catches_stops, catches_requests;
   if (napi_get_cb_info(env, info, &count, arguments, NULL, NULL) == napi_ok && napi_get_value_bool(env, arguments[0], &catches_stops) == napi_ok &&
       napi_get_value_bool(env, arguments[1], &catches_requests) == napi_ok) {
-    set_handlers(catches_stops, catches_requests);
+    set_handlers(catches_stops && has_guard(), catches_requests);
   }
   return NULL;
 }
@@ -151,7 +206,10 @@ napi_value watch_stops(napi_env env, napi_callback_info info) {
   }
   state.env = env;
   state.thread = uv_thread_self();
+  state.isolate = bind_v8() && uv_sem_init(&state.wakes_guard, 0) == 0 ? v8.current_isolate() : NULL;
+  uv_check_init(loop, &state.check);
   uv_unref((uv_handle_t *)&state.async);
+  uv_unref((uv_handle_t *)&state.check);
   // Node.js has no handler of its own for SIGURG, so one that is there already belongs to a listener.
   for (int index = 0; index < SIGNAL_COUNT; index++) {
     if (signals[index] != SIGURG) sigaction(signals[index], NULL, &state.initial[index]);

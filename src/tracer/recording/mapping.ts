@@ -41,7 +41,7 @@ export interface TurnCounter {
 export interface StopWatcher {
   /**
    * Only for the main thread, before the program has added a listener for a signal.
-   * @param onSignal - called between two callbacks. For a stop, it is called only if the thread is idle, and the signal then ends the
+   * @param onSignal - called between two callbacks. For a stop, it is called only if the signal has found the thread idle, and the signal then ends the
    * process. `sender`: its pid; 0 for a terminal
    * @param parent - a pid whose signals take effect at once, or 0
    * @returns a function that says which signals to catch from now on; undefined on Windows
