@@ -2,10 +2,12 @@
 
 import { describe, expect, it } from 'vitest';
 import { defaultRowOptions, type RowOptions } from '../../../src/layout/rows.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { activityOutcomes, codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import type { ActivityQuery, TableColumn } from '../../../src/protocol/activityTable.ts';
 import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { ActivityTable } from '../../../src/viewmodel/table/activityTable.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { storedTrace } from '../../support/storedRuleTraces.ts';
@@ -39,6 +41,13 @@ describe('the table', () => {
     }),
   );
   const source = sourceOfTrace(replay(testManifest, [segment]));
+
+  it('lists the rows that a live trace has gained since the last page', () => {
+    const table = new ActivityTable();
+    const earlier = segmentOf({}, (records) => records.activityStart(0, 1, codeOf(spanKinds, 'test'), 'case 12'));
+    const totals = [earlier, segment].map((each) => table.page(new TraceIndex(replay(testManifest, [each])), all, 0, 10).total);
+    expect(totals).toEqual([1, 3]);
+  });
 
   it.each<[Partial<ActivityQuery>, string[]]>([
     [{}, ['case 12', 'GET /a', 'case 2']],

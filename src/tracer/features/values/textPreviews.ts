@@ -48,6 +48,14 @@ export class TextPreviews {
     return preview;
   }
 
+  /** For a text under the name of a secret. Unless it can be a password, a plain word is masked only here, and not wherever else it occurs. */
+  ofSecret(text: string, maxLength: number, mayBePassword: boolean): string {
+    if (mayBePassword || !this.#secrets.isPlainWord(text)) return this.#create(text, maxLength, true);
+    this.isMasked = true;
+    this.identity = this.#secrets.distinguish(text);
+    return `'${mask}'`;
+  }
+
   #create(text: string, maxLength: number, isSecret: boolean): string {
     const { length } = text;
     this.identity = length;

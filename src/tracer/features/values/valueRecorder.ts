@@ -15,6 +15,8 @@ import { TextPreviews } from './textPreviews.ts';
 /** What each record needs of a spot. All have the same hidden class, unlike the planned ones. */
 interface RunningSpot {
   readonly isSecret: boolean;
+  /** See `SecretValues.namesPassword`. */
+  readonly namesPassword: boolean;
   /** The members of its object are not shown. */
   readonly isBrief: boolean;
   /** It stores the value of its expression, and no code runs in between. */
@@ -92,7 +94,8 @@ export class ValueRecorder {
       this.#lastPreview = preview;
       this.#lastAt = this.values;
     } else if (typeof value === 'string') {
-      const preview = this.#texts.of(value, previewLength, isSecret);
+      const mayBePassword = spot.namesPassword || spots[spot.namedBy]!.namesSecret;
+      const preview = isSecret ? this.#texts.ofSecret(value, previewLength, mayBePassword) : this.#texts.of(value, previewLength, false);
       this.#write(site, index, id, this.#texts.isMasked ? shapes.masked : shapes.primitive, scope, this.#texts.identity, preview);
     } else {
       const identity = typeof value === 'symbol' ? this.objects.idOfSymbol(value) : 0;
@@ -110,7 +113,7 @@ export class ValueRecorder {
     const spots: RunningSpot[] = [];
     for (let at = 0; at < planned.length; at++) {
       recorder.observe('spot', site, planned[at] as SpotFacts, true);
-      spots[at] = toRunning(planned[at]!);
+      spots[at] = toRunning(planned[at]!, this.#secrets);
     }
     this.records += planned.length;
     this.#functions[site] = { spots, checkpoints };
@@ -133,19 +136,13 @@ export class ValueRecorder {
   }
 }
 
-function toRunning({
-  role,
-  use,
-  isSecret = false,
-  step = 0,
-  keySpot = 0,
-  methodKey = 0,
-  method,
-  position,
-  memberKey,
-}: PlannedSpot): RunningSpot {
+function toRunning(
+  { role, use, isSecret = false, step = 0, keySpot = 0, methodKey = 0, method, position, memberKey, name = '', key = '' }: PlannedSpot,
+  secrets: SecretValues,
+): RunningSpot {
   return {
     isSecret,
+    namesPassword: isSecret && (secrets.namesPassword(name) || secrets.namesPassword(key) || secrets.namesPassword(memberKey ?? '')),
     isBrief: isBrief({ role, use }),
     copiesLast: memberKey === undefined && (role === 'declaration' || role === 'setVariable' || role === 'setField'),
     isKey: use === 'key' || (use === 'argument' && position === 1),

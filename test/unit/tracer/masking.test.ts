@@ -1,0 +1,65 @@
+// What `--variables` shows of a text that has a secret in it, or that a secret's name has held.
+
+import { describe, expect, it } from 'vitest';
+import { createRealm } from '../../../src/tracer/features/values/realm.ts';
+import { SecretValues } from '../../../src/tracer/features/values/secretValues.ts';
+import { TextPreviews } from '../../../src/tracer/features/values/textPreviews.ts';
+
+const realm = createRealm();
+
+function startRecording(environment = {}) {
+  const secrets = new SecretValues(realm, environment);
+  const texts = new TextPreviews(secrets, realm);
+  return {
+    show: (text: string) => texts.of(text, 200, false).slice(1, -1),
+    assign: (name: string, text: string) => texts.ofSecret(text, 200, secrets.namesPassword(name)).slice(1, -1),
+  };
+}
+
+describe('within a text', () => {
+  it.each([
+    ['-----BEGIN RSA PRIVATE KEY-----\nMADEUP\n-----END RSA PRIVATE KEY-----', '***'],
+    ['DB_PASSWORD=x&MADEUP', 'DB_PASSWORD=***'],
+    ['DB_PASSWORD=x&MADEUP=1', 'DB_PASSWORD=***'],
+    ['/login?password=MADEUP&page=2&token=MADEUP&sort=up', '/login?password=***&page=2&token=***&sort=up'],
+    ['{"password":"x\\"MADEUP","user":"ada"}', '{"password":***,"user":"ada"}'],
+    ['{"body":"{\\"password\\":\\"x\\\\\\"MADEUP\\"}","id":1}', expect.stringMatching(/^(?!.*MADEUP).*password.*\*\*\*,"id":1}$/)],
+    ["SET password = 'x'' MADEUP' WHERE id = 1", 'SET password = *** WHERE id = 1'],
+    ['password="x"MADEUP next', 'password=*** next'],
+    ['run --password MADEUP', 'run --password ***'],
+    ['postgres://ada:MADEUP@db/shop', 'postgres://***@db/shop'],
+    ['user=ada&page=2', 'user=ada&page=2'],
+  ])('%j reads %j', (text, shown) => {
+    expect(startRecording().show(text)).toEqual(shown);
+  });
+
+  it('the value of a secret variable of the environment is masked, also in Base64', () => {
+    const { show } = startRecording({ SHOP_API_KEY: 'MADEUP-123', HOME: '/home/ada' });
+    expect([show('key MADEUP-123 in /home/ada'), show(btoa('MADEUP-123'))]).toEqual([
+      'key *** in /home/ada',
+      expect.stringContaining('***'),
+    ]);
+  });
+});
+
+describe('after a name of a secret has held a text', () => {
+  it.each([
+    ['password', 'sunshine'],
+    ['passwordInput', 'sunshine'],
+    ['tokenType', 'x7Kq93mZ'],
+    ['accessToken', 'qWxZpLkRtBnM'],
+  ])('%s = %j is masked everywhere', (name, text) => {
+    const { show, assign } = startRecording();
+    expect([assign(name, text), show(text), show(`got ${text}`)]).toEqual(['***1', '***1', 'got ***']);
+  });
+
+  it.each(['number', 'StringLiteral', 'END_TAG'])('tokenType = %j is masked only there', (word) => {
+    const { show, assign } = startRecording();
+    expect([assign('tokenType', word), show(word), show(`a ${word}`)]).toEqual(['***', word, `a ${word}`]);
+  });
+
+  it('a password stays masked after a token has held it too', () => {
+    const { show, assign } = startRecording();
+    expect([assign('password', 'sunshine'), assign('token', 'sunshine'), show('sunshine')]).toEqual(['***1', '***1', '***1']);
+  });
+});
