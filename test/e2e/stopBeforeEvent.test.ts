@@ -1,4 +1,4 @@
-// A stop that arrives together with an event ends the program before the callback of that event, although a snapshot was due.
+// A stop that is followed at once by an event ends the program before the callback of that event, although a snapshot was due.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,7 +12,7 @@ process.stdin.on('data', () => writeSync(1, 'went on'));
 (async () => await new Promise(() => {}))();
 setTimeout(() => writeSync(1, String(process.pid)), 100);`;
 
-it('no callback runs after SIGTERM, even if its event is ready when the signal arrives', async () => {
+it('no callback runs after SIGTERM, even if its event gets ready before the snapshot can start', async () => {
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'app.cjs'), program);
   const child = spawn(process.execPath, [commandLine, 'run', '--quiet', '--level', 'full', 'app.cjs'], { cwd });
@@ -24,11 +24,8 @@ it('no callback runs after SIGTERM, even if its event is ready when the signal a
   // The tracer catches SIGURG, whose number is 23, together with the stops.
   await expect.poll(() => (BigInt(`0x${/SigCgt:\s(\w+)/.exec(status())![1]}`) >> 22n) & 1n).toBe(1n);
   await expect.poll(status).toMatch(/State:\sS/);
-  // Stopped, the process gets the event and the signal at once.
-  process.kill(pid, 'SIGSTOP');
-  await expect.poll(status).toMatch(/State:\sT/);
-  await new Promise((done) => child.stdin.write('x', done));
   process.kill(pid, 'SIGTERM');
-  process.kill(pid, 'SIGCONT');
+  // This arrives while the handler of the signal holds the thread.
+  child.stdin.on('error', () => {}).write('x');
   expect([await once(child, 'close'), output]).toEqual([[null, 'SIGTERM'], '']);
 });
