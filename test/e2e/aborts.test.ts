@@ -45,7 +45,7 @@ function abortsIn(lines: readonly Line[]): readonly Line[] {
 }
 
 describe.each(nodes)('abort signals under Node $version', ({ path }) => {
-  it('the trace has an event for every abort, which is the cause of the end of each aborted wait', async () => {
+  it('the trace has an event for every abort, which is the cause of the waits that it ends and of the aborts by its listeners', async () => {
     const traced = await record(['aborts.mjs'], { node: path, cwd: folder });
     expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
     const { aborts, ended } = readPrinted(traced.stdout);
@@ -53,15 +53,9 @@ describe.each(nodes)('abort signals under Node $version', ({ path }) => {
     expect(abortsIn(lines)).toHaveLength(aborts.length);
     const functions = new Set(ended.map((text) => text.replace(/:.*/, '')));
     expect(endedIn(lines, functions, aborts).toSorted()).toEqual(ended.toSorted());
-    expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
-  });
-
-  it('an abort that is triggered by an abort listener has the first abort as its cause', async () => {
-    const traced = await record(['aborts.mjs'], { node: path, cwd: folder });
-    const { aborts } = readPrinted(traced.stdout);
-    const events = abortsIn(exportLines(traced.trace));
-    const causes = events.map(({ cause }) => aborts[events.findIndex(({ id }) => id === cause)] ?? null);
+    const causes = abortsIn(lines).map(({ cause }, _, events) => aborts[events.findIndex(({ id }) => id === cause)] ?? null);
     expect(causes).toEqual(aborts.map((name) => (name === 'passed on' ? 'in a listener' : null)));
+    expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
   });
 
   it('level watch records no aborts, and the program behaves the same when traced', async () => {

@@ -3,7 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { exportLinesOf, makeFolder, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLinesOf, makeFolder } from './support/runs.ts';
 
 it('data in the name of a channel or an event is left out, and the channels stay apart', async () => {
   const cwd = makeFolder();
@@ -19,7 +20,7 @@ for (const user of process.env.USERS.split(' ')) {
   late('login:' + user);
 }`,
   );
-  const { trace } = await runTraced(['app.cjs'], { node: process.execPath, cwd, env: { ...process.env, USERS: 'zqplum zqpear' } });
+  const { trace } = await record(['app.cjs'], { node: process.execPath, cwd, env: { ...process.env, USERS: 'zqplum zqpear' } });
   const bytes = readFileSync(trace, 'latin1');
   expect(['zqplum', 'zqpear', 'login:*'].filter((text) => bytes.includes(text))).toEqual(['login:*']);
   const message = { name: 'session:*: hello', send: expect.anything(), receive: expect.anything() };

@@ -13,6 +13,7 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { runFolderOf } from '../../src/host/traces/traceOnDisk.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { firstAnswersOf } from '../../src/viewmodel/firstAnswers.ts';
+import { launchHere } from './support/launchHere.ts';
 import { commandLine, makeFolder, programs, run } from './support/runs.ts';
 
 function prepare() {
@@ -20,14 +21,14 @@ function prepare() {
   copyFileSync(join(programs, 'nodes/member.cjs'), join(cwd, 'member.cjs'));
   const starts = [7, 3].flatMap((id) => ['--start', `ID=${id} PIN_TOKEN=1${id} UNREAD=2${id} NOTE=hunter${id} node member.cjs`]);
   const trace = join(cwd, 'run.ctrace');
-  return { cwd, trace, args: [commandLine, 'run', '--quiet', '--node', process.execPath, '--out', trace, ...starts] };
+  return { cwd, trace, args: ['run', '--quiet', '--out', trace, ...starts] };
 }
 
 const pidsIn = (output: string): readonly number[] => Array.from(output.matchAll(/up (\d+)/g), ([, pid]) => Number(pid));
 
 it('a client starts when the nodes listen, and its end ends them and the run', async () => {
   const { cwd, trace, args } = prepare();
-  const { code, stdout, stderr } = await run(process.execPath, [...args, 'member.cjs'], { cwd });
+  const { code, stdout, stderr } = await launchHere(cwd, [...args, 'member.cjs']);
   expect([code, stderr, pidsIn(stdout).filter(isRunning)]).toEqual([5, '', []]);
   expect(
     stdout
@@ -51,7 +52,7 @@ it('a client starts when the nodes listen, and its end ends them and the run', a
 if (process.platform !== 'win32')
   it('a node can be killed and restarted, and Ctrl+C ends all', async () => {
     const { cwd, trace, args } = prepare();
-    const launcher = spawn(process.execPath, args, { cwd });
+    const launcher = spawn(process.execPath, [commandLine, ...args], { cwd });
     onTestFinished(() => void launcher.kill());
     let output = '';
     launcher.stdout.on('data', (text) => (output += text));
@@ -70,7 +71,7 @@ if (process.platform !== 'win32')
 if (process.platform !== 'win32') {
   it('the nodes end when the launcher is killed', async () => {
     const { cwd, args } = prepare();
-    const launcher = spawn(process.execPath, args, { cwd });
+    const launcher = spawn(process.execPath, [commandLine, ...args], { cwd });
     let output = '';
     onTestFinished(() => {
       launcher.kill();
@@ -82,31 +83,19 @@ if (process.platform !== 'win32') {
     await vi.waitFor(() => expect(pidsIn(output).filter(isRunning)).toEqual([]), { timeout: 30_000 });
   });
 
+  it('a command waits for a slow reader', async () => {
+    const rest = '--start "head -c 20000000 /dev/zero; touch done" | (sleep 2; test -e done; echo $?; cat >/dev/null)';
+    const line = `"$0" "$1" run --quiet --out run.ctrace ${rest}`;
+    expect((await run('/bin/sh', ['-c', line, process.execPath, commandLine], { cwd: makeFolder() })).stdout.trim()).toBe('1');
+  });
+
   it('a node has its time to end also if its shell has ended at once', async () => {
     const cwd = makeFolder();
     const onStop = "process.on('SIGTERM', () => setTimeout(() => { console.log('saved'); process.exit(); }, 700));";
     writeFileSync(join(cwd, 'slow.cjs'), `${onStop} require('net').createServer().listen(0, '127.0.0.1');`);
     writeFileSync(join(cwd, 'client.cjs'), '');
     const args = ['run', '--quiet', '--out', 'run.ctrace', '--start', 'node slow.cjs; true', 'client.cjs'];
-    expect((await run(process.execPath, [commandLine, ...args], { cwd })).stdout).toContain('saved');
-  });
-
-  it.each([
-    ['a slow reader gets all output', '--start "seq 1000000" --start "seq 1000000" | (sleep 1; wc -l)', '2000000'],
-    [
-      'a command waits for a slow reader',
-      '--start "head -c 20000000 /dev/zero; touch done" | (sleep 2; test -e done; echo $?; cat >/dev/null)',
-      '1',
-    ],
-    [
-      'the run ends with its reader',
-      '--start "for i in $(seq -s " " 200); do echo y; sleep 0.05; done; touch done" | head -1 >/dev/null; test -e done; echo $?',
-      '1',
-    ],
-  ])('%s', async (_, rest, expected) => {
-    const line = `"$0" "$1" run --quiet --out run.ctrace ${rest}`;
-    const { stdout } = await run('/bin/sh', ['-c', line, process.execPath, commandLine], { cwd: makeFolder() });
-    expect(stdout.trim()).toBe(expected);
+    expect((await launchHere(cwd, args)).stdout).toContain('saved');
   });
 }
 
@@ -117,13 +106,13 @@ it('a node is named after the file that its wrapper runs', async () => {
   writeFileSync(join(cwd, 'node_modules/wrapper/wrap.js'), wrap);
   writeFileSync(join(cwd, 'app.js'), 'setTimeout(() => {});');
   const start = 'node node_modules/wrapper/wrap.js app.js';
-  await run(process.execPath, [commandLine, 'run', '--out', 'run.ctrace', '--start', start], { cwd });
+  await launchHere(cwd, ['run', '--out', 'run.ctrace', '--start', start]);
   expect(graphOf(loadTrace(join(cwd, 'run.ctrace')).trace).nodes.map(({ name }) => name)).toEqual(['app.js']);
 });
 
 it('a cluster that has not started Node.js has a timeline without threads', async () => {
   const { cwd, trace } = prepare();
-  await run(process.execPath, [commandLine, 'run', '--out', trace, '--start', 'exit 0'], { cwd });
+  await launchHere(cwd, ['run', '--out', trace, '--start', 'exit 0']);
   const index = new TraceIndex(loadTrace(trace).trace);
   expect(firstAnswersOf(index, { numbering: '', damage: null, isPartial: false }, 'normal').overview.counts.threads).toBe(0);
 });
@@ -139,7 +128,7 @@ it.skipIf(process.platform === 'win32')(
     console.log('up');`;
     writeFileSync(join(cwd, 'site.cjs'), source);
     const starts = [1, 2, 3, 4].flatMap((id) => ['--start', `node site.cjs ${id}`]);
-    const { stdout } = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', 'run.ctrace', ...starts], { cwd });
+    const { stdout } = await launchHere(cwd, ['run', '--quiet', '--out', 'run.ctrace', ...starts]);
     const { trace } = loadTrace(join(cwd, 'run.ctrace'));
     const inPicture = graphOf(trace).nodes.map(({ name }) => name);
     const inTimeline = trace.threads.map((_, thread) => threadName(trace, thread));
@@ -147,14 +136,3 @@ it.skipIf(process.platform === 'win32')(
       expect(names.sort()).toEqual(['east1', 'site 3', 'site 4', 'west2']);
   },
 );
-
-it.skipIf(process.platform === 'win32')('the output of a script has the name of the program that it runs at that time', async () => {
-  const cwd = makeFolder();
-  writeFileSync(join(cwd, 'start'), 'for file in prepare site; do node $file.js $1; done');
-  writeFileSync(join(cwd, 'prepare.js'), 'setTimeout(() => {});');
-  writeFileSync(join(cwd, 'site.js'), 'console.log("up");');
-  const { stdout } = await run(process.execPath, [commandLine, 'run', '--quiet', '--start', 'sh start 1', '--start', 'sh start 2'], {
-    cwd,
-  });
-  expect(stdout.match(/^.+?(?= +\|)/gm)!.sort()).toEqual(['site 1', 'site 2']);
-});

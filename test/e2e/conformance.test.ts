@@ -5,9 +5,24 @@ import { nodes } from '../support/nodes.ts';
 import { conformancePrograms, withConformanceProgram } from '../support/scheduledRuns.ts';
 import { byEffort, isThorough } from '../support/thorough.ts';
 
-const cases = conformancePrograms.flatMap((name) => nodes.map((node) => ({ name, ...node })));
+/**
+ * The programs of a group share a process. Others need their own, for example because further timers change the order of theirs.
+ * integration/programs has manySteps.mjs.
+ */
+const groups = [
+  ['asyncContext', 'clocks', 'dynamicImport', 'microtasks', 'threadPool'],
+  ['fileCallbacks', 'filePromises', 'fileStreams', 'fileTimes'],
+  ['tcpConnections', 'tcpStreams', 'tls', 'udp', 'messagePorts', 'workers'],
+  ['fetch', 'http', 'http2'],
+  ['childProcesses', 'unixSockets', 'signals'],
+].map((group) => group.map((name) => `${name}.mjs`));
+const names = [
+  ...groups.map((group) => group.join(' + ')),
+  ...conformancePrograms.filter((name) => ![...groups.flat(), 'manySteps.mjs'].includes(name)),
+];
+const cases = names.flatMap((name) => nodes.map(({ version, path }) => [name, version, path]));
 
-it.concurrent.each(cases)('$name keeps its promises on Node $version while many steps are delayed', async ({ name, path }) => {
+it.each(cases)('%s keeps its promises on Node %s while many steps are delayed', async (name, _, path) => {
   const plan = { seed: 1, delays: {}, random: { share: 0.3, minMs: 0.1, maxMs: 100 } };
   const { ended, output, schedule } = await withConformanceProgram(name, path, (command) => command.run(plan, false));
   expect({ ended, output }).toEqual({ ended: 0, output: '' });

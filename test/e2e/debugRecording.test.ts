@@ -5,18 +5,20 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { DebugClient, openSource } from './support/debugClient.ts';
-import { makeFolder, programs, root, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { makeFolder, programs, root } from './support/runs.ts';
 
 const [shopFolder, valuesFolder] = [join(root, 'media/sample/shop'), join(programs, 'stepping')];
 let shop: TimelineSource;
 let values: TimelineSource;
 
-async function record(cwd: string, file: string): Promise<TimelineSource> {
-  return openSource((await runTraced(['--variables', file], { node: process.execPath, cwd })).trace);
+async function sourceOf(cwd: string, file: string): Promise<TimelineSource> {
+  return openSource((await record(['--variables', file], { node: process.execPath, cwd })).trace);
 }
 
 beforeAll(async () => {
-  [shop, values] = await Promise.all([record(shopFolder, 'main.ts'), record(valuesFolder, 'values.mjs')]);
+  shop = await sourceOf(shopFolder, 'main.ts');
+  values = await sourceOf(valuesFolder, 'values.mjs');
 });
 
 async function inOrder(line: number, condition = 'order.id === 12', folder = shopFolder): Promise<DebugClient> {

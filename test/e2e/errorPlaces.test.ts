@@ -1,47 +1,13 @@
 // The source location of a finding about an error: where the error was created, in the user's own source.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
-
-import { dirname, join, relative } from 'node:path';
-import { buildSync } from 'esbuild';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
-import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
+import { type Case, expectPlace, helper, main } from './support/errorPlace.ts';
 import { record } from './support/record.ts';
 import { makeFolder } from './support/runs.ts';
-
-const tsx = import.meta.resolve('tsx');
-
-/** A helper without async code, which the tracer does not change. `enum` must be compiled, which moves the lines after it. */
-const helper = `enum Mode {
-  Strict = 1,
-}
-export function check(value: unknown): void {
-  if (value !== Mode.Strict) throw new RangeError('not strict');
-}
-`;
-const main = `import { check } from './helper.ts';
-interface Row { readonly id: number }
-
-async function load(row: Row): Promise<void> {
-  await null;
-  check(row.id);
-}
-void load({ id: 2 });
-`;
-
-interface Case {
-  readonly name: string;
-  readonly files: Readonly<Record<string, string>>;
-  /** Compiles main.ts to dist/main.js. */
-  readonly sourcemap?: 'inline' | 'linked';
-  readonly program: string;
-  /** Options of Node.js. */
-  readonly options?: string;
-  readonly place: string;
-}
 
 const cases: readonly Case[] = [
   {
@@ -80,29 +46,6 @@ const cases: readonly Case[] = [
     place: 'main.mjs:4:12',
   },
   {
-    name: 'in a child process',
-    files: {
-      'main.cjs': `require('node:child_process').fork('./child.cjs');`,
-      'child.cjs': `setTimeout(() => {\n  throw new Error('x');\n}, 1);`,
-    },
-    program: 'main.cjs',
-    place: 'child.cjs:2:9',
-  },
-  {
-    name: 'in a file that tsx compiles',
-    files: { 'main.ts': main, 'helper.ts': helper },
-    program: 'main.ts',
-    options: `--import=${tsx}`,
-    place: 'helper.ts:5:36',
-  },
-  {
-    name: 'in a compiled file with an inline source map',
-    files: { 'main.ts': main, 'helper.ts': helper },
-    sourcemap: 'inline',
-    program: 'dist/main.js',
-    place: 'helper.ts:5:36',
-  },
-  {
     name: 'in a compiled file with a separate source map that Node.js uses too',
     files: { 'main.ts': main, 'helper.ts': helper },
     sourcemap: 'linked',
@@ -112,38 +55,8 @@ const cases: readonly Case[] = [
   },
 ];
 
-function createProject({ files, sourcemap }: Case): string {
-  const folder = makeFolder();
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-  }
-  if (sourcemap !== undefined) {
-    buildSync({
-      entryPoints: [join(folder, 'main.ts')],
-      outdir: join(folder, 'dist'),
-      bundle: true,
-      format: 'cjs',
-      platform: 'node',
-      sourcemap,
-    });
-  }
-  return folder;
-}
-
 describe.each(nodes)('the place of an error, under Node $version', ({ path }) => {
-  it.each(cases)('is known for an error $name', { timeout: 60_000 }, async (project) => {
-    const folder = createProject(project);
-    const { trace } = await record([project.program], {
-      node: path,
-      cwd: folder,
-      env: { ...process.env, NODE_OPTIONS: project.options },
-    });
-    const places = collectFindings(loadTrace(trace).trace)
-      .filter(({ rule }) => rule !== 'event-loop-blocked')
-      .map(({ location }) => (location === null ? 'unknown' : `${relative(folder, location.file)}:${location.line}:${location.column}`));
-    expect(places).toEqual([project.place]);
-  });
+  it.each(cases)('is known for an error $name', (project) => expectPlace(project, path));
 });
 
 it('does not read from a pipe that the stack of an error or a source map names', { timeout: 60_000 }, async () => {

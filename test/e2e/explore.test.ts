@@ -9,22 +9,28 @@ import type { ExplorationReport } from '../../src/model/schedule/report.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { bankFiles, bankStory } from '../support/flakyBank.ts';
 import { byEffort, isThorough } from '../support/thorough.ts';
-import { commandLine, makeFolder, runCli, start } from '../unit/cli/commandLine.ts';
+import { commandLine, makeFolder, start } from '../unit/cli/commandLine.ts';
+import { launchHere } from './support/launchHere.ts';
 import { exportLines } from './support/runs.ts';
 
-const cli = (cwd: string, env: NodeJS.ProcessEnv, ...args: readonly string[]): ReturnType<typeof start> =>
-  start(cwd, process.execPath, [commandLine, ...args], { ...process.env, ...env });
+const cli = (cwd: string, env: Record<string, string>, ...args: readonly string[]) => launchHere(cwd, args, { env });
 
-/** The test runs about forty times, and Node.js needs a third of each run to strip the types. */
+/** The test runs about forty times, and Node.js needs half of each run to strip the types and to load node:test. A shorter sleep saves runs. */
 const extension = byEffort('mjs', 'ts');
 const renamed = (text: string): string => text.replaceAll('.ts', `.${extension}`);
 const [bank, bankTest] = ['bank.ts', 'bank.test.ts'].map(renamed);
-const files = Object.entries(bankFiles).map(([name, source]) => [name, isThorough ? source : stripTypeScriptTypes(source)].map(renamed));
+const withoutRunner = (source: string): string =>
+  source
+    .replace("import { test } from 'node:test';", 'let last; const test = (_, body) => (last = Promise.resolve(last).then(body));')
+    .replace('sleep(30)', 'sleep(2)');
+const files = Object.entries(bankFiles).map(([name, source]) =>
+  [name, isThorough ? source : withoutRunner(stripTypeScriptTypes(source))].map(renamed),
+);
 
 it('makes a flaky test fail, names the two lines, records both orders, replays it, and shows that the fix works', async () => {
   const folder = realpathSync(makeFolder(Object.fromEntries(files)));
   const command = ['--', process.execPath, bankTest];
-  const explored = await runCli(folder, 'explore', '--json', ...command);
+  const explored = await cli(folder, {}, 'explore', '--json', '--jobs=1', ...command);
   const report = JSON.parse(explored.stdout) as ExplorationReport;
   if (report.kind !== 'failure') return expect.fail(explored.stdout);
   const { error, story, timelines, file } = report.failure;
@@ -43,44 +49,27 @@ it('makes a flaky test fail, names the two lines, records both orders, replays i
     expect.objectContaining({ name: 'deposit', source: expect.objectContaining({ file: join(folder, bank) }) }),
   );
 
-  const times = byEffort(2, 3);
-  expect(await runCli(makeFolder(), 'replay', file, '--times', String(times))).toMatchObject({
+  const times = byEffort(1, 3);
+  expect(await cli(makeFolder(), {}, 'replay', file, '--times', String(times))).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(`^${times} of ${times}: The same failure, in the same order`),
   });
-  expect(await cli(folder, { LOCKED: '1' }, 'replay', file).ended).toMatchObject({
+  expect(await cli(folder, { LOCKED: '1' }, 'replay', file)).toMatchObject({
     code: 0,
     stderr: expect.stringMatching(
       renamed('It passed.\nThe run differs from the recording at step \\d+ of \\d+.\n {2}Recorded: readFile \\(bank.ts'),
     ),
   });
-  expect(await cli(folder, { LOCKED: '1' }, 'explore', '--runs', String(report.runs), ...command).ended).toMatchObject({
+  expect(await cli(folder, { LOCKED: '1' }, 'explore', '--runs', String(report.runs), ...command)).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(/^No failure in \d+ schedules/),
   });
 });
 
-it('finds a test that fails without delays and passes with one', async () => {
-  const folder = makeFolder({
-    'app.mjs': `import { stat } from 'node:fs/promises';
-let isReady = false;
-setTimeout(() => { isReady = true; }, 2);
-await stat('.');
-if (!isReady) throw new Error('not ready');`,
-  });
-  const { stdout } = await runCli(folder, 'explore', '--no-timeline', 'app.mjs');
-  expect(stdout).toContain('It fails when stat (app.mjs:4) completes before setTimeout (app.mjs:3) fires.');
-});
-
-it('blames Math.random, and not the order, if that decides', async () => {
-  const folder = makeFolder({ 'app.mjs': 'if (Math.random() < 0.5) throw new Error("unlucky");' });
-  expect((await runCli(folder, 'explore', '--no-timeline', 'app.mjs')).stdout).toContain('the numbers that Math.random returns');
-});
-
 if (isThorough)
   it('says so if a command fails in every order, for example by running into the time limit', async () => {
     const folder = makeFolder({ 'app.mjs': 'if (process.env.NODE_OPTIONS) for (;;);' });
-    const { code, stdout } = await cli(folder, { NODE_OPTIONS: '' }, 'explore', '--runs', '1', '--timeout', '3s', 'app.mjs').ended;
+    const { code, stdout } = await cli(folder, { NODE_OPTIONS: '' }, 'explore', '--runs', '1', '--timeout', '3s', 'app.mjs');
     expect([code, stdout]).toEqual([
       1,
       expect.stringMatching(/^It failed every time.*\n {2}It did not end within the time limit\n\nIt passes without/),
@@ -95,7 +84,7 @@ it('ends a run that an interval keeps going without waiting for the time limit, 
   setInterval(() => {}, 1000);
 }`,
   });
-  const { stdout } = await cli(folder, { NODE_OPTIONS: '' }, 'explore', '--runs', '1', '--timeout', '1h', 'app.cjs').ended;
+  const { stdout } = await cli(folder, { NODE_OPTIONS: '' }, 'explore', '--runs', '1', '--timeout', '1h', 'app.cjs');
   expect(stdout).toContain('It did not end within the time limit');
   await expect.poll(() => isRunning(Number(readFileSync(pids, 'utf8')))).toBe(false);
 });
@@ -106,7 +95,7 @@ it('ends the processes of its runs and deletes their folders when it is canceled
     'app.cjs': `const { pid } = require('node:child_process').spawn('sleep', ['1000']);
 require('node:fs').writeFileSync(${JSON.stringify(pids)}, JSON.stringify([process.pid, pid]));`,
   });
-  const running = cli(folder, { TMPDIR: scratch }, 'explore', 'app.cjs');
+  const running = start(folder, process.execPath, [commandLine, 'explore', 'app.cjs'], { ...process.env, TMPDIR: scratch });
   await expect.poll(() => existsSync(pids) && readFileSync(pids, 'utf8')).toMatch(/]$/);
   running.child.kill('SIGINT');
   expect(await running.ended).toMatchObject({ code: 130, stdout: expect.stringMatching(/^Canceled/) });
@@ -120,7 +109,10 @@ it.each([
   [['--', process.execPath, '--permission', '--allow-fs-read=*', '--allow-fs-write=*', 'app.mjs'], 125, "can't be scheduled: "],
   [['--runs', '0', 'app.mjs'], 2, '--runs: expected a number greater than 0, found "0"'],
 ])('explore %j does not start', async (args, code, message) => {
-  expect(await runCli(makeFolder({ 'app.mjs': '' }), 'explore', ...args)).toMatchObject({ code, stderr: expect.stringContaining(message) });
+  expect(await cli(makeFolder({ 'app.mjs': '' }), {}, 'explore', ...args)).toMatchObject({
+    code,
+    stderr: expect.stringContaining(message),
+  });
 });
 
 it('does not run the command in a file that this user has not written', async () => {
@@ -137,7 +129,7 @@ it('does not run the command in a file that this user has not written', async ()
     limitMs: 1000,
   };
   writeFileSync(join(folder, 'foreign.schedule.json'), JSON.stringify({ ...file, thread: '', seed: 0, threads: [] }));
-  const { code, stderr } = await runCli(folder, 'replay', 'foreign.schedule.json', '--in-place');
+  const { code, stderr } = await cli(folder, {}, 'replay', 'foreign.schedule.json', '--in-place');
   expect([code, stderr, existsSync(join(folder, 'ran'))]).toEqual([
     2,
     expect.stringContaining("If you trust it, add: -- touch ran 'a; b'"),

@@ -6,7 +6,8 @@ import { expect, it } from 'vitest';
 import { doubtsOf } from '../../src/explore/cluster/doubts.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
-import { makeFolder, runCli } from '../unit/cli/commandLine.ts';
+import { makeFolder } from '../unit/cli/commandLine.ts';
+import { launchHere } from './support/launchHere.ts';
 
 const calm = { seed: 0, faults: [] };
 
@@ -29,11 +30,11 @@ it('explore and replay name the writes of tools and of children with their own e
     new (require('node:worker_threads').Worker)('./child.cjs', { argv: ['worker'], env: {}, execArgv: [] });
     execSync('cd . && "' + process.execPath + '" node_modules/tool/index.js "a;b>c" 2>&1; rm -f missing');`);
   const files = real('async', 'sync', 'tool', 'worker');
-  const report = JSON.parse((await runCli(cwd, 'explore', '--runs=1', '--json', '--out=run.json', 'app.cjs')).stdout);
+  const report = JSON.parse((await launchHere(cwd, ['explore', '--runs=1', '--json', '--out=run.json', 'app.cjs'])).stdout);
   expect(report.realFiles).toEqual(files);
   expect(report.doubts).toContainEqual(expect.objectContaining({ values: ['rm'] }));
   for (const file of files) rmdirSync(file);
-  expect((await runCli(cwd, 'replay', '--trace=run.ctrace', 'run.json')).stderr).toContain(`all runs: ${files.join(', ')}. `);
+  expect((await launchHere(cwd, ['replay', '--trace=run.ctrace', 'run.json'])).stderr).toContain(`all runs: ${files.join(', ')}. `);
 });
 
 it('a simulated run names them too', async () => {
@@ -61,7 +62,7 @@ it('a pass has doubts if an invariant reads an absent field, or holds only becau
 });
 
 it('says that a program in node_modules is not explored', async () => {
-  const { stderr } = await runCli(projectWithChildren('').cwd, 'explore', 'node_modules/tool/index.js');
+  const { stderr } = await launchHere(projectWithChildren('').cwd, ['explore', 'node_modules/tool/index.js']);
   expect(stderr).toContain('that is not in node_modules');
 });
 
@@ -80,7 +81,15 @@ it('a pass names a server without the field, but neither a client nor a value th
 it('names the programs of the command and of its scripts, and a child with the permission model', async () => {
   const { cwd } = projectWithChildren(`execFileSync(process.execPath, ['-p', '1'], { env: { NODE_OPTIONS: '--permission' } });`);
   writeFileSync(join(cwd, 'node_modules/tool/run.js'), "require('node:child_process').execSync('node app.cjs && rm -f missing');");
-  const { stdout } = await runCli(cwd, 'explore', '--runs=1', '--json', '--', 'sh', '-c', 'node node_modules/tool/run.js && touch done');
+  const { stdout } = await launchHere(cwd, [
+    'explore',
+    '--runs=1',
+    '--json',
+    '--',
+    'sh',
+    '-c',
+    'node node_modules/tool/run.js && touch done',
+  ]);
   expect(JSON.parse(stdout).doubts).toContainEqual(expect.objectContaining({ values: ['node, rm, touch'] }));
   expect(JSON.parse(stdout).kind).toBe('noFailure');
 });

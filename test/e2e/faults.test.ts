@@ -9,7 +9,8 @@ import { type Fault, foreverMs } from '../../src/model/schedule/faults.ts';
 import { transports } from '../../src/model/vocabulary.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { lockstepPrograms, printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
-import { commandLine, makeFolder, run } from './support/runs.ts';
+import { launchHere } from './support/launchHere.ts';
+import { makeFolder } from './support/runs.ts';
 
 const starts = (file: string, ...roles: readonly string[]) => roles.flatMap((role) => ['--start', `node ${file} ${role}`]);
 const after = (event: string, nth = 1) => ({ event, nth });
@@ -115,7 +116,7 @@ it('a client that waits for a lost answer does not finish', async () => {
 function project() {
   const cwd = makeFolder();
   copyFileSync(join(lockstepPrograms, 'commit.cjs'), join(cwd, 'commit.cjs'));
-  const cli = (args: readonly string[], input = '') => run(process.execPath, [commandLine, ...args], { cwd, input });
+  const cli = (args: readonly string[], input = '') => launchHere(cwd, args, { input });
   return { cwd, cli };
 }
 
@@ -127,7 +128,7 @@ const commit = (bug: string) => [
 it('a search finds the one crash that a two-phase commit needs, and replay repeats, varies and checks it', async () => {
   const { cwd, cli } = project();
   // The second plan of this seed fails. The soak test `faults` searches for the same bug from the default seed.
-  const found = await cli(['explore', '--faults=crash', '--json', '--seed=27', ...commit('log')]);
+  const found = await cli(['explore', '--faults=crash', '--json', '--seed=27', '--jobs=1', ...commit('log')]);
   const { failure } = JSON.parse(found.stdout);
   expect([found.code, failure.cluster]).toMatchObject([
     1,

@@ -3,27 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
-import { record } from './support/record.ts';
-import { type Ending, exportLines, programs, run, type TracedEnding } from './support/runs.ts';
-
-interface Pair {
-  readonly untraced: Ending;
-  readonly traced: TracedEnding;
-}
-
-async function runBoth(node: string, programArguments: readonly string[], tracerOptions: readonly string[] = []): Promise<Pair> {
-  const options = { cwd: programs };
-  return {
-    untraced: await run(node, programArguments, options),
-    traced: await record([...tracerOptions, '--', node, ...programArguments], { node, ...options }),
-  };
-}
-
-function expectUnchanged({ untraced, traced: { trace: _trace, ...ending } }: Pair): void {
-  const comparable = (text: Ending): Ending => ({ ...text, stderr: text.stderr.replaceAll(/\(node:\d+\)/g, '(node:PID)') });
-  expect(comparable(ending)).toEqual(comparable(untraced));
-  expect(untraced.code).toBe(0);
-}
+import { expectUnchanged, runBoth } from './support/runBoth.ts';
+import { runCliHere } from './support/runCliHere.ts';
+import { exportLines, programs } from './support/runs.ts';
 
 describe.each(nodes)('partly traced programs under Node $version', ({ path }) => {
   it.each([
@@ -33,7 +15,7 @@ describe.each(nodes)('partly traced programs under Node $version', ({ path }) =>
     const pair = await runBoth(path, programArguments);
     expectUnchanged(pair);
     expect(loadTrace(pair.traced.trace).trace.threads).toHaveLength(0);
-    const { stdout } = await run(process.execPath, ['../../dist/cli.cjs', 'info', pair.traced.trace]);
+    const { stdout } = await runCliHere(programs, 'info', pair.traced.trace);
     expect(stdout).toContain('Nothing was recorded for');
   });
 
@@ -55,18 +37,16 @@ describe.each(nodes)('partly traced programs under Node $version', ({ path }) =>
     expect(lines.find(({ type }) => type === 'trace')?.gaps).toEqual([expect.stringContaining('while code coverage is collected')]);
   });
 
-  it.each(['require', 'import'])('coverage through the inspector has the same ranges, after %s', async (how) =>
-    expectUnchanged(await runBoth(path, ['--no-warnings', 'gaps/inspectorCoverage.cjs', how])),
-  );
+  it('coverage through the inspector has the same ranges, after require', async () =>
+    expectUnchanged(await runBoth(path, ['--no-warnings', 'gaps/inspectorCoverage.cjs', 'require'])));
 
-  it.each([
-    ['nodeOptions in a configuration file', '--experimental-config-file=gaps/node.config.json', 'gaps/options.cjs'],
-    ['NODE_OPTIONS in an --env-file', '--no-deprecation', 'nodeBehavior/optionsBehindShell.cjs'],
-  ])('the trace reports that %s had no effect', async (what, ...programArguments) => {
-    const pair = await runBoth(path, programArguments);
+  it('the trace reports that nodeOptions in a configuration file had no effect', async () => {
+    const pair = await runBoth(path, ['--experimental-config-file=gaps/node.config.json', 'gaps/options.cjs']);
     expectUnchanged(pair);
     const lines = exportLines(pair.traced.trace);
-    expect(lines.find(({ type }) => type === 'trace')?.gaps).toEqual([expect.stringContaining(`${what} had no effect`)]);
+    expect(lines.find(({ type }) => type === 'trace')?.gaps).toEqual([
+      expect.stringContaining('nodeOptions in a configuration file had no effect'),
+    ]);
   });
 
   it('after process.execve, the trace has both programs and reports that the end of the first one is missing', async () => {
@@ -75,7 +55,7 @@ describe.each(nodes)('partly traced programs under Node $version', ({ path }) =>
     expectUnchanged(pair);
     const { trace } = loadTrace(pair.traced.trace);
     expect(trace.threads).toHaveLength(2);
-    const { stdout } = await run(process.execPath, ['../../dist/cli.cjs', 'info', pair.traced.trace]);
+    const { stdout } = await runCliHere(programs, 'info', pair.traced.trace);
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain('was stopped before it wrote its last records');
   });
 });

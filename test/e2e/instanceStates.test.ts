@@ -9,6 +9,7 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { labelStates } from '../../src/layout/diagram/bandLabels.ts';
 import type { Invariant } from '../../src/model/trace/nodes.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
+import { launchHere } from './support/launchHere.ts';
 import { record } from './support/record.ts';
 import { commandLine, makeFolder, programs, run } from './support/runs.ts';
 
@@ -44,23 +45,29 @@ it('an invariant gets the instances by name, and an enum as its number', () => {
 });
 
 it('the report has a command that shows the nodes, and that run needs no advice', async () => {
-  const report = async (...args: readonly string[]) =>
-    JSON.parse((await run(process.execPath, [commandLine, ...args], { cwd: join(programs, 'nodes') })).stderr);
+  const cwd = join(programs, 'nodes');
   const given = ['--json', '--out', join(makeFolder(), 'run.ctrace'), 'runners.cjs'];
-  const { command } = (await report('run', '--instances', 'Runer', ...given)).suggestedNodes;
+  // The command repeats the arguments of its process.
+  const first = await run(process.execPath, [commandLine, 'run', '--instances', 'Runer', ...given], { cwd });
+  const { command } = JSON.parse(first.stderr).suggestedNodes;
   expect(command).toMatch(/^trace-concurrency run --instances Runner --state phase --json --out .* runners.cjs$/);
-  const { suggestedNodes, gaps } = await report(...command.split(' ').slice(1, 6), ...given);
+  const { suggestedNodes, gaps } = JSON.parse((await launchHere(cwd, [...command.split(' ').slice(1, 6), ...given])).stderr);
   expect([suggestedNodes, gaps]).toEqual([undefined, []]);
 });
 
 it('with a message from an unknown sender, no other order of the instances counts as possible', () => {
-  const first = new Set<string>();
-  checkInvariants({ ...trace, invariants: [{ name: 'all', holds: (nodes) => first.add(JSON.stringify(nodes)) && true }] });
+  const isKept = ({ node }: { node?: string }) => /^(Desk|Door)/.test(node ?? '');
+  const [thread] = trace.threads;
+  const annotations = thread.node.annotations.filter(isKept);
+  const countStates = (further: readonly object[]): number => {
+    const seen = new Set<string>();
+    const threads = [{ ...thread, node: { ...thread.node, annotations, deliveries: [...thread.node.deliveries, ...further] } }];
+    checkInvariants({ ...trace, threads, invariants: [{ name: 'all', holds: (nodes) => seen.add(JSON.stringify(nodes)) && true }] });
+    return seen.size;
+  };
   const unknown = { send: -1, receive: 0, from: null, to: 'Desk 7', name: 'copy', way: 'queued', isReply: false, values: '' };
-  const threads = trace.threads.map((each) => ({ ...each, node: { ...each.node, deliveries: [...each.node.deliveries, unknown] } }));
-  const second = new Set<string>();
-  checkInvariants({ ...trace, threads, invariants: [{ name: 'all', holds: (nodes) => second.add(JSON.stringify(nodes)) && true }] });
-  expect(second.size).toBeGreaterThan(1);
-  expect(second.size).toBeLessThanOrEqual(trace.threads[0].node.annotations.length + 1);
-  expect(first.size).toBeGreaterThan(second.size);
+  const [first, second] = [countStates([]), countStates([unknown])];
+  expect(second).toBeGreaterThan(1);
+  expect(second).toBeLessThanOrEqual(annotations.length + 1);
+  expect(first).toBeGreaterThan(second);
 });

@@ -8,10 +8,9 @@ import { pointCode } from '../../src/analysis/nodes/nodeGraph.ts';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { overviewOf } from '../../src/viewmodel/overview.ts';
-import { generateClusters } from '../support/generatedCluster.ts';
 import { nodes as versions } from '../support/nodes.ts';
 import { freshTrace } from '../support/recordRuleProgram.ts';
-import { seed } from '../support/seed.ts';
+import { expectGeneratedArrows, recordSource } from './support/instanceArrows.ts';
 import { record } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { exportLinesOf, makeFolder, programs, run } from './support/runs.ts';
@@ -32,43 +31,9 @@ function marksOf({ points, nodes, texts }) {
   );
 }
 
-async function recordSource(source, options, node = process.execPath) {
-  const folder = makeFolder();
-  writeFileSync(join(folder, 'cluster.mjs'), source);
-  const ended = await record([...options, 'cluster.mjs'], { node, cwd: folder });
-  expect(ended).toMatchObject({ code: 0, stderr: '' });
-  return { ...ended, graph: graphOf(loadTrace(ended.trace).trace) };
-}
-
 describe.each(versions)('instances under Node $version', ({ path: node }) => {
-  it('generated clusters have no missing and no false arrow, and each send follows exactly the receives before it', async () => {
-    const source = generateClusters(seed);
-    const { stdout, graph } = await recordSource(source, ['--instances', 'Peer,peer', '--values', 'n'], node);
-    const { messages, points, nodes, texts } = graph;
-    const got = nodes.map(() => 0);
-    const gotBefore = Array.from(points.kind, (kind, at) => {
-      if (kind === pointCode.receive || (kind === pointCode.mark && texts[points.detail[at]].startsWith('receive'))) got[points.node[at]]++;
-      return got[points.node[at]];
-    });
-    const open = stdout
-      .trim()
-      .split('\n')
-      .map((line) => JSON.parse(line))
-      .map(([name, from, to, n, count]) => `${name} ${to} (${n}) from ${name} ${from} after ${count}`);
-    expect(open.length).toBeGreaterThan(1000);
-    const drawn = Array.from(messages.from, (from, at) => {
-      const sender = from < 0 ? '' : ` ${nodes[from].name} after ${gotBefore[messages.send[at]]}`;
-      return `${nodes[messages.to[at]].name} ${texts[messages.values[at]]} from${sender}`;
-    });
-    const isUnknown = (arrow) => arrow.endsWith('from');
-    const unexpected = [...drawn.filter((arrow) => !isUnknown(arrow)), ...drawn.filter(isUnknown)].filter((arrow) => {
-      const at = isUnknown(arrow) ? open.findIndex((sent) => sent.startsWith(arrow)) : open.indexOf(arrow);
-      return at < 0 || !open.splice(at, 1);
-    });
-    expect({ unexpected, missing: open }).toEqual({ unexpected: [], missing: [] });
-    // Only one object that several nodes have queued, without an envelope, and a copy that was kept have no certain sender.
-    expect(drawn.filter((arrow) => isUnknown(arrow) && !/^(?:(?:inbox|closures)\w+Forwards|kept)/.test(arrow))).toEqual([]);
-  });
+  it('generated clusters have no missing and no false arrow, and each send follows exactly the receives before it', () =>
+    expectGeneratedArrows(node, 5));
 
   it('sockets and output belong to their instance, also where all share a pool of connections', async () => {
     const { trace } = await record(['--instances', 'Station', 'servers.mjs'], { node, cwd });
@@ -178,81 +143,13 @@ describe('transports between instances', () => {
   });
 });
 
-it('a node that releases what a stream or a transport has kept of another one is not its sender', async () => {
-  const ended = await record(['--instances', 'Post', 'released.mjs'], { node: process.execPath, cwd });
-  expect(ended).toMatchObject({ code: 0, stderr: '' });
-  const senders = {};
-  for (const [from, , to] of arrowsOf(graphOf(loadTrace(ended.trace).trace)).map((arrow) => arrow.split(/:? /)))
-    senders[to] = [...(senders[to] ?? []), from];
-  expect(senders).toEqual({
-    unchanged: ['ann', 'bob'],
-    slow: ['ann', 'bob'],
-    separate: ['ann', 'bob'],
-    lagging: ['?'],
-    equal: ['?'],
-    copying: ['?'],
-    classic: ['?'],
-    joined: ['?', 'bob'],
-    packaged: ['?'],
-    wrapped: ['?'],
-    mapped: ['?'],
-    encoded: ['?'],
-    numbers: ['?'],
-    batched: ['ann', '?'],
-    left: ['?', '?'],
-    spread: ['?'],
-    direct: ['ann', 'bob'],
-  });
-});
-
-it('equal copies keep their senders if the transport keeps none, and so does a call with a default or a pattern', async () => {
-  const source = `let state = 1;
-    const delay = () => (state = (state * 7) % 11) * 0;
-    function send(to, message) {
-      const copy = JSON.parse(Buffer.from(JSON.stringify(message)));
-      copy.route = to.route;
-      setTimeout(() => to.take(copy), delay());
-    }
-    class Cell { constructor(id) { this.id = id; }
-      tell(to) { to.reset(); to.take({ type: 'now' }, {}); send(to, { type: 'later' }); }
-      reset(options = { all: true }) { this.last = options; }
-      take = ({ type }) => { this.last = type; }; }
-    const [a, b, c] = [1, 2, 3].map((id) => new Cell(id));
-    for (const cell of [a, b]) cell.tell(c);`;
-  const { graph } = await recordSource(source, ['--instances', 'Cell']);
-  expect(arrowsOf(graph).sort()).toEqual([1, 2].flatMap((id) => ['later', 'now', 'reset'].map((name) => `Cell ${id} -> Cell 3: ${name}`)));
-});
-
-it('a node sends what a helper with state has built for it', async () => {
-  const source = `function step(state, role) { const out = []; state.role = role; out.push({ type: 'beat' }); return out; }
-    class Cell { state = { term: 1 };
-      constructor(id) { this.id = id; }
-      read() { return step(this.state, 'leader'); }
-      write(message) { this.last = message; } }
-    const [a, b] = [new Cell(1), new Cell(2)];
-    for (const [from, to] of [[a, b], [b, a]]) { const messages = from.read(); for (const message of messages) to.write(message); }`;
-  const { graph } = await recordSource(source, ['--instances', 'Cell']);
-  expect(arrowsOf(graph)).toEqual(['Cell 1 -> Cell 2: beat', 'Cell 2 -> Cell 1: beat']);
-});
-
-it('a node sends to itself through its mailbox, but not by keeping an entry there', async () => {
-  const source = `class Cell { inbox = [];
-      tell() { for (const cell of cells) cell.inbox.push({ type: 'ask' }); this.inbox.push({ type: 'chore' }); }
-      read() { while (this.inbox.length > 0) this.last = this.inbox.shift(); } }
-    const cells = [new Cell(), new Cell()];
-    cells[0].tell();
-    for (const cell of cells) cell.read();`;
-  const { graph } = await recordSource(source, ['--instances', 'Cell']);
-  expect(arrowsOf(graph)).toEqual(['Cell #1 -> Cell #1: ask', 'Cell #1 -> Cell #2: ask']);
-});
-
 it('messages that one function receives are named after their texts, as far as the source spells them', async () => {
-  const source = `class Cell { tell(peer, letter) { peer.take(letter); } take(letter) { this.letter = letter; } }
-    const [a, b] = [new Cell(), new Cell()];
+  const source = `class Teller { tell(peer, letter) { peer.take(letter); } take(letter) { this.letter = letter; } }
+    const [a, b] = [new Teller(), new Teller()];
     for (const message of ['are you there?', 'hun'.concat('ter')]) a.tell(b, { message });
     a.tell(b, Buffer.from('{"type":"bye"}'));`;
-  const { graph } = await recordSource(source, ['--instances', 'Cell']);
-  expect(arrowsOf(graph)).toEqual(['are you there', 'take', 'bye'].map((name) => `Cell #1 -> Cell #2: ${name}`));
+  const { graph } = await recordSource(source, ['--instances', 'Teller']);
+  expect(arrowsOf(graph)).toEqual(['are you there', 'take', 'bye'].map((name) => `Teller #1 -> Teller #2: ${name}`));
 });
 
 it('the report says why nodes that are only data have no messages', async () => {
@@ -306,14 +203,51 @@ it('neither a test with the name of the class nor a call without `new` is a node
   expect(graph.nodes).toHaveLength(3);
 });
 
+const clusters = {
+  Copier: `let state = 1;
+    const delay = () => (state = (state * 7) % 11) * 0;
+    function send(to, message) {
+      const copy = JSON.parse(Buffer.from(JSON.stringify(message)));
+      copy.route = to.route;
+      setTimeout(() => to.take(copy), delay());
+    }
+    class Copier { constructor(id) { this.id = id; }
+      tell(to) { to.reset(); to.take({ type: 'now' }, {}); send(to, { type: 'later' }); }
+      reset(options = { all: true }) { this.last = options; }
+      take = ({ type }) => { this.last = type; }; }
+    const [a, b, c] = [1, 2, 3].map((id) => new Copier(id));
+    for (const cell of [a, b]) cell.tell(c);`,
+  Stepper: `function step(state, role) { const out = []; state.role = role; out.push({ type: 'beat' }); return out; }
+    class Stepper { state = { term: 1 };
+      constructor(id) { this.id = id; }
+      read() { return step(this.state, 'leader'); }
+      write(message) { this.last = message; } }
+    const [a, b] = [new Stepper(1), new Stepper(2)];
+    for (const [from, to] of [[a, b], [b, a]]) { const messages = from.read(); for (const message of messages) to.write(message); }`,
+  Mailbox: `class Mailbox { inbox = [];
+      tell() { for (const cell of cells) cell.inbox.push({ type: 'ask' }); this.inbox.push({ type: 'chore' }); }
+      read() { while (this.inbox.length > 0) this.last = this.inbox.shift(); } }
+    const cells = [new Mailbox(), new Mailbox()];
+    cells[0].tell();
+    for (const cell of cells) cell.read();`,
+};
+
 describe('senders', () => {
   let [trace, graph] = [];
+  const classes = ['Keeper', 'Checker', 'Caller', 'Miner', 'Reader', 'Relay', 'Clerk', 'Pinger', ...Object.keys(clusters)];
   const arrowsOfClass = (name) => arrowsOf(graph).filter((arrow) => arrow.includes(name));
   beforeAll(async () => {
-    ({ trace } = await record(['--instances', 'Keeper,Checker,Caller,Miner,Reader,Relay,Clerk,Pinger', 'senders.mjs'], {
-      node: process.execPath,
-      cwd,
-    }));
+    const file = join(makeFolder(), 'clusters.mjs');
+    writeFileSync(
+      file,
+      Object.values(clusters)
+        .map((source) => `{ ${source} }`)
+        .join('\n'),
+    );
+    const programArguments = ['../inSequence.cjs', 'senders.mjs', 'released.mjs', file];
+    const ended = await record(['--instances', `Post,${classes}`, ...programArguments], { node: process.execPath, cwd });
+    expect(ended).toMatchObject({ code: 0, stderr: '' });
+    ({ trace } = ended);
     graph = graphOf(loadTrace(trace).trace);
   });
 
@@ -344,5 +278,46 @@ describe('senders', () => {
 
   it('an event that nobody hears is not kept, so later copies have their senders', () => {
     expect(arrowsOfClass('Miner')).toEqual(['Miner 1 -> Miner 2: block', 'Miner 2 -> Miner 1: block']);
+  });
+
+  it('a node that releases what a stream or a transport has kept of another one is not its sender', () => {
+    const senders = {};
+    for (const [from, , to] of arrowsOf(graph)
+      .filter((arrow) => !classes.some((name) => arrow.includes(name)))
+      .map((arrow) => arrow.split(/:? /)))
+      senders[to] = [...(senders[to] ?? []), from];
+    expect(senders).toEqual({
+      unchanged: ['ann', 'bob'],
+      slow: ['ann', 'bob'],
+      separate: ['ann', 'bob'],
+      lagging: ['?'],
+      equal: ['?'],
+      copying: ['?'],
+      classic: ['?'],
+      joined: ['?', 'bob'],
+      packaged: ['?'],
+      wrapped: ['?'],
+      mapped: ['?'],
+      encoded: ['?'],
+      numbers: ['?'],
+      batched: ['ann', '?'],
+      left: ['?', '?'],
+      spread: ['?'],
+      direct: ['ann', 'bob'],
+    });
+  });
+
+  it('equal copies keep their senders if the transport keeps none, and so does a call with a default or a pattern', () => {
+    expect(arrowsOfClass('Copier').sort()).toEqual(
+      [1, 2].flatMap((id) => ['later', 'now', 'reset'].map((name) => `Copier ${id} -> Copier 3: ${name}`)),
+    );
+  });
+
+  it('a node sends what a helper with state has built for it', () => {
+    expect(arrowsOfClass('Stepper')).toEqual(['Stepper 1 -> Stepper 2: beat', 'Stepper 2 -> Stepper 1: beat']);
+  });
+
+  it('a node sends to itself through its mailbox, but not by keeping an entry there', () => {
+    expect(arrowsOfClass('Mailbox')).toEqual(['Mailbox #1 -> Mailbox #1: ask', 'Mailbox #1 -> Mailbox #2: ask']);
   });
 });

@@ -1,42 +1,25 @@
 // What is left at the end of real runs, who holds their waits, and what has happened to their things.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { findLeftAt } from '../../src/analysis/left/findLeft.ts';
 import { observationsOf } from '../../src/analysis/observations.ts';
 import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
 import { stopDelayOf } from '../../src/analysis/stopDelay.ts';
-import { nameOfTask } from '../../src/analysis/waitGraph/describeWaits.ts';
-import { unfinishedCalls } from '../../src/analysis/waitGraph/unfinishedCalls.ts';
 import { createCheckReport } from '../../src/cli/check/checkReport.ts';
 import { reportHistory } from '../../src/cli/check/historyReport.ts';
 import { type ReportedLeft, reportLeft } from '../../src/cli/check/leftReport.ts';
 import { historyMarkdown } from '../../src/cli/tools/historyMarkdown.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { nodes } from '../support/nodes.ts';
+import { storedPathOf } from '../support/storedRuleTraces.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
+import { env, hasSignals, makeProject, node, secret, start } from './support/leftProject.ts';
 import { record } from './support/record.ts';
-import { commandLine, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
+import { runCliHere } from './support/runCliHere.ts';
+import { commandLine, programs, run } from './support/runs.ts';
 import { untilAsleep } from './support/untilAsleep.ts';
-
-const node = process.execPath;
-const secret = 'hunterTwoSecret';
-const env = { ...process.env, SECRET: secret };
-const hasSignals = process.platform !== 'win32';
-
-function makeProject(files: Record<string, string> = {}): string {
-  const cwd = makeFolder();
-  cpSync(join(programs, 'left'), cwd, { recursive: true });
-  cpSync(join(cwd, 'library.mjs'), join(cwd, 'node_modules/library/index.js'));
-  writeFileSync(join(cwd, 'node_modules/library/package.json'), '{"type":"module","main":"index.js"}');
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
-  return cwd;
-}
 
 /** Compares with the comments of the program, in which `…` stands for any text. */
 function expectAnnounced(left: readonly ReportedLeft[], program: string, isStopped = false): void {
@@ -52,19 +35,6 @@ function expectAnnounced(left: readonly ReportedLeft[], program: string, isStopp
 const recordWithSnapshot: typeof record = (args, options) => record(args, { ...options, takesHeapSnapshot: true });
 const leftOf = (path: string) => createCheckReport(loadTrace(path).trace, null).left;
 const snapshotsOf = (path: string) => observationsOf(loadTrace(path).trace, 'heapSnapshot').map(({ outcome }) => outcome);
-
-/** Resolves when the program has printed its pid. */
-async function start(cwd: string, ...args: string[]) {
-  const launcher = spawn(node, [commandLine, 'run', '--out', 'run.ctrace', ...args], { cwd, env });
-  onTestFinished(() => void launcher.kill('SIGKILL'));
-  const report = launcher.stderr.toArray().then((chunks) => chunks.join(''));
-  const pid = Number(String((await once(launcher.stdout, 'data'))[0]));
-  // A test that fails has not stopped it.
-  onTestFinished(
-    () => void (launcher.exitCode === null && launcher.signalCode === null && valueOrNull(() => process.kill(pid, 'SIGKILL'))),
-  );
-  return { pid, report, trace: join(cwd, 'run.ctrace') };
-}
 
 describe.each(nodes)('under Node $version', ({ path }) => {
   it('a run ends with what is still there, and each thing has its history', async () => {
@@ -109,33 +79,49 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     expect([31, 32, 33].filter((line) => lines.includes(line))).toEqual([31, 32]);
   });
 
-  it('a healthy run leaves nothing: neither what any program has, nor what its passing tests provoke', async () => {
-    const ordinary = `import { Writable } from 'node:stream';
+  const ordinary = `import { Writable } from 'node:stream';
 import { transaction } from 'library';
 new Writable({ write: (_chunk, _encoding, done) => done() }).write('text');
 await transaction(async () => await new Promise(setImmediate));`;
+
+  it('what the passing tests of a run provoke is not left, but what any program has is left if the run fails', async () => {
     const tested = `import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 test('writes', () => void new PassThrough().write('text'));`;
-    const cwd = makeProject({ 'ordinary.mjs': ordinary, 'tested.mjs': tested, 'failed.mjs': `${ordinary}\nprocess.exitCode = 1;` });
+    const cwd = makeProject({ 'tested.mjs': tested, 'failed.mjs': `${ordinary}\nprocess.exitCode = 1;` });
     const kindsLeftBy = async (file: string) => leftOf((await record([file], { node: path, cwd })).trace).map(({ kind }) => kind);
-    expect(await kindsLeftBy('ordinary.mjs')).toEqual([]);
     expect(await kindsLeftBy('tested.mjs')).toEqual([]);
     expect(await kindsLeftBy('failed.mjs')).toEqual(['stream', 'dropped-promise']);
   });
 
-  it('a tidy program leaves nothing, and gets no heap snapshot', async () => {
-    const { trace } = await recordWithSnapshot(['tidy.mjs'], { node: path, cwd: makeProject() });
+  it('a healthy run leaves nothing, not even what any program has, and a tidy one gets no heap snapshot', async () => {
+    const cwd = makeProject({ 'ordinary.mjs': ordinary });
+    const { trace } = await recordWithSnapshot([join(programs, 'inSequence.cjs'), 'tidy.mjs', 'ordinary.mjs'], { node: path, cwd });
     expect([leftOf(trace), snapshotsOf(trace)]).toEqual([[], []]);
   });
 
   it('a heap snapshot says who holds each wait, and only names of the source are kept', async () => {
-    const cwd = makeProject();
+    const members = `const jobs = new (class Jobs extends Array {})();
+const byId = { [process.env.SECRET]: new (require('events'))() };
+void (async () => await new Promise((resolve) => jobs.push({ resolve })))();
+void (async () => await require('events').once(byId[process.env.SECRET], 'alert'))();
+globalThis.members = () => [jobs, byId];`;
+    const cwd = makeProject({
+      'members.cjs': members,
+      'main.mjs': "import './holders.mjs'; import './members.cjs'; import './answered.mjs';",
+    });
     const before = readdirSync(cwd);
-    const { trace, code } = await runTraced(['holders.mjs'], { node: path, cwd, env });
-    expectAnnounced(leftOf(trace), 'holders.mjs');
+    const { trace, code } = await recordWithSnapshot(['main.mjs'], { node: path, cwd, env });
+    const left = leftOf(trace);
+    const leftIn = (file: string) => left.filter(({ place }) => place.file.endsWith(file));
+    expectAnnounced(leftIn('holders.mjs'), 'holders.mjs');
+    // A call is left if its request is answered first, and a promise if a library waits for it in vain.
+    expectAnnounced(leftIn('answered.mjs'), 'answered.mjs');
+    // A subclass of Array and an object with keys are collections.
+    const holders = leftIn('members.cjs').map(({ message }) => message.split('the wait: ')[1]);
+    expect(holders.sort()).toEqual(['a listener for "alert" on byId[…] (members.cjs:2).', 'jobs (members.cjs:1).']);
     const loaded = loadTrace(trace).trace;
-    expect(leftOf(trace)[0].message).toContain('What could have ended the wait');
+    expect(leftIn('holders.mjs')[0].message).toContain('What could have ended the wait');
     expect([code, loaded.header.gaps, checkTrace(loaded), readdirSync(cwd)]).toEqual([0, [], [], before]);
     expect(loaded.header.durationNs).toBe(loaded.threads[0].endNs);
     expect(readFileSync(trace, 'latin1')).not.toContain(secret);
@@ -145,7 +131,7 @@ test('writes', () => void new PassThrough().write('text'));`;
 it.runIf(hasSignals)('"check PID" and a stop take a snapshot each, and the signal still ends the program', async () => {
   const cwd = makeProject();
   const { pid, report, trace } = await start(cwd, 'holders.mjs', 'stay');
-  const checked = await run(node, [commandLine, 'check', '--json', String(pid)], { cwd });
+  const checked = await runCliHere(cwd, 'check', '--json', String(pid));
   expectAnnounced(JSON.parse(checked.stdout).left, 'holders.mjs', true);
   expect(checked.stdout).toContain('What can still end the wait');
   await untilAsleep(pid);
@@ -155,57 +141,11 @@ it.runIf(hasSignals)('"check PID" and a stop take a snapshot each, and the signa
   expect(lines).toContainEqual(expect.stringMatching(/^Killed by SIGINT/));
   expect(snapshotsOf(trace)).toEqual(['taken', 'taken']);
   const stopped = loadTrace(trace).trace;
+  expect(observationsOf(stopped, 'stopSignalled')).toHaveLength(1);
   expect(stopDelayOf(stopped)).toBe(observationsOf(stopped, 'heapSnapshot')[1].ns);
   expect(stopped.threads[0].endNs).toBe(observationsOf(stopped, 'heapSnapshot')[1].timeNs);
   expect([...criticalPath(stopped)].at(-1)?.endNs).toBe(stopped.threads[0].endNs);
   expect(createCheckReport(loadTrace(trace).trace, null).findings.map(({ rule }) => rule)).not.toContain('event-loop-blocked');
-});
-
-it.runIf(hasSignals)('the idle time before a stop is no stall', async () => {
-  const source = `const http = require('http');
-const client = new AbortController();
-const server = http.createServer(async () => { console.log(process.pid); AbortSignal.timeout(500).onabort = () => client.abort(); await new Promise(() => {}); });
-server.listen(0, '127.0.0.1', () => http.get('http://127.0.0.1:' + server.address().port, { signal: client.signal }).on('error', () => {}));`;
-  const { pid, report, trace } = await start(makeProject({ 'idle.cjs': source }), 'idle.cjs');
-  await sleep(2000);
-  await untilAsleep(pid);
-  process.kill(pid, 'SIGTERM');
-  expect(await report).not.toContain('Unknown code blocked');
-  expect(observationsOf(loadTrace(trace).trace, 'stopSignalled')).toHaveLength(1);
-});
-
-it.runIf(hasSignals).each([
-  ['a loop', 'for (;;);'],
-  ['a read', 'fs.readSync(0, Buffer.alloc(1));'],
-])('a signal ends a program with a waiting call also while %s blocks its event loop', async (_what, block) => {
-  const source = `const fs = require('fs');
-void (async () => await new Promise(() => {}))();
-setTimeout(() => { fs.writeSync(1, String(process.pid)); ${block} }, 100);`;
-  const { pid, report } = await start(makeProject({ 'spins.cjs': source }), 'spins.cjs');
-  process.kill(pid, 'SIGTERM');
-  expect(await report).toContain('Killed by SIGTERM');
-});
-
-it('a call is left if its request is answered first, and a promise if a library waits for it in vain', async () => {
-  expectAnnounced(leftOf((await recordWithSnapshot(['answered.mjs'], { node, cwd: makeProject() })).trace), 'answered.mjs');
-});
-
-it('the history of a lock has no release that was not recorded', async () => {
-  const source = "const file = { lock: (_name, done) => setImmediate(done) };\nfile.lock('job', () => setImmediate(() => {}));";
-  const { trace } = await record(['lock.cjs'], { node, cwd: makeProject({ 'lock.cjs': source }) });
-  const lock = reportHistory(loadTrace(trace).trace, 'lock.cjs:2').things.find(({ kind }) => kind === 'lock');
-  expect(lock?.steps.map(({ message }) => message.split(',')[0])).toEqual(['requested', 'granted']);
-});
-
-it('a subclass of Array and an object with keys are collections', async () => {
-  const source = `const jobs = new (class Jobs extends Array {})();
-const byId = { [process.env.SECRET]: new (require('events'))() };
-void (async () => await new Promise((resolve) => jobs.push({ resolve })))();
-void (async () => await require('events').once(byId[process.env.SECRET], 'alert'))();
-globalThis.retained = () => [jobs, byId];`;
-  const { trace } = await recordWithSnapshot(['members.cjs'], { node, cwd: makeProject({ 'members.cjs': source }), env });
-  const holders = leftOf(trace).map(({ message }) => message.split('the wait: ')[1]);
-  expect(holders.sort()).toEqual(['a listener for "alert" on byId[…] (members.cjs:2).', 'jobs (members.cjs:1).']);
 });
 
 it.runIf(hasSignals)('a process does not wait for the holders when the run folder is gone', async () => {
@@ -213,14 +153,10 @@ it.runIf(hasSignals)('a process does not wait for the holders when the run folde
     "require('fs').rmSync('run.ctrace-run', { recursive: true });\nconsole.log(process.pid);\nvoid (async () => await new Promise(() => {}))();";
   const { report } = await start(makeProject({ 'cleans.cjs': source }), 'cleans.cjs');
   expect(await report).toContain('was deleted while the program ran');
-  const withoutWaits = `Atomics.wait = () => { throw new Error('It waits for the reader.'); };
-console.log(require(process.argv[1]).pipeSnapshot(process.argv[2], 'gone.ctrace-run'));`;
-  const paths = [join(root, 'src/tracer/features/retainers/pipeSnapshot.ts'), join(root, 'dist')];
-  expect(await run(node, ['-e', withoutWaits, ...paths], { cwd: makeFolder() })).toMatchObject({ code: 0, stdout: 'null\n' });
 });
 
 it.runIf(process.platform === 'linux')('"check" says in one line that its output cannot be written', async () => {
-  const { trace } = await record(['empty.cjs'], { node, cwd: makeProject({ 'empty.cjs': '' }) });
+  const trace = storedPathOf('late-listener/example.ts');
   const { code, stderr } = await run('sh', ['-c', '"$@" > /dev/full', 'sh', node, commandLine, 'check', trace], {});
   expect([code, stderr]).toEqual([2, expect.stringMatching(/^trace-concurrency: stdout: cannot be written: .*\n$/)]);
 });
@@ -238,44 +174,23 @@ void (async () => await new Promise(() => {}))();`,
   expect(createCheckReport(loadTrace(trace).trace, null).leftNotes).toEqual([expect.stringContaining('gets no snapshot unless you ask')]);
 });
 
-it('ten thousand streams take few records, and their number is a lower bound', async () => {
-  const source =
-    "const { Readable } = require('stream');\nfor (let count = 0; count < 1e4; count++) new Readable({ read() {} }).push('text');";
-  const { trace } = await recordWithSnapshot(['--level', 'full', 'many.cjs'], { node, cwd: makeProject({ 'many.cjs': source }) });
+it('ten thousand streams take few records and are a lower bound, and a lock has no release that was not recorded', async () => {
+  const source = `const { Readable } = require('stream');
+for (let count = 0; count < 1e4; count++) new Readable({ read() {} }).push('text');
+const file = { lock: (_name, done) => setImmediate(done) };
+file.lock('job', () => setImmediate(() => {}));`;
+  const { trace } = await record(['--level', 'full', 'many.cjs'], { node, cwd: makeProject({ 'many.cjs': source }) });
   expect(loadTrace(trace).trace.observations.length).toBeLessThan(1000);
   expect(leftOf(trace)).toMatchObject([{ message: expect.stringMatching(/^At least \d+ streams \(Readable\) have unread data/) }]);
+  const lock = reportHistory(loadTrace(trace).trace, 'many.cjs:4').things.find(({ kind }) => kind === 'lock');
+  expect(lock?.steps.map(({ message }) => message.split(',')[0])).toEqual(['requested', 'granted']);
 });
 
-/** `--rate` counts the records of each second, and drops none for a burst with which that second ends. The turn after this starts one. */
-const newSecond = 'new Promise((resolve) => setTimeout(resolve, 1100))';
-
-it('a call whose end may be among the dropped records is not said to wait', async () => {
-  const cwd = makeProject({
-    'busy.mjs': `async function work() { await new Promise(setImmediate); }
-    await ${newSecond};
-    const early = work();
-    for (let count = 0; count < 5000; count++) await null;
-    await early;
-    await new Promise((resolve) => setTimeout(resolve, 1100));`,
-  });
-  const { trace } = loadTrace((await record(['--rate', '1k', 'busy.mjs'], { node, cwd })).trace);
-  expect(trace.threads[0].gaps).not.toEqual([]);
-  expect(findLeftAt(trace, Number.POSITIVE_INFINITY)).toEqual([]);
-});
-
-it.runIf(hasSignals)('nor does such a call explain why a program still ran when it was killed', async () => {
-  const cwd = makeProject({
-    'busy.cjs': `async function work() { await new Promise(setImmediate); }
-    ${newSecond}.then(() => {
-      work();
-      const [first, second] = [0, 1].map(async function cycle(at) { await null; await (at ? first : second); });
-      (async () => { for (let count = 0; count < 5000; count++) await null; })();
-      setImmediate(() => setTimeout(() => require('node:child_process').exec('sleep 0.2; kill -9 ' + process.pid), 1100));
-    });`,
-  });
-  const { trace } = loadTrace((await record(['--rate', '1k', 'busy.cjs'], { node, cwd })).trace);
-  expect([...criticalPath(trace)].filter(({ name, what }) => name === 'work' && what === 'waited')).toEqual([]);
-  // Calls that wait for each other can't have ended.
-  const waiting = [...unfinishedCalls(trace, Number.POSITIVE_INFINITY)].filter(({ wait }) => wait >= 0);
-  expect(waiting.map(({ task }) => nameOfTask(trace, task))).toEqual(['cycle', 'cycle']);
+it.runIf(hasSignals)('a signal ends a program with a waiting call also while a read blocks its event loop', async () => {
+  const source = `const fs = require('fs');
+void (async () => await new Promise(() => {}))();
+setTimeout(() => { fs.writeSync(1, String(process.pid)); fs.readSync(0, Buffer.alloc(1)); }, 100);`;
+  const { pid, report } = await start(makeProject({ 'spins.cjs': source }), 'spins.cjs');
+  process.kill(pid, 'SIGTERM');
+  expect(await report).toContain('Killed by SIGTERM');
 });

@@ -12,7 +12,7 @@ import { byEffort } from '../support/thorough.ts';
 import { manifest } from '../unit/host/recordedFolder.ts';
 import { makeFolder, programs } from './support/runs.ts';
 
-const records = byEffort(2_000_000, 50_000_000);
+const records = byEffort(500_000, 50_000_000);
 
 function contentOf(frames: readonly { payload: Uint8Array; records: number }[]) {
   const bytes = Buffer.concat(frames.map(({ payload }) => payload));

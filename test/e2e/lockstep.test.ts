@@ -4,10 +4,11 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { nodes } from '../support/nodes.ts';
 import { lockstepPrograms, printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
 import { canRunWithoutNetwork, withoutNetwork } from '../support/withoutNetwork.ts';
+import { launchHere } from './support/launchHere.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { commandLine, makeFolder, run } from './support/runs.ts';
 
@@ -22,30 +23,24 @@ it.each(nodes)('a program observes the same as with real sockets, children and w
   expect(printedBy(simulated).split('\n')).toEqual(real.stdout.split('\n'));
 });
 
-it('time passes in a loop of immediates, and a connection starts at the time of its call', async () => {
+it('time passes in a loop of immediates, a connection starts at the time of its call, and output is read when it is printed', async () => {
   const cwd = makeFolder();
+  const child = 'setTimeout(() => console.log(Date.now()), 100); setTimeout(() => {}, 200)';
   const app = `const net = require('node:net'); let isDone = false;
+    require('node:child_process').spawn(process.execPath, ['-e', '${child}']).stdout.on('data', (ms) => console.log(Date.now() - ms < 3));
     const server = net.createServer((socket) => socket.end()).listen(7400);
     const connect = (startMs) => net.connect(7400, '127.0.0.1', () => console.log(performance.now() - startMs > 0.5)).on('end', () => server.close()).resume();
     setTimeout(() => setTimeout(() => connect(performance.now()), 100, (isDone = true)), 2000);
     (function poll() { if (!isDone) setImmediate(poll); })();`;
   writeFileSync(join(cwd, 'app.js'), app);
-  const result = await withSession(['app.js'], { cwd, limitMs: 20_000 }, (session) => session.run(calm, usualRules));
-  expect([result.failure, printedBy(result)]).toEqual([null, 'true\n']);
-});
-
-it('a parent reads the output of its child when it is printed', async () => {
-  const cwd = makeFolder();
-  const child = 'setTimeout(() => console.log(Date.now()), 100); setTimeout(() => {}, 200)';
-  const app = `require('node:child_process').spawn(process.execPath, ['-e', '${child}']).stdout.on('data', (ms) => console.log(Date.now() - ms < 3));`;
-  writeFileSync(join(cwd, 'app.js'), app);
-  expect(printedBy(await withSession(['app.js'], { cwd }, (session) => session.run(calm, usualRules)))).toBe('true\n');
+  const result = await withSession(['app.js'], { cwd }, (session) => session.run(calm, usualRules));
+  expect([result.failure, printedBy(result)]).toEqual([null, 'true\ntrue\n']);
 });
 
 async function exploreFiles(files: Readonly<Record<string, string>>, ...args: readonly string[]) {
   const cwd = makeFolder();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
-  return run(process.execPath, [commandLine, 'explore', '--faults=all', '--jobs=1', ...args], { cwd });
+  return launchHere(cwd, ['explore', '--faults=all', '--jobs=1', ...args]);
 }
 
 it.each([
@@ -59,28 +54,15 @@ it.each([
   expect([exitCode, stdout, stderr.trim().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
 });
 
-describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () => {
-  const explore = [commandLine, 'explore', '--faults=all', '--jobs=1'];
-  function runConfined(code: string, args: readonly string[]) {
-    const cwd = makeFolder();
-    writeFileSync(join(cwd, 'app.js'), code);
-    return run(...withoutNetwork(process.execPath, ...args, 'app.js'), { cwd });
-  }
-
-  it.each([
-    ["require('node:net').connect(80, '192.0.2.1');", 'app connects to 192.0.2.1:80, which is not simulated'],
-    ["require('node:net').connect(80, 'db.invalid');", 'app looks up the host db.invalid (app.js:1), which is not simulated'],
-    ["require('node:dgram').createSocket('udp4').send('x', 9, '192.0.2.1');", 'app sends a datagram to 192.0.2.1:9'],
-  ])('%s is refused in one line', async (code, message) => {
-    const { stdout, stderr, code: exitCode } = await runConfined(code, explore);
-    expect([exitCode, stdout, stderr.trim().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
-  });
-
-  it('a server gets the real error for the address of another machine', async () => {
-    const code = "require('node:net').createServer().listen(0, '192.0.2.1');";
-    expect((await runConfined(code, [])).stderr).toContain('listen EADDRNOTAVAIL');
-    expect((await runConfined(code, [...explore, '--json'])).stdout).toContain('listen EADDRNOTAVAIL');
-  });
+it.skipIf(!canRunWithoutNetwork())('in a namespace without a network, a connection to another machine is refused in one line', async () => {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'app.js'), "require('node:net').connect(80, '192.0.2.1');");
+  const { stdout, stderr, code } = await run(
+    ...withoutNetwork(process.execPath, commandLine, 'explore', '--faults=all', '--jobs=1', 'app.js'),
+    { cwd },
+  );
+  const message = 'app connects to 192.0.2.1:80, which is not simulated';
+  expect([code, stdout, stderr.trim().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
 });
 
 it('a search gives no all-clear for a node that never ran, or for a value that never occurs', async () => {

@@ -10,7 +10,7 @@ import { packRun } from '../../src/host/traces/packRun.ts';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { record } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
-import { commandLine, exportLinesOf, makeFolder, run, runTraced } from './support/runs.ts';
+import { exportLinesOf, makeFolder, runTraced } from './support/runs.ts';
 
 const node = process.execPath;
 
@@ -25,6 +25,7 @@ function moveToOtherMachine(trace: string): string {
 it('pairs TLS connections through a relay, and explains a wait down to the line on the other machine', async () => {
   const cwd = makeFolder();
   const portFile = join(cwd, 'port');
+  // A launcher takes all children of its process for a part of its run.
   const server = runTraced(['machines/stock.mjs', portFile], { node });
   await expect.poll(() => existsSync(portFile) && readFileSync(portFile, 'utf8')).toBeTruthy();
   const relay = createServer((socket) => {
@@ -37,7 +38,7 @@ it('pairs TLS connections through a relay, and explains a wait down to the line 
   const client = await record(['machines/shop.mjs', String((relay.address() as AddressInfo).port)], { node });
   const inputs = [client.trace, moveToOtherMachine((await server).trace)];
 
-  const merged = await run(node, [commandLine, 'merge', ...inputs, '-o', 'all.ctrace'], { cwd });
+  const merged = await runCliHere(cwd, 'merge', ...inputs, '-o', 'all.ctrace');
   expect(merged).toMatchObject({
     code: 0,
     stderr: expect.stringMatching(/^Merged 2 runs of 2 machines .*\n.*the reference\n +depot .* clock: ±/),
@@ -72,7 +73,7 @@ it('names the machine of a finding, keeps its inputs, and says that an export is
     await command('info', 'all.ctrace'),
     await command('export', 'all.ctrace', '--format', 'chrome', '-o', './all.ctrace'),
     await command('merge', 'all.ctrace', crash.trace, '-o', join(cwd, 'all.ctrace')),
-    await run(node, [commandLine, 'export', fine.trace, '--format', 'shiviz', '-o', '-'], { cwd }),
+    await command('export', fine.trace, '--format', 'shiviz', '-o', 'empty.log'),
   ];
   expect(check.stdout).toMatch(/crash\.mjs:1\S* on depot /);
   expect(info.stdout).toMatch(/2 runs within .*: exit code 1 \(.*crash\.mjs on depot\)/);

@@ -7,12 +7,14 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { describeMessage } from '../../src/viewmodel/detail/describeMessage.ts';
+import { exportText } from './support/exportText.ts';
+import { launchHere } from './support/launchHere.ts';
 import { record } from './support/record.ts';
-import { commandLine, makeFolder, programs, run } from './support/runs.ts';
+import { runCliHere } from './support/runCliHere.ts';
+import { makeFolder, programs } from './support/runs.ts';
 
 const cwd = join(programs, 'nodes');
 const linesOf = (file: string) => Array.from(exportNdjson(loadTrace(file).trace), (line) => JSON.parse(line));
-const cli = (...args: string[]) => run(process.execPath, [commandLine, ...args], { cwd });
 let trace: string;
 let lines: ReturnType<typeof linesOf>;
 
@@ -78,7 +80,7 @@ it('followed fields are states, without those between two assignments of one cal
 it('the trace says which values it holds and which fields it has seen, and holds no others', async () => {
   expect(lines[0]).toMatchObject({ recordedValues: ['term', 'granted', 'role'], messageFields: ['type', 'term', 'granted', 'note'] });
   expect(readFileSync(trace, 'latin1')).not.toContain('private');
-  expect((await run(process.execPath, [commandLine, 'info', trace], { cwd })).stdout).toContain('holds the values of term, granted, role.');
+  expect((await runCliHere(cwd, 'info', trace)).stdout).toContain('holds the values of term, granted, role.');
 });
 
 it('the details of a message say where its name comes from, and show its values', () => {
@@ -93,7 +95,7 @@ it.each([
   ['svg', />vote\(2, yes\)</, />leader[^<]*</],
   ['mermaid', /: vote#40;2, yes#41;\n/, /Note over n0: .*leader/],
 ])('a diagram as %s has the values on its arrows, and the followed states', async (format, arrow, state) => {
-  const { stdout } = await cli('export', trace, '--format', format, '-o', '-');
+  const stdout = await exportText(trace, format);
   expect(stdout).toMatch(arrow);
   expect(stdout).toMatch(state);
 });
@@ -102,13 +104,13 @@ it('invariants are checked on followed states', async () => {
   const file = join(makeFolder(), 'invariants.cjs');
   const forAll = (condition: string) => `(nodes) => Object.values(nodes).every(({ role, term }) => ${condition})`;
   writeFileSync(file, `module.exports = { a: ${forAll("role === 'follower' || term > 0")}, b: ${forAll('term < 2')} };`);
-  const { invariants } = JSON.parse((await cli('check', trace, '--json', '--invariants', file)).stdout);
+  const { invariants } = JSON.parse((await launchHere(cwd, ['check', trace, '--json', '--invariants', file])).stdout);
   expect(invariants).toMatchObject([{ result: 'holds' }, { result: 'violated' }]);
 });
 
 it('a diagram hides the handshakes of protocols, but no message that the program has named or sent', async () => {
   const ended = await record(['--level=full', 'handshakes.mjs'], { node: process.execPath, cwd });
-  const { stdout } = await cli('export', ended.trace, '--format', 'mermaid', '-o', '-');
+  const stdout = await exportText(ended.trace, 'mermaid');
   const arrows = Array.from(stdout.matchAll(/>>n\d: (\w.*)/g), ([, label]) => label);
   expect(arrows).toEqual(['PUBLISH room', 'CONNECT', 'ping', 'PINGREQ', 'vote', 'sayYes', 'reportResult']);
 });

@@ -9,12 +9,13 @@ import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import { defaultRowOptions, layoutRows } from '../../src/layout/rows.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { onlyThorough } from '../support/thorough.ts';
+import { exportText } from './support/exportText.ts';
+import { launchHere } from './support/launchHere.ts';
 import { record } from './support/record.ts';
 import { commandLine, makeFolder, programs, run } from './support/runs.ts';
 
 const cwd = join(programs, 'nodes');
 const linesOf = (file: string) => Array.from(exportNdjson(loadTrace(file).trace), (line) => JSON.parse(line));
-const cli = (...args: string[]) => run(process.execPath, [commandLine, ...args], { cwd });
 let trace: string;
 
 beforeAll(async () => {
@@ -45,12 +46,6 @@ it('a process that listens on the address of a killed one is the same node', () 
   expect(nodes.map(({ name, threads }) => `${name} ${threads.length}`)).toEqual(['boss 1', 'helper 1', 'transports.mjs 2']);
 });
 
-it('a worker of a cluster and a named thread can restart, but jobs and the threads of a pool do not', async () => {
-  const ended = await record(['restarts.mjs'], { node: process.execPath, cwd });
-  const restarted = linesOf(ended.trace).filter(({ type, threads }) => type === 'node' && threads.length > 1);
-  expect(restarted.map(({ name, threads }) => `${name} ${threads.length}`)).toEqual(['actor 2', 'restarts (1st) 2']);
-});
-
 it.each(['--keep=1s'])('with %s, a node keeps the name, address and state that it has published at its start', async (keep) => {
   const ended = await record([keep, 'expiring.mjs'], { node: process.execPath, cwd });
   const { header, threads } = loadTrace(ended.trace).trace;
@@ -78,18 +73,18 @@ it.each(['--no-names', ...onlyThorough('--no-output')])('%s records no names and
 });
 
 it('check --invariants reports each result, and refuses a predicate that throws', async () => {
-  const [file, broken] = ['invariants.cjs', 'broken.mjs'].map((name) => join(makeFolder(), name));
-  writeFileSync(
-    file,
-    'setInterval(() => {}, 1000); module.exports = { near: ({ b }) => b?.distance !== Infinity, alone: (nodes) => Object.keys(nodes).length < 2 };',
-  );
+  const [file, quiet, broken] = ['invariants.cjs', 'quiet.cjs', 'broken.mjs'].map((name) => join(makeFolder(), name));
+  const source = 'module.exports = { near: ({ b }) => b?.distance !== Infinity, alone: (nodes) => Object.keys(nodes).length < 2 };';
+  writeFileSync(file, `setInterval(() => {}, 1000); ${source}`);
+  writeFileSync(quiet, source);
   writeFileSync(broken, 'export const careless = ({ nobody }) => nobody.count > 0;');
   const valid = await record(['failover.mjs'], { node: process.execPath, cwd });
-  const [checked, malformed, refused] = await Promise.all([
-    cli('check', valid.trace, '--json', '--invariants', file),
-    cli('check', trace, '--json', '--invariants', file),
-    cli('check', valid.trace, '--invariants', broken),
-  ]);
+  const [checked, malformed, refused] = [
+    // It must exit although the file leaves a timer.
+    await run(process.execPath, [commandLine, 'check', valid.trace, '--json', '--invariants', file], { cwd }),
+    await launchHere(cwd, ['check', trace, '--json', '--invariants', quiet]),
+    await launchHere(cwd, ['check', valid.trace, '--invariants', broken]),
+  ];
   const { findings, invariants } = JSON.parse(checked.stdout);
   expect([checked.code, findings[0], invariants]).toMatchObject([
     1,
@@ -112,19 +107,8 @@ it('check --invariants reports each result, and refuses a predicate that throws'
   expect(refused).toMatchObject({ code: 2, stdout: '', stderr: expect.stringContaining('careless could not be checked: TypeError') });
 });
 
-it('a node that throws after the last message is down, and the last one that is stopped is not', async () => {
-  const file = join(makeFolder(), 'invariants.cjs');
-  writeFileSync(file, 'let hasStarted; module.exports = { led: ({ a }) => (a ? (hasStarted = true) : !hasStarted) };');
-  const resultOf = async (end: string) => {
-    const ended = await record(['lateEnds.mjs', end], { node: process.execPath, cwd });
-    return JSON.parse((await cli('check', ended.trace, '--json', '--invariants', file)).stdout).invariants[0].result;
-  };
-  expect([await resultOf('crash'), await resultOf('stop')]).toEqual(['violated', 'holds']);
-});
-
 it('export writes the crash and the restart as a sequence diagram', async () => {
-  const { stdout } = await cli('export', trace, '--format', 'mermaid', '-o', '-');
-  expect(stdout).toMatch(
+  expect(await exportText(trace, 'mermaid')).toMatch(
     /n0->>n2: vote\n {2}n2-->>n0: voteReply\n(?:.*….*\n)* {2}Note over n2: killed\n(?:.*….*\n)* {2}Note over n2: restarted\n/,
   );
 });

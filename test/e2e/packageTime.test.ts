@@ -8,6 +8,7 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { spanCode } from '../../src/model/codes.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
+import { factsIn } from './support/factsIn.ts';
 import { record } from './support/record.ts';
 import { makeFolder, root } from './support/runs.ts';
 
@@ -21,17 +22,21 @@ const program = `const slow = require('slow');
 const pause = () => new Promise((resolve) => setTimeout(resolve, 30));
 async function main() {
   await pause();
-  slow.parse(600);
+  slow.parse(300);
   await pause();
   await slow.later({ next() { 'use strict'; for (const end = Date.now() + 40; Date.now() < end; ); } });
   console.log(slow.map([1, 2], (n) => ({ n: Number(n) })), slow.map([1], function f() { return String(f); }));
 }
-main();
+setTimeout(function handle() { parse(); render(); main(); });
+function parse() { for (const end = usedMs() + 200; usedMs() < end; ); }
+function render() { for (const end = usedMs() + 200; usedMs() < end; ); }
+function usedMs() { return (process.cpuUsage().user + process.cpuUsage().system) / 1000; }
 `;
 
 let trace: Trace;
 let report: CheckReport;
 let stdout: string;
+let facts: ReadonlySet<string>;
 
 beforeAll(async () => {
   const cwd = makeFolder();
@@ -40,7 +45,7 @@ beforeAll(async () => {
   writeFileSync(join(cwd, 'main.cjs'), program);
   const traced = await record(['--level', 'full', 'main.cjs'], { node: process.execPath, cwd });
   ({ trace } = loadTrace(traced.trace));
-  [report, stdout] = [createCheckReport(trace, null), traced.stdout];
+  [report, stdout, facts] = [createCheckReport(trace, null), traced.stdout, factsIn(traced.trace)];
 });
 
 it('a long synchronous callback has a lane, and its name and line in the critical path', () => {
@@ -54,7 +59,13 @@ it('a long synchronous callback has a lane, and its name and line in the critica
   );
 });
 
-it.runIf(existsSync(join(root, 'dist/native')))('a stall in a package names the package', () => {
-  expect(report.findings.map(({ message }) => message)).toContainEqual(expect.stringMatching(/^The package slow, called by main, blocked/));
-  expect(report.criticalPath).toContainEqual(expect.objectContaining({ name: 'main', detail: 'in slow' }));
-});
+it.runIf(existsSync(join(root, 'dist/native')))(
+  'a stall in a package names the package, and one that two functions share is marked',
+  () => {
+    expect(facts).toContain('stallShared');
+    expect(report.findings.map(({ message }) => message)).toContainEqual(
+      expect.stringMatching(/^The package slow, called by main, blocked/),
+    );
+    expect(report.criticalPath).toContainEqual(expect.objectContaining({ name: 'main', detail: 'in slow' }));
+  },
+);

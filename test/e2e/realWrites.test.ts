@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ScheduledCommand } from '../../src/host/explore/scheduledCommand.ts';
 import { nodes } from '../support/nodes.ts';
-import { makeFolder, runCli } from '../unit/cli/commandLine.ts';
+import { makeFolder } from '../unit/cli/commandLine.ts';
+import { launchHere } from './support/launchHere.ts';
 
 const dist = join(import.meta.dirname, '../../dist');
 const program = `import fs from 'node:fs';
@@ -59,8 +60,7 @@ it.each(nodes)('the first run names the real files that it has changed, in Node.
 it.each([[[]], [['--faults=power']]])('explore %j warns of a real file before its second run, and reports it', async (options) => {
   const file = join(realpathSync(makeFolder({ data: '' })), 'data');
   const cwd = makeFolder({ 'app.js': `require('node:fs').rmSync(${JSON.stringify(file)}, { force: true }); process.exitCode = 1;` });
-  const { stdout, stderr } = await runCli(
-    cwd,
+  const { stdout, stderr } = await launchHere(cwd, [
     'explore',
     ...options,
     '--runs=2',
@@ -69,7 +69,7 @@ it.each([[[]], [['--faults=power']]])('explore %j warns of a real file before it
     '--json',
     '--progress',
     'app.js',
-  );
+  ]);
   expect(stderr.split('\n').find((line) => !line.includes('"runs":0'))).toContain(`real and shared by all runs: ${file}.`);
   expect(JSON.parse(stdout)).toMatchObject({ realFiles: [file], doubts: [{ values: [file] }] });
 });

@@ -4,49 +4,58 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { lifelineOf } from '../../src/host/launch/lifeline.ts';
-import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { observationKinds } from '../../src/model/facts/observations.ts';
-import { RecordReader } from '../../src/model/wire/readRecords.ts';
 import { noStalls } from '../support/anySpeed.ts';
 import { recordRuleProgram } from '../support/recordRuleProgram.ts';
+import { corpusFolder } from '../support/ruleCorpus.ts';
 import { storedPathOf } from '../support/storedRuleTraces.ts';
+import { factsIn } from './support/factsIn.ts';
+import { record } from './support/record.ts';
 import { makeFolder, programs, root } from './support/runs.ts';
 
-/** Each is recorded at the same lines as in the stored trace of the program. */
-const inCorpus = {
+/** These programs share a process, one after the other. Each kind is recorded at the same lines as in the stored trace of its program. */
+const ending = {
   'not-awaited/awaitedLater.ts': ['ignoredPromise'],
   'read-await-write/example.ts': ['secondAccess'],
   'context-lost/listenerAndBatch.ts': ['missingContext', 'foreignContext'],
   'context-lost/namedJob.ts': ['missingContext'],
   'context-lost/bodyParser.ts': ['storeEntered', 'storeEmpty', 'callSent', 'callAnswered'],
   'answered-twice/handlerTwice.mjs': ['handlerRepeated', 'callSent'],
-  'uncaught-exception/example.ts': ['errorFrame'],
-  'answered-twice/example.ts': ['secondAnswer', 'handleCreated'],
-  'closed-by-peer/example.ts': ['connectionClosed', 'connectionFailed', 'callFailed'],
-  'closed-by-peer/exit.ts': ['writeCutOff'],
-  'close-waits/example.ts': ['serverClosing'],
-  'keeps-process-open/libraryWatcher.ts': ['watchRequested', 'handlesOpen'],
-  'resource-exhausted/drainedPool.ts': ['lockRequested', 'lockGranted', 'lockReleased', 'poolUsed'],
   'resource-exhausted/releasedByCallback.ts': ['lockGrantedToCallback'],
+  'ignored-backpressure/example.ts': ['bufferOverfilled'],
+  'flag-left-set/shapes.mjs': ['flagLeft', 'flagTested', 'flagChanged', 'promiseKept'],
+  'unbounded-concurrency/queuedCalls.ts': ['callsQueued'],
+  'overlapping-writes/example.ts': ['fileOpened'],
+  'resource-exhausted/drainedPool.ts': ['lockRequested', 'lockGranted', 'lockReleased', 'poolUsed'],
   'deadlock/nestedThen.cjs': ['jobQueued', 'jobReturned'],
   'deadlock/namedJob.ts': ['jobStarted'],
   'deadlock/ownQueue.ts': ['nestedJobQueued'],
   'resource-exhausted/skippedRelease.cjs': ['leaseRequested', 'leaseGranted', 'callbackSkipped'],
-  'resource-exhausted/unreadOutput.ts': ['unreadOutput'],
-  'resource-exhausted/unreadResponse.ts': ['unreadResponse', 'callRepeated'],
-  'resource-exhausted/unreadFetch.ts': ['pausedResponse'],
-  'never-settled/openInput.ts': ['openInput'],
-  'never-settled/unansweredRequest.ts': ['unansweredRequest'],
   'never-settled/streams.mjs': ['unreadTransform', 'obstacleCleared'],
   'never-settled/stuckStreams.mjs': ['stuckWrite', 'unreadStream'],
   'never-settled/unreadPart.mjs': ['thingEmitted'],
   'late-listener/example.ts': ['lateListener'],
-  'ignored-backpressure/example.ts': ['bufferOverfilled'],
-  'flag-left-set/shapes.mjs': ['flagLeft', 'flagTested', 'flagChanged', 'promiseKept'],
+};
+
+/** These share a process, and run until they are stopped. */
+const hanging = {
+  'close-waits/example.ts': ['serverClosing'],
+  'keeps-process-open/libraryWatcher.ts': ['watchRequested', 'handlesOpen'],
+  'resource-exhausted/unreadResponse.ts': ['unreadResponse', 'callRepeated'],
+  'resource-exhausted/unreadFetch.ts': ['pausedResponse'],
+  'never-settled/openInput.ts': ['openInput'],
+  'never-settled/unansweredRequest.ts': ['unansweredRequest'],
+};
+
+/** These end their process, or change it for others. */
+const alone = {
+  'uncaught-exception/example.ts': ['errorFrame'],
+  'answered-twice/example.ts': ['secondAnswer', 'handleCreated'],
+  'closed-by-peer/example.ts': ['connectionClosed', 'connectionFailed', 'callFailed'],
+  'closed-by-peer/exit.ts': ['writeCutOff'],
+  'resource-exhausted/unreadOutput.ts': ['unreadOutput'],
   'out-of-memory/worker.mjs': ['workerOutOfMemory'],
-  'unbounded-concurrency/queuedCalls.ts': ['callsQueued'],
-  'overlapping-writes/example.ts': ['fileOpened'],
   'never-settled/fakeTimers.mjs': ['foreignTimer'],
 };
 
@@ -79,15 +88,16 @@ const inOtherTests = {
     'callbackRepeated',
     'stopSignalled',
   ],
-  'e2e/packageTime.test.ts': ['stallFrame', 'stallPackage'],
+  'e2e/packageTime.test.ts': ['stallFrame', 'stallPackage', 'stallShared'],
   'e2e/profile.test.ts': ['tracerWork', 'loading', 'sampledFunction', 'cpuSamples', 'externalMemory'],
   'e2e/nodes.test.ts': ['annotation'],
   'e2e/instances.test.ts': ['instancesMatched', 'instance', 'departure', 'delivery', 'nodeActs', 'fieldChanged', 'deliveryText'],
   'e2e/instanceStates.test.ts': ['userFile', 'sourceHints'],
   'e2e/innerFaults.test.ts': ['simulatedDelivery'],
   'e2e/messageNames.test.ts': ['messageField'],
-  'integration/packages/services.test.ts': ['command', 'link', 'answerHandled', 'serviceOpened'],
-  'e2e/whereTimeWent.test.ts': ['stallShared', 'busyTurn', 'timerOverdue', 'handleEnded', 'callConnected'],
+  'e2e/serviceCommands.test.ts': ['command', 'answerHandled', 'serviceOpened'],
+  'e2e/outgoingCalls.test.ts': ['link'],
+  'e2e/timeFacts.test.ts': ['busyTurn', 'timerOverdue', 'handleEnded', 'callConnected'],
   'e2e/asideMessages.test.ts': ['chosenField'],
   'e2e/cluster.test.ts': ['trait'],
   'e2e/faults.test.ts': ['simulatedNode', 'simulatedSend', 'simulatedReceive', 'fault', 'verdict'],
@@ -107,59 +117,59 @@ const inOtherTests = {
   ],
 };
 
-type RecordVisitor = Parameters<RecordReader['read']>[1];
-
 const onlyInOlderTraces = ['unfinishedWrite'];
 
-/** `kind` and `kind line`, for each observation in the records. */
-function factsIn(path: string | undefined) {
-  const facts = new Set<string>();
-  for (const { frames } of readRecordedRun(path!).threads) {
-    const lines = [0];
-    const records: Partial<RecordVisitor> = {
-      sourceFile: (_path, sites) => lines.push(...sites.map(({ line }) => line)),
-      observation: (_time, kind, site) => facts.add(observationKinds[kind]).add(`${observationKinds[kind]} ${lines[site]}`),
-    };
-    const [reader, visitor] = [
-      new RecordReader(),
-      new Proxy(records as RecordVisitor, { get: (known, name) => Reflect.get(known, name) ?? (() => {}) }),
-    ];
-    for (const { payload } of frames) reader.read(payload, visitor);
-  }
-  return facts;
+const fileOf = (program: string): string => join(corpusFolder, program);
+
+function storedFacts(kindsByProgram: Readonly<Record<string, readonly string[]>>): readonly string[] {
+  return Object.entries(kindsByProgram).flatMap(([program, kinds]) => [
+    ...kinds,
+    ...[...factsIn(storedPathOf(program))].filter((fact) => kinds.includes(fact.split(' ')[0])),
+  ]);
 }
 
 /** Stops the program when it has recorded these facts, however long that takes. */
 async function expectFacts(program: string, expected: readonly string[], options = {}) {
   const [cwd, stop] = [makeFolder(), new AbortController()];
-  const ended = recordRuleProgram(program, cwd, { ...options, thresholds: noStalls, lifeline: lifelineOf(stop.signal) });
+  const request = { ...options, thresholds: noStalls, takesHeapSnapshot: false, lifeline: lifelineOf(stop.signal) };
+  const ended = recordRuleProgram(program, cwd, request);
   onTestFinished(async () => {
     stop.abort();
     await ended;
     rmSync(cwd, { recursive: true, force: true });
   });
   const missing = () => {
-    const facts = valueOrNull(() => factsIn([join(cwd, 'run.ctrace'), join(cwd, 'run.ctrace-run')].find(existsSync)));
+    const facts = valueOrNull(() => factsIn([join(cwd, 'run.ctrace'), join(cwd, 'run.ctrace-run')].find(existsSync)!));
     return expected.filter((fact) => !facts?.has(fact));
   };
-  await expect.poll(missing, { interval: 100 }).toEqual([]);
+  await expect.poll(missing, { interval: 400 }).toEqual([]);
 }
 
-it.each(Object.entries(inCorpus))('the tracer records in %s: %j', async (program, kinds) => {
-  const stored = [...factsIn(storedPathOf(program))].filter((fact) => kinds.includes(fact.split(' ')[0]));
-  await expectFacts(program, [...kinds, ...stored]);
+it('the tracer records the facts of programs that end, and takes no state that another method has changed for a flag', async () => {
+  const files = ['flag-left-set/stateMachine.mjs', ...Object.keys(ending)].map(fileOf);
+  const options = { node: process.execPath, cwd: makeFolder(), thresholds: noStalls };
+  const facts = factsIn((await record(['--level=full', join(programs, 'inSequence.cjs'), ...files], options)).trace);
+  expect(storedFacts(ending).filter((fact) => !facts.has(fact))).toEqual([]);
+  expect([...facts].filter((fact) => fact.startsWith('flagLeft flag-left-set/stateMachine'))).toEqual([]);
 });
+
+it('the tracer records the facts of programs that hang', () => {
+  const command = [join(programs, 'together.cjs'), ...Object.keys(hanging).map(fileOf)];
+  return expectFacts('together.cjs', storedFacts(hanging), { folder: programs, command });
+});
+
+it.each(Object.entries(alone))('the tracer records in %s: %j', (program, kinds) => expectFacts(program, storedFacts({ [program]: kinds })));
 
 it('the tracer records the facts that no rule program has', () => expectFacts('otherFacts.mjs', inOtherFacts, { folder: programs }));
 
-it('a state that another method has changed is not recorded as a flag that was left', async () => {
-  const cwd = makeFolder();
-  await recordRuleProgram('flag-left-set/stateMachine.mjs', cwd, { thresholds: noStalls });
-  expect([...factsIn(join(cwd, 'run.ctrace'))]).not.toContain('flagLeft');
-});
-
 it('each kind of observation has a live test', () => {
-  const tested = [...Object.values(inCorpus), inOtherFacts, ['processTitle'], ...Object.values(inOtherTests), onlyInOlderTraces].flat();
+  const tested = [
+    ...Object.values({ ...ending, ...hanging, ...alone }),
+    inOtherFacts,
+    ['processTitle'],
+    ...Object.values(inOtherTests),
+    onlyInOlderTraces,
+  ].flat();
   expect(observationKinds.filter((kind) => !tested.includes(kind))).toEqual([]);
   expect(Object.keys(inOtherTests).filter((file) => !existsSync(join(root, 'test', file)))).toEqual([]);
 });

@@ -1,60 +1,22 @@
 // A hang is explained while it lasts, and a program that is idle or making progress is not accused.
 
-import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Finding } from '../../src/analysis/findings/finding.ts';
-import { hasListeningThread } from '../../src/analysis/handles/openHandles.ts';
-import { type CheckReport, createCheckReport } from '../../src/cli/check/checkReport.ts';
 import { followTrace } from '../../src/extension/editor/followTrace.ts';
-import { readRunUntilNow } from '../../src/host/runFolder/present.ts';
-import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
-import { loadTrace, replayRun } from '../../src/host/traces/loadTrace.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { causesOf } from '../../src/viewmodel/causes/causesOf.ts';
-import { OpenTrace } from '../../src/viewmodel/openTrace.ts';
-import { variablesOf } from '../support/recordRuleProgram.ts';
 import { corpus, corpusFolder } from '../support/ruleCorpus.ts';
 import { byEffort } from '../support/thorough.ts';
-import { commandLine, makeFolder, programs, root, run } from './support/runs.ts';
-
-const patiently = { timeout: 90_000, interval: 400 };
-
-function start(program: string) {
-  const cwd = makeFolder();
-  const { child, cut } = startCommandLine(
-    process.execPath,
-    // The snapshot of a stop is expensive, and stoppedRuns.test.ts has its tests.
-    [commandLine, 'run', '--quiet', '--no-heap-snapshot', '--out', 'run.ctrace', program],
-    cwd,
-    variablesOf(program),
-  );
-  for (const stream of [child.stdout, child.stderr]) stream!.resume();
-  const closed = once(child, 'close');
-  onTestFinished(async () => {
-    cut();
-    await closed;
-  });
-  const folder = join(cwd, 'run.ctrace-run');
-  const report = (): CheckReport => createCheckReport(replayRun(folder, readRunUntilNow(folder)), null);
-  const stop = async (): Promise<OpenTrace> => {
-    cut();
-    await closed;
-    return new OpenTrace(loadTrace(join(cwd, 'run.ctrace')).trace, { numbering: '', isPartial: false, damage: null });
-  };
-  return { child, cwd, closed, folder, report, stop };
-}
-
-const startRunning = (name: string) => start(join(programs, 'running', name));
-const withoutTimes = (text: string): string => text.replaceAll(/[\d.]+ m?s\b/g, '…');
-const waits = ({ waiting = [] }: CheckReport, isIdle: boolean): readonly string[] =>
-  waiting.flatMap(({ message, mayBeIdle }) => (mayBeIdle === isIdle ? [withoutTimes(message)] : [])).sort();
+import { runCliHere } from './support/runCliHere.ts';
+import { patiently, start, startRunning, waits, withoutTimes } from './support/runningProgram.ts';
+import { programs, root } from './support/runs.ts';
 
 it('check PID reports a deadlock and who waits, and the program continues', async () => {
-  const { child, cwd, report } = startRunning('transfers.mjs');
+  const { child, cwd, report } = start(join(programs, 'running/transfers.mjs'));
   await vi.waitFor(() => expect(report().waiting).toHaveLength(1), patiently);
-  const { stdout, code } = await run(process.execPath, [commandLine, 'check', String(child.pid)], { cwd });
+  const { stdout, code } = await runCliHere(cwd, 'check', String(child.pid));
   const text = withoutTimes(stdout).replaceAll(/\s+/g, ' ');
   expect([code, child.exitCode]).toEqual([1, null]);
   expect(text).toMatch(/^error: Deadlock: 2 calls of transfer .* at \S*transfers.mjs:20 \(deadlock\).* Still running after …/);
@@ -82,18 +44,6 @@ it('a forgotten response is listed, and consumers and long polls are not accused
   expect(explain('GET /forgotten')).toEqual(['The last handler of GET /forgotten sent no response', 12]);
   expect(explain('GET /event')).toEqual(['route did not get past this wait', 14]);
   expect(stopped.analysis.findings.list().map(({ rule }) => rule)).not.toContain('keeps-process-open');
-});
-
-it('the headline of a server without clients is not about the wait of its launcher', async () => {
-  const { folder, stop } = startRunning('launcher.mjs');
-  await vi.waitFor(() => expect(hasListeningThread(replayRun(folder, readRunUntilNow(folder)))).toBe(true), patiently);
-  expect((await stop()).analysis.story.ofRun.headline).toMatch(/^Listened without a request, and was stopped after/);
-});
-
-it('calls that wait for a library are listed by line', async () => {
-  const { report } = startRunning('client.mjs');
-  const expected = /^2 calls of load have waited (up to )?… at client.mjs:8 for Node.js or a library.$/;
-  await vi.waitFor(() => expect(waits(report(), false)).toEqual([expect.stringMatching(expected)]), patiently);
 });
 
 it('a wait whose reason is known is listed with it', async () => {

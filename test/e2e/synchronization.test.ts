@@ -52,18 +52,17 @@ function endedWithoutNotify(lines: readonly Line[]): readonly string[] {
 }
 
 describe.each(nodes)('shared memory under Node $version', ({ path }) => {
-  it.each(['sleepers.mjs', 'passing.mjs', 'waitAsync.mjs', ...onlyThorough('lock.mjs')])(
-    'the trace has exactly the wake-ups that %s prints',
-    async (program) => {
-      const traced = await record([program], { node: path, cwd: folder });
-      expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
-      const printed = printedEdges(traced.stdout);
-      expect(printed.length).toBeGreaterThan(0);
-      const lines = exportLines(traced.trace);
-      expect(edgesOf(lines).toSorted()).toEqual(printed.toSorted());
-      expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
-    },
-  );
+  it('the trace has exactly the wake-ups that its programs print, and an Atomics.wait that times out is a wait', async () => {
+    const files = ['sleepers.mjs', 'passing.mjs', 'waitAsync.mjs', ...onlyThorough('lock.mjs')];
+    const traced = await record(['../inSequence.cjs', ...files], { node: path, cwd: folder });
+    expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
+    const printed = printedEdges(traced.stdout);
+    expect(printed.length).toBeGreaterThan(0);
+    const lines = exportLines(traced.trace);
+    expect(edgesOf(lines).toSorted()).toEqual(printed.toSorted());
+    expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
+    expect(endedWithoutNotify(lines)).toContain('sleepers.mjs:31: timed-out');
+  });
 
   it('level watch records wake-ups too', async () => {
     const traced = await record(['--level', 'watch', 'lock.mjs'], { node: path, cwd: folder });
@@ -71,10 +70,5 @@ describe.each(nodes)('shared memory under Node $version', ({ path }) => {
     expect(edgesOf(lines).toSorted()).toEqual(printedEdges(traced.stdout).toSorted());
     const slept = lines.filter((line) => line.type === 'wait' && line.reason === 'Atomics.wait' && line.wokenBy !== null);
     expect(slept.length).toBe(printedEdges(traced.stdout).length);
-  });
-
-  it('Atomics.wait that times out is recorded as a wait', async () => {
-    const traced = await record(['sleepers.mjs'], { node: path, cwd: folder });
-    expect(endedWithoutNotify(exportLines(traced.trace))).toContain('sleepers.mjs:31: timed-out');
   });
 });

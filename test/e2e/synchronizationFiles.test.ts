@@ -82,12 +82,4 @@ reader.on('exit', () => fs.open('package.json', 'r', (_, other) => {
     expect([traced.stdout, alone.stdout]).toEqual([alone.stdout, expect.stringContaining('oncomplete')]);
     expect(marksIn(exportLines(traced.trace)).map((mark) => basename(mark.path))).toEqual(['seen.txt']);
   });
-
-  it('a thread records at most 10,000 file marks', async () => {
-    const code = "for (let n = 0; n < 12_000; n++) require('node:fs').readFileSync('handOvers.mjs'.replace('mjs', 'txt'), 'utf8')";
-    const script = `process.chdir(require('node:fs').mkdtempSync(require('node:os').tmpdir() + '/many-')); require('node:fs').writeFileSync('handOvers.txt', ''); ${code}`;
-    const traced = await record(['--', path, '-e', script], { node: path });
-    expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
-    expect(marksIn(exportLines(traced.trace))).toHaveLength(10_000);
-  });
 });

@@ -4,11 +4,11 @@ import { expect, it } from 'vitest';
 import { record } from './support/record.ts';
 import { exportLinesOf } from './support/runs.ts';
 
-it.each(['terminatedSender', 'terminatedBroadcaster'])(
-  'each message of %s has its sender and its name, and none is invented',
-  async (program) => {
-    const { trace } = await record(['--level', 'full', `nodes/${program}.mjs`], { node: process.execPath });
-    const messages = exportLinesOf(trace, 'message').map(({ name, reason }) => `${String(name).replace(/^round \d: /, '')} ${reason}`);
-    expect(new Set(messages)).toEqual(new Set(['result none']));
-  },
-);
+it('each message that is posted or broadcast has its sender and its name, and none is invented', async () => {
+  const files = ['nodes/terminatedSender.mjs', 'nodes/terminatedBroadcaster.mjs'];
+  const { trace } = await record(['--level', 'full', 'inSequence.cjs', ...files], { node: process.execPath });
+  const messages = exportLinesOf(trace, 'message').map(
+    ({ transport, name, reason }) => `${transport} ${String(name).replace(/^round \d: /, '')} ${reason}`,
+  );
+  expect(new Set(messages)).toEqual(new Set(['worker result none', 'broadcastChannel result none']));
+});

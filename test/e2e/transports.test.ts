@@ -1,13 +1,10 @@
 // Messages of every transport: compares those in a trace with those that the traced programs print.
 
 import { describe, expect, it } from 'vitest';
-import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { withoutAutomaticLooks } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
 import { byEffort, onlyThorough } from '../support/thorough.ts';
-import { checkTrace } from '../support/traceInvariants.ts';
 import { transportPrograms } from '../support/transportPrograms.ts';
-import { byPair, edgesOf, printedEdges } from './support/edges.ts';
+import { expectPrintedMessages } from './support/printedMessages.ts';
 import { record } from './support/record.ts';
 import { exportLines, programs } from './support/runs.ts';
 import { without } from './support/variants.ts';
@@ -34,23 +31,28 @@ const soakOnly = byEffort(
   [],
 );
 
+/** The programs of a group share a process, one after the other. */
+const sharing = [
+  'ports.mjs workers.mjs broadcast.mjs ipc.mjs udp.mjs',
+  'tcp.mjs tls.mjs http2.mjs echoPipes.mjs',
+  'http.mjs fetch.mjs webSocket.mjs',
+];
+
 /** Level `watch` records only the messages of ports, IPC channels and HTTP/1. */
-const watchPrograms = ['ports.mjs', 'ipc.mjs', 'http.mjs', ...onlyThorough('ipc.mjs advanced')];
+const watchPrograms = ['ports.mjs ipc.mjs http.mjs', ...onlyThorough('ipc.mjs advanced')];
+/** integration/programs/transports.test.ts has stdio.mjs. */
+const alone = without(transportPrograms, [...soakOnly, 'stdio.mjs']).filter(
+  (program) => !sharing.some((group) => group.split(' ').includes(program)),
+);
 const cases = [
-  ...without(transportPrograms, soakOnly).map((program) => [program, 'full'] as const),
+  ...[...sharing, ...alone].map((program) => [program, 'full'] as const),
   ...watchPrograms.map((program) => [program, 'watch'] as const),
 ];
 
 describe.each(nodes)('messages under Node $version', ({ path }) => {
-  it.each(cases)('the trace of %s has exactly the messages that it prints, in order, at the %s level', async (program, level) => {
-    const options = { node: path, cwd: `${programs}/transports`, thresholds: withoutAutomaticLooks };
-    const traced = await record(['--level', level, ...program.split(' ')], options);
-    expect(traced.stderr).toBe('');
-    const printed = printedEdges(traced.stdout);
-    expect(printed.length).toBeGreaterThan(0);
-    expect(byPair(edgesOf(exportLines(traced.trace)))).toEqual(byPair(printed));
-    expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
-  });
+  it.each(cases)('the trace of %s has exactly the messages that it prints, in order, at the %s level', (program, level) =>
+    expectPrintedMessages(program, level, path),
+  );
 
   it('an unmatched message has a reason', async () => {
     const traced = await record(['unmatched.mjs'], { node: path, cwd: `${programs}/transports` });

@@ -7,11 +7,12 @@ import type { Fault } from '../../src/model/schedule/faults.ts';
 import type { ReplayReport } from '../../src/model/schedule/report.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { usualRules, withSession } from '../support/simulatedRuns.ts';
-import { makeFolder, runCli } from '../unit/cli/commandLine.ts';
+import { makeFolder } from '../unit/cli/commandLine.ts';
+import { launchHere } from './support/launchHere.ts';
 
 const schedule = 'run.schedule.json';
 const explore = (cwd: string, ...args: readonly string[]) =>
-  runCli(cwd, 'explore', '--no-timeline', '--runs=2', '--out', schedule, ...args);
+  launchHere(cwd, ['explore', '--no-timeline', '--runs=2', '--out', schedule, ...args]);
 const savedIn = (cwd: string): string => readFileSync(join(cwd, schedule), 'utf8');
 const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ');
 const publish = "require('node:diagnostics_channel').channel('trace-concurrency').publish";
@@ -36,7 +37,7 @@ it.each([
 ])('explore %j fails on its doubt, and saves a passing run that replays', async (args, doubt) => {
   const cwd = makeFolder({ 'app.cjs': 'setTimeout(() => setTimeout(() => {}, 500), 500); setTimeout(() => {}, 2000);' });
   expect(await explore(cwd, '--fail-on=error,doubt', ...args)).toMatchObject({ code: 1, stdout: expect.stringContaining(doubt) });
-  expect(await runCli(cwd, 'replay', schedule)).toMatchObject({
+  expect(await launchHere(cwd, ['replay', schedule])).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('The same run, in the same order'),
   });
@@ -50,7 +51,7 @@ it.each([
   const cwd = makeFolder({ 'app.cjs': source });
   expect(inOneLine((await explore(cwd, ...args, 'app.cjs')).stdout)).toContain(said);
   expect(savedIn(cwd)).not.toContain('swordfish');
-  expect(await runCli(cwd, 'replay', schedule)).toMatchObject({
+  expect(await launchHere(cwd, ['replay', schedule])).toMatchObject({
     code: 1,
     stderr: expect.stringContaining('The same failure, in the same order'),
   });
@@ -82,11 +83,11 @@ it.each([
   await withSession(starts, { cwd }, async (session) =>
     session.save(join(cwd, schedule), await session.run({ seed: 0, faults }, usualRules), usualRules, []),
   );
-  const varied = await runCli(cwd, 'replay', schedule, '--without', lost, '--json', '--out', schedule, ...starts);
+  const varied = await launchHere(cwd, ['replay', schedule, '--without', lost, '--json', '--out', schedule, ...starts]);
   const { sentences, missedFaults } = JSON.parse(varied.stdout) as ReplayReport;
   expect(sentences.map(({ text }) => translateText(text))).toEqual([expect.stringContaining('it is lost'), expect.stringMatching(pause)]);
   expect(missedFaults).toEqual([faults[0]]);
-  expect(inOneLine((await runCli(cwd, 'replay', schedule)).stderr)).toMatch(
+  expect(inOneLine((await launchHere(cwd, ['replay', schedule])).stderr)).toMatch(
     /The same run.*counter pauses.*The fault "delay" did not happen/,
   );
 });

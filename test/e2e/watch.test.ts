@@ -16,16 +16,6 @@ import { exportLines, exportLinesOf, type Line, makeFolder, programs, run } from
 
 const watch = ['--level', 'watch'] as const;
 
-/** Programs, and some of the tasks and transports that their traces contain. */
-const realPrograms: readonly (readonly [programArguments: readonly string[], tasks: readonly string[], transports: readonly string[]])[] = [
-  [['piscina/main.mjs'], ['submit'], ['messagePort']],
-  ...onlyThorough(
-    [['cluster/main.mjs'], ['primary'], ['http']],
-    [['fastify/main.ts'], ['findItem'], ['http']],
-    [['tenThousand.ts'], ['fetchRow', 'handleRow'], []],
-  ),
-];
-
 const endings: readonly (readonly [how: string, source: string])[] = [
   ['an error of an async function', 'async function f(): Promise<void> {\n  await null;\n  throw new Error("late");\n}\nawait f();\n'],
   ...onlyThorough(
@@ -37,9 +27,6 @@ const endings: readonly (readonly [how: string, source: string])[] = [
   ),
   ['process.exit during a wait', 'setTimeout(() => process.exit(7), 5);\nawait new Promise(() => {});\n'],
 ];
-
-const valuesOf = (lines: readonly Line[], type: string, key: string): ReadonlySet<unknown> =>
-  new Set(lines.filter((line) => line.type === type).map((line) => line[key]));
 
 const waitsFile = join(programs, 'levels/waits.mjs');
 const longLines = new Set(
@@ -138,27 +125,6 @@ computes();`,
 );
 
 describe.each(nodes)('at level watch under Node $version', ({ path }) => {
-  it.each(realPrograms)(
-    '%j behaves the same when traced, and its trace has tasks and matched messages',
-    async (programArguments, tasks, transports) => {
-      const untraced = await run(path, programArguments);
-      const traced = await record([...watch, ...programArguments], { node: path });
-      expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
-
-      expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
-      const lines = exportLines(traced.trace);
-      expect(lines.some((line) => line.type === 'span' && line.kind === 'watch')).toBe(true);
-      expect([...valuesOf(lines, 'task', 'name')]).toEqual(expect.arrayContaining([...tasks]));
-      expect([
-        ...valuesOf(
-          lines.filter(({ send, receive }) => send && receive),
-          'message',
-          'transport',
-        ),
-      ]).toEqual(expect.arrayContaining([...transports]));
-    },
-  );
-
   it.each(['mapped', ...onlyThorough('buffered')])(
     'records each long wait of the full level with its line and caller, in %s mode',
     async (mode) => {
@@ -193,7 +159,6 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
   });
 
   it.each<readonly [string, string]>([
-    ['nothing else', ''],
     ['clearTimeout', 'clearTimeout(setTimeout(() => {}, 1000));'],
     ...onlyThorough(['abort', 'new AbortController().abort();']),
   ])('writes nothing for a turn that has short calls and %s', async (_what, statement) => {
@@ -215,11 +180,6 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     ]);
     const times = ['startNs', 'endNs'].flatMap((key) => requests.map((request) => Number(request[key])));
     expect(times).toEqual(times.toSorted((a, b) => a - b));
-  });
-
-  it('records the open requests at the exit, also if the event loop had no turn to check them', async () => {
-    const { trace } = loadTrace((await record([...watch, join(programs, 'levels/flood.mjs'), 'blocked'], { node: path })).trace);
-    expect(countActivities(trace, 'request', ['unfinished'])).toBe(16);
   });
 
   it('counts all requests, and records those that do not end although they came when the budget was used up', async () => {

@@ -21,6 +21,11 @@ export const flakyTests: readonly string[] = readdirSync(folder).filter((file) =
 /** The position, from 1, of the first difference whose sentence names all lines with the comment `// cause`. @throws unless it is at most 3 */
 export async function rankOfCause(file: string, runner: Runner): Promise<number> {
   const [passed, failed] = await Promise.all([recordUntil(file, runner, 0), recordUntil(file, runner, 1)]);
+  return rankIn(file, passed, failed);
+}
+
+/** Like `rankOfCause`, for two traces of the file. */
+export function rankIn(file: string, passed: string, failed: string): number {
   const messages = createDiffReport(passed, failed)
     .differences.slice(0, 3)
     .map(({ message }) => message);

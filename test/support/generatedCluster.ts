@@ -80,12 +80,13 @@ const styles = {
 };
 
 /** Run it with `--instances Peer,peer --values n`. Each line of its output has cluster, sender, receiver, n, and the sender's receives. */
-export function generateClusters(seed) {
-  const clusters = Object.entries(transports).flatMap(([transport, code]) =>
-    Object.entries(styles).flatMap(([style, write]) =>
-      [false, true].map((forwards) => {
-        const name = `${transport}${style}${forwards ? 'Forwards' : ''}`;
-        return `{ const [name, forwards, queue] = ['${name}', ${forwards}, []];
+export function generateClusters(seed, share = 1) {
+  const clusters = Object.entries(transports)
+    .flatMap(([transport, code]) =>
+      Object.entries(styles).flatMap(([style, write]) =>
+        [false, true].map((forwards) => {
+          const name = `${transport}${style}${forwards ? 'Forwards' : ''}`;
+          return `{ const [name, forwards, queue] = ['${name}', ${forwards}, []];
   let [budget, drain] = [8, () => {}];
   const deliver = (to, m) => { nodes[to].receive(m); };
   ${code}
@@ -93,9 +94,10 @@ export function generateClusters(seed) {
   const nodes = [0, 1, 2, 3].map((id) => create(id));
   for (const node of nodes.slice(0, 2)) node.receive({ hops: 3, n: ++serial });
   drivers.push(() => { drain(); for (const node of nodes) node.poll(); }); }`;
-      }),
-    ),
-  );
+        }),
+      ),
+    )
+    .filter((_, at) => at % share === 0);
   return `import { EventEmitter } from 'node:events';
 let [state, serial, sent] = [${Math.abs(seed) % 2147483646} + 1, 0, []];
 const random = (below) => (state = (state * 48271) % 2147483647) % below;

@@ -9,7 +9,7 @@ const conformanceFolder = join(root, 'test/programs/conformance');
 
 export const conformancePrograms: readonly string[] = readdirSync(conformanceFolder).filter((name) => name.endsWith('.mjs'));
 
-/** Passes the program to `use`, and cleans up afterwards. */
+/** Passes the program to `use`, and cleans up afterwards. `a.mjs + b.mjs` runs both in one process. */
 export async function withConformanceProgram<Result>(
   name: string,
   node: string,
@@ -17,7 +17,7 @@ export async function withConformanceProgram<Result>(
 ): Promise<Result> {
   const command = new ScheduledCommand({
     kind: 'command',
-    command: [node, name],
+    command: name.includes(' + ') ? [node, '../together.cjs', ...name.split(' + ')] : [node, name],
     cwd: conformanceFolder,
     environment: process.env,
     preload: join(root, 'dist/preload.cjs'),

@@ -58,6 +58,14 @@ export async function recordCases(program: string, names: readonly string[], opt
 /** These inform about any program that waits long or is stopped, or about a slow machine. */
 const general = new Set(['slow-await', 'keeps-process-open', 'never-settled']);
 
+/** `line: rule`, sorted. */
+export function specificFindings(trace: Trace): readonly string[] {
+  return collectFindings(trace)
+    .filter(({ rule, severity }) => rule !== 'event-loop-blocked' && !(general.has(rule) && severity === 'information'))
+    .map(({ location, rule }) => `${location?.line}: ${rule}`)
+    .sort();
+}
+
 /** The cases must have the findings that their comments announce, and no others. */
 export async function checkFindings(program: string, names: readonly string[], options: CaseOptions): Promise<void> {
   const { trace } = await recordCases(program, names, options);
@@ -67,10 +75,7 @@ export async function checkFindings(program: string, names: readonly string[], o
       const [, name = '', rule] = /\/\/ (\w+): ([a-z-]+)$/.exec(line) ?? [];
       return names.includes(name) ? [`${at + 1}: ${rule}`] : [];
     });
-  const found = collectFindings(trace)
-    .filter(({ rule, severity }) => rule !== 'event-loop-blocked' && !(general.has(rule) && severity === 'information'))
-    .map(({ location, rule }) => `${location?.line}: ${rule}`);
-  assert.deepEqual(found.sort(), announced.sort());
+  assert.deepEqual(specificFindings(trace), announced.sort());
 }
 
 /** By case of transactions.mjs: the code at the first related location of its first finding, and the advice of that. */

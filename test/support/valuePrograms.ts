@@ -9,7 +9,8 @@ import { placeAt } from '../../src/analysis/values/places.ts';
 import { valueLogOf } from '../../src/analysis/values/valueLog.ts';
 import { writersOf } from '../../src/analysis/values/writers.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { makeFolder, runTraced } from '../e2e/support/runs.ts';
+import { record } from '../e2e/support/record.ts';
+import { makeFolder } from '../e2e/support/runs.ts';
 
 const oracle = `
 const writers = new WeakMap(), truth = [];
@@ -115,7 +116,7 @@ export async function checkWriters(seed, scenarios) {
   mkdirSync(join(cwd, 'node_modules/oracle'), { recursive: true });
   writeFileSync(join(cwd, 'node_modules/oracle/index.js'), oracle);
   writeFileSync(join(cwd, 'main.mjs'), lines.join('\n'));
-  const { trace, code, stderr } = await runTraced(['--variables', 'main.mjs'], { cwd, node: process.execPath });
+  const { trace, code, stderr } = await record(['--variables', 'main.mjs'], { cwd, node: process.execPath });
   if (code !== 0) throw new Error(stderr);
   const [log, truth] = [valueLogOf(loadTrace(trace).trace), JSON.parse(readFileSync(join(cwd, 'truth.json'), 'utf8'))];
   const [counts, wrong] = [{ reads: truth.length, recorded: 0, none: 0, outside: 0, moved: 0, unknown: 0 }, []];

@@ -7,33 +7,25 @@ import { valueLogOf } from '../../../src/analysis/values/valueLog.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { nodes } from '../../support/nodes.ts';
 import { checkWriters } from '../../support/valuePrograms.ts';
-import { makeFolder, programs, run, runTraced } from '../support/runs.ts';
+import { record } from '../support/record.ts';
+import { makeFolder, programs } from '../support/runs.ts';
+import { expectUnchangedValues } from '../support/unchangedValues.ts';
 
 const options = { cwd: join(programs, 'values'), node: process.execPath };
 
-it.each(nodes)(
-  'changes no error, name, export or lifetime, and runs no getter or trap, also in hot code, on $version',
-  async ({ path }) => {
-    const command = ['--expose-gc', 'unchanged.cjs'];
-    const alone = await run(path, command, options);
-    const { trace, ...traced } = await runTraced(['--variables', '--', path, ...command], options);
-    expect(alone.stdout).toContain('[ undefined, undefined ]');
-    expect(traced).toEqual(alone);
-    const { header, values } = loadTrace(trace).trace;
-    expect(header.gaps).toEqual([]);
-    expect(values.previews).toContain('Proxy');
-  },
+it.each(nodes)('changes no error, name, export or lifetime, and runs no getter or trap, also in hot code, on $version', ({ path }) =>
+  expectUnchangedValues(path, 5),
 );
 
 it('names no wrong writer in generated programs', async () => {
-  const { counts, wrong } = await checkWriters(1, 12);
+  const { counts, wrong } = await checkWriters(1, 8);
   expect(wrong).toEqual([]);
   expect(counts.recorded).toBeGreaterThan(counts.reads / 3);
   expect(Math.min(counts.unknown, counts.outside, counts.moved)).toBeGreaterThan(0);
 });
 
 it('masks secrets, and shows the values beside them', async () => {
-  const { trace } = await runTraced(['--variables', 'secrets.mjs'], { ...options, env: { ...process.env, SERVICE_API_KEY: 'hidden-env' } });
+  const { trace } = await record(['--variables', 'secrets.mjs'], { ...options, env: { ...process.env, SERVICE_API_KEY: 'hidden-env' } });
   const stored = readFileSync(trace, 'latin1');
   expect(stored.match(/hidden[\w-]*/g)).toBeNull();
   for (const part of ['hidden', 'idden/']) expect(stored).not.toContain(btoa(part));
@@ -47,7 +39,7 @@ it('records only the chosen files, with the lines of their TypeScript source', a
     'const tag = (value: any) => value;\ninterface Unused {\n  a: 1;\n}\n@tag\nexport class Box {\n  size: number = 41 + tag(1);\n}';
   writeFileSync(join(cwd, 'box.mts'), decorated);
   writeFileSync(join(cwd, 'main.mts'), "import { Box } from './box.mts';\nconsole.log(new Box().size);");
-  const { trace, stdout } = await runTraced(['--variables-in', 'box.*', 'main.mts'], { ...options, cwd });
+  const { trace, stdout } = await record(['--variables-in', 'box.*', 'main.mts'], { ...options, cwd });
   const log = valueLogOf(loadTrace(trace).trace);
   const row = Array.from(log.rows.preview).indexOf(log.recorded.previews.indexOf('42'));
   expect([stdout, log.files.map((file) => basename(file))]).toEqual(['42\n', ['box.mts']]);

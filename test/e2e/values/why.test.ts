@@ -1,11 +1,12 @@
 // `why` follows values to their origins, through other calls, awaits, workers and servers.
 
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { findProgram, startRedis } from '../../support/serviceServers.ts';
+import { beforeAll, expect, it } from 'vitest';
+import { startFakeRedis } from '../../support/fakeRedis.ts';
+import { record } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
-import { programs, runTraced } from '../support/runs.ts';
+import { makeFolder, programs } from '../support/runs.ts';
 
 const cwd = join(programs, 'values');
 const lines = readFileSync(join(cwd, 'flows.mjs'), 'utf8').split('\n');
@@ -14,7 +15,7 @@ const at = (name) => `flows.mjs:${lineOf(name)}`;
 let trace = '';
 
 beforeAll(async () => {
-  ({ trace } = await runTraced(['--variables', 'flows.mjs'], { cwd, node: process.execPath }));
+  ({ trace } = await record(['--variables', 'flows.mjs'], { cwd, node: process.execPath }));
 });
 
 async function why(...args) {
@@ -62,10 +63,12 @@ it.each([
   expect((await why(at(name))).origins).toContainEqual(expected);
 });
 
-it.skipIf(!findProgram('redis-server'))('ends at the command of a database, and tells the write that came after it', async () => {
-  const server = await startRedis();
-  onTestFinished(server.stop);
-  const stored = await runTraced(['--variables', 'stored.cjs', String(server.port)], { cwd, node: process.execPath });
+it('ends at the command of a database, and tells the write that came after it', async () => {
+  const port = await startFakeRedis();
+  const project = makeFolder();
+  cpSync(join(cwd, 'stored.cjs'), join(project, 'stored.cjs'));
+  cpSync(join(programs, 'services/redis.cjs'), join(project, 'node_modules/redis/index.js'));
+  const stored = await record(['--variables', 'stored.cjs', String(port)], { cwd: project, node: process.execPath });
   const { origins } = JSON.parse((await runCliHere(cwd, 'why', stored.trace, '--output', 'stock', '--json')).stdout);
   expect(origins.slice(0, 2).map(({ message }) => message)).toEqual([
     "Only after Redis GET at stored.cjs:13 came Redis SET by redis.set('stock', 4), in save(4), at stored.cjs:7. That call was still waiting at stored.cjs:6.",

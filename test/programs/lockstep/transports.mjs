@@ -1,4 +1,4 @@
-// `transports.mjs NAME`: three peers send numbers to a hub at random times, and the hub prints their order.
+// `transports.mjs NAME`: peers send numbers to a hub at random times, and the hub prints their order.
 
 import { fork } from 'node:child_process';
 import { randomInt } from 'node:crypto';
@@ -12,6 +12,7 @@ import tls from 'node:tls';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import * as certificate from '../conformance/parts/certificate.mjs';
 
+const peers = process.env.PEERS ?? 'abc';
 const [name, peer] = isMainThread ? process.argv.slice(2) : workerData;
 const [port, rounds] = [7100, 4];
 const fromPackages = (id) => createRequire(`${process.env.PACKAGES}/`)(id);
@@ -75,12 +76,12 @@ const transports = {
 if (peer === undefined) {
   const order = [];
   const note = ({ from, stamp }) => {
-    if (order.push(`${from}@${stamp}`) < 3 * rounds) return;
+    if (order.push(`${from}@${stamp}`) < peers.length * rounds) return;
     console.log(order.join(' '));
     process.exit();
   };
   transports[name][0]((text) => note(JSON.parse(text)));
-  for (const id of 'abc')
+  for (const id of peers)
     (name === 'ports' ? new Worker(import.meta.filename, { workerData: [name, id] }) : fork(import.meta.filename, [name, id])).on('message', note);
 } else {
   const send = await transports[name][1]();

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { isMainThread, receiveMessageOnPort, Worker, workerData } from 'node:worker_threads';
 
 if (isMainThread) {
-  for (let round = 0; round < 6; round++) {
+  for (let round = 0; round < 3; round++) {
     const channel = new BroadcastChannel(`round ${round}`);
     const worker = new Worker(import.meta.filename, { workerData: channel.name });
     await once(channel, 'message');

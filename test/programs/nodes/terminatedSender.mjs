@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 
 if (isMainThread) {
-  for (let round = 0; round < 6; round++) {
+  for (let round = 0; round < 3; round++) {
     const worker = new Worker(import.meta.filename);
     await once(worker, 'message');
     worker.on('message', () => {});

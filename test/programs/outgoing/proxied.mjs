@@ -1,4 +1,4 @@
-// Calls its own child process through the proxy whose port is the argument. The header `x-port` tells the proxy where to go.
+// Calls its own child process through the proxy whose port is in PROXY_PORT. The header `x-port` tells the proxy where to go.
 import { fork } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -15,7 +15,7 @@ if (process.send) {
 } else {
   const child = fork(import.meta.filename);
   const [port] = await once(child, 'message');
-  const url = (path) => `http://127.0.0.1:${process.argv[2]}/${path}`;
+  const url = (path) => `http://127.0.0.1:${process.env.PROXY_PORT}/${path}`;
   const headers = () => ({ 'x-port': port, traceparent: `00-${'5ec2e7ab'.repeat(4)}-${randomBytes(8).toString('hex')}-01` });
   const viaFetch = async (path) => (await fetch(url(path), { headers: headers() })).text();
   async function viaHttp(path) {

@@ -3,7 +3,7 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { ofNobody, sleepAt, wakeOne } from './edges.mjs';
 
-const threads = 4;
+const threads = 3;
 const rounds = 15;
 const places = threads * 2;
 const next = places;

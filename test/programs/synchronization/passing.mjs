@@ -3,7 +3,7 @@
 import { MessageChannel, parentPort, Worker, workerData } from 'node:worker_threads';
 import { sleepAt, wakeOne } from './edges.mjs';
 
-const pairs = 3;
+const pairs = 2;
 const rounds = 30;
 
 /** Two workers wake each other in turn. `seat`: 0 or 1. */

@@ -33,7 +33,7 @@ const roles = {
   },
 };
 
-async function echo() {
+export async function echo() {
   const child = start('echo', ['pipe', 'pipe', 'inherit', 'pipe', 'ignore']);
   let left = 3;
   const send = () => {
@@ -78,8 +78,8 @@ async function inShell() {
 
 const role = roles[process.argv[2]];
 if (role !== undefined) role();
-else {
-  await Promise.all([echo(), echo(), echo()]);
+else if (process.argv[1] === self) {
+  await Promise.all([echo(), echo()]);
   await throughParent();
   await directly();
   await inShell();

@@ -1,4 +1,5 @@
 // Prints what a program can observe of its own expressions. Each case runs once with records, and again when it is over its budget.
+// With the argument N, only one in N cases gets over its budget.
 const assert = require('node:assert');
 
 const touched = [];
@@ -110,7 +111,8 @@ function outcomeOf(run) {
 
 for (const run of cases) console.log(outcomeOf(run));
 Error.stackTraceLimit = 0;
-for (const run of cases) if (!/assert/.test(run)) for (let count = 0; count < 1050; count++) try { run(); } catch {}
+const hot = cases.filter((run, at) => at % Number(process.argv[2] ?? 1) === 0 && !/assert/.test(run));
+for (const run of hot) for (let count = 0; count < 1050; count++) try { run(); } catch {}
 Error.stackTraceLimit = 10;
 for (const run of cases) console.log(outcomeOf(run));
 

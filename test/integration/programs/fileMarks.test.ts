@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { record } from '../../e2e/support/record.ts';
+import { exportLines } from '../../e2e/support/runs.ts';
+import { nodes } from '../../support/nodes.ts';
+
+it.each(nodes)('a thread records at most 10,000 file marks, under Node $version', async ({ path }) => {
+  const code = "for (let n = 0; n < 12_000; n++) require('node:fs').readFileSync('handOvers.mjs'.replace('mjs', 'txt'), 'utf8')";
+  const script = `process.chdir(require('node:fs').mkdtempSync(require('node:os').tmpdir() + '/many-')); require('node:fs').writeFileSync('handOvers.txt', ''); ${code}`;
+  const traced = await record(['--', path, '-e', script], { node: path });
+  expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
+  expect(exportLines(traced.trace).filter(({ mark }) => mark === 'fs.write' || mark === 'fs.read')).toHaveLength(10_000);
+});

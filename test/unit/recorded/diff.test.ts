@@ -1,0 +1,72 @@
+// `trace-concurrency diff` on real runs.
+
+import { expect, it } from 'vitest';
+import { createDiffReport, type DiffReport } from '../../../src/cli/diff/diffReport.ts';
+import { diffMarkdown } from '../../../src/cli/diff/diffText.ts';
+import { runCliHere } from '../../e2e/support/runCliHere.ts';
+import { rankIn } from '../../support/flakyTests.ts';
+import { programFiles, storedRun } from '../../support/storedRuns.ts';
+import { makeFolder } from '../cli/commandLine.ts';
+
+/** Each run has a folder of its own. */
+async function recordAll(...sources: readonly string[]): Promise<readonly string[]> {
+  const traces = [];
+  for (const source of sources)
+    traces.push(await storedRun({ files: { 'app.mjs': source }, args: ['app.mjs'], folder: `run${traces.length}` }));
+  return traces;
+}
+
+const client = `import { once } from 'node:events';
+import { createServer, get } from 'node:http';
+const server = createServer(async (request, response) => response.writeHead(200).end());
+await once(server.listen(0, '127.0.0.1'), 'listening');
+async function load() {
+  await once(get({ host: '127.0.0.1', port: server.address().port, path: '/' + process.pid }), 'response');
+  console.log(Date.now());
+}
+await load();
+process.exit();`;
+
+it('diff names both lines of a flaky test among the first three differences, despite hundreds of harmless swaps', async () => {
+  const file = 'noisyCache.test.mjs';
+  const run = (UNLUCKY: string) => storedRun({ files: programFiles('flaky', file, 'support/harness.mjs'), args: [file], env: { UNLUCKY } });
+  expect(rankIn(file, await run(''), await run('1'))).toBeLessThanOrEqual(3);
+});
+
+it('diff ignores folders, process ids, ports, timestamps and moved lines, but not an added await or another status', async () => {
+  const edited = client.replace('await load', 'void (await 0);\nawait load').replace('200', '503');
+  const [first, moved, changed] = await recordAll(client, `\n\n${client}`, edited);
+  expect(await runCliHere(makeFolder(), 'diff', first, moved)).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^Both runs took the same/),
+  });
+  expect(createDiffReport(first, changed).differences.slice(0, 2)).toMatchObject([
+    { message: 'Only in B: top-level code resumed at app.mjs:9.' },
+    { message: expect.stringMatching(/^In A, GET .\d+ got status 200. In B, GET .\d+ got status 503 instead.$/) },
+  ]);
+});
+
+it('diff reports another winner of a race as JSON and Markdown, and exits with code 1', async () => {
+  const race = (winner: number): string => `const entries = [Promise.withResolvers(), Promise.withResolvers()];
+setImmediate(() => entries[${winner}].resolve());
+await Promise.race(entries.map(({ promise }) => promise));`;
+  const { code, stdout } = await runCliHere(makeFolder(), 'diff', '--json', ...(await recordAll(race(0), race(1))));
+  const report = JSON.parse(stdout) as DiffReport;
+  expect(code).toBe(1);
+  expect(report.differences[0]).toMatchObject({ kind: 'race', places: ['A', 'B'].map((run) => ({ run, place: { line: 3 } })) });
+  expect(diffMarkdown(report)).toMatch(/^1\. The race at app.mjs:3 had another winner. In A, promise 1 won.* In B, promise 2 won/m);
+});
+
+it('diff names a hook that threw in only one run', async () => {
+  const hooked = (fails: boolean): string => `const before = (hook) => hook().catch(() => {});
+await before(async () => { await 0; if (${fails}) throw new Error('no database'); });`;
+  const { stdout } = await runCliHere(makeFolder(), 'diff', ...(await recordAll(hooked(false), hooked(true))));
+  expect(stdout).toMatch(/In B, before.* at app.mjs:2 threw an error/);
+});
+
+it('diff exits with code 2 unless it gets two traces', async () => {
+  expect(await runCliHere(makeFolder(), 'diff', 'one.ctrace')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('expected two traces'),
+  });
+});
