@@ -1,6 +1,7 @@
 // The tracer records the commands of a client of Redis. integration/packages/services.test.ts has real clients and servers.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { callsOf } from '../../src/analysis/attribution/commandCalls.ts';
 import { commandsOf, endedAt, hasFailed, nameOf, unreadFrom } from '../../src/analysis/attribution/commandFacts.ts';
@@ -9,9 +10,12 @@ import { withoutAutomaticLooks } from '../support/anySpeed.ts';
 import { startFakeRedis } from '../support/fakeRedis.ts';
 import { factsIn } from './support/factsIn.ts';
 import { record } from './support/record.ts';
+import { makeFolder } from './support/runs.ts';
 
-async function recordClient(level: string) {
-  const args = ['--level', level, 'services/client.cjs', String(await startFakeRedis())];
+async function recordClient(...options: readonly string[]) {
+  const answered = makeFolder();
+  const port = await startFakeRedis((name) => writeFileSync(join(answered, name), ''));
+  const args = [...options, 'services/client.cjs', String(port), answered];
   const ended = await record(args, { node: process.execPath, thresholds: withoutAutomaticLooks });
   expect(ended).toMatchObject({ code: 0, stderr: '' });
   expect(readFileSync(ended.trace, 'latin1')).not.toContain('hush');
@@ -20,7 +24,7 @@ async function recordClient(level: string) {
 }
 
 it('each command has its name, its outcome, its call and the command that has held it up', async () => {
-  const { trace, facts, named } = await recordClient('full');
+  const { trace, facts, named } = await recordClient('--level=full');
   const { strings, tasks, waits } = trace;
   const described = commandsOf(trace).map((command) => {
     const caller = strings[tasks.name[waits.task[callsOf(trace).byCommand.get(command)!.wait]]];
@@ -38,8 +42,9 @@ it('each command has its name, its outcome, its call and the command that has he
   expect([...facts]).toEqual(expect.arrayContaining(['command', 'serviceOpened']));
 });
 
-it('level watch records the commands that fail or are slow', async () => {
-  const { trace, facts, named } = await recordClient('watch');
+it('level watch records the commands that fail or are slow, with --no-names without their names', async () => {
+  const { trace, facts } = await recordClient('--level=watch', '--no-names');
   expect([...facts]).toContain('answerHandled');
-  expect(['Redis INCR', 'Redis BLPOP'].map((name) => hasFailed(trace, named(name)))).toEqual([true, false]);
+  const described = commandsOf(trace).map((command) => `${nameOf(trace, command)} ${hasFailed(trace, command)}`);
+  expect(new Set(described)).toEqual(new Set(['Redis command true', 'Redis command false']));
 });

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 
 /** Returns the port. The server ends with the test. */
-export async function startFakeRedis(): Promise<number> {
+export async function startFakeRedis(onAnswer = (_name: string): void => {}): Promise<number> {
   let stored = '';
   const server = createServer(async (socket) => {
     socket.setNoDelay();
@@ -16,6 +16,7 @@ export async function startFakeRedis(): Promise<number> {
         if (name === 'SET') stored = value;
         if (name === 'BLPOP') await sleep(100);
         socket.write({ GET: `$${stored.length}\r\n${stored}\r\n`, INCR: '-ERR not an integer\r\n', BLPOP: '*-1\r\n' }[name] ?? '+OK\r\n');
+        onAnswer(name);
       }
   });
   onTestFinished(() => void server.close());

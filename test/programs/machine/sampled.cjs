@@ -6,5 +6,5 @@ const worker = new Worker("require('node:worker_threads').parentPort.on('message
 let rounds = 8;
 worker.on('online', function round() {
   worker.postMessage(0);
-  pbkdf2('a', 'b', 30_000, 64, 'sha512', () => (--rounds > 0 ? setTimeout(round, 50) : worker.terminate()));
+  pbkdf2('a', 'b', 30_000, 64, 'sha512', () => (--rounds > 0 ? setTimeout(round, 250) : worker.terminate()));
 });

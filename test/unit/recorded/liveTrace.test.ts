@@ -7,18 +7,21 @@ import { checkStableIndexes } from '../../support/checkStableIndexes.ts';
 import { compareLiveIndex } from '../../support/compareLiveIndex.ts';
 import { LiveRun } from '../../support/liveRun.ts';
 import { programFiles, storedRun } from '../../support/storedRuns.ts';
+import { onlyThorough } from '../../support/thorough.ts';
 
 describe('live trace', () => {
   // With buffered recording, the records arrive in more and smaller frames.
   it.each<readonly [string, string]>([
     ['tree', 'mapped'],
     ['ports', 'buffered'],
-    ['tree', 'buffered'],
-    ['ports', 'mapped'],
-    ['http', 'mapped'],
-    ['http', 'buffered'],
-    ['workers', 'mapped'],
-    ['workers', 'buffered'],
+    ...onlyThorough(
+      ['tree', 'buffered'],
+      ['ports', 'mapped'],
+      ['http', 'mapped'],
+      ['http', 'buffered'],
+      ['workers', 'mapped'],
+      ['workers', 'buffered'],
+    ),
   ])('selections and index of %s stay correct while the trace grows, with %s recording', async (name, writeMode) => {
     const files = programFiles('transports', `${name}.mjs`, 'edges.mjs');
     const trace = await storedRun({ files, args: ['--write-mode', writeMode, `${name}.mjs`] });
