@@ -30,8 +30,8 @@ async function connect(program: string, ...options: readonly string[]) {
   const transport = new StdioClientTransport({ command: process.execPath, args: [commandLine, 'mcp', ...options], cwd: folder });
   onTestFinished(() => client.close());
   await client.connect(transport, { timeout });
-  const call = async (name: string, input: Record<string, unknown>, signal = new AbortController().signal): Promise<string> => {
-    const { content, isError } = await client.callTool({ name, arguments: input }, { timeout, signal });
+  const call = async (name: string, input: Record<string, unknown>): Promise<string> => {
+    const { content, isError } = await client.callTool({ name, arguments: input }, { timeout });
     const text = content[0].type === 'text' ? content[0].text : '';
     if (isError) throw new Error(text);
     return text;
@@ -97,37 +97,41 @@ it('stops an exploration at the time limit, and says so', async () => {
   expect(stdout).toMatch(/stopped at the time limit.*increase timeoutSeconds/);
 });
 
-it.each(['the call is canceled', ...onlyThorough('the server is killed')])(
-  'stops the program and keeps its trace when %s',
-  async (reason) => {
-    const { folder, transport, call } = await connect(hanging, '--no-heap-snapshot');
+it.each(onlyThorough('the server is killed'))('stops the program and keeps its trace when %s', async () => {
+  const { folder, transport, call } = await connect(hanging, '--no-heap-snapshot');
+  const answer = call('record', { command: ['app.mjs'], timeoutSeconds: 600 });
+  const pid = await vi.waitFor(() => Number(readFileSync(join(folder, 'pid'), 'utf8')), timeout);
+  process.kill(transport.pid!, 'SIGKILL');
+  await expect(answer).rejects.toThrow();
+  await vi.waitFor(() => expect(traces(folder)).toEqual([expect.stringMatching(/\.ctrace$/)]), timeout);
+  expect(isRunning(pid)).toBe(false);
+});
+
+it.each(['2025-11-25', ...onlyThorough('2026-07-28')])(
+  'reports the progress of a long call, and stops its program and keeps its trace when it is canceled, in the revision %s',
+  async (revision) => {
+    const client = new Client(
+      { name: 'test', version: '1' },
+      revision === '2026-07-28' ? { versionNegotiation: { mode: { pin: revision } } } : {},
+    );
+    const cwd = makeFolder({ 'app.mjs': hanging });
+    onTestFinished(() => client.close());
+    await client.connect(new StdioClientTransport({ command: process.execPath, args: [commandLine, 'mcp', '--no-heap-snapshot'], cwd }), {
+      timeout,
+    });
+    expect(client.getNegotiatedProtocolVersion()).toBe(revision);
     const controller = new AbortController();
-    const answer = call('record', { command: ['app.mjs'], timeoutSeconds: 600 }, controller.signal);
-    const pid = await vi.waitFor(() => Number(readFileSync(join(folder, 'pid'), 'utf8')), timeout);
-    if (reason === 'the call is canceled') controller.abort();
-    else process.kill(transport.pid!, 'SIGKILL');
+    const request = { name: 'record', arguments: { command: ['app.mjs'], timeoutSeconds: 600 } };
+    const messages: unknown[] = [];
+    const answer = client.callTool(request, { timeout, signal: controller.signal, onprogress: ({ message }) => messages.push(message) });
+    const pid = await vi.waitFor(() => Number(readFileSync(join(cwd, 'pid'), 'utf8')), timeout);
+    await expect.poll(() => messages[0]).toBe('Running for 2 s');
+    controller.abort();
     await expect(answer).rejects.toThrow();
-    await vi.waitFor(() => expect(traces(folder)).toEqual([expect.stringMatching(/\.ctrace$/)]), timeout);
+    await vi.waitFor(() => expect(traces(cwd)).toEqual([expect.stringMatching(/\.ctrace$/)]), timeout);
     expect(isRunning(pid)).toBe(false);
   },
 );
-
-it.each(['2025-11-25', ...onlyThorough('2026-07-28')])('reports the progress of a long call, in the revision %s', async (revision) => {
-  const client = new Client(
-    { name: 'test', version: '1' },
-    revision === '2026-07-28' ? { versionNegotiation: { mode: { pin: revision } } } : {},
-  );
-  const cwd = makeFolder({ 'app.mjs': hanging });
-  onTestFinished(() => client.close());
-  await client.connect(new StdioClientTransport({ command: process.execPath, args: [commandLine, 'mcp', '--no-heap-snapshot'], cwd }), {
-    timeout,
-  });
-  expect(client.getNegotiatedProtocolVersion()).toBe(revision);
-  const controller = new AbortController();
-  const request = { name: 'record', arguments: { command: ['app.mjs'], timeoutSeconds: 600 } };
-  const answer = client.callTool(request, { timeout, signal: controller.signal, onprogress: ({ message }) => controller.abort(message) });
-  await expect(answer).rejects.toThrow('Running for 2 s');
-});
 
 it('answers invalid messages with errors, and exits when its input ends', async () => {
   const { child, output, ended } = startCli(makeFolder(), 'mcp');

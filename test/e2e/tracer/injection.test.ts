@@ -71,7 +71,8 @@ const soakOnly = byEffort(
 
 describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   const { runTraced } = runsUnder(path);
-  const itInTurn = testsInTurn(path);
+  const withoutOptions = { env: { NODE_OPTIONS: undefined } };
+  const itInTurn = testsInTurn(path, withoutOptions);
 
   describe('with workers and child processes', () => {
     for (const [name, code] of without(Object.entries(scenarios), soakOnly)) {

@@ -76,7 +76,6 @@ export async function run({ node, folder, args, bundles }: RunRequest): Promise<
   const report = join(folder, '.report.json');
   const inherited = {
     ...process.env,
-    NODE_OPTIONS: '',
     FORCE_COLOR: undefined,
     NO_COLOR: undefined,
     VITEST: undefined,
