@@ -2,6 +2,5 @@
 
 import '../../e2e/deprecations.test.ts';
 import '../../e2e/owners.test.ts';
-import '../programs/realPrograms.test.ts';
 import '../../e2e/wakers.test.ts';
 import '../../e2e/simulatedTransports.test.ts';
