@@ -11,8 +11,7 @@ import { makeFolder } from '../unit/cli/commandLine.ts';
 import { launchHere } from './support/launchHere.ts';
 
 const schedule = 'run.schedule.json';
-const explore = (cwd: string, ...args: readonly string[]) =>
-  launchHere(cwd, ['explore', '--no-timeline', '--runs=2', '--out', schedule, ...args]);
+const explore = (cwd: string, ...args: readonly string[]) => launchHere(cwd, ['explore', '--no-timeline', '--out', schedule, ...args]);
 const savedIn = (cwd: string): string => readFileSync(join(cwd, schedule), 'utf8');
 const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ');
 const publish = "require('node:diagnostics_channel').channel('trace-concurrency').publish";
@@ -36,7 +35,10 @@ it.each([
   [['--faults=pause', '--start', 'node app.cjs'], 'The nodes sent no message'],
 ])('explore %j fails on its doubt, and saves a passing run that replays', async (args, doubt) => {
   const cwd = makeFolder({ 'app.cjs': 'setTimeout(() => setTimeout(() => {}, 500), 500); setTimeout(() => {}, 2000);' });
-  expect(await explore(cwd, '--fail-on=error,doubt', ...args)).toMatchObject({ code: 1, stdout: expect.stringContaining(doubt) });
+  expect(await explore(cwd, '--runs=2', '--fail-on=error,doubt', ...args)).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining(doubt),
+  });
   expect(await launchHere(cwd, ['replay', schedule])).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('The same run, in the same order'),
@@ -49,7 +51,7 @@ it.each([
   ['a node that exits', ['--faults=all'], 'console.log("wrong password swordfish"); process.exitCode = 1;', 'exit code 1'],
 ])('the schedule of %s that always fails replays, and lacks the secret in its error', async (_, args, source, said) => {
   const cwd = makeFolder({ 'app.cjs': source });
-  expect(inOneLine((await explore(cwd, ...args, 'app.cjs')).stdout)).toContain(said);
+  expect(inOneLine((await explore(cwd, '--runs=1', ...args, 'app.cjs')).stdout)).toContain(said);
   expect(savedIn(cwd)).not.toContain('swordfish');
   expect(await launchHere(cwd, ['replay', schedule])).toMatchObject({
     code: 1,
@@ -59,10 +61,10 @@ it.each([
 
 it('a passing run is saved without the errors that it prints, and does not replace a failure', async () => {
   const cwd = makeFolder({ 'app.cjs': 'console.log("Error: retrying with swordfish"); process.exitCode = Number(process.argv[2]);' });
-  expect([(await explore(cwd, 'app.cjs', '0')).code, savedIn(cwd)]).toEqual([0, expect.not.stringContaining('swordfish')]);
-  await explore(cwd, 'app.cjs', '1');
+  expect([(await explore(cwd, '--runs=1', 'app.cjs', '0')).code, savedIn(cwd)]).toEqual([0, expect.not.stringContaining('swordfish')]);
+  await explore(cwd, '--runs=1', 'app.cjs', '1');
   const failing = savedIn(cwd);
-  const { stdout, stderr } = await explore(cwd, '--json', 'app.cjs', '0');
+  const { stdout, stderr } = await explore(cwd, '--runs=1', '--json', 'app.cjs', '0');
   expect([JSON.parse(stdout).file, savedIn(cwd), stderr]).toEqual([null, failing, expect.stringContaining('No schedule was saved')]);
 });
 

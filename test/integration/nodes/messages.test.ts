@@ -5,5 +5,5 @@ import { expectPrintedMessages } from '../../e2e/support/printedMessages.ts';
 import { nodes } from '../../support/nodes.ts';
 
 it.each(nodes)('a trace has exactly the messages that its programs print, on Node $version', ({ path }) =>
-  expectPrintedMessages('workers.mjs ipc.mjs http.mjs', 'full', path),
+  expectPrintedMessages('ports.mjs ipc.mjs http.mjs', 'full', path),
 );
