@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { RecordCount } from '../../src/host/runFolder/countRecords.ts';
 import { nodes } from '../support/nodes.ts';
-import { onlyThorough } from '../support/thorough.ts';
+import { byEffort, onlyThorough } from '../support/thorough.ts';
 import { createFolder, expectGaps, linesOfType } from './support/limitedRun.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { commandLine, exportLinesOf } from './support/runs.ts';
@@ -15,7 +15,7 @@ import { commandLine, exportLinesOf } from './support/runs.ts';
 describe.each(nodes)('limits under Node $version', ({ path }) => {
   it.each<readonly [string, number]>([...onlyThorough(['--limit=1MB', 0]), ['--rate=20k', 15]])(
     'with %s, the trace reports its gaps and matches the remaining messages correctly',
-    (option, slowRounds) => expectGaps(option, slowRounds, path),
+    (option, slowRounds) => expectGaps(option, slowRounds, byEffort(300, 1600), path),
   );
 });
 

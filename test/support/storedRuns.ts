@@ -21,7 +21,7 @@ export const storedCwd = `${storedProject}/run`;
 /** Only `npm run record` sets it. */
 const project = process.env.TEST_RECORDING_PROJECT;
 
-export interface StoredRun {
+interface StoredRun {
   readonly files: Readonly<Record<string, string>>;
   /** As for `trace-concurrency run`, but only with the options for recording, and `--start`. */
   readonly args: readonly string[];

@@ -1,15 +1,14 @@
+// Records a program with a limit, and checks the gaps and the messages of its trace.
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { byEffort } from '../../support/thorough.ts';
 import { record } from './record.ts';
 import { exportLinesOf, type Line, makeFolder } from './runs.ts';
 
-const rounds = byEffort(300, 1600);
-
 /**
  * The main thread and a worker exchange messages and call async functions. One burst exceeds the rate limit however slow messages are.
- * The argument is the number of slow rounds at the end, which make the run outlast a time limit however fast the machine is.
+ * The arguments are the numbers of slow and of fast rounds. The slow ones make the run outlast a time limit on any machine.
  */
 export const program = `
 import { Worker, isMainThread, parentPort } from 'node:worker_threads';
@@ -22,7 +21,7 @@ async function ask(worker, n) {
 if (isMainThread) {
   const worker = new Worker(new URL(import.meta.url));
   let sum = 0;
-  for (let n = 0; n < ${rounds}; n++) {
+  for (let n = 0; n < Number(process.argv[3]); n++) {
     sum += await ask(worker, n);
     for (let i = 0; i < (n === 100 ? 20_000 : 40); i++) await think(i);
   }
@@ -37,7 +36,6 @@ if (isMainThread) {
   parentPort.on('message', async (n) => parentPort.postMessage(await think(n * 2)));
 }
 `;
-const expectedOutput = `sum ${rounds * (rounds - 1)}\n`;
 
 export function createFolder(source: string): string {
   const folder = makeFolder();
@@ -63,8 +61,9 @@ function findWrongMatches(lines: readonly Line[]): readonly Line[] {
   });
 }
 
-export async function expectGaps(option: string, slowRounds: number, path: string): Promise<void> {
-  const ending = await record([option, 'program.mjs', String(slowRounds)], { node: path, cwd: createFolder(program) });
+export async function expectGaps(option: string, slowRounds: number, rounds: number, path: string): Promise<void> {
+  const expectedOutput = `sum ${rounds * (rounds - 1)}\n`;
+  const ending = await record([option, 'program.mjs', String(slowRounds), String(rounds)], { node: path, cwd: createFolder(program) });
   expect({ stdout: ending.stdout, stderr: ending.stderr, code: ending.code }).toEqual({ stdout: expectedOutput, stderr: '', code: 0 });
   const lines = exportLinesOf(ending.trace, 'trace', 'task', 'event', 'message');
   const header = lines[0];

@@ -1,3 +1,5 @@
+// Compares test/programs/values/unchanged.cjs with and without `--variables`.
+
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';

@@ -1,3 +1,5 @@
+// `run --start` with slow readers, and with scripts.
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,5 @@
+// The limit of the marks of files.
+
 import { expect, it } from 'vitest';
 import { record } from '../../e2e/support/record.ts';
 import { exportLines } from '../../e2e/support/runs.ts';
