@@ -3,14 +3,16 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { ensureChromium } from './ensureChromium.mjs';
-import { ensureOtherNodes } from './ensureNodes.mjs';
+import { ensureNode, ensureOtherNodes } from './ensureNodes.mjs';
 import { ensureVscode } from './ensureVscode.mjs';
+import { provideSnapshot } from './startupSnapshot.mjs';
 import { findOrInstall } from './systemPrograms.mjs';
 
 const tools = (name) => void execFileSync(process.execPath, ['scripts/ensureTools.mjs', name], { stdio: ['ignore', 'ignore', 'inherit'] });
 
 const providers = {
   nodes: () => Object.fromEntries(Object.entries(ensureOtherNodes()).map(([major, path]) => [`NODE_${major}`, path])),
+  snapshot: () => provideSnapshot(ensureNode(24)),
   loaders: () => tools('loaders'),
   libraries: () => tools('libraries'),
   runners: () => ['runners/current', 'runners/oldest'].forEach(tools),

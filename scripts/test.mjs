@@ -91,6 +91,12 @@ async function runRow(node, row, env, provided) {
   return results;
 }
 
+/** The soak test `nodes` runs any suite on the other versions of Node.js, which can't start from the snapshot of version 24. */
+function withNeedsOfNode(suite) {
+  const usesOthers = { ...process.env, ...suite.env }.TEST_OTHER_NODES === 'true';
+  return { ...suite, needs: [...suite.needs, usesOthers ? 'nodes' : 'snapshot'] };
+}
+
 function failed(error) {
   return { passed: 0, failed: 1, failures: [String(error)] };
 }
@@ -104,9 +110,7 @@ async function runAll() {
   process.env.PATH = [folderWithOnly(node), process.env.PATH].join(delimiter);
   const env = { ...process.env, XDG_CACHE_HOME: resolve('build/cache'), TEST_OWN_SUITES: String(values['own-suites'] === true) };
   env[process.platform === 'win32' ? 'TEMP' : 'TMPDIR'] = makeTemporaryFolder();
-  // The soak test `nodes` runs the other suites on further versions of Node.js too.
-  const needsNodes = env.TEST_OTHER_NODES === 'true';
-  const needing = rows.map((row) => row.map((suite) => (needsNodes ? { ...suite, needs: [...suite.needs, 'nodes'] } : suite)));
+  const needing = rows.map((row) => row.map(withNeedsOfNode));
   const provided = provideAll(needing.flat().flatMap(({ needs }) => needs));
   return (await Promise.all(needing.map((row) => runRow(node, row, env, provided)))).flat();
 }

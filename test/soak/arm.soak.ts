@@ -21,7 +21,7 @@ const own = 'soak/arm/onArm.ts';
 
 const parts: Readonly<Record<string, Part>> = {
   addon: { files: [own], names: /^the addon/ },
-  transparency: { files: ['e2e/transparency.test.ts', 'e2e/realPrograms.test.ts'], names: /under Node '?24/ },
+  transparency: { files: ['e2e/transparency.test.ts', 'integration/programs/realPrograms.test.ts'], names: /under Node '?24/ },
   rules: { files: [own], names: /^the rule corpus/ },
   signals: { files: ['e2e/cli/run.test.ts', own], names: /^run, with signals(?!.*delivers Ctrl)|^Ctrl\+C/ },
   scripts: { files: [own], names: /^an npm script/ },
