@@ -32,7 +32,7 @@ const parts: Readonly<Record<string, Part>> = {
     files: ['e2e/flightRecorder.test.ts'],
     names: /if it fails, in Node '?24|leaves nothing behind|if it was killed/,
   },
-  keep: { files: ['e2e/limits.test.ts'], names: /--keep/ },
+  keep: { files: ['integration/programs/limits.test.ts'], names: /--keep/ },
   killed: { files: ['e2e/killedThreads.test.ts', own], names: /^an excerpt has no processes|^a killed process/ },
   templates: { files: [own], names: /^the example of/, prepare: ensureTemplates },
 };
