@@ -48,6 +48,39 @@ jobs:
           name: test-reports-${{ matrix.os }}
           path: build/tests
 
+  integration:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      # The tests install these by themselves only as root.
+      - run: sudo apt-get update && sudo apt-get install --yes redis-server postgresql
+      - run: npm ci
+      - run: npm run test:integration
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: integration-reports
+          path: |
+            build/tests
+            build/screenshots
+
+  desktop:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: xvfb-run --auto-servernum npm run test:desktop
+
   release:
     if: startsWith(github.ref, 'refs/tags/v')
     runs-on: ubuntu-latest

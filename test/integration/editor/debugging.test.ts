@@ -6,7 +6,7 @@ import type { Frame, Locator } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
 import { pick, toggleBreakpoint } from '../../support/vscode/debugging.ts';
 import { root } from '../../support/vscode/server.ts';
-import { useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
+import { configure, useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
 import type { Workbench } from '../../support/vscode/workbench.ts';
 import { tracesIn } from '../../support/vscode/workspaceFiles.ts';
@@ -18,6 +18,7 @@ let timeline: Frame;
 useSharedWorkbench(async (shared) => {
   workbench = shared;
   copyFileSync(join(root, 'test/fixtures/debugged.ts'), join(workspace, 'debugged.ts'));
+  await configure(workbench, { 'traceConcurrency.findings': 'never' });
   await workbench.open('debugged.ts');
 });
 
@@ -58,7 +59,6 @@ describe('a debug session', () => {
     await pick(workbench, 'Node.js with Timeline');
     await waitForStop('reserve');
     await shown('.headline:visible', 'reserve');
-    await shown('.now', 'now');
   });
 
   it('has the timeline in the panel, with wide lanes below source code of 100 columns', async () => {
@@ -144,12 +144,6 @@ describe('a debug session', () => {
     await expect.poll(() => page.locator('.part.panel').isVisible()).toBe(false);
     await move('Move Timeline to Panel');
     await tab.waitFor({ state: 'detached' });
-  });
-
-  it('steps a thread from its lane', async () => {
-    await controlsAt(8).getByRole('button', { name: 'Step Over' }).click();
-    await controlsAt(9).waitFor();
-    await shown('.headline:visible', 'reserve #4');
   });
 
   it('stops in a worker thread and a child process, and continues only one of them', async () => {

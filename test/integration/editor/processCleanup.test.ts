@@ -6,7 +6,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { isThorough } from '../../support/thorough.ts';
 import { findProcesses } from '../../support/vscode/processes.ts';
-import { closeEditors, runFile, useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
+import { closeEditors, configure, runFile, useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
 import type { Workbench } from '../../support/vscode/workbench.ts';
 import { tracesIn, waitForPids } from '../../support/vscode/workspaceFiles.ts';
@@ -16,6 +16,7 @@ vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 let workbench: Workbench;
 useSharedWorkbench((shared) => {
   workbench = shared;
+  return configure(workbench, { 'traceConcurrency.findings': 'never' });
 });
 
 describe.runIf(process.platform !== 'win32')('process cleanup', () => {
@@ -40,7 +41,7 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
     await closeEditors(workbench);
   });
 
-  // A reload costs as much as ten other tests. openErrors.test.ts restores a timeline without one.
+  // A reload costs as much as ten other tests. webview.test.ts restores a timeline without one.
   if (isThorough)
     it('all processes of a run end and its tab shows the complete trace after the window is reloaded', async () => {
       const pids = await startProcessTree();

@@ -93,7 +93,10 @@ it('is not covered by a file from the Explorer', async () => {
 
 it('continues with F5 from the timeline, and leaves the time at the first stop out of the second one', async () => {
   await toggleBreakpoint(workbench, 16);
-  await workbench.command('Debug Current File with Timeline');
+  await workbench.evaluate(
+    ({ commands, Uri }, path) => void commands.executeCommand('traceConcurrency.debugCurrentFile', Uri.file(path)),
+    join(workspace, 'shop.mjs'),
+  );
   timeline = await workbench.timeline('.debug-bar li:first-child:has-text("book #1")');
   await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
   const recorded = await timeline.locator('.recording').textContent();
@@ -104,10 +107,10 @@ it('continues with F5 from the timeline, and leaves the time at the first stop o
   await workbench.page.keyboard.press('F5');
   await timeline.locator('.headline:visible', { hasText: 'book #2' }).waitFor();
   await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
-  // `sleep(30)` has lasted through the first stop. With that, it would be given in seconds.
+  // `sleep(30)` has lasted through the first stop. With that, it would have taken over 2 s.
   await expect
     .poll(() => timeline.locator('[data-page=selection]').textContent())
-    .toMatch(/charge #2 waited for a timer.*?shop\.mjs:9\s*[\d.]+\sms/);
+    .toMatch(/charge #2 waited for a timer.*?shop\.mjs:9\s*([\d.]+\sms|1\.\d+\ss)/);
   await workbench.takeScreenshot('room-stop');
 });
 

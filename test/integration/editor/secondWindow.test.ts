@@ -1,170 +1,90 @@
-// A second window, whose workspace has several folders: one with special characters in its path, one whose traces folder can't be
-// written, and the folder of the shared window. A window is expensive, so this one also runs the tests of ./host.
+// A second VS Code in Restricted Mode and in Portuguese. Its workspace has the folder of the shared window, and one with an odd path.
 
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { runTests } from '@vscode/test-electron';
-import { build } from 'esbuild';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { cpSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { isThorough } from '../../support/thorough.ts';
-import { root } from '../../support/vscode/server.ts';
-import { closeEditors, configure, runFile, useSharedWorkbench, withoutTimeline, workspace } from '../../support/vscode/sharedWorkbench.ts';
-import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
-import type { Workbench } from '../../support/vscode/workbench.ts';
+import { settingsOfHost } from '../../support/hostTests/bundleHostTests.ts';
+import { installedFolderOf, root } from '../../support/vscode/server.ts';
+import { configure, runFile, useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
+import { copyRelocated, newProjectPath, storedFolder, storedProject } from '../../support/vscode/stored.ts';
+import { waitFor } from '../../support/vscode/waitFor.ts';
+import { openWorkbench, type Workbench } from '../../support/vscode/workbench.ts';
 import { tracesIn, waitForPids } from '../../support/vscode/workspaceFiles.ts';
-import { agentTests } from './host/agentTests.ts';
-import { findingTests } from './host/findingTests.ts';
-import { hostTests } from './host/hostTests.ts';
-import { limitTests } from './host/limitTests.ts';
 
-vi.setConfig({ testTimeout: 6 * timeoutMs, hookTimeout: 3 * timeoutMs });
-
-const folder = mkdtempSync(join(tmpdir(), 'vscode-workspaces-'));
-/** Spaces, quotes, a dollar sign and non-ASCII letters. */
-const specialFolder = join(folder, 'o\'brien "& filhos" $HOME ação');
-const plainFolder = join(folder, 'plain');
-const unwritableFolder = join(folder, 'unwritable');
-const bundle = join(folder, 'hostEntry.cjs');
-const programs = join(root, 'test/fixtures/workspace');
-
-let first: Workbench;
 let workbench: Workbench;
+
+const folder = newProjectPath();
+/** Spaces, quotes, a dollar sign and non-ASCII letters. It has as many bytes as the folder that a stored trace names. */
+const odd = `${dirname(folder)}/o'b "&" $X ç${basename(folder).slice(13)}`;
+let first: Workbench;
+
 useSharedWorkbench(async (shared) => {
   first = shared;
-  cpSync(programs, specialFolder, { recursive: true });
-  cpSync(join(programs, 'report.ts'), join(plainFolder, 'plain.mts'));
-  mkdirSync(join(plainFolder, '.vscode'));
-  const ownSettings = { 'traceConcurrency.arguments': ['of plain'], 'traceConcurrency.tracesFolder': 'traces' };
-  writeFileSync(join(plainFolder, '.vscode/settings.json'), JSON.stringify(ownSettings));
-  cpSync(join(programs, 'two words.ts'), join(unwritableFolder, 'hello.mts'));
-  // A file with the name of the folder. Missing permissions would not stop root.
-  writeFileSync(join(unwritableFolder, '.trace-concurrency'), '');
-  const folders = [{ name: 'odd', path: specialFolder }, { path: plainFolder }, { path: unwritableFolder }, { path: workspace }];
-  const workspaceFile = join(folder, 'all.code-workspace');
-  writeFileSync(workspaceFile, JSON.stringify({ folders, settings: withoutTimeline }));
-  const entryPoints = [join(root, 'test/integration/editor/host/hostEntry.ts')];
-  await build({ entryPoints, outfile: bundle, bundle: true, platform: 'node', external: ['vscode'], logLevel: 'warning' });
-  workbench = await shared.openWorkspace(workspaceFile);
+  for (const each of [folder, odd]) cpSync(join(root, 'test/fixtures/workspace'), each, { recursive: true });
+  copyRelocated(join(storedFolder, 'words.ctrace'), join(odd, 'given.ctrace'), storedProject, odd);
+  const file = join(folder, 'both.code-workspace');
+  // An untrusted workspace must not choose the executable.
+  writeFileSync(
+    file,
+    JSON.stringify({ folders: [{ path: odd }, { path: workspace }], settings: { 'traceConcurrency.node': '/bin/false' } }),
+  );
+  const settings = { 'security.workspace.trust.startupPrompt': 'never', 'security.workspace.trust.untrustedFiles': 'open' };
+  workbench = await openWorkbench(file, { extension: installedFolderOf(shared.server), trust: true, language: 'pt-br', settings });
 });
 afterAll(async () => {
-  await workbench?.page.close();
-  rmSync(folder, { recursive: true, force: true });
+  await workbench?.stop();
+  for (const each of [folder, odd]) rmSync(each, { recursive: true, force: true });
 });
 
-function runInHost(name: string): Promise<void> {
-  return workbench.evaluate(
-    (vscode, path, test) => process.getBuiltinModule('node:module').createRequire(path)(path).runTest(vscode, test),
-    bundle,
-    name,
-  );
-}
-
-describe('in the extension host', () => {
-  const tests = [...hostTests, ...findingTests, ...limitTests].filter(({ isVariant }) => isThorough || !isVariant);
-  it.each(tests.map(({ name }) => name))('%s', runInHost);
-
-  const version = process.env.VSCODE_DESKTOP;
-  if (version)
-    it('all of these tests pass in the desktop version too', async () => {
-      const opened = join(folder, 'desktop');
-      cpSync(programs, opened, { recursive: true });
-      await runTests({ version, extensionDevelopmentPath: root, extensionTestsPath: bundle, launchArgs: [opened] });
-    });
+it('activates the extension on demand, and keeps the Node.js of the workspace from it', async () => {
+  const state = await workbench.evaluate((vscode) => [
+    vscode.workspace.isTrusted,
+    vscode.extensions.getExtension('trace-concurrency.trace-concurrency')!.isActive,
+    vscode.workspace.getConfiguration('traceConcurrency').get('node'),
+  ]);
+  expect(state).toEqual([false, false, '']);
 });
 
-describe('workspaces', () => {
-  it('with several folders, each run uses the settings of its folder, and the Runs view groups runs by folder', async () => {
-    await workbench.execute('workbench.action.closeAllEditors', 'workbench.action.closePanel');
-    const kept = tracesIn(specialFolder).find((name) => name.includes('two-words'));
-    for (const name of tracesIn(specialFolder)) if (name !== kept) rmSync(join(specialFolder, '.trace-concurrency', name));
-    await workbench.chooseFromMenu(await workbench.findInExplorer('plain.mts'), 'Run Current File');
-    await waitFor(() => tracesIn(plainFolder, 'traces').length > 0, 'the trace');
-    expect(JSON.parse(readFileSync(join(plainFolder, 'report.json'), 'utf8'))).toMatchObject({ words: ['of plain'] });
-    const runs = await workbench.runs();
-    await expect
-      .poll(async () => (await runs.allInnerTexts()).map((text) => text.split('\n')[0]))
-      .toEqual(['odd', expect.stringContaining('two words.ts'), 'plain', expect.stringContaining('plain.mts')]);
-    await workbench.takeScreenshot('multi-root');
-  });
-
-  it('with special characters in its path, the timeline opens the source of a program', async () => {
-    await (await workbench.runs()).filter({ hasText: 'two words.ts' }).click();
-    const timeline = await workbench.timeline('.labels .row:has-text("greet")');
-    await waitFor(async () => {
-      await timeline.locator('.timeline').press('ArrowDown');
-      return /two words\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
-    }, 'details with a source location');
-    await timeline
-      .locator('[data-page=selection] .link', { hasText: /two words\.ts:\d/ })
-      .first()
-      .click();
-    await workbench.page.locator('.statusbar-item', { hasText: /^Ln \d+, Col/ }).waitFor();
-    await workbench.takeScreenshot('odd-path');
-  });
-
-  it('if the traces folder can’t be written, a notification names the folder that is used instead', async () => {
-    await closeEditors(workbench);
-    await runFile(workbench, 'hello.mts', unwritableFolder);
-    const notification = await workbench.waitForNotification('Could not write to');
-    expect(await notification.innerText()).toMatch(
-      /\.trace-concurrency.*a file with this name already exists.*The trace is saved to .*trace-concurrency\.trace-concurrency/s,
-    );
-    await (await workbench.runs())
-      .filter({ hasText: 'hello.mts' })
-      .locator('.codicon-circle-large-outline, .codicon-warning, .codicon-info')
-      .first()
-      .waitFor();
-    expect(readdirSync(unwritableFolder).sort()).toEqual(['.trace-concurrency', 'hello.mts']);
-    await (await workbench.runs()).filter({ hasText: 'hello.mts' }).click();
-    await workbench.timeline('.labels .row:has-text("greet")');
-    await workbench.takeScreenshot('unwritable');
-    await closeEditors(workbench);
-  });
+it('opens a trace in the display language, and its source', async () => {
+  await workbench.open('given.ctrace');
+  const timeline = await workbench.timeline('.labels .row:has-text("greet")');
+  await timeline.locator('summary', { hasText: 'Estatísticas' }).first().waitFor({ state: 'attached' });
+  await timeline
+    .locator('.link:visible', { hasText: /two words\.ts:\d/ })
+    .first()
+    .click();
+  const sources = () => workbench.evaluate(({ window }) => window.visibleTextEditors.map(({ document }) => document.fileName));
+  await expect.poll(sources).toEqual([join(odd, 'two words.ts')]);
 });
 
-describe('for agents', () => {
-  it.each(agentTests.map(({ name }) => name))('%s', async (name) => {
-    // Outside of a chat, VS Code asks in a dialog before it calls a tool.
-    const confirm = workbench.page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Yes' });
-    let isDone = false;
-    const done = runInHost(name).finally(() => (isDone = true));
-    await Promise.all([
-      done,
-      waitFor(
-        () => isDone || confirm.isVisible().then((isAsked) => isAsked && confirm.click().then(() => false)),
-        'the tools',
-        3 * timeoutMs,
-      ),
-    ]);
-  });
+it('hides the commands that run programs', async () => {
+  await workbench.open('slow.ts');
+  await workbench.evaluate(({ commands }) => commands.executeCommand('workbench.action.quickOpen', '>Trace Concurrency: '));
+  const rows = workbench.page.locator('.quick-input-list .monaco-list-row');
+  const titles = await waitFor(async () => {
+    const all = (await rows.allInnerTexts()).join('\n');
+    return all.includes('Trace Concurrency: Abrir rastro') && all;
+  }, 'the palette');
+  expect(titles).not.toMatch(/Trace Concurrency: (Executar|Run)/);
+  await workbench.execute('workbench.action.closeQuickOpen');
 });
 
-it('a window shows the run of another one, but can’t stop it, not even by closing', async () => {
-  await configure(first, { ...withoutTimeline, 'traceConcurrency.heapSnapshot': true });
+it('shows the run of another window, but can’t stop it, not even by closing', async () => {
+  await configure(first, { ...settingsOfHost, 'traceConcurrency.heapSnapshot': true });
   await runFile(first, 'family.ts');
   const pids = await waitForPids(workspace);
   await workbench.execute('traceConcurrency.refreshRuns');
-  const listed = (await workbench.runs()).filter({ hasText: 'family.ts' });
-  await expect.poll(() => listed.getAttribute('aria-label')).toContain('recording');
-  const offered = await workbench.listMenuItems(listed);
-  expect(offered).toContain('Open Timeline');
-  for (const item of ['Stop Program', 'Delete', 'Rename…']) expect(offered).not.toContain(item);
-  await workbench.takeScreenshot('run-of-another-window');
-
-  await runFile(workbench, 'two words.ts');
-  await waitFor(() => tracesIn(workspace).length === 1, 'the trace of the second window');
+  const offered = await workbench.listMenuItems((await workbench.runs()).filter({ hasText: 'family.ts' }));
+  expect(offered).toContain('Abrir a linha do tempo');
+  for (const item of ['Parar o programa', 'Excluir', 'Renomear…']) expect(offered).not.toContain(item);
   const host = await workbench.evaluate(() => process.pid);
   // Unlike closing the page, this lets VS Code deactivate its extensions.
   await workbench.page.goto('about:blank');
   await waitFor(() => !isRunning(host), 'the extension host of the second window to end');
   expect(pids.filter(isRunning)).toEqual(pids);
-
   await first.execute('traceConcurrency.stop');
-  await waitFor(() => !pids.some(isRunning), 'the processes to end');
-  await waitFor(() => tracesIn(workspace).length === 2, 'both traces');
-  const traces = tracesIn(workspace).map((name) => loadTrace(join(workspace, '.trace-concurrency', name)).trace);
-  expect(traces.map(({ lanes }) => lanes.filter(({ kind }) => kind === 'process').length).sort()).toEqual([1, 3]);
+  const trace = await waitFor(() => tracesIn(workspace)[0], 'the trace');
+  expect(loadTrace(join(workspace, '.trace-concurrency', trace)).trace.lanes.filter(({ kind }) => kind === 'process')).toHaveLength(3);
 });

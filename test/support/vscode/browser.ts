@@ -2,9 +2,7 @@
 
 import { type BrowserContext, chromium, type Page } from 'playwright-core';
 import { leanArguments } from '../leanBrowser.ts';
-import { keepProvidedCommands } from './keepCommands.ts';
 import { avoidBlobs, removeEffects } from './leanWindow.ts';
-import { reportFocusBeforeInput } from './reportFocus.ts';
 import type { Server } from './server.ts';
 import { timeoutMs } from './waitFor.ts';
 
@@ -37,8 +35,7 @@ export async function launchBrowser(look: Look = 'lean'): Promise<BrowserContext
     permissions: ['clipboard-read', 'clipboard-write'],
   });
   browser.setDefaultTimeout(timeoutMs);
-  if (look === 'lean')
-    await Promise.all([removeEffects(browser), avoidBlobs(browser), reportFocusBeforeInput(browser), keepProvidedCommands(browser)]);
+  if (look === 'lean') await Promise.all([removeEffects(browser), avoidBlobs(browser)]);
   return browser;
 }
 

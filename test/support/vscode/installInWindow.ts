@@ -1,6 +1,7 @@
 // Installs the packaged extension into a running window, and notes what the user sees then.
 
 import { packExtension } from './packedExtension.ts';
+import { waitFor } from './waitFor.ts';
 import type { Workbench } from './workbench.ts';
 
 /** A text is null if it did not appear. That fails installation.test.ts, and no other test. */
@@ -11,12 +12,19 @@ export interface FirstSight {
   readonly activeTab: string | null;
 }
 
-export async function installInWindow(workbench: Workbench, openFile: string): Promise<FirstSight> {
-  const { page } = workbench;
-  await workbench.open(openFile);
+export async function installPackage(workbench: Workbench): Promise<void> {
   await workbench.evaluate(async ({ commands, Uri }, path) => {
     await commands.executeCommand('workbench.extensions.installExtension', Uri.file(path));
   }, packExtension());
+  const isKnown = () =>
+    workbench.evaluate(({ extensions }) => extensions.getExtension('trace-concurrency.trace-concurrency') !== undefined);
+  await waitFor(isKnown, 'the extension');
+}
+
+export async function installInWindow(workbench: Workbench, openFile: string): Promise<FirstSight> {
+  const { page } = workbench;
+  await workbench.open(openFile);
+  await installPackage(workbench);
   const textOf = (selector: string): Promise<string | null> =>
     page
       .locator(selector)

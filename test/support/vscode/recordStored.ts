@@ -1,4 +1,4 @@
-// `npm run record:editor` records the traces and the results of searches in test/fixtures/editor. Linux only.
+// `npm run record:editor -- NAME…` records these traces and results of searches in test/fixtures/editor, or all of them. Linux only.
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,6 +7,8 @@ import { copyNode } from '../nodes.ts';
 import { root } from './server.ts';
 import { copyRelocated, newProjectPath, searches, storedFolder, storedProject } from './stored.ts';
 
+const names = process.argv.slice(2);
+const isWanted = (name: string): boolean => names.length === 0 || names.includes(name);
 const project = newProjectPath();
 const traces = join(project, '.trace-concurrency');
 
@@ -18,11 +20,14 @@ function makeProject(): void {
     ['test/fixtures/editor/programs', '.'],
     ['test/programs/flakyBank', 'bank'],
     ['test/fixtures/takeover.cjs', 'takeover/takeover.cjs'],
+    ['test/programs/nodes/runners.cjs', 'runners.cjs'],
     ['dist', 'tracer'],
   ])
     cpSync(join(root, source), join(project, target), { recursive: true });
   copyNode(process.execPath, join(project, 'bin/node'));
   writeFileSync(join(project, 'invalid.ts'), 'const half: string = ;\n');
+  writeFileSync(join(project, 'nowhere.cjs'), "throw 'no stack';\n");
+  writeFileSync(join(project, 'enough'), '');
   writeFileSync(join(project, 'takeover/package.json'), '{}');
 }
 
@@ -37,12 +42,14 @@ function runCommandLine(cwd: string, args: readonly string[], code: number, vari
 }
 
 function storeRun(name: string, args: readonly string[], code = 0, variables: NodeJS.ProcessEnv = {}): void {
+  if (!isWanted(name)) return;
   const out = join(traces, `${name}.ctrace`);
   runCommandLine('.', ['run', '--quiet', '--out', out, ...args], code, variables);
   copyRelocated(out, join(storedFolder, `${name}.ctrace`), project, storedProject);
 }
 
 function storeSearch(name: keyof typeof searches, code: number): void {
+  if (!isWanted(name)) return;
   const { cwd, args } = searches[name];
   const report = runCommandLine(cwd, ['explore', '--json', '--out', join(traces, `${name}.schedule.json`), ...args], code);
   writeFileSync(join(traces, 'report.json'), report);
@@ -58,6 +65,11 @@ try {
   storeRun('invalid', ['invalid.ts'], 1);
   storeRun('unlucky', ['bank.mjs'], 1, { UNLUCKY: '1' });
   storeRun('lucky', ['bank.mjs']);
+  storeRun('values', ['--variables', 'terms.mjs']);
+  storeRun('runners', ['--instances', 'OfAnotherProgram', 'runners.cjs']);
+  storeRun('instances', ['--instances', 'Runner', '--state', 'phase', 'runners.cjs']);
+  storeRun('wrong', ['wrong.ts']);
+  storeRun('nowhere', ['nowhere.cjs'], 1);
   // Buffered recording writes many frames, which test/ui/live.test.ts delivers in parts.
   storeRun('crawl', ['--write-mode', 'buffered', 'crawl.mjs']);
   storeSearch('takeover', 1);

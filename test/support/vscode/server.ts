@@ -27,6 +27,8 @@ export interface Server {
 export interface ServerOptions {
   /** Whether VS Code has only those built-in extensions that the tests need. The others would take most of its CPU time. */
   readonly hasFewExtensions?: boolean;
+  /** Those of the few extensions that it lacks too. */
+  readonly without?: readonly string[];
   /** Path of a packaged extension to install, or of the folder in which another server has installed it. */
   readonly extension?: string;
   /** Display language, such as `es`. Affects only extensions, because VS Code's own translations are not installed. */
@@ -84,7 +86,7 @@ export async function startServer(options: ServerOptions = {}): Promise<Server> 
   mkdirSync(join(home, 'data', 'Machine'));
   writeFileSync(join(home, 'data', 'Machine', 'settings.json'), JSON.stringify(machineSettings));
   if (options.language !== undefined) writeLanguagePack(join(home, 'data'), options.language);
-  if (options.hasFewExtensions === true) linkNeededExtensions(builtInFolderOf(home));
+  if (options.hasFewExtensions === true) linkNeededExtensions(builtInFolderOf(home), options.without ?? []);
   const { extension } = options;
   if (extension?.endsWith('.vsix')) installExtension(home, extension);
   else if (extension !== undefined) cpSync(extension, join(home, 'extensions', basename(extension)), { recursive: true });
@@ -132,9 +134,10 @@ function builtInFolderOf(home: string): string {
   return join(home, 'built-in');
 }
 
-function linkNeededExtensions(folder: string): void {
+function linkNeededExtensions(folder: string, without: readonly string[]): void {
   mkdirSync(folder);
-  for (const name of neededExtensions) symlinkSync(join(modules, 'code-server/lib/vscode/extensions', name), join(folder, name));
+  for (const name of neededExtensions.filter((each) => !without.includes(each)))
+    symlinkSync(join(modules, 'code-server/lib/vscode/extensions', name), join(folder, name));
   for (const name of ['driver', 'testController']) symlinkSync(join(root, 'test/fixtures', name), join(folder, name));
 }
 

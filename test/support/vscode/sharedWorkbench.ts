@@ -25,6 +25,7 @@ const resetCommands = [
   'workbench.action.terminal.killAll',
   'workbench.action.closeAllEditors',
   'workbench.action.closePanel',
+  'workbench.action.closeAuxiliaryBar',
   'workbench.debug.viewlet.action.removeAllBreakpoints',
   'traceConcurrency.clearFindings',
   'traceConcurrency.closeComparison',
@@ -42,7 +43,12 @@ const hooks = test.extend('workbench', { scope: 'worker' }, async ({}, { onClean
   restoreFiles();
   writeFileSync(settingsFile, '{}');
   // A heap snapshot would cost up to 2 s for each program that is stopped. secondWindow.test.ts turns it on.
-  const settings = { 'workbench.colorTheme': 'Dark Modern', 'traceConcurrency.heapSnapshot': false };
+  // The timings would start another reader for each trace.
+  const settings = {
+    'workbench.colorTheme': 'Dark Modern',
+    'traceConcurrency.heapSnapshot': false,
+    'traceConcurrency.timingsInSource': false,
+  };
   const workbench = await openWorkbench(workspace, { opensWalkthrough: true, settings });
   onCleanup(async () => {
     await workbench.stop();
@@ -96,7 +102,7 @@ export function runFile(workbench: Workbench, name: string, folder: string = wor
 /** Restores the state that {@link useSharedWorkbench} describes. */
 async function resetWorkbench(workbench: Workbench): Promise<void> {
   await resetWindow(workbench);
-  await waitFor(() => findProcesses(workbench.server, 'cli.cjs').length === 0, 'the runs to end');
+  await waitFor(() => findProcesses(workbench.server, 'cli.cjs', '--out').length === 0, 'the runs to end');
   restoreFiles();
   await configure(workbench, {});
   // A run may open its timeline or a notification when it ends.

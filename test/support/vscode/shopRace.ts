@@ -1,13 +1,13 @@
-// The steps of the tutorial that finds the race of the shop, for its test and its picture.
+// The steps of the tutorial that finds the race of the shop, for its picture.
 
 import type { Locator } from 'playwright-core';
 import type { Workbench } from './workbench.ts';
 
-export function debugRow({ page }: Workbench, view: 'variables' | 'call-stack', hasText: string | RegExp): Locator {
+function debugRow({ page }: Workbench, view: 'variables' | 'call-stack', hasText: string | RegExp): Locator {
   return page.locator(`.debug-${view} .monaco-list-row`, { hasText }).first();
 }
 
-export function clickDebugAction({ page }: Workbench, label: string): Promise<void> {
+function clickDebugAction({ page }: Workbench, label: string): Promise<void> {
   return page.locator(`.action-label[class*="codicon-debug-"][aria-label^="${label}"]:visible`).first().click();
 }
 

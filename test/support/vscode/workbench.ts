@@ -1,4 +1,4 @@
-// Drives VS Code as a user does: command palette, editors, menus, dialogs, themes and timelines.
+// Drives VS Code as a user does: command palette, editors, menus, themes and timelines.
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,12 +24,8 @@ export interface Workbench extends Driver {
   theme(id: string, kind: string): Promise<void>;
   /** Selects an item of the context menu of `target`. */
   chooseFromMenu(target: Locator, item: string): Promise<void>;
-  /** Opens the Runs view, and selects an item of the menu in its title. */
-  chooseFromRunsMenu(item: string): Promise<void>;
   /** Returns the items of the context menu of `target`. */
   listMenuItems(target: Locator): Promise<readonly string[]>;
-  /** Enters a path into the open file dialog and confirms it. */
-  enterPath(path: string): Promise<void>;
   /** Waits for a notification that contains `text`. */
   waitForNotification(text: string | RegExp): Promise<Locator>;
   clearNotifications(): Promise<void>;
@@ -114,19 +110,19 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
   };
 
   const menu = page.locator('.monaco-menu .action-item .action-label');
-  const openMenu = (target: Locator, button: 'left' | 'right' = 'right'): Promise<true> =>
+  const openMenu = (target: Locator): Promise<true> =>
     waitFor(async () => {
       // A menu that is still open covers the target.
       if (await menu.first().isVisible()) await page.keyboard.press('Escape');
-      await target.click({ button, ...shortTimeout });
+      await target.click({ button: 'right', ...shortTimeout });
       await menu.first().waitFor(shortTimeout);
       return true as const;
     }, 'the context menu');
 
-  const choose = async (target: Locator, item: string, button: 'left' | 'right'): Promise<void> => {
+  const chooseFromMenu = async (target: Locator, item: string): Promise<void> => {
     // Menus ignore a click whose button is released immediately after they open.
     await waitFor(async () => {
-      await openMenu(target, button);
+      await openMenu(target);
       await menu
         .filter({ hasText: item })
         .first()
@@ -148,30 +144,13 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
       await driver.evaluate((vscode, theme) => vscode.workspace.getConfiguration('workbench').update('colorTheme', theme, false), id);
       await page.locator(`.monaco-workbench.${kind}`).waitFor();
     },
-    chooseFromMenu: (target, item) => choose(target, item, 'right'),
-    async chooseFromRunsMenu(item) {
-      await workbench.runs();
-      await choose(page.locator('.sidebar .composite.title').getByRole('button', { name: 'More Actions' }), item, 'left');
-    },
+    chooseFromMenu,
     async listMenuItems(target) {
       await openMenu(target);
       const items = await menu.allInnerTexts();
       await page.keyboard.press('Escape');
       await menu.first().waitFor({ state: 'hidden' });
       return items;
-    },
-    async enterPath(path) {
-      await page.locator('.quick-input-widget .quick-input-action .monaco-button:visible').first().waitFor();
-      // When the dialog has listed its first folder, it replaces the text of the input with the path that it suggests.
-      await page.locator('.quick-input-list .label-name', { hasText: /^\s*\.\.\s*$/ }).waitFor();
-      await waitFor(async () => {
-        if (await input.isHidden()) return true;
-        if ((await input.inputValue(shortTimeout)) !== path) return input.fill(path, shortTimeout).then(() => false);
-        // Each input makes the dialog load a folder. Until it has, it can lose the key.
-        await input.press('Enter', shortTimeout);
-        await input.waitFor({ state: 'hidden', ...shortTimeout });
-        return true as const;
-      }, `the file dialog to accept ${path}`);
     },
     async waitForNotification(text) {
       const notification = page.locator('.notification-toast', { hasText: text }).first();

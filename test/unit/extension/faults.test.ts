@@ -11,17 +11,15 @@ import type { ExplorationReport } from '../../../src/model/schedule/report.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
 import { isViewMessage } from '../../../src/protocol/editorMessages.ts';
 import { importWithEditor } from '../../support/importWithEditor.ts';
+import { createStandIn } from '../../support/standIn/standIn.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'faults-'));
 afterAll(() => rmSync(root, { recursive: true }));
 const ask = vi.fn(async (..._: unknown[]): Promise<string | undefined> => undefined);
-const uriOf = (fsPath: string) => ({ fsPath, scheme: 'file' });
-const workspace = { isTrusted: true, getWorkspaceFolder: () => ({ uri: uriOf(root) }), getConfiguration: () => new Map() };
-const l10n = { t: (text: string, ...values: string[]) => text.replace('{0}', values[0]) };
-const { openSchedule } = await importWithEditor(
-  { workspace, l10n, window: { showWarningMessage: ask }, Uri: { file: uriOf } },
-  () => import('../../../src/extension/faults/openSchedule.ts'),
-);
+const { vscode } = createStandIn({ folders: [root] });
+const { workspace } = vscode;
+vscode.window.showWarningMessage = ask;
+const { openSchedule } = await importWithEditor(vscode, () => import('../../../src/extension/faults/openSchedule.ts'));
 beforeEach(() => {
   ask.mockReset();
   workspace.isTrusted = true;

@@ -1,0 +1,142 @@
+// The Runs view and the commands of its rows.
+
+import { existsSync, rmSync, utimesSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { openCacheFolder } from '../../src/host/files/cacheFolder.ts';
+import { rememberRun } from '../../src/host/traces/runHistory.ts';
+import { openWindow } from '../support/standIn/openWindow.ts';
+import { addStoredRun, storedFolder } from '../support/vscode/stored.ts';
+
+const quiet = { openTimeline: 'never', findings: 'never' };
+
+it('lists the runs from the newest, with how each has ended', () => {
+  const w = openWindow({ settings: quiet, files: { '.trace-concurrency/broken.ctrace': 'x' } });
+  utimesSync(w.path('.trace-concurrency/broken.ctrace'), 0, 0);
+  addStoredRun(w.folder, 'words', { startedAt: '2026-01-01T00:00:00Z' });
+  addStoredRun(w.folder, 'invalid', { startedAt: '2026-01-03T00:00:00Z' });
+  addStoredRun(w.folder, 'report', { startedAt: '2026-01-02T00:00:00Z', ended: { atNs: 2e9, code: null, signal: 'SIGTERM' } });
+  expect(w.rows().map(({ label, contextValue, iconPath, description }) => [label, contextValue, iconPath.id, description])).toEqual([
+    ['invalid.ts', 'run failed', 'error', expect.stringMatching(/^\d+ ms · 1\/\d\/2026/)],
+    ['report.ts', 'run stopped', 'stop-circle', expect.stringMatching(/^2\.00 s · /)],
+    ['two words.ts', 'run ended', 'circle-large-outline', expect.any(String)],
+    ['broken', 'run unfinished', 'warning', 'cannot be read'],
+  ]);
+  expect(w.rows()[0].tooltip.split('\n').slice(0, 3)).toEqual(['invalid.ts', w.folder, 'exit code 1']);
+});
+
+it('counts the findings of a trace that was recorded elsewhere, and remembers them after a reload', async () => {
+  const w = openWindow();
+  addStoredRun(w.folder, 'wrong');
+  await expect.poll(() => w.rows()[0].description).toMatch(/^3 findings · [\d.]+ m?s · /);
+  expect(w.rows()[0].iconPath).toEqual({ id: 'warning', color: { id: 'problemsWarningIcon.foreground' } });
+  const again = openWindow({ folders: w.folders, state: w.state, settings: { ignoredRules: ['never-settled', 'unhandled-rejection'] } });
+  expect(again.rows()[0].description).toMatch(/^1 finding · /);
+});
+
+it('notices a new and a deleted trace, and a click opens its timeline', async () => {
+  const w = openWindow({ settings: quiet });
+  expect([w.rows(), w.contexts.noTrace]).toEqual([[], true]);
+  const file = addStoredRun(w.folder, 'words');
+  w.noticeFile(file);
+  expect([w.trees.get('traceConcurrency.runs').refreshes, w.contexts.noTrace]).toEqual([1, false]);
+  await w.click(w.rows()[0]);
+  expect([w.tabs(), w.contexts['completed.runs']]).toEqual([[[basename(file)]], true]);
+  await w.execute('revealRun', w.rows()[0].node);
+  expect(w.calls('revealInExplorer')).toEqual([[w.uri(file)]]);
+  rmSync(file);
+  w.noticeFile(file);
+  expect(w.contexts.noTrace).toBe(true);
+});
+
+it('offers to open a trace if there are no runs', async () => {
+  const w = openWindow();
+  void w.execute('showTimeline');
+  await w.answer('No runs in this workspace yet.', 'Open Trace…');
+  await w.answer('Open: Open Trace', join(storedFolder, 'words.ctrace'));
+  await w.timeline('words');
+});
+
+it('renames the selected run, but not to an invalid or a taken name', async () => {
+  const w = openWindow({ settings: quiet, files: { '.trace-concurrency/taken.ctrace': '' } });
+  const file = addStoredRun(w.folder, 'words');
+  w.trees.get('traceConcurrency.runs').selection = [w.rows().find(({ id }) => id === file).node];
+  const [, { validateInput }] = await Promise.all([w.execute('renameRun'), w.answer('Renamed runs', 'taken')]);
+  await w.prompt('Could not rename two words.ts');
+  for (const name of ['no/such', '..', '']) expect(validateInput(name)).toContain('not a valid file name');
+  await Promise.all([w.execute('renameRun'), w.answer('Renamed runs', 'the good one')]);
+  expect(
+    w
+      .rows()
+      .map(({ label }) => label)
+      .sort(),
+  ).toEqual(['taken', 'the good one']);
+});
+
+it('deletes a run only after a confirmation that shows its path', async () => {
+  const w = openWindow({ settings: quiet });
+  const file = addStoredRun(w.folder, 'words');
+  for (const choice of [undefined, 'Delete']) {
+    const [, asked] = await Promise.all([w.execute('deleteRun', w.rows()[0].node), w.answer('Delete the trace of two words.ts?', choice)]);
+    expect([asked.modal, asked.detail, existsSync(file)]).toEqual([true, file, choice === undefined]);
+  }
+});
+
+describe('Run Again', () => {
+  function withRun(changes = {}, settings = {}) {
+    const w = openWindow({ settings: { ...quiet, ...settings } });
+    const manifest = { runId: crypto.randomUUID(), cwd: w.folder, command: ['two words.ts'], ...changes };
+    const file = addStoredRun(w.folder, 'words', manifest);
+    return {
+      ...w,
+      file,
+      remember: () => rememberRun(openCacheFolder(process.env), manifest),
+      again: () => w.execute('runAgain', w.rows()[0].node),
+    };
+  }
+
+  it('shows the command and the folder of a trace from another machine, and asks before it runs it', async () => {
+    const w = withRun();
+    const [, asked] = await Promise.all([w.again(), w.answer('may come from another machine')]);
+    expect([asked.modal, asked.detail, w.vscode.window.terminals]).toEqual([true, `"two words.ts"\n\nFolder: ${w.folder}`, []]);
+    await Promise.all([w.again(), w.answer('may come from another machine', 'Run')]);
+    expect((await w.nextRun()).args).toEqual(['two words.ts']);
+  });
+
+  it('refuses a foreign command that is too long to be shown', async () => {
+    const w = withRun({ command: ['a.js', ...Array(20).fill('x'.repeat(60))] });
+    await w.again();
+    await w.prompt('too long to be checked here');
+    expect(w.vscode.window.terminals).toEqual([]);
+  });
+
+  it('repeats a run of this machine without a question, except for its secrets', async () => {
+    const w = withRun({ command: ['a.js', '--token=***'] });
+    w.remember();
+    void w.again();
+    expect((await w.answer('does not contain the secret in --token=***', 'open sesame')).password).toBe(true);
+    const { args, file } = await w.nextRun();
+    expect([args, file.includes('sesame')]).toEqual([['a.js', '--token=open sesame'], false]);
+  });
+
+  it('records variables, unless a setting rules them out, and links the output to its origin', async () => {
+    const w = withRun({}, { recordNames: false, variablesIn: ['src/**'] });
+    w.remember();
+    await w.execute('runWithVariables');
+    await w.prompt('Variables cannot be recorded while traceConcurrency.recordNames is false.');
+    expect(w.vscode.window.terminals).toEqual([]);
+    await w.configure('recordNames', undefined);
+    await w.execute('runWithVariables');
+    const run = await w.nextRun();
+    expect(run.args).toEqual(['--variables', '--variables-in', 'src/**', 'two words.ts']);
+    await run.end('values');
+    const [provider] = w.linkProviders.values();
+    const linksIn = (line: string, terminal = run.terminal) => provider.provideTerminalLinks({ terminal, line });
+    expect([linksIn('at a.ts:3'), linksIn('total', {}), linksIn('  total 1500')]).toMatchObject([[], [], [{ startIndex: 2, length: 10 }]]);
+    await provider.handleTerminalLink(linksIn('  total 1500')[0]);
+    expect((await (await w.timeline(run.file)).last('show')).target).toEqual({
+      kind: 'why',
+      question: { kind: 'output', text: 'total 1500' },
+    });
+  });
+});

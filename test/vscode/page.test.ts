@@ -1,0 +1,198 @@
+// The parts of the timeline's page that only an editor has, in a browser, with the extension in the stand-in for VS Code.
+
+import { cpSync, globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { beforeAll, expect, it } from 'vitest';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { useBrowserPage } from '../support/standIn/browserPage.ts';
+import { openWindow } from '../support/standIn/openWindow.ts';
+import { until } from '../support/standIn/prompts.ts';
+import { root } from '../support/standIn/workspace.ts';
+import { addStoredRun, addStoredSearch, storedFolder } from '../support/vscode/stored.ts';
+
+const view = useBrowserPage();
+const { onPage, shown, press } = view;
+let page: Page;
+beforeAll(() => {
+  page = view.page;
+});
+
+const selection = (text: string | RegExp) => shown('[data-page=selection]', text);
+
+async function open(w, trace: string) {
+  await w.vscode.commands.executeCommand('vscode.open', w.uri(trace));
+  await page.locator('.view .status').first().waitFor({ state: 'attached' });
+}
+
+async function openRun(name: string, settings = {}) {
+  const w = openWindow({ onPage, settings: { findings: 'never', ...settings } });
+  await open(w, addStoredRun(w.folder, name));
+  return w;
+}
+
+it('selects the evidence of a problem and the calls at a line, and opens their source', async () => {
+  const w = await openRun('wrong');
+  await w.execute('showFindings');
+  const [, hang] = w.vscode.languages.getDiagnostics(w.uri('wrong.ts'));
+  await w.execute('showFinding', ...JSON.parse(decodeURIComponent(hang.code.target.query)));
+  await selection(/(?=.*hang #1 has been waiting).*2 calls of hang never settled/);
+  await page.locator('.timeline').press('Enter');
+  await expect.poll(w.cursor).toBe('wrong.ts:7');
+  expect(w.contexts['completed.read']).toBe(true);
+  for (const [command, call] of [
+    ['showInTimeline', 1],
+    ['showInTimeline', 2],
+    ['showInTimelinePrevious', 1],
+  ]) {
+    await w.execute(command);
+    expect(w.statusMessages.at(-1)).toBe(`wrong.ts:7: match ${call} of 2 on the timeline`);
+    await selection(`hang #${call}`);
+  }
+  w.vscode.window.activeTextEditor.selection.active.line = 0;
+  await w.execute('showInTimeline');
+  await w.prompt('No task ran at wrong.ts:1');
+});
+
+it('has buttons that run again, compare and export, and saves its notes in the editor', async () => {
+  const w = await openRun('words');
+  await press('Run Again');
+  await w.answer('may come from another machine');
+  await press('Run Again with Variables');
+  await w.answer('may come from another machine');
+  await press('Compare…');
+  await w.answer('Select the run to compare with');
+  await page.locator('.timeline').press('Shift+M');
+  const field = page.getByRole('textbox', { name: 'Note' });
+  await field.fill('look here');
+  await field.press('Enter');
+  await expect.poll(() => w.state.global.get('notes')).toMatchObject([{ notes: [{ text: 'look here' }] }]);
+  await w.execute('exportTrace');
+  await press('Other formats…');
+  await w.answer('Select the export format');
+  await press('Export…');
+  await page.getByRole('button', { name: 'Save HTML file' }).click();
+  await w.answer('words.html');
+});
+
+it('opens the source line at a double-click on a wait', async () => {
+  const w = await openRun('wrong');
+  const row = (await page.locator('.labels .row', { hasText: 'waits' }).first().boundingBox())!;
+  const lanes = (await page.locator('.timeline').boundingBox())!;
+  await page.mouse.dblclick(lanes.x + lanes.width * 0.8, row.y + row.height / 2);
+  await expect.poll(w.cursor).toMatch(/^wrong\.ts:1[01]$/);
+});
+
+it('selects a failed test as the evidence of its finding, and shows its error once', async () => {
+  const w = openWindow({ onPage });
+  await open(w, globSync(join(root, 'test/fixtures/rules/test-failed/example.*.ctrace'))[0]);
+  const [trace] = w.calls('vscode.open')[0];
+  const { id } = collectFindings(loadTrace(trace.fsPath).trace).find(({ rule }) => rule === 'test-failed');
+  await w.execute('showFinding', String(trace), id);
+  await shown('.headline:visible', 'adds an item');
+  await shown('.current-finding', 'strictly equal');
+  expect((await page.locator('aside.panel').innerText()).match(/strictly equal/g)).toHaveLength(1);
+});
+
+it('shows why a trace can’t be opened, and opens it again', async () => {
+  const w = openWindow({ onPage });
+  await w.vscode.commands.executeCommand('vscode.open', w.uri('late.ctrace'));
+  await shown('[data-state=unreadable] .box', /no such file.*run the program again/s);
+  cpSync(join(storedFolder, 'words.ctrace'), w.path('late.ctrace'));
+  await press('Open again');
+  await shown('.labels .row', 'greet');
+});
+
+it('shows the values of a step in the source, answers a question from there, and starts the debugger at a step', async () => {
+  const w = await openRun('values');
+  await page.getByRole('button', { name: 'order 12: total 1500' }).click();
+  await page.locator('.origin-actions').getByRole('button', { name: 'terms.mjs:4' }).first().click();
+  const besideLines = () =>
+    [...w.decorations].flatMap((type) => type[w.path('terms.mjs')].map((each) => each.renderOptions.after.contentText));
+  await expect.poll(besideLines).toContain("terms.discount = 0.5, coupon = 'HALF'");
+  await w.execute('askWhy');
+  await shown('[data-page=answer] .subtitle', 'terms.discount = 0.5');
+  await page.getByRole('button', { name: 'Debug from here' }).first().click();
+  const session = await until(() => w.debug.sessions[0]);
+  session.adapter.handleMessage({ type: 'request', seq: 1, command: 'configurationDone' });
+  await shown('.now:visible');
+  await shown('[data-page=selection] .headline', 'id: 13');
+  await w.vscode.debug.stopDebugging(session);
+  await page.locator('.now').waitFor({ state: 'hidden' });
+});
+
+it('marks the two events of a race, and selects a place of a comparison', async () => {
+  const w = openWindow({ onPage, settings: { findings: 'never' } });
+  await Promise.all([
+    w.execute('makeFileFail', w.uri('slow.ts')),
+    w.nextProcess().then((search) => search.end(addStoredSearch(w.folder, 'race'))),
+  ]);
+  await shown('.note-flags', 'Second: writeFile');
+  await w.execute(
+    'compareTraces',
+    undefined,
+    ['lucky', 'unlucky'].map((name) => w.uri(addStoredRun(w.folder, name))),
+  );
+  await w.click(w.rows('comparison', w.rows('comparison')[2].node).find(({ label }) => label.startsWith('B: withdraw')));
+  await selection('bank.mjs:7');
+});
+
+it('shows the failure of a simulated cluster, and has the commands of the Messages view', async () => {
+  const w = openWindow({ onPage, settings: { findings: 'never' } });
+  addStoredSearch(w.folder, 'takeover');
+  await open(w, '.trace-concurrency/takeover-failing.ctrace');
+  await (await w.timeline()).postMessage({ kind: 'showFault', atNs: 2328e6, isFailure: true });
+  await expect.poll(() => page.locator('.cut-table td', { hasText: 'leader' }).count()).toBe(2);
+  await w.execute('exportTrace');
+  await shown('dialog[open]', 'states of nodes: role.');
+  await press('SVG');
+  await w.answer('takeover-failing.svg', w.path('cut.svg'));
+  await w.prompt('Exported to cut.svg');
+  expect(readFileSync(w.path('cut.svg'), 'utf8')).toContain('leader');
+  await page.locator('.diagram').press('Escape');
+  await press('Choose values…');
+  expect((await w.answer('Select what the next run records')).labels).toContain('role');
+  await w.execute('switchView');
+  await shown('.view:not(.covered) .timeline');
+});
+
+it('replays a simulated run with one more fault, and has the buttons of a run that is taken step by step', async () => {
+  const w = openWindow({ onPage, settings: { findings: 'never' } });
+  addStoredSearch(w.folder, 'takeover');
+  await open(w, '.trace-concurrency/takeover-passing.ctrace');
+  const [webview, sent] = [await w.timeline(), []];
+  webview.onDidReceiveMessage((message) => /vary|takeStep/.test(message.kind) && sent.push(message.variation ?? message.request));
+  const search = page.getByRole('searchbox', { name: 'Find a name, node or mark' });
+  await search.fill('takeover 0 beat');
+  await search.press('Enter');
+  await page.getByText('Replay with a fault').waitFor();
+  await page.locator('.diagram').press('ContextMenu');
+  await page.getByRole('button', { name: 'Replay with a Fault: Lose' }).click();
+  await w.answer('may come from another machine');
+  await webview.postMessage({ kind: 'steps', state: { nowMs: 0, isOver: false, pending: [], nodes: [] } });
+  for (const name of ['Wait for a Message', 'Wait 100 ms', 'End and Save']) {
+    await press(name);
+  }
+  await expect
+    .poll(() => sent)
+    .toMatchObject([{ kind: 'lose', node: 'start0', nth: 1 }, { kind: 'next' }, { kind: 'wait', ms: 100 }, { kind: 'quit' }]);
+});
+
+it('offers the likely class in an empty Messages view, and runs the program again with it', async () => {
+  const w = await openRun('runners');
+  await press('Messages');
+  await shown('.node-offer code', /^--instances Runner --state phase$/);
+  await shown('.page:visible', /(?=.*matched nothing).*To take one back, clear it in Choose values…/s);
+  await page.locator('.node-offer button').click();
+  await w.prompt('States: phase. Nodes: the instances of Runner.');
+});
+
+it('offers to record a field that has changed', async () => {
+  const w = await openRun('instances');
+  await shown('.message-names li', 'takeBaton');
+  await press('Choose values…');
+  expect((await w.answer('Select what the next run')).items).toContainEqual(
+    expect.objectContaining({ label: 'handovers', description: 'state of a node, changed in this run' }),
+  );
+});
