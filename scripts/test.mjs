@@ -1,7 +1,7 @@
 // Runs test suites. Prints a line for each suite, then the failures, and the total on the last line: `N passed, N failed`.
 //
 // A test that did not run counts as failed, and so does a skipped test without a reason in test/skips.md.
-// `npm test -- unit/tracer integration/editor/runs` runs only the test files whose paths start with these, below test/.
+// `npm test -- unit/tracer integration/editor/room` runs only the test files whose paths start with these, below test/.
 // With `--own-suites`, the suite `integration/templates` runs the templates' own checks instead of the examples of the main ones.
 
 import { spawn } from 'node:child_process';
