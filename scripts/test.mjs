@@ -63,7 +63,8 @@ async function vitest(node, { name, paths, workers }, env) {
   const excluded = leftOutPaths
     .filter((path) => path.startsWith(`${name}/`))
     .map((path) => path.slice(name.length + 1).replace(/\/$/, '/**'));
-  const files = [...paths.map((path) => `test/${path}`), '--dir', `test/${name}`, ...excluded.map((path) => `--exclude=${path}`)];
+  const filters = paths.includes(`${name}/`) ? [] : paths.map((path) => `test/${path}`);
+  const files = [...filters, '--dir', `test/${name}`, ...excluded.map((path) => `--exclude=${path}`)];
   mkdirSync(dirname(logOf(name)), { recursive: true });
   rmSync(reportOf(name), { force: true });
   const log = openSync(logOf(name), 'w');
