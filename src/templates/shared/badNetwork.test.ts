@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { BadNetwork } from './badNetwork.ts';
+import { useFakeClock } from './fakeClock.ts';
 
 /** Connects a client to an echo server through a network. */
 async function startEcho(t: TestContext): Promise<{ readonly network: BadNetwork; readonly client: Socket }> {
@@ -28,16 +29,17 @@ async function read(socket: Socket, bytes: number): Promise<string> {
 }
 
 test('delays data in both directions', async (t) => {
+  useFakeClock(t);
   const { network, client } = await startEcho(t);
   network.delayMs = 20;
   const startMs = performance.now();
   client.write('ping');
   assert.equal(await read(client, 4), 'ping');
-  // Timers can be early by a fraction of a millisecond.
-  assert.ok(performance.now() - startMs > 38);
+  assert.equal(performance.now() - startMs, 40);
 });
 
 test('after a cut nothing arrives, and after healing everything does', async (t) => {
+  useFakeClock(t);
   const { network, client } = await startEcho(t);
   network.cut('toClient');
   client.write('one');
@@ -49,6 +51,7 @@ test('after a cut nothing arrives, and after healing everything does', async (t)
 });
 
 test('a closed connection looks open to the other end during a cut', async (t) => {
+  useFakeClock(t);
   const { network, client } = await startEcho(t);
   network.cut('toClient');
   client.end();

@@ -58,15 +58,26 @@ function testWorkers(kind: WorkerKind): void {
   });
 
   test('a request is not handled after its deadline', async () => {
-    const hanging = await system.spawn(notebook, { name: 'hanging', stopTimeoutMs: 0 });
+    const opened = Promise.withResolvers<void>();
+    const gate = actor<void, NotebookMessage>({
+      start: () => {},
+      async receive(_, message) {
+        await opened.promise;
+        if (message.kind === 'read') message.reply([]);
+      },
+    });
+    await system.spawn(gate, { name: 'gate' });
     const busy = await system.spawn(notebook, { name: 'busy', on: 'worker' });
     void busy.tell({ kind: 'note', text: 'before' });
-    const hangs = assert.rejects(hanging.ask({ kind: 'hang' }, { timeoutMs: 500 }), { code: 'timeout' });
-    const isBusy = busy.ask({ kind: 'readOther', other: 'hanging', timeoutMs: 500 }, { timeoutMs });
+    assert.equal(await busy.ask({ kind: 'readOther', other: 'gate', timeoutMs: 1 }, { timeoutMs }), 'timeout');
+    // It stays busy until the gate opens.
+    const isBusy = busy.ask({ kind: 'readOther', other: 'gate', timeoutMs }, { timeoutMs });
     await assert.rejects(busy.ask({ kind: 'crash' }, { timeoutMs: 1 }), { code: 'timeout' });
-    assert.equal(await isBusy, 'timeout');
+    // The timer of a request can fire a millisecond before its deadline.
+    await setTimeout(2);
+    opened.resolve();
+    await isBusy;
     assert.deepEqual(await busy.ask({ kind: 'read' }, { timeoutMs }), ['before']);
-    await hangs;
   });
 
   test('a message that cannot be cloned fails alone', async () => {
@@ -111,9 +122,16 @@ test('worker processes end when their main process is killed', async () => {
 });
 
 test('a worker with an endless loop is killed, and its actors start again', async (t) => {
-  const { system } = testSystem(t, { workers: { count: 1, actors, maxStallMs: 1500 } });
+  t.mock.timers.enable({ apis: ['setInterval'] });
+  const { system } = testSystem(t, { workers: { count: 1, actors, maxStallMs: 100 } });
   const reference = await system.spawn(notebook, { name: 'notes', on: 'worker', restart: { times: 10, withinMs: 5000 } });
-  await assert.rejects(reference.ask({ kind: 'loopForever' }, { timeoutMs }), { code: 'workerDied' });
+  void reference.tell({ kind: 'note', text: 'alive' });
+  for (let ping = 0; ping < 5; ping++) {
+    assert.deepEqual(await reference.ask({ kind: 'read' }, { timeoutMs }), ['alive']);
+    t.mock.timers.tick(50);
+  }
+  const died = assert.rejects(reference.ask({ kind: 'loopForever' }, { timeoutMs }), { code: 'workerDied' }).then(() => true);
+  while (!(await Promise.race([died, setTimeout(10, false)]))) t.mock.timers.tick(50);
   assert.deepEqual(await reference.ask({ kind: 'read' }, { timeoutMs }), []);
 });
 

@@ -8,6 +8,7 @@ import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { retryAfterMs } from '../src/engine/retry.ts';
 import { readQuota } from '../src/features/quota.ts';
+import { useFakeClock } from './support/fakeClock.ts';
 import { delayed, echo, faults, paged } from './support/origin.ts';
 import {
   assertEachOnce,
@@ -96,13 +97,14 @@ test('a retry starts from the original URL', async () => {
   assert.deepEqual(paths, ['/', '/first', '/', '/second']);
 });
 
-test('a redirect with Retry-After is followed after that time', async () => {
+test('a redirect with Retry-After is followed after that time', async (context) => {
+  useFakeClock(context);
   const timesMs: number[] = [];
   const { url } = await serve((_, response) =>
     response.writeHead(timesMs.push(performance.now()) === 1 ? 302 : 200, { location: '/', 'retry-after': '1' }).end(),
   );
   await fetchInMemory([url]);
-  assert.ok(timesMs[1] - timesMs[0] > 990);
+  assert.equal(timesMs[1] - timesMs[0], 1000);
 });
 
 test('every form of a date is in UTC', (context) => {
@@ -133,7 +135,8 @@ test('every form of a quota is read', () => {
   assert.equal(readQuota({ 'x-ratelimit-remaining': '-1', 'x-ratelimit-reset': '90' })?.remaining, undefined, '-1 means no limit');
 });
 
-test('an empty quota pauses the origin until its reset, also with status 403', async () => {
+test('an empty quota pauses the origin until its reset, also with status 403', async (context) => {
+  useFakeClock(context);
   let [left, endMs] = [0, performance.now() + 1000];
   const origin = await serve((request, response) => {
     if (performance.now() > endMs) [left, endMs] = [40, performance.now() + 500];

@@ -10,6 +10,7 @@ import { Exchange } from '../src/engine/exchange.ts';
 import type { Outcome } from '../src/outcomes.ts';
 import { withDefaults } from '../src/settings.ts';
 import { createCertificate } from './support/certificate.ts';
+import { useFakeClock } from './support/fakeClock.ts';
 import { delayed, echo, type Fault, faults, faulty } from './support/origin.ts';
 import { fetchInMemory, serve, urlsOf } from './support/runs.ts';
 
@@ -31,7 +32,8 @@ const expected: Record<Fault, [what: string, outcome: Outcome, attempts: number]
 };
 
 for (const [fault, [what, outcome, attempts]] of Object.entries(expected)) {
-  test(`${what} ends as ${outcome}`, async () => {
+  test(`${what} ends as ${outcome}`, async (context) => {
+    if (outcome === 'timeout') useFakeClock(context);
     const { url } = await serve(faulty);
     const { results } = await fetchInMemory([`${url}/${fault}`], { attempts: 2, ...(outcome === 'timeout' && { deadlineMs: 200 }) });
     assert.partialDeepStrictEqual(results, [{ outcome, attempts }]);
@@ -53,7 +55,8 @@ test('an untrusted certificate, a closed port, an unknown host and invalid URLs 
   );
 });
 
-test('a handshake that never ends is a timeout, and its connection is closed', async () => {
+test('a handshake that never ends is a timeout, and its connection is closed', async (context) => {
+  useFakeClock(context);
   const server = createServer((socket) => socket.resume().on('error', () => {})).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { counts } = await fetchInMemory([`https://127.0.0.1:${(server.address() as AddressInfo).port}`], { attempts: 1, deadlineMs: 200 });
@@ -61,7 +64,8 @@ test('a handshake that never ends is a timeout, and its connection is closed', a
   assert.deepEqual(counts, { timeout: 1 });
 });
 
-test('redirects share one deadline', async () => {
+test('redirects share one deadline', async (context) => {
+  useFakeClock(context);
   const { url } = await serve(delayed(100, faults.loop));
   assert.deepEqual((await fetchInMemory([url], { attempts: 1, deadlineMs: 300 })).counts, { timeout: 1 });
 });
@@ -113,11 +117,12 @@ test('a URL that shares the origin of its neighbor is read as a parser reads it'
   }
 });
 
-test('each request on a connection has its own deadline', async () => {
+test('each request on a connection has its own deadline', async (context) => {
+  useFakeClock(context);
   const { url } = await serve((request, response) => request.url !== '/6' && setTimeout(() => response.end(), 250));
   const { counts, results } = await fetchInMemory(urlsOf({ url }, 6), { perOrigin: 1, deadlineMs: 1000, attempts: 1 });
   assert.deepEqual(counts, { ok: 5, timeout: 1 });
-  assert.ok(results[5].durationMs > 900);
+  assert.equal(results[5].durationMs, 1000);
 });
 
 test('a body in many pieces is complete, and holds on to none of their buffers', () => {

@@ -8,13 +8,15 @@ import { Pace } from '../src/engine/pace.ts';
 import { retryAfterMs } from '../src/engine/retry.ts';
 import { Ceiling } from '../src/features/ceiling.ts';
 import { withDefaults } from '../src/settings.ts';
+import { useFakeClock } from './support/fakeClock.ts';
 import { delayed, echo, faults } from './support/origin.ts';
 import { assertEachOnce, fetchInMemory, serve, until, urlsOf } from './support/runs.ts';
 
 const wrongClock = { date: 'Mon, 01 Jan 2001 00:00:00 GMT', 'retry-after': 'Mon, 01 Jan 2001 00:00:01 GMT' };
 
 for (const [form, headers] of Object.entries({ seconds: { 'retry-after': '1' }, 'a date of a wrong clock': wrongClock })) {
-  test(`429 with ${form} pauses all requests to the origin`, async () => {
+  test(`429 with ${form} pauses all requests to the origin`, async (context) => {
+    useFakeClock(context);
     let reopensAtMs: number | undefined;
     const origin = await serve((request, response) => {
       reopensAtMs ??= performance.now() + 900;
@@ -26,7 +28,8 @@ for (const [form, headers] of Object.entries({ seconds: { 'retry-after': '1' }, 
   });
 }
 
-test('an invalid Retry-After is ignored, and a long one is limited', async () => {
+test('an invalid Retry-After is ignored, and a long one is limited', async (context) => {
+  useFakeClock(context);
   assert.deepEqual([retryAfterMs('soon'), retryAfterMs('0')], [undefined, undefined]);
   const { url } = await serve((_, response) => response.writeHead(503, { 'retry-after': '999999' }).end());
   assert.deepEqual((await fetchInMemory([url], { maxPauseMs: 10 })).counts, { unavailable: 1 });
@@ -74,7 +77,8 @@ test('concurrency climbs while requests succeed, tolerates single failures, and 
 });
 
 for (const status of [429, 503]) {
-  test(`an origin that answers ${status} above 10 requests at a time is kept busy`, async () => {
+  test(`an origin that answers ${status} above 10 requests at a time is kept busy`, async (context) => {
+    useFakeClock(context);
     const active = new Set<object>();
     /** For each accepted request, the highest number that the origin worked on at once while it had that one. */
     const peaks = new Map<object, number>();
@@ -98,7 +102,8 @@ test('refusals that continue with fewer requests in flight are not blamed on the
   assert.equal(ceiling.limitAt(40), Infinity);
 });
 
-test('a paused origin with more URLs than fit into memory does not stop the others, and loses none', async () => {
+test('a paused origin with more URLs than fit into memory does not stop the others, and loses none', async (context) => {
+  useFakeClock(context);
   const healthy = await serve();
   const paused = await serve((request, response) =>
     response.writeHead(healthy.requests === 0 ? 429 : 200, { 'retry-after': '2' }).end(request.url),
@@ -110,7 +115,8 @@ test('a paused origin with more URLs than fit into memory does not stop the othe
   assertEachOnce((await running).results, 3001);
 });
 
-test('connections are reused, and limited for each origin', async () => {
+test('connections are reused, and limited for each origin', async (context) => {
+  useFakeClock(context);
   const origin = await serve(delayed(5));
   await fetchInMemory(urlsOf(origin, 300), { perOrigin: 8 });
   assert.equal(origin.connections, 8);
@@ -136,7 +142,8 @@ test('handshakes start a few at a time', () => {
   assert.equal(granted.filter(Boolean).length, handshakesPerTick);
 });
 
-test('a storm of 5xx causes few retries', async () => {
+test('a storm of 5xx causes few retries', async (context) => {
+  useFakeClock(context);
   let count = 0;
   const origin = await serve((request, response) => (count++ % 2 ? faults.crash : echo)(request, response));
   const { results } = await fetchInMemory(urlsOf(origin, 1000), { perOrigin: 4 });
@@ -144,13 +151,15 @@ test('a storm of 5xx causes few retries', async () => {
   assert.match(results.findLast(({ error }) => error)!.error!, /retry budget/);
 });
 
-test('403 with Retry-After is a rate limit', async () => {
+test('403 with Retry-After is a rate limit', async (context) => {
+  useFakeClock(context);
   let count = 0;
   const origin = await serve((_, response) => response.writeHead(count++ === 0 ? 403 : 200, { 'retry-after': '0.1' }).end());
   assert.deepEqual((await fetchInMemory([origin.url])).counts, { ok: 1 });
 });
 
-test('an origin that hangs does not take the connections of the others', async () => {
+test('an origin that hangs does not take the connections of the others', async (context) => {
+  useFakeClock(context);
   const healthy = await serve();
   const hanging = await serve((request, response) => until(() => healthy.requests === 100).then(() => echo(request, response)));
   const { counts } = await fetchInMemory([...urlsOf(hanging, 100), ...urlsOf(healthy, 100)], { connections: 4, attempts: 1 });
@@ -158,21 +167,24 @@ test('an origin that hangs does not take the connections of the others', async (
 });
 
 for (const status of [429, 500, 503]) {
-  test(`the URLs of an origin that always answers ${status} are skipped after a few probes`, async () => {
-    const origin = await serve((_, response) => response.writeHead(status).end());
+  test(`the URLs of an origin that always answers ${status} are skipped after a few probes`, async (context) => {
+    useFakeClock(context);
+    const origin = await serve(delayed(10, (_, response) => response.writeHead(status).end()));
     const { counts, results } = await fetchInMemory(urlsOf(origin, 500), { giveUpMs: 200, attempts: 1 });
     assert.equal(results.length, 500);
     assert.ok(counts.originDown! > 450, JSON.stringify(counts));
   });
 }
 
-test('the URL whose refusal shows that the origin is down is not tried again', async () => {
+test('the URL whose refusal shows that the origin is down is not tried again', async (context) => {
+  useFakeClock(context);
   const origin = await serve((_, response) => response.writeHead(429).end());
   await fetchInMemory([origin.url], { giveUpMs: 0 });
   assert.equal(origin.requests, 8);
 });
 
-test('an origin that recovers loses no URL', async () => {
+test('an origin that recovers loses no URL', async (context) => {
+  useFakeClock(context);
   let failures = 12;
   const origin = await serve((request, response) => (failures-- > 0 ? faults.overloaded : echo)(request, response));
   assertEachOnce((await fetchInMemory(urlsOf(origin, 500), { backoffMs: 100, attempts: 13 })).results, 500);

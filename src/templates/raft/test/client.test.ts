@@ -13,6 +13,7 @@ import { Client, ClientError, type ClientOptions } from '../src/client.ts';
 import { maxSessions } from '../src/kv/sessions.ts';
 import { serveHttp } from '../src/network/http.ts';
 import { type Server, startServer } from '../src/server.ts';
+import { useFakeClock } from './support/fakeClock.ts';
 import { findFreeAddresses, reserveClosedAddress } from './support/freeAddresses.ts';
 
 const unusedAddress = await reserveClosedAddress();
@@ -74,6 +75,7 @@ test('reads, writes and replaces values', async (t) => {
 });
 
 test('asks the next server if one is down', async (t) => {
+  useFakeClock(t);
   const { address } = await startCluster(t);
   const client = connect(t, { servers: [unusedAddress, address], useSession: false });
   await client.put('key', 'value');
@@ -81,6 +83,7 @@ test('asks the next server if one is down', async (t) => {
 });
 
 test('repeats a write whose answer is lost, and it is executed once', async (t) => {
+  useFakeClock(t);
   const { server, address } = await startCluster(t);
   const client = connect(t, { servers: [await loseAnswers(t, address), address] });
   await client.put('key', 'value');
@@ -95,8 +98,11 @@ test('without a session, does not repeat a write that may have been executed', a
 });
 
 test('gives up in time, and knows if nothing was executed', async (t) => {
+  useFakeClock(t);
   const client = connect(t, { servers: [unusedAddress], timeoutMs: 100 });
+  const startMs = performance.now();
   await assert.rejects(client.put('key', 'value'), (error) => error instanceof ClientError && error.executed === 'never');
+  assert.ok(performance.now() - startMs <= 100);
 });
 
 test('opens a new session when the servers have forgotten the old one', async (t) => {

@@ -44,6 +44,14 @@ class Cluster {
     return { status: response.status, body: JSON.parse(await response.text()) };
   }
 
+  /** Like a client, it asks again while the servers are unavailable, as they are during an election. */
+  async askUntilAvailable(...request: Parameters<Cluster['ask']>): ReturnType<Cluster['ask']> {
+    for (; ; await sleep(50)) {
+      const answer = await this.ask(...request);
+      if (answer.status !== 503 && answer.status !== 504) return answer;
+    }
+  }
+
   /** Waits until a server knows its leader, and returns the leader's index. */
   async findLeader(index = 0): Promise<number> {
     for (;;) {
@@ -148,8 +156,8 @@ test('what is wrong or not supported is refused', async (t) => {
 
 test('a command with a session is executed once, whichever server receives it', async (t) => {
   const cluster = await start(t, 3);
-  const { session } = (await cluster.ask(0, '/v3/session/open', {})).body as { session: string };
-  const ask = (index: number) => cluster.ask(index, '/v3/kv/put', { key: 'Zm9v' }, { session: `${session} 1 1` });
+  const { session } = (await cluster.askUntilAvailable(0, '/v3/session/open', {})).body as { session: string };
+  const ask = (index: number) => cluster.askUntilAvailable(index, '/v3/kv/put', { key: 'Zm9v' }, { session: `${session} 1 1` });
   const revisions = [await ask(0), await ask(1), await ask(2)].map(
     ({ body }) => (body as { header: { revision: string } }).header.revision,
   );

@@ -72,11 +72,20 @@ test('a node refuses what it cannot do with the error codes of Maelstrom', async
   const driver = new MaelstromDriver();
   t.after(() => driver.stop());
   await driver.start(['n0', 'n1', 'n2']);
-  while ((await driver.ask('n0', { type: 'write', key: 'a', value: 1 }))?.['type'] !== 'write_ok') await sleep(50);
-  assert.equal((await driver.ask('n1', { type: 'read', key: 'b' }))?.['code'], 20);
-  assert.equal((await driver.ask('n1', { type: 'cas', key: 'b', from: 1, to: 2 }))?.['code'], 20);
-  assert.equal((await driver.ask('n1', { type: 'cas', key: 'a', from: 2, to: 3 }))?.['code'], 22);
+  /** Like a client, it asks again while there is no answer or no leader (11), or the outcome is unknown (13). */
+  async function ask(node: string, body: Body): Promise<Body> {
+    for (; ; await sleep(50)) {
+      const reply = await driver.ask(node, body);
+      if (reply !== null && reply['code'] !== 11 && reply['code'] !== 13) return reply;
+    }
+  }
+  assert.equal((await ask('n0', { type: 'write', key: 'a', value: 1 }))['type'], 'write_ok');
+  assert.equal((await ask('n1', { type: 'read', key: 'b' }))['code'], 20);
+  assert.equal((await ask('n1', { type: 'cas', key: 'b', from: 1, to: 2 }))['code'], 20);
+  assert.equal((await ask('n1', { type: 'cas', key: 'a', from: 2, to: 3 }))['code'], 22);
   driver.sides = ['n0'];
-  await sleep(1500);
-  assert.equal((await driver.ask('n0', { type: 'write', key: 'a', value: 2 }))?.['code'], 11);
+  // Until the node notices that it is cut off, its writes get no answer.
+  let reply: Body | null = null;
+  while (reply === null) reply = await driver.ask('n0', { type: 'write', key: 'a', value: 2 }, 200);
+  assert.equal(reply['code'], 11);
 });

@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Message } from '../src/core/messages.ts';
 import { connectPeers, type Peers } from '../src/network/peers.ts';
 import type { PeerMessage } from '../src/requests.ts';
+import { useFakeClock } from './support/fakeClock.ts';
 import { findFreeAddresses } from './support/freeAddresses.ts';
 
 const message = (from: string, to: string, term = 1): Message => ({ from, to, term, kind: 'staleTerm' });
@@ -58,6 +59,7 @@ test('messages arrive in order, and a server that is no member gets replies, too
 });
 
 test('after a restart of the other end, messages arrive again', async (t) => {
+  useFakeClock(t);
   const a = await startPeer(t, 'a');
   const b = await startPeer(t, 'b');
   await sendUntilReceived(a, message('a', 'b'), b);
@@ -68,15 +70,17 @@ test('after a restart of the other end, messages arrive again', async (t) => {
 });
 
 test('a connection whose other end has vanished without a word is replaced', async (t) => {
+  useFakeClock(t);
   let connections = 0;
   const address = await startListener(t, (socket) => {
     connections += 1;
     socket.resume();
   });
   const a = await startPeer(t, 'a');
-  for (const endMs = performance.now() + 10_000; connections < 2 && performance.now() < endMs; await sleep(50))
-    a.send(message('a', 'b'), address);
-  assert.equal(connections, 2);
+  const startMs = performance.now();
+  for (; connections < 2; await sleep(50)) a.send(message('a', 'b'), address);
+  const waitedMs = performance.now() - startMs;
+  assert.ok(waitedMs > 2000 && waitedMs < 2500, `${waitedMs} ms`);
 });
 
 test('what a slow connection cannot take is lost, and does not fill the memory', async (t) => {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { FailureCode } from '../src/errors.ts';
 import type { Transaction } from '../src/kv/transaction.ts';
 import type { Server } from '../src/server.ts';
@@ -35,11 +35,12 @@ test('what was answered is still there after a power cut of all servers', async 
   const leader = await cluster.findLeader();
   const answered: string[] = [];
   const writes = Array.from({ length: 200 }, async (_, number) => {
-    await sleep(number / 4);
+    for (let turn = 0; turn < number; turn++) await nextTurn();
     await leader.execute(put(`${number}`, 'value'));
     answered.push(`${number}`);
   });
-  while (answered.length < 50) await sleep(1);
+  // A timer would fire only when all writes are done.
+  while (answered.length < 50) await nextTurn();
   for (const id of ids) cluster.cutPower(id);
   const expected = [...answered];
   void Promise.allSettled(writes);
@@ -62,7 +63,7 @@ test('a write that another leader has replaced fails, and was certainly not exec
 });
 
 test('without a majority, the outcome of a write is unknown, and then there is no leader', async (t) => {
-  const cluster = await LocalCluster.start(t, ['a', 'b', 'c'], { requestTimeoutMs: 2000 });
+  const cluster = await LocalCluster.start(t, ['a', 'b', 'c'], { requestTimeoutMs: 300 });
   const leader = await cluster.findLeader();
   for (const id of cluster.servers.keys()) cluster.isolated.add(id);
   await assert.rejects(leader.execute(put('key', 'value')), failsWith('timeout'));
@@ -96,7 +97,7 @@ test('a leader whose disk is full hands over to a server that has space', async 
 });
 
 test('while all disks are full, writes are refused, and then the servers continue', async (t) => {
-  const cluster = await LocalCluster.start(t, ['a', 'b', 'c'], { requestTimeoutMs: 1000 });
+  const cluster = await LocalCluster.start(t, ['a', 'b', 'c'], { requestTimeoutMs: 300 });
   const leader = await cluster.findLeader();
   await leader.execute(put('key', 'value'));
   for (const disk of cluster.disks.values()) disk.freeBytes = 10;
@@ -109,7 +110,7 @@ test('while all disks are full, writes are refused, and then the servers continu
 });
 
 test('a server whose disk fails ends, and the others continue', async (t) => {
-  const cluster = await LocalCluster.start(t, ['a', 'b', 'c'], { requestTimeoutMs: 1000 });
+  const cluster = await LocalCluster.start(t, ['a', 'b', 'c'], { requestTimeoutMs: 300 });
   const leader = await cluster.findLeader();
   cluster.disks.get(leader.node.options.id)!.isBroken = true;
   await assert.rejects(leader.execute(put('key', 'value')), failsWith('timeout'));
@@ -122,7 +123,9 @@ test('a leader that hands over is replaced at once', async (t) => {
   const cluster = await LocalCluster.start(t, ['a', 'b', 'c']);
   const leader = await cluster.findLeader();
   const { currentTerm } = leader.node;
+  const startMs = performance.now();
   await leader.stop();
+  assert.ok(performance.now() - startMs < leader.node.options.electionTimeoutMs.min);
   assert.notEqual(leader.node.leaderId, leader.node.options.id);
   assert.equal(leader.node.currentTerm, currentTerm + 1);
 });

@@ -10,6 +10,7 @@ import type { Entry } from '../src/core/messages.ts';
 import type { SavedState, Write } from '../src/core/state.ts';
 import { type Disk, realDisk } from '../src/storage/disk.ts';
 import { Storage } from '../src/storage/storage.ts';
+import { useFakeClock } from './support/fakeClock.ts';
 import { FaultyDisk } from './support/faultyDisk.ts';
 
 const snapshot = { lastIncludedIndex: 0, lastIncludedTerm: 0, members: { a: '' }, state: '' };
@@ -79,6 +80,7 @@ test('a snapshot is confirmed when it is on disk under the name of the log, and 
 });
 
 test('a snapshot is saved although another program has the log open for a while', async (t) => {
+  useFakeClock(t);
   const folder = createFolder(t);
   const { write } = await open(folder);
   const reader = openSync(join(folder, 'raft.log'), 'r');
@@ -152,6 +154,7 @@ test('damage to the length of a write or to its line break is refused, too', asy
 });
 
 test('nothing is saved after the disk has failed once', async (t) => {
+  useFakeClock(t);
   const folder = createFolder(t);
   const disk = new FaultyDisk();
   const failed = Promise.withResolvers<unknown>();
@@ -167,6 +170,7 @@ test('nothing is saved after the disk has failed once', async (t) => {
 });
 
 test('writes wait while the disk is full, and leave no trace of the attempt', async (t) => {
+  useFakeClock(t);
   const folder = createFolder(t);
   const disk = new FaultyDisk();
   const { storage, write } = await open(folder, disk);

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RpcError } from '../src/contract.ts';
 import { RemoteClock } from '../src/remoteClock.ts';
+import { useFakeClock } from './support/fakeClock.ts';
 import { connectRaw, frame } from './support/rawClient.ts';
 import { startClient, startNetwork, startServer } from './support/service.ts';
 
@@ -14,6 +15,7 @@ function aborted(signal: AbortSignal): Promise<string> {
 }
 
 test('the deadline of a caller aborts the signal of the method, even if the line is cut', async (t) => {
+  useFakeClock(t);
   const stopped = Promise.withResolvers<string>();
   const server = await startServer(t, {
     async write(_text, { signal }) {
@@ -26,11 +28,14 @@ test('the deadline of a caller aborts the signal of the method, even if the line
   const network = await startNetwork(t, server.port);
   const client = startClient(t, network.port);
   await client.read('connects');
-  await assert.rejects(client.write('', { timeoutMs: 500 }), { code: 'deadlineExceeded' });
+  const startMs = performance.now();
+  await assert.rejects(client.write('', { timeoutMs: 50 }), { code: 'deadlineExceeded' });
   assert.equal(await stopped.promise, 'deadlineExceeded');
+  assert.equal(performance.now() - startMs, 50);
 });
 
 test('a call that arrives after its deadline does not run', async (t) => {
+  useFakeClock(t);
   const inputs: string[] = [];
   const server = await startServer(t, {
     async write(text) {
@@ -39,38 +44,35 @@ test('a call that arrives after its deadline does not run', async (t) => {
     },
   });
   const network = await startNetwork(t, server.port);
-  const client = startClient(t, network.port, { heartbeatMs: 60_000 });
-  const startMs = performance.now();
+  const client = startClient(t, network.port);
   await client.read('connects');
-  // The server knows the clock of the client with this error at most.
-  const clockErrorMs = performance.now() - startMs;
   network.cut('toServer');
   await assert.rejects(client.write('late', { timeoutMs: 10 }), { code: 'deadlineExceeded' });
-  await sleep(clockErrorMs);
   const next = client.write('in time');
   network.heal();
   await next;
   assert.deepEqual(inputs, ['in time']);
 });
 
-test('a line that stalls does not give its calls more time', () => {
+test('a line that stalls does not give its calls more time', (t) => {
+  useFakeClock(t);
   const clock = new RemoteClock();
   clock.synchronize(performance.now());
   for (let message = 1; message <= 4; message++) clock.synchronize(performance.now() - 60_000);
-  assert.ok(clock.toLocal(0) < 30_000);
+  assert.equal(clock.toLocal(0), 0);
 });
 
 test('a method passes its deadline on to the services that it calls', async (t) => {
+  useFakeClock(t);
   const inner = await startServer(t, { write: async (_text, { timeoutMs }) => ({ text: String(timeoutMs) }) });
   const innerClient = startClient(t, inner.port);
-  // Each call rounds its deadline up, which can add more time than a fast call takes.
   const outer = await startServer(t, { write: (text, call) => sleep(20).then(() => innerClient.write(text, call)) });
   const client = startClient(t, outer.port);
-  const left = Number((await client.write('', { timeoutMs: 60_000 })).text);
-  assert.ok(left > 30_000 && left < 60_000, `${left} ms are left`);
+  assert.deepEqual(await client.write('', { timeoutMs: 100 }), { text: '80' });
 });
 
 test('a method that gives another service less time still passes its cancellation on', async (t) => {
+  useFakeClock(t);
   const started = Promise.withResolvers<void>();
   const stopped = Promise.withResolvers<string>();
   const server = await startServer(t, {
@@ -90,11 +92,12 @@ test('a method that gives another service less time still passes its cancellatio
 });
 
 test('a method that ends because its time is over has not failed', async (t) => {
+  useFakeClock(t);
   const reported: unknown[] = [];
   const write = (_text: string, { signal }: { signal: AbortSignal }): Promise<never> => sleep(60_000, undefined as never, { signal });
   const server = await startServer(t, { write }, { report: (error) => reported.push(error) });
   const client = await connectRaw(t, server.port);
-  client.write(frame({ kind: 'call', id: 1, method: 'write', input: '', deadlineMs: performance.now() + 1000 }));
+  client.write(frame({ kind: 'call', id: 1, method: 'write', input: '', deadlineMs: performance.now() + 20 }));
   const message = 'The deadline is over';
   assert.deepEqual(await client.nextMessage(), { kind: 'error', id: 1, code: 'deadlineExceeded', message });
   assert.deepEqual(reported, []);
@@ -119,9 +122,10 @@ test('closing a client cancels its calls on the server', async (t) => {
 });
 
 test('a call that no server could take says so, because it can be repeated safely', async (t) => {
+  useFakeClock(t);
   const server = await startServer(t);
   await server.stop();
-  await assert.rejects(startClient(t, server.port).write('', { timeoutMs: 1000 }), (error: RpcError) => {
+  await assert.rejects(startClient(t, server.port).write('', { timeoutMs: 50 }), (error: RpcError) => {
     assert.equal(error.code, 'unavailable');
     assert.match(String(error.cause), /ECONNREFUSED/);
     return true;

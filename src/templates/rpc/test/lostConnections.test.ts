@@ -6,9 +6,11 @@ import { test } from 'node:test';
 import { AnsweredCalls } from '../src/onceOnly.ts';
 import { PendingCall } from '../src/pendingCall.ts';
 import { encode } from '../src/protocol.ts';
+import { useFakeClock } from './support/fakeClock.ts';
 import { startClient, startNetwork, startServer, startServerProcess, startWrongServer } from './support/service.ts';
 
 test('a call that was lost on its way to the server is sent again', async (t) => {
+  useFakeClock(t);
   const server = await startServer(t);
   const network = await startNetwork(t, server.port);
   const client = startClient(t, network.port);
@@ -23,6 +25,7 @@ test('a call that was lost on its way to the server is sent again', async (t) =>
 });
 
 test('a call whose answer was lost is sent again, and its method runs once', async (t) => {
+  useFakeClock(t);
   let runs = 0;
   const server = await startServer(t, {
     async write(text) {
@@ -37,6 +40,7 @@ test('a call whose answer was lost is sent again, and its method runs once', asy
 });
 
 test('a call that still runs when it arrives again runs once, and its answer takes the new connection', async (t) => {
+  useFakeClock(t);
   let runs = 0;
   const arrivedAgain = Promise.withResolvers<void>();
   const server = await startServer(
@@ -57,6 +61,7 @@ test('a call that still runs when it arrives again runs once, and its answer tak
 });
 
 test('a half-open connection is replaced, and the call that it had runs once', async (t) => {
+  useFakeClock(t);
   let runs = 0;
   const server = await startServer(t, {
     async write(text) {
@@ -88,6 +93,7 @@ test('when a server dies, only idempotent calls are repeated by the next one', a
 });
 
 test('a call that kills each server is not sent for ever', async (t) => {
+  useFakeClock(t);
   let arrivals = 0;
   const port = await startWrongServer(t, (message, channel) => {
     if (message.kind !== 'call') return;
@@ -99,6 +105,7 @@ test('a call that kills each server is not sent for ever', async (t) => {
 });
 
 test('a client confirms an answer only when it will not ask again', async (t) => {
+  useFakeClock(t);
   const confirmed = Promise.withResolvers<readonly number[]>();
   const refusedIds: number[] = [];
   const port = await startWrongServer(t, (message, channel) => {
@@ -132,7 +139,8 @@ test('an idle client lets the server forget its answers at the next heartbeat', 
   assert.deepEqual(await confirmed.promise, [1]);
 });
 
-test('a refusal replaces the attempt that was planned before', async () => {
+test('a refusal replaces the attempt that was planned before', async (t) => {
+  useFakeClock(t);
   const request = { method: 'write', input: '', timeoutMs: 1000, signal: undefined, afterLoss: 'fail', succeed() {}, fail() {} } as const;
   const call = new PendingCall(1, request, () => {});
   const attempts: string[] = [];
@@ -147,6 +155,7 @@ test('a refusal replaces the attempt that was planned before', async () => {
 });
 
 test('an idle connection stays open, even if the heartbeats of both ends differ', async (t) => {
+  useFakeClock(t);
   let connections = 0;
   let pings = 0;
   const manyPings = Promise.withResolvers<void>();

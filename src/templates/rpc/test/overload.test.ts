@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encode } from '../src/protocol.ts';
 import { maxBufferedItems } from '../src/stream.ts';
+import { useFakeClock } from './support/fakeClock.ts';
 import { connectRaw, frame } from './support/rawClient.ts';
 import { startClient, startServer, startWrongServer } from './support/service.ts';
 
@@ -33,6 +34,7 @@ test('a full server refuses a call without running it', async (t) => {
 });
 
 test('a client repeats a call that was refused', async (t) => {
+  useFakeClock(t);
   let arrivals = 0;
   const port = await startWrongServer(t, (message, channel) => {
     if (message.kind !== 'call') return;
@@ -44,6 +46,7 @@ test('a client repeats a call that was refused', async (t) => {
 });
 
 test('a call that was refused gets a new id, so that it is not taken for one whose answer is forgotten', async (t) => {
+  useFakeClock(t);
   const ids: number[] = [];
   const port = await startWrongServer(t, (message, channel) => {
     if (message.kind !== 'call') return;
@@ -57,6 +60,7 @@ test('a call that was refused gets a new id, so that it is not taken for one who
 });
 
 test('a server that refuses everything gets few retries, however many clients call it', async (t) => {
+  useFakeClock(t);
   let arrivals = 0;
   const port = await startWrongServer(t, (message, channel) => {
     if (message.kind !== 'call') return;
@@ -112,6 +116,7 @@ test('a client that does not read its answers gets no further calls done', async
 });
 
 test('a client that never reads its answers is disconnected', async (t) => {
+  useFakeClock(t);
   const ended = Promise.withResolvers<void>();
   const server = await startServer(
     t,

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test } from 'node:test';
+import { useFakeClock } from './support/fakeClock.ts';
 import { startClient, startNetwork, startServer, startServerProcess } from './support/service.ts';
 
 test('a server that stops answers its running calls, and new ones go to its successor', async (t) => {
@@ -21,6 +22,7 @@ test('a server that stops answers its running calls, and new ones go to its succ
 });
 
 test('calls that cross the goodbye of a server go to its successor', async (t) => {
+  useFakeClock(t);
   const server = await startServer(t);
   const network = await startNetwork(t, server.port);
   const client = startClient(t, network.port);

@@ -1,4 +1,4 @@
-// Servers in one process, with real files, and a network that can be cut.
+// Servers in one process, with real files, a fake clock, and a network that can be cut.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,6 +8,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Members, ServerId } from '../../src/core/messages.ts';
 import type { PeerMessage } from '../../src/requests.ts';
 import { type Server, type ServerOptions, startServer } from '../../src/server.ts';
+import { Random } from '../simulation/random.ts';
+import { useFakeClock } from './fakeClock.ts';
 import { FaultyDisk } from './faultyDisk.ts';
 
 export class LocalCluster {
@@ -15,6 +17,7 @@ export class LocalCluster {
   readonly disks = new Map<ServerId, FaultyDisk>();
   /** Servers that neither send nor receive. */
   readonly isolated = new Set<ServerId>();
+  readonly #random = new Random(1);
   readonly #closing: unknown[] = [];
   readonly #folder = mkdtempSync(join(tmpdir(), 'raft-'));
 
@@ -25,6 +28,7 @@ export class LocalCluster {
   }
 
   static async start(t: TestContext, ids: readonly ServerId[], options: Partial<ServerOptions> = {}): Promise<LocalCluster> {
+    useFakeClock(t);
     const cluster = new LocalCluster(options);
     t.after(() => cluster.#close());
     const members = Object.fromEntries(ids.map((id) => [id, id]));
@@ -41,8 +45,9 @@ export class LocalCluster {
       disk,
       diskFailed: () => this.end(id),
       send: (message) => this.#send(message),
-      electionTimeoutMs: { min: 500, max: 1000 },
-      heartbeatMs: 50,
+      electionTimeoutMs: { min: 50, max: 100 },
+      heartbeatMs: 10,
+      random: () => this.#random.between(0, 1),
       ...this.#options,
     });
     this.servers.set(id, server);
