@@ -7,6 +7,7 @@ interface TaskLine {
   readonly id: string;
   readonly name: string;
   readonly outcome: string | null;
+  readonly createdNs: number;
 }
 
 interface MessageLine {
@@ -39,7 +40,7 @@ export function check(lines: readonly object[]): void {
   const tasks = all.filter((line) => line.type === 'task');
   const events = all.filter((line) => line.type === 'event');
   checkOrders(tasks, events);
-  checkForecast(tasks, all);
+  checkForecast(tasks, events, all);
   checkDiagram(all, events);
   require(hasMark(events, 'failedPrecondition'), 'an error of the server arrives with its code');
   const calls = tasks.filter((task) => task.name === 'runMethod').length;
@@ -67,8 +68,18 @@ function checkOrders(tasks: readonly TaskLine[], events: readonly EventLine[]): 
 }
 
 /** The forecast would compute for 100 slices. Only its deadline can stop it. */
-function checkForecast(tasks: readonly TaskLine[], lines: readonly Line[]): void {
-  const forecast = tasks.find((task) => task.name === 'Warehouse.forecast');
+function checkForecast(tasks: readonly TaskLine[], events: readonly EventLine[], lines: readonly Line[]): void {
+  const [answer] = lines.filter((line) => line.type === 'message').filter(({ name }) => name === 'forecast: deadlineExceeded');
+  const answered = events.find((event) => 'id' in event && event.id === answer?.send);
+  const asked = tasks.find((task) => task.name === 'forecastInTime');
+  require(asked !== undefined && answered !== undefined, 'the warehouse answers the call of the forecast');
+  const forecast = tasks.find((task) => task.name === 'Warehouse.forecast' && task.createdNs < answered.timeNs);
+  const call = lines
+    .filter((line) => line.type === 'message')
+    .find(({ transport, name }) => transport === 'annotation' && name === 'forecast');
+  const arrived = events.find((event) => 'id' in event && event.id === call?.receive);
+  // A call that arrives after its 200 ms does not start.
+  if (forecast === undefined && arrived !== undefined && arrived.timeNs - asked.createdNs >= 200e6) return;
   const slices = lines.filter((line) => line.type === 'slice' && line.task === forecast?.id).length;
   require(forecast?.outcome === 'rejected' && slices < 100, `the deadline of the caller stops the forecast (after ${slices} slices)`);
 }

@@ -87,6 +87,15 @@ async function createProject(template: Template, project: string): Promise<void>
   installed = { project, dependencies };
 }
 
+/** Installs only what the examples import, in the folder above all projects. */
+async function installForExamples(): Promise<void> {
+  const versions = Object.assign({}, ...tested.map((template) => JSON.parse(dependenciesOf(template))[0]));
+  writeFileSync(join(projects, 'package.json'), JSON.stringify({ dependencies: { undici: versions.undici, zod: versions.zod } }));
+  await runInShell('npm install --no-audit --no-fund --prefer-offline', { cwd: projects });
+}
+
+if (!checksItself) beforeAll(installForExamples);
+
 /** Templates with the same dependencies follow each other. */
 const tested = catalog
   .filter((template) => checksItself || mainTemplates.includes(template.id))
@@ -116,8 +125,9 @@ describe.each(tested)('template $id', (template) => {
   const traces = isThorough || !checksItself || isLab ? it : () => undefined;
 
   beforeAll(async () => {
+    if (!checksItself) return void (await run(process.execPath, [commandLine, 'new', '--no-install', id, project]));
     await createProject(template, project);
-    if (checksItself) await fillCompileCache(project, template, env);
+    await fillCompileCache(project, template, env);
   });
 
   it('has exact dependency versions, a short first file, and little source code', () => {
@@ -162,7 +172,7 @@ describe.each(tested)('template $id', (template) => {
     const traced = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, start], options);
     expect(traced.stdout.split('\n').length).toBeGreaterThan(1);
     if (!longExamples.includes(id)) {
-      const plain = await (isLab ? inProject(process.execPath, start) : npm('start'));
+      const plain = await (isLab ? inProject(process.execPath, start) : runScript(['start']));
       expect(withoutNumbers(plain.stdout)).toContain(withoutNumbers(traced.stdout));
     }
     const loaded = loadTrace(trace).trace;
@@ -175,8 +185,8 @@ describe.each(tested)('template $id', (template) => {
     check(lines.filter((line) => !line.startsWith('{"type":"wait"')).map((line) => JSON.parse(line) as object));
     // The soak also judges stalls that are warnings. Those count no time in which the thread has waited for a CPU.
     const isBlocked = ({ rule, severity }: { rule: string; severity: string }) =>
-      isThorough && rule === 'event-loop-blocked' && severity !== 'information';
-    const findings = [...untimedFindings(loaded), ...collectFindings(loaded).filter(isBlocked)];
+      rule === 'event-loop-blocked' && severity !== 'information';
+    const findings = [...untimedFindings(loaded), ...(isThorough ? collectFindings(loaded).filter(isBlocked) : [])];
     const unintended = findings.filter(({ rule }) => !intendedFindings[id]?.includes(rule));
     for (const { rule, suggestion } of findings.filter((finding) => !unintended.includes(finding)))
       expect(translateText(suggestion!), rule).toMatch(/^The program says that this is intended: /);
