@@ -30,6 +30,16 @@ it.each([
   expect(story.map(({ text }) => translateText(text)).join()).toContain('peer (start0): role = leader; peer (main): role = leader');
 });
 
+it('an invariant that reads an unknown value is not checked, and no failure', async () => {
+  const cwd = makeFolder({
+    'app.cjs': `${publish}({ state: { role: {}, term: 1 } }); setTimeout(() => {}, 100);`,
+    'checks.mjs': "export const known = (nodes) => Object.values(nodes).every(({ role }) => role === 'leader');",
+  });
+  const { code, stdout } = await explore(cwd, '--runs=1', '--faults=pause', '--invariants', 'checks.mjs', '--start', 'node app.cjs');
+  expect([code, inOneLine(stdout)]).toEqual([0, expect.stringContaining('known was not checked: it has read an unknown value of role.')]);
+  expect(stdout).not.toContain('Checked: "known"');
+});
+
 it.each([
   [['app.cjs'], 'The tried delays changed no order'],
   [['--faults=pause', '--start', 'node app.cjs'], 'The nodes sent no message'],

@@ -5,6 +5,7 @@ import { describeAbsentFields } from '../../model/trace/fieldsRead.ts';
 import type { Invariant } from '../../model/trace/nodes.ts';
 import { runsOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { describeUnknownReads, UnknownReads } from '../../model/trace/unknownStates.ts';
 import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { partWithNodes } from '../runContacts.ts';
@@ -95,6 +96,18 @@ function findObstacle(trace: Trace): TranslatableText | null {
 
 /** `budget`: the most cuts of other orders; 0 if these can't be known. */
 export function checkInvariant(lattice: Lattice, { name, holds }: Invariant, budget: number): InvariantResult {
+  const reads = new UnknownReads();
+  const byMember = lattice.byMember.map((changes) =>
+    changes.map((change) =>
+      change.status === null || change.status === 'down' ? change : { ...change, status: reads.watch(change.status) },
+    ),
+  );
+  const checked = searchViolation({ ...lattice, byMember }, { name, holds: (nodes) => reads.ask(holds, nodes) }, budget);
+  const isInDoubt = reads.fields.size > 0 && (checked.result === 'holds' || checked.result === 'unknown');
+  return isInDoubt ? resultOf(name, 'unknown', checked.cuts, describeUnknownReads(name, reads.fields)) : checked;
+}
+
+function searchViolation(lattice: Lattice, { name, holds }: Invariant, budget: number): InvariantResult {
   let state: GlobalState | null = null;
   const search = (visitAll: typeof visitCuts, limit: number): { count: number; points: readonly number[]; isWhole: boolean } => {
     const found = { count: 0, points: [] as readonly number[], isWhole: true };

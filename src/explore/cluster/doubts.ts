@@ -3,6 +3,7 @@
 import { hostId } from '../../model/schedule/innerNodes.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { describeAbsentFields } from '../../model/trace/fieldsRead.ts';
+import { describeUnknownReads } from '../../model/trace/unknownStates.ts';
 import { type Expectation, keyOfField, parseExpectation } from './expectations.ts';
 import { type NodeEvidence, namesWithout } from './nodeEvidence.ts';
 import type { ClusterRun } from './simulation.ts';
@@ -17,7 +18,7 @@ interface Checked {
 
 interface Evidence
   extends Pick<ClusterRun, 'failure' | 'values' | 'isEndJudged'>,
-    Partial<Pick<ClusterRun, 'fieldsRead' | 'violatedWithEnded'>> {
+    Partial<Pick<ClusterRun, 'fieldsRead' | 'violatedWithEnded' | 'unknownReads'>> {
   readonly events: ReadonlyMap<string, unknown>;
   readonly nodes?: readonly NodeEvidence[];
   /** Only for a search: how often a fault has hit something. */
@@ -40,6 +41,7 @@ export function doubtsOf({ expectations, invariants, fields }: Checked, evidence
   const needed = [...expectations.flatMap((text) => parseExpectation(text)!.fields.map(keyOfField)), ...(evidence.fieldsRead ?? [])];
   const all = [
     ...doubtsOfNetwork(evidence),
+    ...[...(evidence.unknownReads ?? [])].map(([name, read]) => describeUnknownReads(name, read)),
     ...ofExpectations,
     ...ofFile,
     ...blind,

@@ -6,6 +6,7 @@ import type { Deed, Place } from '../../model/schedule/lockstep.ts';
 import { NotSimulatedError } from '../../model/schedule/machine.ts';
 import { addFieldsRead } from '../../model/trace/fieldsRead.ts';
 import type { Invariant, NodeState } from '../../model/trace/nodes.ts';
+import { UnknownReads } from '../../model/trace/unknownStates.ts';
 import type { FailedTest } from '../failedTest.ts';
 import type { Expectation } from './expectations.ts';
 import type { SimulatedNode, Stage } from './stage.ts';
@@ -47,6 +48,8 @@ export class Judge {
   readonly fieldsRead: Set<string> = new Set();
   /** The names of the invariants that are false if the last states of ended nodes count too. */
   readonly violatedWithEnded: Set<string> = new Set();
+  /** By the name of an invariant: the fields of which it has read an unknown value. */
+  readonly unknownReads: Map<string, Set<string>> = new Map();
   readonly #stage: Stage;
   readonly #invariants: readonly CheckedInvariant[];
   readonly #wanted: ReadonlySet<string>;
@@ -124,8 +127,7 @@ export class Judge {
     const violated = this.#findViolated(false);
     if (violated) this.fail('invariant', violated.name, change.node, { place: change.place, states: violated.states });
     for (const invariant of this.#invariants)
-      if (invariant.concernsEnded && !holds(invariant, statesByName(withExpectedNames([...this.#lastStates.values()], invariant))))
-        this.violatedWithEnded.add(invariant.name);
+      if (invariant.concernsEnded && !this.#holds(invariant, [...this.#lastStates.values()])) this.violatedWithEnded.add(invariant.name);
   }
 
   get holdsInTheEnd(): boolean {
@@ -142,11 +144,18 @@ export class Judge {
     if (this.#invariants.length === 0) return undefined;
     const states = [...this.#states.values()].filter(({ hasEnded }) => isEnd || !hasEnded);
     const nodes = statesByName(states);
-    const hasNames = states.some(({ names }) => names !== undefined);
-    const nodesFor = (invariant: CheckedInvariant): typeof nodes => (hasNames ? statesByName(withExpectedNames(states, invariant)) : nodes);
-    const violated = this.#invariants.find((invariant) => (invariant.isFinal ?? false) === isEnd && !holds(invariant, nodesFor(invariant)));
+    const violated = this.#invariants.find((invariant) => (invariant.isFinal ?? false) === isEnd && !this.#holds(invariant, states));
     if (!isEnd && violated === undefined) for (const invariant of this.#invariants) addFieldsRead(this.fieldsRead, invariant, nodes);
     return violated && { name: violated.name, states };
+  }
+
+  #holds(invariant: CheckedInvariant, states: readonly NamedState[]): boolean {
+    const { name } = invariant;
+    const reads = new UnknownReads();
+    const watched = withExpectedNames(states, invariant).map((state) => ({ ...state, fields: reads.watch(state.fields) }));
+    const answer = holds({ name, holds: (nodes) => reads.ask(invariant.holds, nodes) }, statesByName(watched));
+    for (const field of reads.fields) entryOf(this.unknownReads, name, () => new Set<string>()).add(field);
+    return answer;
   }
 }
 

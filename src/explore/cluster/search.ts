@@ -50,6 +50,7 @@ export class FaultSearch {
   readonly values: ClusterRun['values'] = new Map();
   readonly fieldsRead: ClusterRun['fieldsRead'] = new Set();
   readonly violatedWithEnded: ClusterRun['violatedWithEnded'] = new Set();
+  readonly unknownReads: ClusterRun['unknownReads'] = new Map();
   readonly nodes: Map<string, NodeEvidence> = new Map();
   readonly orders: Set<number> = new Set();
   /** Those that failed, but not again. */
@@ -136,6 +137,7 @@ export class FaultSearch {
     addNodes(this.nodes, run.nodes);
     for (const field of run.fieldsRead) this.fieldsRead.add(field);
     for (const name of run.violatedWithEnded) this.violatedWithEnded.add(name);
+    for (const [name, fields] of run.unknownReads) this.unknownReads.set(name, fields);
     this.simulatedMs += run.endMs;
     this.orders.add(checksumsOf(run).reduce((sum, checksum) => sum ^ checksum, 0));
     for (const { kind } of run.plan.faults) this.hits.set(kind, (this.hits.get(kind) ?? 0) + 1);

@@ -28,6 +28,7 @@ export interface ClusterRun {
   readonly values: Judge['values'];
   readonly fieldsRead: Judge['fieldsRead'];
   readonly violatedWithEnded: Judge['violatedWithEnded'];
+  readonly unknownReads: Judge['unknownReads'];
   readonly isEndJudged: boolean;
   readonly sharedFiles: ReadonlySet<string>;
   /** The connections to addresses at which no node has ever listened. */
@@ -146,6 +147,7 @@ export class Simulation {
       values: judge.values,
       fieldsRead: judge.fieldsRead,
       violatedWithEnded: judge.violatedWithEnded,
+      unknownReads: judge.unknownReads,
       isEndJudged: judge.isEndJudged,
       sharedFiles,
       strangers: connections.refused.filter(({ protocol, address }) => addresses.ownerOf(protocol, address) === undefined),

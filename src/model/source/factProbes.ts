@@ -50,8 +50,20 @@ export const factProbes: readonly FactProbe[] = [
  * - `onlyAlias`: as `alias`, in a file that assigns in no other way. It has the state unless a `holder` exists.
  * - `whole`: it is the first value of a state that is replaced as a whole. `nextWhole`: it is assigned to such a state.
  * - `candidate`: it was created with the field, and nothing assigns to that. `nextCandidate`: it replaces the one of the same name.
+ * - `made`: it is a copy or the result of a call, and is kept. If it has the field, an `onlyAlias` may be this object or its rival.
+ * - `madeLocally`: as `made`, in a local or reassigned variable of a file with a template. It may be a message, so it is no rival.
  */
-export type StateClaim = 'holder' | 'newHolder' | 'alias' | 'onlyAlias' | 'whole' | 'nextWhole' | 'candidate' | 'nextCandidate';
+export type StateClaim =
+  | 'holder'
+  | 'newHolder'
+  | 'alias'
+  | 'onlyAlias'
+  | 'whole'
+  | 'nextWhole'
+  | 'candidate'
+  | 'nextCandidate'
+  | 'made'
+  | 'madeLocally';
 
 const roleWords = ['role', 'state', 'status', 'phase', 'mode', 'stage', 'behavio'];
 

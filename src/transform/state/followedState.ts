@@ -15,6 +15,7 @@ import { is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { planConstantProbes } from './constants.ts';
+import { findTemplates } from './templates.ts';
 import { findWrites, isSameTarget, keyOf, lastName, readRoot, targetOf, type Write } from './writes.ts';
 
 /** O(program + writes of these names and of replaced objects × writes). */
@@ -35,8 +36,10 @@ export function findChanges(tree: TreeIndex): readonly Write[] {
 
 function planField(field: string, position: number, writes: readonly Write[], walk: Walk): void {
   const [[name = '', owner], program] = [field.split('.').reverse(), walk.tree.root.node];
+  const templatesOf = owner === undefined ? findTemplates(walk.tree, name) : (): readonly string[] => [];
   const plan = (write: Write, node: Node, operands: string, claim: StateClaim, holder = ownerName(write)): void => {
-    const all = escapeNonAscii(`${position},${operands},"${claim}","${holder}",${originOf(write, walk)}`);
+    const templates = /candidate|made/i.test(claim) ? `,${JSON.stringify(templatesOf(write))}` : '';
+    const all = escapeNonAscii(`${position},${operands},"${claim}","${holder}",${originOf(write, walk)}${templates}`);
     planProbe(node, 'stateAssigned', walk.edits.site('call', name, write.node), all, walk);
   };
   const named = writes.filter((write) => lastName(write) === name && (owner === undefined || owner === ownerName(write)));
@@ -57,17 +60,42 @@ function planField(field: string, position: number, writes: readonly Write[], wa
     else if (lastName(write) === name && root !== 'this' && keys.length > 0)
       planWrite(write, walk, (operands) => plan(write, node, operands, owner === undefined && !isAssigned ? 'onlyAlias' : 'alias'));
   }
+  const hasTemplate = started.some((write) => templatesOf(write).includes(write.root));
   for (const write of objects.filter((each) => !direct.includes(each))) {
-    const { value, root, keys, scope, isDeclaration } = write;
+    const { value, keys, scope, isDeclaration } = write;
     const planObject = (claim: StateClaim): void => plan(write, value!, '"result","field"', claim, lastName(write));
     const isStarted = started.some((other) => other === write || (!isDeclaration && isSameTarget(other, write)));
     const isHolder = assigned.some((other) => isSameTarget(other, { ...write, keys: [...keys, name] }));
     if (isHolder && (isStarted || hasNameOfState(write, owner))) planObject(isDeclaration && scope !== program ? 'holder' : 'newHolder');
     else if (replaced.some((other) => isSameTarget(other, write))) planObject(isDeclaration ? 'whole' : 'nextWhole');
-    else if (!isAssigned && (isStarted || owner !== undefined))
-      if ((isStarted && owner !== undefined) || root === 'this' || outlivesCall(write, writes, program))
-        planObject(isInConstructor(write) ? 'candidate' : 'nextCandidate');
+    else if (!isAssigned) {
+      const mayBeCopy = hasTemplate || templatesOf(write).length > 0;
+      const claim = claimOfUnassigned(write, { isStarted, isNamed: owner !== undefined, mayBeCopy }, writes);
+      if (claim !== undefined) planObject(claim);
+    }
   }
+}
+
+/** For an object in a file that never assigns to the field directly. `isStarted`: by a literal with the field. `mayBeCopy`: of a template. */
+function claimOfUnassigned(
+  write: Write,
+  { isStarted, isNamed, mayBeCopy }: Readonly<Record<'isStarted' | 'isNamed' | 'mayBeCopy', boolean>>,
+  writes: readonly Write[],
+): StateClaim | undefined {
+  const program = closest(write.path, (node) => is(node, 'Program'))!.node;
+  const isKept = (): boolean => write.root === 'this' || outlivesCall(write, writes, program);
+  const isMade = makesObject(unwrap(write.value!));
+  if (isNamed ? isStarted || (isMade && write.isDeclaration) || isKept() : isStarted && isKept())
+    return isInConstructor(write) ? 'candidate' : 'nextCandidate';
+  if (isNamed || !isMade) return undefined;
+  if (isKept()) return isInConstructor(write) ? 'made' : mayBeCopy ? 'madeLocally' : undefined;
+  return mayBeCopy && !isStarted && write.isDeclaration ? 'madeLocally' : undefined;
+}
+
+/** Node.js reads some calls of `require` from the text, to find the exports of a file. */
+function makesObject(node: Node): boolean {
+  if (is(node, 'CallExpression')) return targetOf(node.callee)?.root !== 'require';
+  return is(node, 'NewExpression', 'ObjectExpression', 'AwaitExpression');
 }
 
 /** Also false if no probe may stand around the value. */
@@ -91,7 +119,7 @@ function replacesState(write: Write, owner: string | undefined): boolean {
   return !write.isDeclaration && (hasNameOfState(write, owner) || derives(write.value!));
 }
 
-/** The last three of `StateOperands`. A function has a frame only with `--instances`. */
+/** `maker`, `root` and `scope` of `StateOperands`. A function has a frame only with `--instances`. */
 function originOf({ path, root, keys, scope }: Write, walk: Walk): string {
   const at = closest(path, (node) => node === scope) as IndexedPath | undefined;
   const maker = at?.parent ? nameOfNode(at.node, at.parent.node, walk.source).split('.').at(-1)! : '';

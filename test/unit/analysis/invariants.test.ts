@@ -105,3 +105,18 @@ it('names a field that an invariant reads and no node ever has, and keeps the re
   expect([blind.result, JSON.stringify(blind.message)]).toEqual(['holds', expect.stringMatching(/no node has ever had.*"role"/)]);
   expect(JSON.stringify(resultOf(traceOfThreads(2, [term, ...handOver, role(1, 'leader')])).message)).not.toContain('ever had');
 });
+
+const leaders = (nodes: GlobalState) => Object.values(nodes).filter((state) => state.role === 'leader').length;
+
+it.each<readonly [string, readonly string[], (nodes: GlobalState) => boolean, string]>([
+  ['reads it', ['leader', '?'], oneLeader.holds, 'unknown'],
+  ['clones it', ['leader', '?'], (nodes) => oneLeader.holds(structuredClone(nodes)), 'unknown'],
+  ['is false only because of it', ['leader', '?'], (nodes) => Object.values(nodes).every((state) => state.role === 'leader'), 'unknown'],
+  ['misses a leader', ['?', '?'], (nodes) => leaders(nodes) === 1, 'unknown'],
+  ['is false without it', ['?', 'leader', 'leader'], oneLeader.holds, 'violated'],
+  ['does not read it', ['leader', '?'], (nodes) => Object.keys(nodes).length < 3, 'holds'],
+])('with an unknown state, an invariant that %s', (_, roles, holds, expected) => {
+  const steps = roles.map((name, node) => role(node, name));
+  const { result, message } = resultOf(traceOfThreads(roles.length, steps), { name: 'check', holds });
+  expect([result, JSON.stringify(message).includes('has read an unknown value')]).toEqual([expected, expected === 'unknown']);
+});

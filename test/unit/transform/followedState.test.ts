@@ -112,3 +112,46 @@ it('advises a field of a plain object, and that advice works', () => {
   expect(statesOf(source, 'job', true)).toContain('--state job.FIELD.');
   expect(statesOf(source, 'job.type')).toBe('a b');
 });
+
+const promote = "function promote(node) { node.role = 'leader' }";
+const copies = [
+  '{ ...defaults }',
+  'Object.assign({}, defaults)',
+  'structuredClone(defaults)',
+  'JSON.parse(JSON.stringify(defaults))',
+  '{ id: defaults.id, ...defaults }',
+  'create()',
+  'createFrom(defaults)',
+  'new Member(defaults)',
+];
+const withCopy = (copy: string): string => `const defaults = { role: 'follower' }; ${promote}
+  function create() { const made = { ...defaults }; return made }
+  const createFrom = (settings) => ({ role: settings.role });
+  class Member { constructor(settings) { Object.assign(this, settings) } }
+  const me = ${copy};`;
+
+it.each(copies)('follows %s through a parameter, but no peer or message beside it', (copy) => {
+  expect(statesOf(`${withCopy(copy)} promote(me)`)).toBe('leader');
+  const others = ['promote({ ...defaults })', 'const peer = create(); promote(peer)', '(() => { const m = { ...me }; m.role = 1 })()'];
+  for (const other of others) {
+    const states = statesOf(`${withCopy(copy)} ${other}; console.assert(me.role)`, 'role', true);
+    expect(states).toMatch(/^--state role is unknown.*--state me\.role.* \?$/);
+    expect(states).not.toContain('defaults');
+  }
+});
+
+it('takes no peer for the node that a factory has made, or that it was copied from', () => {
+  expect(statesOf(`${promote} const make = () => ({ role: 'a' }), me = make(); promote(make())`)).toBe('note ?');
+  expect(statesOf(`${promote} const me = { role: 'a' }, peer = { ...me }; promote(peer); if (me.role) {}`)).toBe('note ?');
+});
+
+it.each(['{ ...defaults }', 'create()'])('follows %s in a local variable, also by its name', (copy) => {
+  const start = `const defaults = { role: 'a' }, create = () => ({ ...defaults }); ${promote}`;
+  const source = `${start} (() => { const me = ${copy}, message = ${copy}; promote(me) })()`;
+  expect([statesOf(source), statesOf(source, 'me.role')]).toEqual(['leader', 'a leader']);
+});
+
+it('takes no message for the node that it was copied from', () => {
+  const source = `${promote} const me = { role: 'a' }; const win = () => { promote(me) }; (() => { const m = { ...me }; m.role = 1 })()`;
+  expect(statesOf(source)).toBe('note ?');
+});

@@ -159,6 +159,7 @@ function describeSearch(
     nodes,
     fieldsRead,
     violatedWithEnded,
+    unknownReads,
     hasFailed,
     unconfirmed,
   }: FaultSearch,
@@ -167,7 +168,15 @@ function describeSearch(
   const events = [...(knowledge?.events.keys() ?? [])];
   const messages = events.flatMap((event) => (event.startsWith('send ') ? [event.slice('send '.length)] : []));
   const allHits = [...hits.values()].reduce((sum, count) => sum + count, 0);
-  const evidence = { failure: failing?.failure ?? null, values, fieldsRead, violatedWithEnded, isEndJudged: true, hits: allHits };
+  const evidence = {
+    failure: failing?.failure ?? null,
+    values,
+    fieldsRead,
+    violatedWithEnded,
+    unknownReads,
+    isEndJudged: true,
+    hits: allHits,
+  };
   const skipsInvariants = failing === undefined && invariants.length > 0 && !rules.failOn.includes('invariant');
   return {
     doubts: [
@@ -181,7 +190,9 @@ function describeSearch(
     ...(notApplied.length > 0 && { notApplied }),
     messages,
     simulatedMs,
-    invariants: rules.failOn.includes('invariant') ? invariants.map(({ name }) => name) : [],
+    invariants: rules.failOn.includes('invariant')
+      ? invariants.map(({ name }) => name).filter((name) => failing !== undefined || !unknownReads.has(name))
+      : [],
     failOn: rules.failOn.filter((kind) => kind !== 'invariant' && (kind !== 'hang' || rules.isEnding)),
     cutOffAfterMs: rules.isEnding ? null : rules.durationMs,
     refused: baseline?.strangers.map(({ address }) => formatAddress(address)) ?? [],

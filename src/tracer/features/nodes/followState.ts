@@ -8,7 +8,7 @@ import type { CallStack } from '../instances/callStack.ts';
 import type { Frame } from '../instances/frame.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
-import { readField } from './followedField.ts';
+import { hasField, readField } from './followedField.ts';
 import { InstanceStates, type StateSink } from './instanceStates.ts';
 import { StateFollower } from './stateFollower.ts';
 import { StateValues } from './stateValues.ts';
@@ -24,6 +24,7 @@ type StateOperands = readonly [
   maker: string,
   root: unknown,
   scope: Frame | 'this' | null,
+  templates?: readonly string[],
 ];
 type ConstantOperands = readonly [value: unknown, position: number, name: string, group: Operand, isNamedAsEnum: boolean];
 
@@ -49,6 +50,7 @@ export function followState(other: LockProbe, options: readonly string[], sink: 
     const { 0: result, 1: position, 2: holderPath, 3: valuePath, 4: claim, 7: root, 8: scope } = operands;
     const object = holderPath === 'variable' ? undefined : holderPath === 'result' ? result : evaluate(holderPath);
     if (holderPath !== 'variable' && !isObject(object)) return;
+    if ((claim === 'made' || claim === 'madeLocally') && !hasField(object, fields[position]!.field)) return;
     const isProperty = valuePath === 'field';
     const value = isProperty ? readField(object as object, fields[position]!.field) : valuePath === 'result' ? result : valuePath[0];
     const isAlias = claim === 'alias' || claim === 'onlyAlias';
@@ -64,6 +66,7 @@ export function followState(other: LockProbe, options: readonly string[], sink: 
       value,
       owner,
       maker,
+      templates: operands.length > 9 ? operands[9] : undefined,
     } as const;
     if (!instances?.assign(assignment, scope)) thread.assign(assignment);
   }

@@ -52,7 +52,7 @@ export class InstanceStates {
     const { top, parts } = this.#stack;
     const node = this.#findNode(assignment, scope);
     if (node === undefined || node === unknownNode) return node !== undefined;
-    if (holder !== 'variable' && claim !== 'alias') this.#keepers.set(holder, node);
+    if (holder !== 'variable' && claim !== 'alias' && claim !== 'madeLocally') this.#keepers.set(holder, node);
     // An instance without a constructor has no end of its creation.
     if (top.owner === node && !top.isSetup) parts.deliveries.nameOf(node);
     this.#use(node).follower.assign(assignment, parts.owners.instanceOf(holder) === node);

@@ -11,10 +11,12 @@ import {
   candidateOf,
   describeSeveral,
   type Followed,
+  findRival,
   hasChanged,
   hasField,
   holderOf,
   type Origin,
+  originOf,
   ranks,
   readField,
 } from './followedField.ts';
@@ -44,6 +46,8 @@ const rankOf: Readonly<Record<StateClaim, number>> = {
   alias: ranks.none,
   candidate: ranks.none,
   nextCandidate: ranks.none,
+  made: ranks.none,
+  madeLocally: ranks.none,
 };
 
 export class StateFollower {
@@ -51,7 +55,15 @@ export class StateFollower {
   readonly #node: FollowedNode;
 
   constructor(fields: readonly StateValues[], node: FollowedNode) {
-    this.#fields = fields.map((values) => ({ values, name: values.field, rank: ranks.none, candidates: [] }));
+    this.#fields = fields.map((values) => ({
+      values,
+      name: values.field,
+      rank: ranks.none,
+      candidates: [],
+      made: [],
+      local: [],
+      templates: createObject(null),
+    }));
     this.#node = node;
   }
 
@@ -61,14 +73,15 @@ export class StateFollower {
     const fields = this.#fields;
     const field = fields[assignment.position]!;
     const isWithoutField = assignment.isProperty && !hasField(holder, field.name);
-    if (claim === 'candidate' && isWithoutField) return;
-    if (claim === 'candidate' || claim === 'nextCandidate') return addCandidate(field, assignment);
+    if (rankOf[claim] === ranks.none && claim !== 'alias')
+      return isWithoutField && claim !== 'nextCandidate' ? undefined : addCandidate(field, assignment);
     if (rankOf[claim] === ranks.whole && isWithoutField && field.origin?.owner !== owner) return;
     const rank = isInstance && claim !== 'alias' ? ranks.instance : rankOf[claim];
     if (claim === 'alias' || rank < field.rank) {
       if (candidateOf(field, holder)) this.#judgeCandidates(field);
       if (holderOf(field) !== holder) return;
-    } else if (!takeHolder(field, assignment, rank)) return this.#setAmbiguous(field, site, assignment);
+    } else if (!takeHolder(field, assignment, rank))
+      return this.#setAmbiguous(field, site, (claim === 'onlyAlias' && originOf(field, holder)) || assignment);
     if (this.#isContested(field)) return this.#setAmbiguous(field, site);
     const created = field.value === undefined && candidateOf(field, holder);
     if (created) this.#setValue(field, created.first, created.site);
@@ -107,8 +120,8 @@ export class StateFollower {
   /** A candidate that never changes may be a constant, such as a message. It gives no state unless the user has named it. */
   #judgeCandidates(field: Followed): void {
     const { candidates, rank } = field;
-    if (rank > ranks.alias || field.holder === 'several' || candidates.length === 0) return;
-    const isNamed = field.values.option !== field.name || (this.#node.nameOfPeer !== undefined && candidates[0]!.owner === 'state');
+    if (rank > ranks.alias || field.holder === 'several' || candidates.length + field.made.length === 0) return;
+    const isNamed = field.values.option !== field.name || (this.#node.nameOfPeer !== undefined && candidates[0]?.owner === 'state');
     const isState = candidates.length === 1 && (isNamed || field.holder !== undefined || hasChanged(candidates[0]!, field.name));
     const chosen = rank === ranks.none && (isState ? candidates[0] : this.#findHolderOfOtherField(field));
     if (chosen) {
@@ -117,7 +130,7 @@ export class StateFollower {
       if (field.value === undefined) this.#setValue(field, chosen.first, chosen.site);
       return;
     }
-    let hasRival = (rank === ranks.none && field.holder !== undefined) || this.#isContested(field);
+    let hasRival = (rank === ranks.none && field.holder !== undefined && candidates.length > 0) || this.#isContested(field);
     for (let at = 0; at < candidates.length; at++)
       hasRival ||= candidates[at]!.object.deref() !== holderOf(field) && hasChanged(candidates[at]!, field.name);
     if (hasRival) this.#setAmbiguous(field, 0);
@@ -125,11 +138,11 @@ export class StateFollower {
 
   /** Whether the holder is only presumed from `peer.role = …`, while another object, such as `me`, was created with the field. */
   #isContested(field: Followed): boolean {
-    if (field.rank !== ranks.alias || field.candidates.length === 0) return false;
+    if (field.rank !== ranks.alias) return false;
     const holder = holderOf(field);
     for (let at = 0; at < this.#fields.length; at++)
       if (this.#fields[at]!.rank > ranks.alias && holderOf(this.#fields[at]!) === holder) return false;
-    return candidateOf(field, holder) === undefined;
+    return candidateOf(field, holder) === undefined && findRival(field, holder) !== undefined;
   }
 
   #findHolderOfOtherField(field: Followed): Candidate | undefined {
@@ -144,8 +157,8 @@ export class StateFollower {
 
   #setAmbiguous(field: Followed, site: number, rival?: Origin): void {
     if (field.holder === 'several') return;
-    field.holder = 'several';
     this.#node.note(describeSeveral(field, rival, this.#node.nameOfPeer !== undefined));
+    field.holder = 'several';
     this.#setValue(field, Number.NaN, site);
   }
 
