@@ -15,6 +15,7 @@ import {
   releasesFolder,
   secondRelease,
   storeRelease,
+  valuesRelease,
 } from '../support/releases.ts';
 import { record } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
@@ -33,7 +34,7 @@ describe('a program for an earlier release', () => {
     const { stderr } = await runCliHere(makeProject(), 'run', '--json', '--level', 'full', 'app.mjs');
     // Stalls and findings depend on the load of the machine.
     const fields = { stalls: [], findings: [] };
-    for (const release of [firstRelease, secondRelease, storeRelease, clusterRelease])
+    for (const release of [firstRelease, secondRelease, storeRelease, clusterRelease, valuesRelease])
       expect(missingFields({ ...readJson<Fields>(release, 'full.run.json'), ...fields }, JSON.parse(stderr))).toEqual([]);
   });
 
@@ -85,7 +86,7 @@ describe('a program for an earlier release', () => {
     },
   );
 
-  it.each(['65a7b36e', '108ee9d4', '98e7869a'])('finds the fields of check --json of %s', async (commit) => {
+  it.each(['65a7b36e', '108ee9d4', '98e7869a', '8a0aa10a'])('finds the fields of check --json of %s', async (commit) => {
     const release = join(releasesFolder, commit);
     const { stdout } = await runCliHere(release, 'check', 'full.ctrace', '--json');
     expect(missingFields(readJson(release, 'full.check.json'), JSON.parse(stdout))).toEqual([]);
@@ -142,6 +143,32 @@ describe('what a release has stored', () => {
     const schedule = join(clusterRelease, 'counter.schedule.json');
     const { code, stderr } = await runCliHere(makeProject(), 'replay', schedule, '--start', 'node counter.mjs server', 'counter.mjs');
     expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure, in the same order')]);
+  });
+
+  it('replays the paths with data that release 7 took for names, also from a variation and without a failure', async () => {
+    const [cwd, stored] = [makeProject(), join(clusterRelease, 'keys.schedule.json')];
+    const replay = (...args: string[]) => runCliHere(cwd, 'replay', ...args, '--start', 'node counter.mjs server', 'keys.mjs');
+    writeFileSync(join(cwd, 'old.schedule.json'), JSON.stringify({ ...readJson(stored), failure: null }));
+    expect((await replay(stored, '--out', 'new.schedule.json')).stderr).toContain('The same failure, in the same order');
+    expect(readJson(cwd, 'new.schedule.json')).toMatchObject({ version: 5, rules: { namesByShape: true } });
+    expect((await replay('old.schedule.json')).stderr).toContain('All recorded events happened in their order');
+  });
+
+  it.each([
+    ['keys', ['--start', 'node counter.mjs server', 'keys.mjs']],
+    ['peers', ['--', process.execPath, 'peers.mjs']],
+  ])('replays the schedule of version 4 of %s', async (name, command) => {
+    const { code, stderr } = await runCliHere(makeProject(), 'replay', join(valuesRelease, `${name}.schedule.json`), ...command);
+    expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure, in the same order')]);
+  });
+
+  it('has its values, and the states of its instances', async () => {
+    const cwd = makeProject();
+    const why = await runCliHere(cwd, 'why', join(valuesRelease, 'values.ctrace'), 'total.mjs:8');
+    expect(why.stdout).toMatch(/total was 42.*from price = 21/);
+    writeFileSync(join(cwd, 'checks.mjs'), "export const stays = (nodes) => nodes['Peer 2']?.role !== 'leader';");
+    const { code, stdout } = await runCliHere(cwd, 'check', join(valuesRelease, 'instances.ctrace'), '--invariants', 'checks.mjs');
+    expect([code, stdout]).toEqual([1, expect.stringContaining('stays was violated')]);
   });
 
   it('is read by the templates raft and fetch', async () => {

@@ -1,6 +1,6 @@
 // `explore` and `replay` give no false all-clear, say only what they have seen, and save no secret.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Fault } from '../../src/model/schedule/faults.ts';
@@ -11,8 +11,9 @@ import { makeFolder } from '../unit/cli/commandLine.ts';
 import { launchHere } from './support/launchHere.ts';
 
 const schedule = 'run.schedule.json';
+const passing = 'run-passing.schedule.json';
 const explore = (cwd: string, ...args: readonly string[]) => launchHere(cwd, ['explore', '--no-timeline', '--out', schedule, ...args]);
-const savedIn = (cwd: string): string => readFileSync(join(cwd, schedule), 'utf8');
+const savedIn = (cwd: string, name = schedule): string => readFileSync(join(cwd, name), 'utf8');
 const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ');
 const publish = "require('node:diagnostics_channel').channel('trace-concurrency').publish";
 
@@ -49,6 +50,7 @@ it.each([
     code: 1,
     stdout: expect.stringContaining(doubt),
   });
+  expect(existsSync(join(cwd, schedule))).toBe(false);
   expect(await launchHere(cwd, ['replay', schedule])).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('The same run, in the same order'),
@@ -71,11 +73,14 @@ it.each([
 
 it('a passing run is saved without the errors that it prints, and does not replace a failure', async () => {
   const cwd = makeFolder({ 'app.cjs': 'console.log("Error: retrying with swordfish"); process.exitCode = Number(process.argv[2]);' });
-  expect([(await explore(cwd, '--runs=1', 'app.cjs', '0')).code, savedIn(cwd)]).toEqual([0, expect.not.stringContaining('swordfish')]);
+  expect([(await explore(cwd, '--runs=1', 'app.cjs', '0')).code, savedIn(cwd, passing)]).toEqual([
+    0,
+    expect.not.stringContaining('swordfish'),
+  ]);
   await explore(cwd, '--runs=1', 'app.cjs', '1');
   const failing = savedIn(cwd);
-  const { stdout, stderr } = await explore(cwd, '--runs=1', '--json', 'app.cjs', '0');
-  expect([JSON.parse(stdout).file, savedIn(cwd), stderr]).toEqual([null, failing, expect.stringContaining('No schedule was saved')]);
+  const { stdout } = await explore(cwd, '--runs=1', '--json', 'app.cjs', '0');
+  expect([JSON.parse(stdout).file, savedIn(cwd)]).toEqual([expect.stringContaining(passing), failing]);
 });
 
 it.each([

@@ -11,6 +11,8 @@ export const secondRelease: string = join(releasesFolder, '65a7b36e');
 export const storeRelease: string = join(releasesFolder, '108ee9d4');
 /** Has the schedule of a cluster. */
 export const clusterRelease: string = join(releasesFolder, '98e7869a');
+/** Has values, instances and schedules of version 4. */
+export const valuesRelease: string = join(releasesFolder, '8a0aa10a');
 
 /** The released commits. */
 export const releases: readonly string[] = readdirSync(releasesFolder).filter((name) => /^[\da-f]+$/.test(name));

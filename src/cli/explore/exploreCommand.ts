@@ -6,7 +6,7 @@ import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts
 import { failureToSave, type Run, type Runner } from '../../explore/run.ts';
 import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
-import { maySavePassingRun, prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
+import { passingPathOf, prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { LimitListener } from '../../host/explore/seenLimits.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
@@ -56,7 +56,7 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     await unlessCanceled(exploration.explore(), request.signal);
     const { failure, runs, orders, doubts } = exploration;
     const session = { command, path, request, installation };
-    const file = failure !== undefined || keepBaseline(exploration, session) ? path : null;
+    const file = failure === undefined ? keepBaseline(exploration, session) : path;
     const outcome =
       failure === undefined
         ? await describeWithoutFailure(exploration, command, request.signal)
@@ -158,11 +158,13 @@ function saveRun(run: Run, summary: string, usualErrors: readonly string[], { co
   });
 }
 
-/** Saves the run without delays if all runs have failed, or if `--out` asks for a schedule. Returns whether it has. */
-function keepBaseline({ baseline, hasPassed, usualErrors }: Exploration, session: Session): boolean {
-  if (baseline === undefined || (hasPassed && (session.request.out === undefined || !maySavePassingRun(session.path)))) return false;
-  saveRun(baseline, `The run without delays has ${baseline.failure === null ? 'passed' : 'failed'}.`, usualErrors, session);
-  return true;
+/** Saves the run without delays if all runs have failed, or if `--out` asks for a schedule. Returns its path if it has. */
+function keepBaseline({ baseline, hasPassed, usualErrors }: Exploration, session: Session): string | null {
+  if (baseline === undefined || (hasPassed && session.request.out === undefined)) return null;
+  const path = hasPassed ? passingPathOf(session.path) : session.path;
+  if (path === null) return null;
+  saveRun(baseline, `The run without delays has ${baseline.failure === null ? 'passed' : 'failed'}.`, usualErrors, { ...session, path });
+  return path;
 }
 
 async function keepFailure(found: ExplainedFailure, usualErrors: readonly string[], session: Session): Promise<ExplorationOutcome> {

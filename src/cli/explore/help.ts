@@ -22,7 +22,7 @@ Options (must come before the program)
   --timeout 20s  A run that takes longer has failed. Default: ten times the
                  duration of the first run, and at least 10 s
   --in-place     Run in the current folder itself, one schedule at a time
-  --out FILE     Save the schedule in FILE, also if all runs pass. Default:
+  --out FILE     Save the schedule of a failure in FILE. Default:
                  .trace-concurrency/<time>-<program>.schedule.json
   --fail-on doubt
                  Also exit with code 1 if the search has a doubt, for example

@@ -72,8 +72,8 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
     if (cluster?.checks.invariants) exitAfterOutput();
   });
   process.stdout.write(`${format(report, flags)}\n`);
-  if (request.out !== undefined && report.file === null && !report.isCanceled)
-    process.stderr.write('No schedule was saved: the file of --out exists, and a passing run replaces only another passing run.\n');
+  if (report.file !== null && report.kind === 'noFailure' && !flags.has('json'))
+    process.stderr.write(`The schedule of a passing run is in ${printable(report.file)}\n`);
   if (report.kind !== 'noFailure' || report.unconfirmed > 0) process.exitCode = exitCodes.commandFailed;
   else if (report.isCanceled) process.exitCode = exitCodes.canceled;
   else if (failsOnDoubt && report.doubts.length > 0) process.exitCode = exitCodes.commandFailed;

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { type Divergence, findDivergence } from '../../explore/divergence.ts';
 import { classifyRun, type Run } from '../../explore/run.ts';
 import { isSavedAs, noFailure } from '../../explore/savedErrors.ts';
-import { findExploredCommand, readSchedule } from '../../host/explore/savedFailure.ts';
+import { findExploredCommand, orPassingRun, readSchedule } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
@@ -55,7 +55,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
     throw new UsageError("--variables can't be used with --debug; the debugger shows the values");
   if (variables.variablesIn !== undefined && trace === undefined)
     throw new UsageError('--variables needs --trace FILE, which gets the values');
-  const file = readSchedule(positionals[0]);
+  const file = readSchedule(orPassingRun(positionals[0]));
   const isDebugged = flags.has('debug');
   const request = { ...chooseCommand(parsed, file), ...variables, environment: process.env, node: values.get('node'), preload, scheduler };
   const signal = await watchCancelation();

@@ -25,14 +25,16 @@ type Nodes = Readonly<Record<string, NodeState>>;
 
 const field = String.raw`([\p{L}_$][\p{L}\d_$]*(?:\.[\p{L}_$][\p{L}\d_$]*)?)`;
 const quoted = String.raw`'[^'\\]*'|"[^"\\]*"|\x60[^\x60\\]*\x60|‘[^’]*’|“[^”]*”`;
-/** A word, a number or an address. Any other sign may be meant as an operator, as in `leader|candidate`. */
+/** A word, a number or an address. */
 const bare = String.raw`[\p{L}\p{M}\p{N}_$.:/@#+\-]*[\p{L}\p{M}\p{N}_$]`;
+/** Any other text without a sign that may be meant as an operator or a pattern, as in `leader|candidate` or `/lead/`. */
+const plain = String.raw`(?!\(|/\S*/(?: |$))[^\s|&*=<>!'"\x60‘’“”]+`;
 const gap = '(?: ?, ?| )';
 const inTheEnd = `${gap}(?:in|at) the end`;
 
 /** Reads what a user has typed. Returns null if it has none of the {@link expectationForms}, or if a value is unclear. */
 export function parseTypedExpectation(given: string): Expectation | null {
-  return parse(given, `${field} ?={1,3} ?(${quoted}|${bare})`);
+  return parse(given, `${field} ?={1,3} ?(${quoted}|${bare})`) ?? parse(given, `${field} ?={1,3} ?(${quoted}|${plain})`);
 }
 
 /** Also reads the expectations in schedules of earlier releases, where a value is any text without a space. */

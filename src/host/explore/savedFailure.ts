@@ -5,12 +5,12 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import {
   type ClusterScheduleFile,
-  clusterScheduleVersion,
   isOfCluster,
   parseScheduleFile,
   type ScheduleFile,
   scheduleExtension,
   scheduleFileVersion,
+  versionFor,
 } from '../../model/schedule/scheduleFile.ts';
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
@@ -53,7 +53,7 @@ export function restoreFolderOf(path: string): void {
 export function saveFailure(path: string, failure: Unsaved<ScheduleFile> | Unsaved<ClusterScheduleFile>): void {
   const masked = maskCommand(failure.command);
   const command = failure.isProgram ? masked : outlineCommand(masked);
-  const file = { version: 'faults' in failure ? clusterScheduleVersion : scheduleFileVersion, runId: makeRunId(), ...failure, command };
+  const file = { version: 'faults' in failure ? versionFor(failure.rules) : scheduleFileVersion, runId: makeRunId(), ...failure, command };
   restoreFolderOf(path);
   reportAsUnwritable(path, () => writePrivateFile(path, [Buffer.from(`${JSON.stringify(file)}\n`)]));
   const history = openCacheFolder(process.env);
@@ -61,9 +61,19 @@ export function saveFailure(path: string, failure: Unsaved<ScheduleFile> | Unsav
   if (history !== null && String(masked) === String(failure.command)) rememberRun(history, { ...entryOf(file), command: masked });
 }
 
-/** A passing run replaces only another passing run, so that a search after a fix keeps the schedule of the failure. */
-export function maySavePassingRun(path: string): boolean {
-  return !existsSync(path) || valueOrNull(() => !readSchedule(path).failure?.signature) === true;
+/** A passing run is saved beside the file of `--out`, which only a failure writes. Null if that would replace anything but a passing run. */
+export function passingPathOf(out: string): string | null {
+  const path = besideAsPassing(out);
+  return !existsSync(path) || valueOrNull(() => !readSchedule(path).failure?.signature) === true ? path : null;
+}
+
+/** For a program that replays the file of `--out` after a search without a failure, as it could with versions 0.8.0 to 0.11.0. */
+export function orPassingRun(path: string): string {
+  return !existsSync(path) && existsSync(besideAsPassing(path)) ? besideAsPassing(path) : path;
+}
+
+function besideAsPassing(path: string): string {
+  return `${path.replace(/(?:\.schedule)?\.json$/, '')}-passing${scheduleExtension}`;
 }
 
 /** As {@link readSchedule}, for the steps of threads. */

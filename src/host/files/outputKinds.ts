@@ -8,27 +8,32 @@ import { openSource } from './fileBytes.ts';
 
 type OutputKind = 'trace' | 'schedule' | 'export';
 
-/** The starts of the exports of all releases: HTML, NDJSON, SVG, Mermaid, OTLP, Chrome JSON, CPU profile and ShiViz. */
+/**
+ * The starts of the exports of all releases: HTML, NDJSON, SVG, Mermaid, OTLP, Chrome JSON, CPU profile and ShiViz. They are compared
+ * without white space, which a formatter changes.
+ */
 const exportStarts: readonly RegExp[] = [
-  /^<!doctype html>.*<title>Trace Concurrency/s,
+  /^<!doctypehtml>.*<title>TraceConcurrency/i,
   /^\{"type":"trace","version":\d+,/,
-  /^<svg xmlns="[^"]+" width="[^"]+" height="[^"]+" viewBox="[^"]+" role="img" font-family="sans-serif" font-size="[^"]+">\s*<title>/,
-  /^sequenceDiagram\r?\n {2}participant n0 as /,
+  /^(?:<\?xml[^>]*>)?<svgxmlns="[^"]+"width="[^"]+"height="[^"]+"viewBox="[^"]+"role="img"font-family="sans-serif"font-size="[^"]+"><title>/,
+  /^sequenceDiagramparticipantn0as/,
   /^\{"resourceSpans":\[.*"scope":\{"name":"trace-concurrency"/,
-  /^\{"traceEvents":\[\r?\n(?:\{"ph":"M","cat":"__metadata",|\],"displayTimeUnit")/,
-  /^\{"creator":"trace-concurrency","nodes":/,
-  /^\(\?<host>\\S\*\) \(\?<clock>\{\.\*\}\)\\n\(\?<event>\.\*\)\r?\n/,
+  /^\{"traceEvents":\[(?:\{"ph":"M","cat":"__metadata",|\],"displayTimeUnit":"ns","metadata":\{"startTime":)/,
+  // With sorted keys.
+  /^\{"displayTimeUnit":"ns","metadata":\{"missing":\[.*\],"startTime":[^,]+\},"traceEvents":/,
+  /^\{"creator":"trace-concurrency",/,
+  /^\(\?<host>\\S\*\)\(\?<clock>\{\.\*\}\)\\n\(\?<event>\.\*\)/,
 ];
 
 /** `name` matches names that only the product uses. An export has none. */
 const outputKinds: Readonly<Record<OutputKind, { readonly name?: RegExp; readonly starts: readonly RegExp[] }>> = {
   trace: { name: /\.ctrace$/, starts: [new RegExp(`^${containerMagic}`)] },
-  schedule: { name: /\.schedule\.json$/, starts: [/^\s*\{\s*"version":\s*\d+,\s*"runId":/] },
+  schedule: { name: /\.schedule\.json$/, starts: [/^\{"version":\d+,"runId":/] },
   export: { starts: exportStarts },
 };
 
 /** Enough of a file to tell its kind. */
-export const startBytes = 4096;
+export const startBytes = 16_384;
 
 /** Accepts an existing file if it is empty, or if its name or its content is of this kind. @throws Error otherwise */
 export function checkSameKind(path: string, kind: OutputKind): void {
@@ -44,5 +49,6 @@ export function checkMayReplace(path: string, newStart: string): void {
 }
 
 function kindOf(start: string): OutputKind | undefined {
-  return (Object.keys(outputKinds) as OutputKind[]).find((kind) => outputKinds[kind].starts.some((each) => each.test(start)));
+  const compact = start.replaceAll(/\s+/g, '');
+  return (Object.keys(outputKinds) as OutputKind[]).find((kind) => outputKinds[kind].starts.some((each) => each.test(compact)));
 }

@@ -79,6 +79,7 @@ export interface Start {
   readonly plannedNames: readonly string[];
   /** See `RunRules`. */
   readonly holdsPlainCallsOnly: boolean;
+  readonly namesByShape: boolean;
   /** The ids of the streams behind its stdin and its further descriptors. */
   readonly descriptors: readonly (readonly [fd: number, id: string])[];
   /** The id of the stream behind its IPC channel. */

@@ -11,8 +11,8 @@ import { stepTraits } from './stepKinds.ts';
 
 /** Version 1 has the steps of threads. The later ones have the faults of a simulated cluster instead; see docs/format.md. */
 export const scheduleFileVersion = 1;
-export const clusterScheduleVersion = 4;
-const clusterVersions: readonly unknown[] = [2, 3, clusterScheduleVersion];
+export const clusterScheduleVersion = 5;
+const clusterVersions: readonly unknown[] = [2, 3, 4, clusterScheduleVersion];
 export const scheduleExtension = '.schedule.json';
 
 interface SavedCommand {
@@ -157,6 +157,7 @@ const clusterFile = fields({
     failOn: list(oneOf(failureKinds)),
     untilMs: optional(number),
     holdsPlainCallsOnly: optional(boolean),
+    namesByShape: optional(boolean),
   }),
   invariants: optional(text, null),
   expectations: list(text),
@@ -186,6 +187,11 @@ export function problemOfFault(value: unknown): string | null {
   return fault(value, 'the fault');
 }
 
+/** The lowest version that has these rules, so that earlier releases can replay what they understand. */
+export function versionFor({ namesByShape }: RunRules): number {
+  return namesByShape ? clusterScheduleVersion : 4;
+}
+
 export function isOfCluster(schedule: ScheduleFile | ClusterScheduleFile): schedule is ClusterScheduleFile {
   return clusterVersions.includes(schedule.version);
 }
@@ -199,8 +205,16 @@ export function parseScheduleFile(json: string, name: string): ScheduleFile | Cl
   const problem = (clusterVersions.includes(value?.version) ? clusterFile : file)(value, '');
   if (problem !== null) throw new TraceFormatError('TRACE_DAMAGED', `${name}: ${problem}; run "explore" again`);
   const schedule = value as ScheduleFile | ClusterScheduleFile;
-  const isOlder = isOfCluster(schedule) && schedule.version < 4 && schedule.fields.instances !== undefined;
-  return isOlder ? { ...schedule, rules: { ...schedule.rules, holdsPlainCallsOnly: true } } : schedule;
+  return isOfCluster(schedule) ? { ...schedule, rules: rulesOf(schedule) } : schedule;
+}
+
+/** Adds what the release that wrote the file took for granted. Of those with version 2, only release 7 saved a signature as its text. */
+function rulesOf({ version, rules, fields, failure }: ClusterScheduleFile): RunRules {
+  return {
+    ...rules,
+    ...(version < 4 && fields.instances !== undefined && { holdsPlainCallsOnly: true }),
+    ...(version === 2 && failure && !/^#[\da-z]+$/.test(failure.signature) && { namesByShape: true }),
+  };
 }
 
 function parseJson(json: string, name: string): unknown {

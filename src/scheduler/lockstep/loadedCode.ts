@@ -2,7 +2,8 @@
 
 import { Module } from 'node:module';
 import { basename, dirname } from 'node:path';
-import type { Spelling } from '../../tracer/features/messages/names/nameTexts.ts';
+import type { Start } from '../../model/schedule/lockstep.ts';
+import { isDigit, type Spelling } from '../../tracer/features/messages/names/nameTexts.ts';
 import { ProgramSource } from '../../tracer/features/messages/names/programSource.ts';
 import { SourceWords } from '../../tracer/features/messages/names/sourceWords.ts';
 import type { Internals } from '../internals.ts';
@@ -16,18 +17,17 @@ const evaluated: string[] = [];
 let source: ProgramSource | undefined;
 let esmLoader: EsmLoader | undefined;
 let listed = '';
+let isByShape = false;
 
 export const spelling: Spelling = {
-  spells: (text) => planned.has(text) || (source !== undefined && (source.spells(text) || (addNewModules(source) && source.spells(text)))),
+  spells: (text, isPart) => (isByShape ? hasShapeOfName(text, isPart) : planned.has(text) || isInLoadedCode(text)),
   // Only the list of fields in a trace needs this.
   userSpells: () => false,
 };
 
-/**
- * @param plannedNames - the names to which the plan ties faults. They count as spelled, because a stored schedule can have a name that
- * an earlier release took from data.
- */
-export function followLoadedCode(internals: Internals, plannedNames: readonly string[]): void {
+/** The names to which the plan ties faults count as spelled, because a stored schedule can have one that the code no longer spells. */
+export function followLoadedCode(internals: Internals, { plannedNames, namesByShape }: Pick<Start, 'plannedNames' | 'namesByShape'>): void {
+  isByShape = namesByShape;
   // This bundle has no `__dirname` if a tracer has loaded it.
   source = new ProgramSource(dirname(requiredFiles().find((path) => basename(path) === 'scheduler.cjs') ?? ''));
   esmLoader = internals.module('internal/modules/esm/loader') as unknown as EsmLoader;
@@ -38,6 +38,17 @@ export function followLoadedCode(internals: Internals, plannedNames: readonly st
 /** For a file that a tool, such as a test runner, evaluates itself. */
 export function addEvaluatedFile(path: string): void {
   evaluated.push(path);
+}
+
+function isInLoadedCode(text: string): boolean {
+  return source !== undefined && (source.spells(text) || (addNewModules(source) && source.spells(text)));
+}
+
+/** The rule of release 7, for its schedules: a name has at most three digits, and a part of a path is short and has one number at most. */
+function hasShapeOfName(text: string, isPart = false): boolean {
+  const digits = [...text].map(isDigit);
+  const numbers = digits.filter((is, at) => is && !digits[at - 1]).length;
+  return digits.filter(Boolean).length <= 3 && (!isPart || (text.length <= 24 && numbers < 2));
 }
 
 /** Returns false if there are as many as before. */

@@ -60,7 +60,7 @@ export function startLockstep({ internals, project, clocks, scripts }: LockstepT
   const line = new Line(internals, membership.socket, clock, member.end);
   const start = line.exchange<Start>({ key: membership.key, threadId, pid: membership.pid, realPid } satisfies Hello);
   if (membership.waitsForDebugger) waitForDebugger();
-  followLoadedCode(internals, start.plannedNames);
+  followLoadedCode(internals, start);
   clock.advanceTo(start.traceMs);
   link.observe?.('simulatedNode', { node: start.node });
 

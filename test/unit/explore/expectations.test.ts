@@ -36,7 +36,11 @@ it.each(["='leader", '=leader|candidate', '=leader,term=1', '=>leader', '!=leade
   (rest) => expect(() => read(`at most one role${rest}`)).toThrow('--expect: expected a form such as'),
 );
 
+it.each(['a,b', '[::1]:80', '50%', 'a;b'])('the value %s needs no quotes', (peers) => {
+  expect(read(`at most one peers=${peers} per term`).holds({ a: { peers, term: 1 }, b: { peers, term: 1 } })).toBe(false);
+});
+
 it('a stored expectation with a value that now needs quotes is still read', () => {
-  const [{ holds }] = loadChecks({ invariants: null, expectations: ['at most one peers=a,b'], fields: {} });
-  expect(holds({ a: { peers: 'a,b' }, b: { peers: 'a,b' } })).toBe(false);
+  const [{ holds }] = loadChecks({ invariants: null, expectations: ['at most one peers=a|b'], fields: {} });
+  expect(holds({ a: { peers: 'a|b' }, b: { peers: 'a|b' } })).toBe(false);
 });

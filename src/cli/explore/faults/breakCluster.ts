@@ -9,7 +9,7 @@ import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
 import { canceledAfterFailure } from '../../../explore/exploration.ts';
 import { isPortInUse } from '../../../host/explore/isPortInUse.ts';
-import { maySavePassingRun, prepareSchedulePath, restoreFolderOf } from '../../../host/explore/savedFailure.ts';
+import { passingPathOf, prepareSchedulePath, restoreFolderOf } from '../../../host/explore/savedFailure.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
 import type { FaultKind } from '../../../model/kinds/faultKinds.ts';
 import type { RunRules } from '../../../model/schedule/faults.ts';
@@ -52,8 +52,8 @@ export async function breakCluster(request: BreakRequest, installation: Installa
     });
     await unlessCanceled(search.search(), request.signal);
     const { baseline, failing, unconfirmed, runs, orders } = search;
-    const keepsBaseline = failing === undefined && baseline?.failure === null && request.out !== undefined && maySavePassingRun(path);
-    if (keepsBaseline) session.save(path, baseline, search.rules, []);
+    const passingPath = failing === undefined && baseline?.failure === null && request.out !== undefined ? passingPathOf(path) : null;
+    if (passingPath !== null) session.save(passingPath, baseline!, search.rules, []);
     const outcome: ExplorationOutcome =
       failing === undefined
         ? { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0] ? headlineOf(unconfirmed[0].failure!) : null }
@@ -65,7 +65,7 @@ export async function breakCluster(request: BreakRequest, installation: Installa
       tried,
       doubts: tried.doubts,
       realFiles: tried.sharedFiles,
-      file: failing !== undefined || keepsBaseline ? path : null,
+      file: failing === undefined ? passingPath : path,
       runs,
       orders: orders.size,
       durationMs: performance.now() - startMs,

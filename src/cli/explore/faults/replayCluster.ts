@@ -11,7 +11,7 @@ import { isSavedAs } from '../../../explore/savedErrors.ts';
 import { findExploredCommand, prepareSchedulePath } from '../../../host/explore/savedFailure.ts';
 import type { CommandRequest } from '../../../host/explore/slots.ts';
 import { attempt } from '../../../model/attempt.ts';
-import type { Fault } from '../../../model/schedule/faults.ts';
+import type { Fault, RunRules } from '../../../model/schedule/faults.ts';
 import type { ReplayReport } from '../../../model/schedule/report.ts';
 import { type ClusterScheduleFile, problemOfFault } from '../../../model/schedule/scheduleFile.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -47,21 +47,22 @@ export async function replayCluster(parsed: ParsedOptions, file: ClusterSchedule
   const options = { trace: trace && resolve(trace), isExplained: true, onOutput: print, debugged };
   const results = new Map<string, number>();
   try {
+    const rules = request.isInPlace ? file.rules : ((await unlessCanceled(findRules(file, session), request.signal)) ?? file.rules);
     // In the folder itself, a trial run would change the files from which the replay starts.
     const plan = request.isInPlace
       ? { seed: file.seed, faults: [...file.faults, ...added] }
       : await unlessCanceled(
-          addFaults(file, added, (trial) => session.run(trial, file.rules)),
+          addFaults(file, added, (trial) => session.run(trial, rules)),
           request.signal,
         );
     for (let count = 0; count < (times ?? 1); count++) {
-      const run = plan && (await unlessCanceled(session.run(plan, file.rules, options), request.signal));
+      const run = plan && (await unlessCanceled(session.run(plan, rules, options), request.signal));
       if (run === null) process.exitCode ??= exitCodes.canceled;
       if (run === null) break;
       const missed = added.find((fault) => !run.plan.faults.some(({ when }) => JSON.stringify(when) === JSON.stringify(fault.when)));
       if (missed !== undefined) throw new UsageError(describeMiss(missed, run));
       const sentences = session.tell(run, options.trace);
-      if (path !== undefined) session.save(path, run, file.rules, sentences, run.missed);
+      if (path !== undefined) session.save(path, run, rules, sentences, run.missed);
       const result = describeResult(file, run, added.length > 0);
       const doubts = [...tellMissedFaults(run), ...doubtsOf(checks, run), ...session.cluster.limits.doubts];
       const report: ReplayReport = {
@@ -88,6 +89,15 @@ export async function replayCluster(parsed: ParsedOptions, file: ClusterSchedule
     if (checks.invariants !== null) exitAfterOutput();
   }
   for (const [text, count] of results) process.stderr.write(`${count} of ${times}: ${printable(text)}\n`);
+}
+
+/** Only a trial run tells whether release 7 has written a schedule of version 2 that has no failure. */
+async function findRules(file: ClusterScheduleFile, session: Session): Promise<RunRules> {
+  if (file.version !== 2 || file.failure !== null || file.checksums.length === 0) return file.rules;
+  const isRepeatedBy = async (rules: RunRules): Promise<boolean> =>
+    findDifference(file.checksums, checksumsOf(await session.run(file, rules))) < 0;
+  const byShape = { ...file.rules, namesByShape: true };
+  return !(await isRepeatedBy(file.rules)) && (await isRepeatedBy(byShape)) ? byShape : file.rules;
 }
 
 /** Prints whole lines, each after the name of its node. */

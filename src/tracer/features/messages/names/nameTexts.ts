@@ -9,8 +9,8 @@ const maxValues = 64;
 
 /** Tells names from data. No shape can do that: a password may look like any word. */
 export interface Spelling {
-  /** Whether the program's source spells the text, its packages included. */
-  spells(text: string): boolean;
+  /** Whether the program's source spells the text, its packages included. `isPart`: of a path or a topic. */
+  spells(text: string, isPart?: boolean): boolean;
   /** The same without the packages. */
   userSpells(text: string): boolean;
 }
@@ -86,7 +86,7 @@ export function spelledParts(topic: string, spelling: Spelling): string {
     const separator = topic[end] ?? '';
     if (!'/:.'.includes(separator)) continue;
     const part = topic.slice(start, end);
-    const isWord = part === '' || part === '+' || part === '#' || (isIdentifier(part, 1) && spelling.spells(part));
+    const isWord = part === '' || part === '+' || part === '#' || (isIdentifier(part, 1) && spelling.spells(part, true));
     name += (isWord ? part : '*') + separator;
     start = end + 1;
   }
