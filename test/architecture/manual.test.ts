@@ -98,7 +98,10 @@ it('each picture is in the folder of its page, because the preview of VS Code lo
 });
 
 it('only the page on compatibility names the commits of releases', () => {
-  const commits = Array.from(read('docs/reference/compatibility.md').matchAll(/^\| \d+ \| `([\da-f]{7})/gm), ([, commit = '']) => commit);
+  const commits = Array.from(
+    read('docs/reference/compatibility.md').matchAll(/^\| [\d.]+ \| `([\da-f]{7})/gm),
+    ([, commit = '']) => commit,
+  );
   expect(commits).toEqual(
     expect.arrayContaining(readdirSync(join(root, 'test/fixtures/releases')).flatMap((name) => /^[\da-f]{7}/.exec(name) ?? [])),
   );

@@ -3,6 +3,9 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { checkInvariants } from '../../src/analysis/nodes/checkInvariants.ts';
+import type { GlobalState } from '../../src/analysis/nodes/searchCuts.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { withoutAutomaticLooks } from '../support/anySpeed.ts';
 import {
   clusterRelease,
@@ -166,9 +169,9 @@ describe('what a release has stored', () => {
     const cwd = makeProject();
     const why = await runCliHere(cwd, 'why', join(valuesRelease, 'values.ctrace'), 'total.mjs:8');
     expect(why.stdout).toMatch(/total was 42.*from price = 21/);
-    writeFileSync(join(cwd, 'checks.mjs'), "export const stays = (nodes) => nodes['Peer 2']?.role !== 'leader';");
-    const { code, stdout } = await runCliHere(cwd, 'check', join(valuesRelease, 'instances.ctrace'), '--invariants', 'checks.mjs');
-    expect([code, stdout]).toEqual([1, expect.stringContaining('stays was violated')]);
+    const invariants = [{ name: 'stays', holds: (states: GlobalState) => states['Peer 2']?.role !== 'leader' }];
+    const { trace } = loadTrace(join(valuesRelease, 'instances.ctrace'));
+    expect(checkInvariants({ ...trace, invariants })).toMatchObject([{ result: 'violated' }]);
   });
 
   it('is read by the templates raft and fetch', async () => {

@@ -5,7 +5,7 @@ import { isWritableOnlyBy } from '../../model/contract/fileModes.ts';
 import { removeOwnFile } from '../../ownFiles/ownFiles.ts';
 import { temporaryPathOf } from '../../ownFiles/ownNames.ts';
 import { fstatUnobserved } from '../base/fstatUnobserved.ts';
-import { closeSync, renameSync } from '../base/originalFs.ts';
+import { closeSync, openSync, readSync, renameSync, writeSync } from '../base/originalFs.ts';
 import { openUntrusted } from '../recording/openUntrusted.ts';
 
 /** @throws Error if the file belongs to another user or can be written by others; the Node.js system error if it can't be read */
@@ -40,4 +40,23 @@ export function writeCacheFile(file: string, write: (temporary: string) => void)
   } catch {
     // Without the file, the next run does the work again.
   }
+}
+
+/** Not `writeFileSync`: for a buffer, it calls functions of `node:fs` that the program may have replaced. */
+export function writeParts(file: string, parts: readonly Buffer[]): void {
+  const descriptor = openSync(file, newCacheFile.flag, newCacheFile.mode);
+  try {
+    for (let at = 0; at < parts.length; at++) writeSync(descriptor, parts[at]!);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** Fills `bytes`. @throws Error if the file ends before */
+export function readExactly(descriptor: number, bytes: Buffer): Buffer {
+  for (let at = 0, count = 0; at < bytes.length; at += count) {
+    count = readSync(descriptor, bytes, at, bytes.length - at, null);
+    if (count === 0) throw new Error('The file is too short.');
+  }
+  return bytes;
 }

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { contentKey } from '../../model/contentKey.ts';
 import type { CachedBundle } from '../../model/contract/launch.ts';
 import { fstatUnobserved } from '../base/fstatUnobserved.ts';
-import { closeSync, openSync, readSync, writeSync } from '../base/originalFs.ts';
-import { newCacheFile, readCacheFile, writeCacheFile } from './cacheFiles.ts';
+import { closeSync, openSync } from '../base/originalFs.ts';
+import { readCacheFile, readExactly, writeCacheFile, writeParts } from './cacheFiles.ts';
 import { type BundleBody, runBundle } from './tracerBundle.ts';
 
 // Captured at startup, because the program may replace them.
@@ -35,21 +35,12 @@ export function loadCachedBundle(path: string, filename: string, folder: string,
     save: () => {
       // V8 would reject code that was saved after a change of its flags.
       if ((cachedData === undefined || script.cachedDataRejected === true) && cachedDataVersionTag() === version)
-        writeCacheFile(file, (temporary) => writeEntry(temporary, source, createCode()));
+        writeCacheFile(file, (temporary) => {
+          const code = createCode();
+          writeParts(temporary, [source, code, code]);
+        });
     },
   };
-}
-
-/** Not `writeFileSync`: for a buffer, it calls functions of `node:fs` that the program may have replaced. */
-function writeEntry(file: string, source: Buffer, code: Buffer): void {
-  const descriptor = openSync(file, newCacheFile.flag, newCacheFile.mode);
-  try {
-    writeSync(descriptor, source);
-    writeSync(descriptor, code);
-    writeSync(descriptor, code);
-  } finally {
-    closeSync(descriptor);
-  }
 }
 
 /** Reads into one buffer, because fresh memory for copies of this size costs more than reading. */
@@ -87,13 +78,4 @@ function continuesWith(descriptor: number, expected: Buffer, part: Buffer): bool
     if (!readExactly(descriptor, part.subarray(0, expected.length - at)).equals(expected.subarray(at, at + part.length))) return false;
   }
   return true;
-}
-
-/** Fills `bytes`. @throws Error if the file ends before */
-function readExactly(descriptor: number, bytes: Buffer): Buffer {
-  for (let at = 0, count = 0; at < bytes.length; at += count) {
-    count = readSync(descriptor, bytes, at, bytes.length - at, null);
-    if (count === 0) throw new Error('The file is too short.');
-  }
-  return bytes;
 }

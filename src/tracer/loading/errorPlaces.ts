@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { isInPackage } from '../../model/userCode.ts';
 import { isProxy } from '../base/intrinsics.ts';
 import type { CallSites } from './callSites.ts';
-import type { LoadedSources } from './loadedSources.ts';
+import { type LoadedSources, maxMapLength } from './loadedSources.ts';
 import { readSource } from './sourceFiles.ts';
 import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
 import type { Frame } from './stackCorrector.ts';
@@ -25,13 +25,10 @@ export interface ErrorPlace {
 const getStack = Object.getOwnPropertyDescriptor(new Error(), 'stack')?.get;
 /** Maximum length of the script and function name of a place, in UTF-16 units. Places stay in memory. */
 const maxPlaceLength = 1000;
-/** Reading a larger source map would block the program too long. The position in the compiled file is then shown. */
-const maxMapLength = 4 * 1024 * 1024;
 
 export class ErrorPlaces {
   readonly #files: LoadedSources;
   readonly #callSites: CallSites;
-  readonly #maps = new Map<string, SourceMapLookup | undefined>();
 
   constructor(files: LoadedSources, callSites: CallSites) {
     this.#files = files;
@@ -158,14 +155,15 @@ export class ErrorPlaces {
   }
 
   #mapOf(script: string, file: string, isFormatted: boolean): SourceMapLookup | undefined {
+    const maps = this.#files.parsedMaps;
     const separate = this.#files.separateMapOf(script);
     const comment = this.#files.mapCommentOf(script);
     // The tool that keeps a map apart applies it to the text of each stack.
     if (separate !== undefined && isFormatted) return undefined;
-    if (separate !== undefined && separate.length <= maxMapLength && !this.#maps.has(file))
-      this.#maps.set(file, parseSourceMap(separate, dirname(file)));
-    if (comment !== undefined && !this.#maps.has(file)) this.#maps.set(file, readSourceMap(comment, file, maxMapLength));
-    return this.#maps.get(file);
+    if (separate !== undefined && separate.length <= maxMapLength && !maps.has(file))
+      maps.set(file, parseSourceMap(separate, dirname(file)));
+    if (comment !== undefined && !maps.has(file)) maps.set(file, readSourceMap(comment, file, maxMapLength));
+    return maps.get(file);
   }
 }
 

@@ -82,7 +82,8 @@ export function instrument(request: InstrumentRequest, dependencies: InstrumentD
   const mapEdit = isDebugged && codeEdits.length > 0 ? shiftSourceMap(source, columnEditsOf(source, codeEdits, firstSite)) : undefined;
   const edits = codeEdits.concat(mapEdit ?? []);
   if (edits.length === 0) return undefined;
-  files.add(path, url, { source, edits, firstSite, sites: transformed.sites.length, typescript, hasShiftedMap: mapEdit !== undefined });
+  const loaded = { source, edits, firstSite, sites: transformed.sites.length, typescript, hasShiftedMap: mapEdit !== undefined };
+  files.add(path, url, loaded, map);
   return applyEdits(source, edits, firstSite);
 }
 

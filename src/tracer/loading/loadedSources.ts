@@ -4,6 +4,7 @@ import { findSourceMap } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { type ColumnEdits, columnEditsOf, originalColumn } from '../../model/source/columnEdits.ts';
 import { applyEdits, type Edit } from '../../model/source/edits.ts';
+import type { SourceMapLookup } from './sourceMap.ts';
 
 export interface Position {
   /** From 1. */
@@ -67,6 +68,11 @@ export class LoadedFile {
   }
 }
 
+/** From this length on, the mappings of a file are made while it is loaded, so that no callback of the program has to. */
+const largeSourceLength = 65_536;
+/** A larger source map would block the program too long, or take too much of its memory. The position in the compiled file is then shown. */
+export const maxMapLength: number = 4 * 1024 * 1024;
+
 /** All instrumented files of this thread. */
 export class LoadedSources {
   readonly #byName = new Map<string, LoadedFile>();
@@ -77,8 +83,16 @@ export class LoadedSources {
   /** By name: the source maps, as JSON, that a tool keeps apart from its code. */
   readonly #separateMaps = new Map<string, string>();
 
-  add(path: string, url: string | undefined, loaded: LoadedSource): void {
+  /** By path: the source maps that have been parsed; undefined for a file that has none which can be used. */
+  readonly parsedMaps: Map<string, SourceMapLookup | undefined> = new Map();
+
+  /** `map` returns the file's source map, which instrumenting has usually parsed. */
+  add(path: string, url: string | undefined, loaded: LoadedSource, map?: () => SourceMapLookup | undefined): void {
     const file = new LoadedFile(url ?? pathToFileURL(path).href, loaded);
+    if (loaded.source.length >= largeSourceLength) {
+      void file.columnEdits;
+      if (map) this.parsedMaps.set(path, (map()?.length ?? 0) <= maxMapLength ? map() : undefined);
+    }
     this.#byName.set(path, file);
     this.#byName.set(file.url, file);
     this.#bySite.push(file);

@@ -9,6 +9,8 @@ import { fstatUnobserved } from '../base/fstatUnobserved.ts';
 import { closeSync, openSync, readFileSync } from '../base/originalFs.ts';
 
 export interface SourceMapLookup {
+  /** Of its JSON. */
+  readonly length?: number;
   /** The paths of the sources. */
   files?(): readonly string[];
   /** Maps a position of the compiled file to its source; undefined if the map doesn't cover it. Lines and columns count from 1. */
@@ -42,7 +44,7 @@ export function parseSourceMap(json: string, folder: string): SourceMapLookup {
   const sources: readonly unknown[] = payload.sources ?? [];
   const paths = new Map<string, string>();
   const pathOf = (source: unknown): string => entryOf(paths, String(source), () => toAbsolute(String(source), folder));
-  return { files: () => sources.map(pathOf), find: (line, column) => findEntry(map, pathOf, line, column) };
+  return { length: json.length, files: () => sources.map(pathOf), find: (line, column) => findEntry(map, pathOf, line, column) };
 }
 
 function readMap(url: string, path: string, maxLength: number): { readonly json: string; readonly folder: string } {

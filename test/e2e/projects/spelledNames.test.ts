@@ -27,3 +27,22 @@ it('a message has the name that a module spells, and otherwise that of its sende
   );
   expect(readFileSync(trace, 'latin1')).not.toContain('swordfish');
 });
+
+it('a callback reads no source and no source map, so they can be gone once they are loaded', async () => {
+  const map = { version: 3, sources: ['original.ts'], names: [], mappings: 'AAAA;AACA;AACA' };
+  const cwd = writeProject({
+    'node_modules/kinds/index.js': `module.exports = 'ofLargePackage';${' '.repeat(20_000)}`,
+    'bundle.cjs.map': JSON.stringify(map),
+    'bundle.cjs': `module.exports = Object.freeze(async (port, type) => { await 0;
+      port.postMessage({ type });
+      port.postMessage(1); });${' '.repeat(70_000)}
+      //# sourceMappingURL=bundle.cjs.map`,
+    'app.cjs': `const [send, kind] = [require('./bundle.cjs'), require('kinds')];
+      for (const file of [require.resolve('kinds'), 'bundle.cjs.map']) require('node:fs').writeFileSync(file, '');
+      const { port1, port2 } = new MessageChannel();
+      port2.on('message', (value) => value === 1 && port2.close());
+      setImmediate(send, port1, kind);`,
+  });
+  const { messages, strings } = loadTrace((await record(['app.cjs'], { node: process.execPath, cwd })).trace).trace;
+  expect(Array.from(messages.name, (name) => strings[name])).toEqual(['ofLargePackage', 'original.ts:3']);
+});

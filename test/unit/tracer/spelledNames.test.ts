@@ -1,6 +1,6 @@
 // A text of a message is recorded only if the program's source spells it.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { serialize } from 'node:v8';
@@ -10,7 +10,9 @@ import { MessageNames, type NameRecorder } from '../../../src/tracer/features/me
 import { nameWrite } from '../../../src/tracer/features/messages/names/nameWrite.ts';
 import { ProgramSource } from '../../../src/tracer/features/messages/names/programSource.ts';
 import { readPublication } from '../../../src/tracer/features/messages/names/publicationNames.ts';
+import { TextHashes } from '../../../src/tracer/features/messages/names/textHashes.ts';
 import { nameInValue } from '../../../src/tracer/features/messages/names/valueNames.ts';
+import { addCached } from '../../../src/tracer/features/messages/names/wordCache.ts';
 import type { Stream } from '../../../src/tracer/features/messages/stream.ts';
 
 const files = {
@@ -54,6 +56,40 @@ it('files are read only for a text that is not found yet, and never again for ne
   expect(searches).toBe(2);
   source.addModule('data:text/javascript,send(%22late7%22)');
   expect([source.spells('late7'), searches]).toEqual([true, 3]);
+});
+
+it('a large module is searched once for all runs, and again if it has changed or its entry is damaged', () => {
+  const [file, cache] = [join(folder, 'node_modules/large.js'), mkdtempSync(join(folder, 'cache-'))];
+  const write = (word: string) => writeFileSync(file, Array.from({ length: 3000 }, (_, at) => `'${word}${at}';`).join(''));
+  let reads = 0;
+  const run = (): readonly unknown[] => {
+    const cached = addCached(cache, '');
+    const counted = (read: () => string) => () => {
+      reads++;
+      return read();
+    };
+    const source = new ProgramSource('', undefined, (words, path, stats, read) => cached(words, path, stats, counted(read)));
+    source.addModule(file);
+    source.readAll();
+    return [reads, ...['first0', 'first2999', 'first3000', 'second7'].map((text) => source.spells(text))];
+  };
+  write('first');
+  expect([run(), run()]).toEqual(Array(2).fill([1, true, true, false, false]));
+  for (const name of readdirSync(cache)) writeFileSync(join(cache, name), Buffer.alloc(statSync(join(cache, name)).size));
+  expect(run()).toEqual([2, true, true, false, false]);
+  write('second');
+  expect(run()).toEqual([3, false, false, false, true]);
+});
+
+it('a set has the members of any number of tables', () => {
+  const all = new TextHashes();
+  const texts = Array.from({ length: 200 }, (_, at) => `word${at}`);
+  for (const text of texts.slice(0, 100)) {
+    const own = new TextHashes();
+    own.add(0, text, 0, text.length);
+    all.addTable(own.table);
+  }
+  expect(texts.filter((text) => all.has(0, text, 0, text.length))).toEqual(texts.slice(0, 100));
 });
 
 type Send = (names: MessageNames) => unknown;

@@ -4,11 +4,13 @@ import { dirname, isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { attempt } from '../../../../model/attempt.ts';
 import { isInPackage } from '../../../../model/userCode.ts';
+import { preserveStatValues } from '../../../base/fstatUnobserved.ts';
 import { readFileSync, statSync } from '../../../base/originalFs.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import { hasRoom, refuse } from '../../../base/refusals.ts';
 import type { Spelling } from './nameTexts.ts';
 import { SourceWords } from './sourceWords.ts';
+import { type AddWords, addUncached } from './wordCache.ts';
 
 /** Further modules, and further bytes of user code or of packages, spell nothing. */
 const maxModules = 50_000;
@@ -21,21 +23,25 @@ class Modules {
   readonly names: string[] = [];
   readCount = 0;
   bytes = 0;
+  /** Whether one was too large. */
+  isPartial = false;
 }
 
-/** Reads each module at most once, and only when a text is not found in those that it has read. Otherwise a question takes O(1). */
+/** A question takes O(1) after {@link readAll}. Otherwise it first reads modules until it has found its text, each at most once. */
 export class ProgramSource implements Spelling {
   readonly #known = new Set<string>();
   readonly #own = new Modules();
   readonly #packages = new Modules();
   readonly #bundles: string;
   readonly #unobserved: (read: () => void) => void;
+  readonly #addWords: AddWords;
   #hasEvaluated = false;
 
   /** `bundles`: the folder of the tracer. `unobserved` runs the reading of files, which must not count as the program's work. */
-  constructor(bundles: string, unobserved: (read: () => void) => void = (read) => read()) {
+  constructor(bundles: string, unobserved: (read: () => void) => void = (read) => read(), addWords: AddWords = addUncached) {
     this.#bundles = bundles;
     this.#unobserved = unobserved;
+    this.#addWords = addWords;
   }
 
   /** `name`: a path or a URL. */
@@ -46,6 +52,12 @@ export class ProgramSource implements Spelling {
     this.#known.add(name);
     const { names } = isInPackage(name) ? this.#packages : this.#own;
     names[names.length] = name;
+  }
+
+  /** Reads the modules that were added since the last call. */
+  readAll(): void {
+    this.#readUntil(this.#own);
+    this.#readUntil(this.#packages);
   }
 
   spells(text: string): boolean {
@@ -61,17 +73,32 @@ export class ProgramSource implements Spelling {
   }
 
   #search(modules: Modules, text: string): boolean {
+    this.#readUntil(modules, text);
+    if (modules.words.has(text)) return true;
+    // A limit matters only if a text is missed.
+    if (modules.isPartial || modules.words.hashes.isFull) refuse('details');
+    return false;
+  }
+
+  #readUntil(modules: Modules, text?: string): void {
     const { words, names } = modules;
-    const mustRead = (): boolean => modules.readCount < names.length && !words.has(text);
+    const mustRead = (): boolean => modules.readCount < names.length && (text === undefined || !words.has(text));
     if (mustRead())
       this.#unobserved(() => {
-        while (mustRead()) {
-          const source = attempt(() => readModule(names[modules.readCount++]!, maxBytes - modules.bytes)) ?? '';
-          modules.bytes += source.length;
-          words.add(source);
-        }
+        while (mustRead()) attempt(() => this.#read(modules, names[modules.readCount++]!));
       });
-    return words.has(text);
+  }
+
+  #read(modules: Modules, name: string): void {
+    if (name.startsWith('data:')) return modules.words.add(decodeModule(name));
+    // Reading a pipe, such as /dev/stdin, would take the program's input.
+    const stats = preserveStatValues(() => statSync(name));
+    if (!stats.isFile()) return;
+    const fits = modules.bytes + stats.size <= maxBytes;
+    modules.isPartial ||= !fits;
+    if (!fits) return;
+    modules.bytes += stats.size;
+    this.#addWords(modules.words, name, stats, () => readFileSync(name, 'utf8'));
   }
 }
 
@@ -83,14 +110,8 @@ function isCode(name: string): boolean {
   );
 }
 
-function readModule(name: string, maxSize: number): string {
-  if (name.startsWith('data:')) {
-    const comma = name.indexOf(',');
-    const text = decodeURIComponent(name.slice(comma + 1));
-    return name.endsWith(';base64', comma) ? Buffer.from(text, 'base64').toString() : text;
-  }
-  // Reading a pipe, such as /dev/stdin, would take the program's input.
-  const stats = statSync(name);
-  if (!stats.isFile()) return '';
-  return stats.size <= maxSize ? readFileSync(name, 'utf8') : (refuse('details') ?? '');
+function decodeModule(url: string): string {
+  const comma = url.indexOf(',');
+  const text = decodeURIComponent(url.slice(comma + 1));
+  return url.endsWith(';base64', comma) ? Buffer.from(text, 'base64').toString() : text;
 }

@@ -18,15 +18,15 @@ function classify(unit: string): number {
 const asciiClasses = Uint8Array.from({ length: 0x80 }, (_, code) => classify(String.fromCharCode(code)));
 
 export class SourceWords {
-  readonly #hashes = new TextHashes();
+  readonly hashes: TextHashes = new TextHashes();
 
   has(text: string): boolean {
-    return this.#hashes.has(tags.whole, text, 0, text.length);
+    return this.hashes.has(tags.whole, text, 0, text.length);
   }
 
   /** Whether the text is a word or a literal with a prefix or a suffix. */
   hasJoined(text: string): boolean {
-    const hashes = this.#hashes;
+    const { hashes } = this;
     for (let at = 1; at < text.length; at++) {
       if (hashes.has(tags.whole, text, 0, at) && hashes.has(tags.suffix, text, at, text.length)) return true;
       if (hashes.has(tags.prefix, text, 0, at) && hashes.has(tags.whole, text, at, text.length)) return true;
@@ -64,7 +64,7 @@ export class SourceWords {
 
   /** Numbers are left out, because a large source has nearly all small ones. */
   #addText(tag: number, source: string, start: number, end: number): void {
-    if (end - start <= maxNameLength && asciiClasses[source.charCodeAt(start)] !== digit) this.#hashes.add(tag, source, start, end);
+    if (end - start <= maxNameLength && asciiClasses[source.charCodeAt(start)] !== digit) this.hashes.add(tag, source, start, end);
   }
 }
 
