@@ -50,5 +50,7 @@ export function checkMayReplace(path: string, newStart: string): void {
 
 function kindOf(start: string): OutputKind | undefined {
   const compact = start.replaceAll(/\s+/g, '');
-  return (Object.keys(outputKinds) as OutputKind[]).find((kind) => outputKinds[kind].starts.some((each) => each.test(compact)));
+  return (Object.keys(outputKinds) as OutputKind[]).find((kind) =>
+    outputKinds[kind].starts.some((each) => each.test(kind === 'trace' ? start : compact)),
+  );
 }
