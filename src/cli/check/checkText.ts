@@ -7,7 +7,7 @@ import { adviceForWrongResult } from '../../report/valueTexts.ts';
 import { formatCount, formatDuration, formatPercent } from '../../text/format.ts';
 import { missingSection } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
-import { formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
+import { formatLocation, indent, indented, moreLines, type TextStyle, textSection, wrap } from '../terminal/style.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
 import { type CheckReport, failedRequestsText, invariantTexts, type ReportedStep, stepName, withoutFindings } from './checkReport.ts';
 import { computedLines } from './computedReport.ts';
@@ -28,6 +28,8 @@ const stepColumns: readonly Column[] = [
 export function checkLines(report: CheckReport, style: TextStyle): readonly string[] {
   const { outcome, findings, criticalPath, missing } = report;
   const outcomeLines = wrap(printable(outcome), style.width);
+  const invariants = invariantTexts(report).flatMap((text) => wrap(printable(text), style.width));
+  const predictions = report.whatIf.flatMap((each) => indented(predictionText(each, formatLocation(each.place, style)), style));
   return [
     ...(report.uninstrumented ? [...wrap(report.headline, style.width), ''] : []),
     ...(findings.length === 0
@@ -39,15 +41,15 @@ export function checkLines(report: CheckReport, style: TextStyle): readonly stri
         ]
       : [...findingLines(findings, style).flatMap((lines) => [...lines, '']), ...outcomeLines]),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
-    ...(report.failedRequests.length === 0 ? [] : ['', ...failedRequestLines(report, maxSteps, style)]),
-    ...invariantTexts(report).flatMap((text, at) => [...(at === 0 ? [''] : []), ...wrap(printable(text), style.width)]),
-    ...memoryLines(report, style).flatMap((line, at) => (at === 0 ? ['', line] : [line])),
+    ...textSection(failedRequestLines(report, maxSteps, style), style),
+    ...textSection(invariants, style),
+    ...textSection(memoryLines(report, style), style),
     ...waitingSection(report, false, style),
     ...waitingSection(report, true, style),
     ...leftSection(report, style),
     ...pathSection(criticalPath, style),
-    ...whatIfSection(report, style),
-    ...computedLines(report, maxPathLines, style).flatMap((line, at) => (at === 0 ? ['', line] : [line])),
+    ...textSection(predictions, style),
+    ...textSection(computedLines(report, maxPathLines, style), style),
     ...missingSection(
       missing.filter((text) => text !== report.headline),
       style,
@@ -55,11 +57,10 @@ export function checkLines(report: CheckReport, style: TextStyle): readonly stri
   ];
 }
 
-export function failedRequestLines({ failedRequests }: CheckReport, max: number, { colors, width }: TextStyle): readonly string[] {
-  const rest = failedRequests.length - max;
+export function failedRequestLines({ failedRequests }: CheckReport, max: number, style: TextStyle): readonly string[] {
   return [
-    ...failedRequests.slice(0, max).flatMap((each) => wrap(`${printable(failedRequestsText(each))}.`, width)),
-    ...(rest > 0 ? [colors.dim(`${indent}… and ${formatCount(rest)} more kinds of failed requests`)] : []),
+    ...failedRequests.slice(0, max).flatMap((each) => wrap(`${printable(failedRequestsText(each))}.`, style.width)),
+    ...moreLines(failedRequests.length - max, style, ' kinds of failed requests'),
   ];
 }
 
@@ -67,18 +68,15 @@ export function memoryLines({ memoryGrowth }: CheckReport, { width }: TextStyle)
   return memoryGrowth === undefined ? [] : wrap(printable(memoryGrowth), width);
 }
 
-function waitingSection({ waiting = [] }: CheckReport, isIdle: boolean, { colors, width }: TextStyle): readonly string[] {
+function waitingSection({ waiting = [] }: CheckReport, isIdle: boolean, style: TextStyle): readonly string[] {
   const lines = waiting.flatMap(({ message, place, mayBeIdle }) => {
     const at = place === null || message.includes(shortLocation(place)) ? '' : ` See ${shortLocation(place)}.`;
-    return mayBeIdle === isIdle ? wrap(printable(message + at), width - indent.length) : [];
+    return mayBeIdle === isIdle ? indented(message + at, style) : [];
   });
-  return lines.length === 0
-    ? []
-    : ['', colors.heading(`${indent}${isIdle ? 'May be idle' : 'Waiting now'}`), ...lines.map((line) => indent + line)];
+  return textSection(lines, style, isIdle ? 'May be idle' : 'Waiting now');
 }
 
 function pathSection(path: readonly ReportedStep[], style: TextStyle): readonly string[] {
-  if (path.length === 0) return [];
   const all = sumByLine(path);
   const rows = all
     .slice(0, maxPathLines)
@@ -91,17 +89,9 @@ function pathSection(path: readonly ReportedStep[], style: TextStyle): readonly 
     ]);
   const [, ...lines] = tableLines(stepColumns, rows, style.width - indent.length);
   const rest = all.slice(maxPathLines);
-  return [
-    '',
-    style.colors.heading(`${indent}Critical path`),
-    ...lines.map((line) => indent + line),
-    ...(rest.length > 0 ? [style.colors.dim(`${indent}… and ${formatDuration(totalTime(rest))} in shorter steps`)] : []),
-  ];
-}
-
-function whatIfSection({ whatIf }: CheckReport, style: TextStyle): readonly string[] {
-  const lines = whatIf.flatMap((each) => wrap(predictionText(each, formatLocation(each.place, style)), style.width - indent.length));
-  return lines.length === 0 ? [] : ['', ...lines.map((line) => indent + line)];
+  if (rest.length > 0) lines.push(style.colors.dim(`… and ${formatDuration(totalTime(rest))} in shorter steps`));
+  const indentedLines = lines.map((line) => indent + line);
+  return textSection(indentedLines, style, 'Critical path');
 }
 
 export function predictionText({ waits, savedNs }: Prediction, place: string): string {

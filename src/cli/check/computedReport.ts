@@ -13,7 +13,7 @@ import { formatDuration, formatPercent } from '../../text/format.ts';
 import { markdownPlace, markdownSection, markdownText } from '../output/markdownText.ts';
 import { fitList } from '../output/tokenBudget.ts';
 import { printable } from '../terminal/printable.ts';
-import { formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
+import { formatLocation, indent, indented, type TextStyle } from '../terminal/style.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
 
 export interface ComputedReport {
@@ -77,7 +77,7 @@ function reportFunction({ name, location, ns }: FunctionTime): ReportedFunction 
 /** The lines of the text report, without an empty one before them. A package is followed by its functions. */
 export function computedLines({ computed, profileOffer }: ComputedReport, max: number, style: TextStyle): readonly string[] {
   const width = style.width - indent.length;
-  if (profileOffer !== undefined) return wrap(profileOffer, width).map((line) => indent + line);
+  if (profileOffer !== undefined) return indented(profileOffer, style);
   if (computed === undefined || computed.entries.length === 0) return [];
   const isLong = ({ ns }: ReportedFunction): boolean => ns >= computed.ns * minShare;
   const shown = computed.entries.filter((entry, at) => at === 0 || (at < max && isLong(entry)));

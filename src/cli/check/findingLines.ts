@@ -3,7 +3,7 @@
 import { type Severity, withoutRepeatedSuggestions } from '../../analysis/findings/finding.ts';
 import type { Colors } from '../terminal/colors.ts';
 import { printable } from '../terminal/printable.ts';
-import { formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
+import { formatLocation, indent, indented, type TextStyle, wrap } from '../terminal/style.ts';
 import type { ReportedFinding } from './checkReport.ts';
 import { cycleLines, isShownInCycle } from './cycleText.ts';
 
@@ -12,7 +12,6 @@ const severityColors: Readonly<Record<Severity, keyof Colors>> = { error: 'bad',
 /** One entry per finding, each with one or more lines. The first message is the headline of the run. */
 export function findingLines(findings: readonly ReportedFinding[], style: TextStyle): readonly (readonly string[])[] {
   const { colors, width } = style;
-  const indented = (text: string): readonly string[] => wrap(text, width - indent.length).map((line) => indent + line);
   return withoutRepeatedSuggestions(findings).map(
     ({ rule, severity, message, place, machines, suggestion, related, cycle = [] }, index) => {
       const [first, ...more] = wrap(`${severity}: ${oneLine(message)}`, width);
@@ -26,8 +25,8 @@ export function findingLines(findings: readonly ReportedFinding[], style: TextSt
         ...cycleLines(cycle, style),
         ...related
           .filter((each) => !isShownInCycle(cycle, each.place))
-          .flatMap((each) => indented(`${oneLine(each.message).replace(/\.$/, '')}: ${formatLocation(each.place, style)}`)),
-        ...(suggestion === null ? [] : indented(oneLine(suggestion)).map(colors.dim)),
+          .flatMap((each) => indented(`${oneLine(each.message).replace(/\.$/, '')}: ${formatLocation(each.place, style)}`, style)),
+        ...(suggestion === null ? [] : indented(oneLine(suggestion), style).map(colors.dim)),
       ];
     },
   );

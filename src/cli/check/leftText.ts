@@ -1,8 +1,7 @@
 // Formats what is left for a terminal: all of it for `check`, and its most telling lines after `run`.
 
-import { formatCount } from '../../text/format.ts';
 import { printable } from '../terminal/printable.ts';
-import { formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
+import { formatLocation, indent, indented, moreLines, type TextStyle, textSection, wrap } from '../terminal/style.ts';
 import type { CheckReport } from './checkReport.ts';
 import type { ReportedLeft } from './leftReport.ts';
 
@@ -12,24 +11,21 @@ const addsToFindings: ReadonlySet<ReportedLeft['kind']> = new Set(['stream', 'ch
 
 /** A running program has a section of its own for its long waits, which says less. */
 export function leftSection({ left, leftNotes, waiting, overlap }: CheckReport, style: TextStyle): readonly string[] {
-  const indented = (text: string, depth: number): readonly string[] =>
-    wrap(printable(text), style.width - depth * indent.length).map((line) => indent.repeat(depth) + line);
   const isListed = ({ kind, place, hasHolder }: ReportedLeft): boolean =>
     kind === 'wait' && !hasHolder && waiting?.some((each) => each.place?.file === place.file && each.place.line === place.line) === true;
   const lines = [
     ...left
       .filter((entry) => !isListed(entry))
       .flatMap((entry) => [
-        ...indented(lineOf(entry, style), 1),
-        ...entry.related.flatMap(({ message, place }) => indented(`${message}: ${formatLocation(place, style)}`, 2).map(style.colors.dim)),
+        ...indented(lineOf(entry, style), style),
+        ...entry.related.flatMap(({ message, place }) =>
+          indented(`${message}: ${formatLocation(place, style)}`, style, 2).map(style.colors.dim),
+        ),
       ]),
-    ...leftNotes.flatMap((note) => indented(note, 1).map(style.colors.dim)),
+    ...leftNotes.flatMap((note) => indented(note, style).map(style.colors.dim)),
   ];
   const title = waiting === undefined ? 'What is left' : 'What is there now';
-  return [
-    ...(lines.length === 0 ? [] : ['', style.colors.heading(indent + title), ...lines]),
-    ...(overlap === undefined ? [] : ['', ...indented(overlap.message, 1)]),
-  ];
+  return [...textSection(lines, style, title), ...(overlap === undefined ? [] : ['', ...indented(overlap.message, style)])];
 }
 
 /** Empty unless the run was stopped, or something unusual is left that no finding has said. */
@@ -41,12 +37,11 @@ export function leftAfterRun({ left, findings }: CheckReport, wasStopped: boolea
     hasHolder || addsToFindings.has(kind) || !said.has(`${place.file}:${place.line}`);
   const entries = left.filter((entry) => (wasStopped || entry.isUnusual) && isNew(entry));
   const shown = entries.length > maxLinesAfterRun ? entries.slice(0, maxLinesAfterRun - 1) : entries;
-  const rest = entries.length - shown.length;
   return [
     ...shown.flatMap((entry) =>
       wrap(`left: ${printable(lineOf(entry, style))}`, style.width).map((line, at) => (at === 0 ? line : indent + line)),
     ),
-    ...(rest > 0 ? [style.colors.dim(`${indent}… and ${formatCount(rest)} more: trace-concurrency check ${trace}`)] : []),
+    ...moreLines(entries.length - shown.length, style, `: trace-concurrency check ${trace}`),
   ];
 }
 

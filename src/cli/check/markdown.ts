@@ -28,6 +28,8 @@ export interface MarkdownPage {
   readonly describeNext: (offset: number) => string;
 }
 
+type Item = string | Pick<ReportedFinding, 'message' | 'place'>;
+
 const firstPage: MarkdownPage = { maxTokens: 2000, offset: 0, describeNext: () => '`trace-concurrency check` lists all.' };
 /** In tokens. Together they leave room for at least one finding. */
 const limits = {
@@ -57,7 +59,7 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
     report.valuesNote ?? '',
     markdownText(report.memoryGrowth ?? '', limits.name),
   );
-  const missing = joinBlocks(failedList(report), invariantList(report), waitingList(report), leftList(report), missingList(report.missing));
+  const missing = joinBlocks(...noteLists(report), missingList(report.missing));
   const spaceAfter = (text: string): number => page.maxTokens - estimateTokens(text) - limits.minPath;
   const findings = findingList(report, page, spaceAfter(joinBlocks(title, outcome, missing)));
   const first = joinBlocks(title, outcome, findings, missing);
@@ -71,35 +73,25 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
   return joinBlocks(text, markdownSection('Longest steps of the critical path', stepList(report.criticalPath, spaceAfter(text))));
 }
 
-function failedList({ failedRequests }: CheckReport): string {
-  const list = fitList(failedRequests, limits.failed, (each) => `- ${markdownText(failedRequestsText(each), limits.command)}`);
-  return markdownSection('Failed requests', list);
-}
-
-function invariantList(report: CheckReport): string {
-  return markdownSection(
-    'Invariants',
-    fitList(invariantTexts(report), limits.failed, (text) => `- ${markdownText(text, limits.command)}`),
-  );
-}
-
-function waitingList({ waiting = [] }: CheckReport): string {
-  const unusual = waiting.filter(({ mayBeIdle }) => !mayBeIdle);
-  const list = fitList(unusual, limits.waiting, ({ message }) => `- ${markdownText(message, limits.name)}`);
-  return markdownSection('Waiting now', list);
-}
-
-function leftList({ left, overlap }: CheckReport): string {
-  const texts = [...left, ...(overlap === undefined ? [] : [overlap])];
-  return markdownSection(
-    'What is left',
-    fitList(texts, limits.left, ({ message, place }) => `- ${markdownText(message, limits.name)}${markdownPlace(place)}`),
-  );
+function noteLists(report: CheckReport): readonly string[] {
+  const { failedRequests, waiting = [], left, overlap, leftNotes } = report;
+  const unusual = waiting.filter(({ mayBeIdle }) => !mayBeIdle).map(({ message }) => message);
+  return [
+    listOf('Failed requests', failedRequests.map(failedRequestsText), limits.failed, limits.command),
+    listOf('Invariants', invariantTexts(report), limits.failed, limits.command),
+    listOf('Waiting now', unusual, limits.waiting, limits.name),
+    listOf('What is left', [...left, ...(overlap === undefined ? [] : [overlap]), ...leftNotes], limits.left, limits.name),
+  ];
 }
 
 export function missingList(missing: readonly string[]): string {
-  const list = fitList(missing, limits.missing, (text) => `- ${markdownText(text, limits.gap)}`);
-  return markdownSection('Missing from the trace', list);
+  return listOf('Missing from the trace', missing, limits.missing, limits.gap);
+}
+
+function listOf(title: string, items: readonly Item[], maxTokens: number, maxItemTokens: number): string {
+  const format = (item: Item): string =>
+    typeof item === 'string' ? `- ${markdownText(item, maxItemTokens)}` : format(item.message) + markdownPlace(item.place);
+  return markdownSection(title, fitList(items, maxTokens, format));
 }
 
 function findingList(report: CheckReport, { offset, describeNext }: MarkdownPage, maxTokens: number): string {

@@ -15,7 +15,7 @@ import { hasEndedWell } from '../../report/ending.ts';
 import { describeLostSamples } from '../../report/lostSamples.ts';
 import { describeEmptyRun, missingTexts } from '../../report/missing.ts';
 import { describeExit } from '../../report/outcome.ts';
-import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
+import { formatBytes, formatDuration } from '../../text/format.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { type CheckReport, createCheckReport } from '../check/checkReport.ts';
 import { failedRequestLines, memoryLines } from '../check/checkText.ts';
@@ -23,7 +23,7 @@ import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
 import { leftAfterRun } from '../check/leftText.ts';
 import { printable } from '../terminal/printable.ts';
-import { indent, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
+import { indent, indented, moreLines, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
 import { suggestionLines, suggestRun } from './suggestedRun.ts';
 import { summaryJson } from './summaryJson.ts';
 
@@ -139,18 +139,12 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
     lines.push(...entry);
     shown++;
   }
-  const rest = report.findings.length - shown;
-  return rest === 0 ? lines : [...lines, style.colors.dim(`${indent}… and ${formatCount(rest)} more: trace-concurrency check ${trace}`)];
+  return [...lines, ...moreLines(report.findings.length - shown, style, `: trace-concurrency check ${trace}`)];
 }
 
-function missingSection(texts: readonly string[], trace: string, { colors, width }: TextStyle): readonly string[] {
-  const rest = texts.length - maxMissing;
-  return [
-    ...texts
-      .slice(0, maxMissing)
-      .flatMap((text) => wrap(`missing: ${printable(text)}`, width - indent.length).map((line) => indent + line)),
-    ...(rest > 0 ? [colors.dim(`${indent}… and ${formatCount(rest)} more: trace-concurrency info ${trace}`)] : []),
-  ];
+function missingSection(texts: readonly string[], trace: string, style: TextStyle): readonly string[] {
+  const lines = texts.slice(0, maxMissing).flatMap((text) => indented(`missing: ${text}`, style));
+  return [...lines, ...moreLines(texts.length - maxMissing, style, `: trace-concurrency info ${trace}`)];
 }
 
 function fileLines({ trace, failure }: RunWithTrace, page: string | null, { colors }: TextStyle): readonly string[] {

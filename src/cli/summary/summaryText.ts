@@ -7,7 +7,7 @@ import { describeExit, describeRuns, describeSave } from '../../report/outcome.t
 import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../../text/format.ts';
 import type { Colors } from '../terminal/colors.ts';
 import { printable } from '../terminal/printable.ts';
-import { fillLines, formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
+import { fillLines, formatLocation, indent, indented, moreLines, type TextStyle, textSection, wrap } from '../terminal/style.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
 import { warningTexts } from './machineText.ts';
 
@@ -163,7 +163,7 @@ function machineSection(machine: MachineUse | null, style: TextStyle): readonly 
     ...(runnableNs === null ? [] : [formatDuration(runnableNs)]),
     maxMemoryBytes === null ? '' : formatBytes(maxMemoryBytes),
   ]);
-  const warnings = warningTexts(machine).flatMap((text) => ['', ...wrap(text, style.width - indent.length).map((line) => indent + line)]);
+  const warnings = warningTexts(machine).flatMap((text) => ['', ...indented(text, style)]);
   const note = hasWaits ? wrap('Each time is the sum of all OS threads of the process.', style.width - indent.length) : [];
   return [...section(columns, rows, maxThreadRows, style), ...note.map((line) => indent + style.colors.dim(line)), ...warnings];
 }
@@ -197,27 +197,14 @@ function pendingSection(pending: readonly NeverSettled[], style: TextStyle): rea
   return section(columns, rows, maxPending, style);
 }
 
-export function missingSection(texts: readonly string[], { colors, width }: TextStyle): readonly string[] {
-  if (texts.length === 0) return [];
-  const lines = texts.flatMap((text) => wrap(printable(text), width - indent.length));
-  return ['', colors.bad(`${indent}Missing from the trace`), ...lines.map((line) => indent + line)];
+export function missingSection(texts: readonly string[], style: TextStyle): readonly string[] {
+  const lines = texts.flatMap((text) => indented(text, style));
+  return lines.length === 0 ? [] : ['', style.colors.bad(`${indent}Missing from the trace`), ...lines];
 }
 
-function section(
-  columns: readonly Column[],
-  rows: readonly (readonly string[])[],
-  maxRows: number,
-  { colors, width }: TextStyle,
-): readonly string[] {
-  if (rows.length === 0) return [];
-  const [titles, ...lines] = tableLines(columns, rows.slice(0, maxRows), width - indent.length);
-  const rest = rows.length - maxRows;
-  return [
-    '',
-    colors.heading(`${indent}${titles}`),
-    ...lines.map((line) => indent + line),
-    ...(rest > 0 ? [colors.dim(`${indent}… and ${formatCount(rest)} more`)] : []),
-  ];
+function section(columns: readonly Column[], rows: readonly (readonly string[])[], maxRows: number, style: TextStyle): readonly string[] {
+  const [titles, ...lines] = tableLines(columns, rows.slice(0, maxRows), style.width - indent.length);
+  return textSection([...lines.map((line) => indent + line), ...moreLines(rows.length - maxRows, style)], style, titles);
 }
 
 function nameOf(name: string, otherwise: string): string {

@@ -2,6 +2,7 @@
 
 import { isAbsolute, relative, sep } from 'node:path';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import { formatCount } from '../../text/format.ts';
 import { type Colors, colorsFor } from './colors.ts';
 import { printable, widthOf } from './printable.ts';
 
@@ -36,6 +37,21 @@ export function formatLocation(source: SourceLocation | null, style: Pick<TextSt
 /** Does not break words that are longer than a line, so that paths remain usable. */
 export function wrap(text: string, width: number): readonly string[] {
   return fillLines(text.split(' '), ' ', width);
+}
+
+/** Wraps an untrusted text, and indents its lines. */
+export function indented(text: string, { width }: TextStyle, depth = 1): readonly string[] {
+  return wrap(printable(text), width - depth * indent.length).map((line) => indent.repeat(depth) + line);
+}
+
+/** Starts with an empty line and the title, if there is one. Without lines, the section is empty. */
+export function textSection(lines: readonly string[], style: TextStyle, title?: string): readonly string[] {
+  return lines.length === 0 ? [] : ['', ...(title === undefined ? [] : [style.colors.heading(indent + title)]), ...lines];
+}
+
+/** `… and 3 more`, followed by `suffix`. There is no line if nothing is left out. */
+export function moreLines(count: number, { colors }: TextStyle, suffix = ''): readonly string[] {
+  return count > 0 ? [colors.dim(`${indent}… and ${formatCount(count)} more${suffix}`)] : [];
 }
 
 /** Puts as many texts into each line as fit. */

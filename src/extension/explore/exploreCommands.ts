@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode';
 import { orderMarks } from '../../model/schedule/report.ts';
+import { eventsOf } from '../../report/scheduleSearch.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import type { DebugRuns } from '../debug/debugRuns.ts';
 import { revealSource } from '../editor/revealSource.ts';
@@ -16,7 +17,7 @@ import { completeSearchStep } from '../walkthrough.ts';
 import { type ExploredProgram, type FailedExploration, moreRuns } from './exploration.ts';
 import { ExplorationView } from './explorationView.ts';
 import { debugFailure, replayFailure } from './repeatFailure.ts';
-import { eventsOf, type ResultCommand } from './resultPage.ts';
+import type { ResultCommand } from './resultPage.ts';
 import { type ExploreRequest, startExploration } from './startExploration.ts';
 import { writeRegressionTest } from './writeRegressionTest.ts';
 

@@ -1,6 +1,7 @@
 // The parts of a page with the result of a search. It has no script: its links and buttons run commands.
 
 import { stripVTControlCharacters } from 'node:util';
+import type { Line, Paragraph } from '../../report/reportLines.ts';
 import { t } from '../../text/translate.ts';
 
 export function pageOf(language: string, parts: readonly string[]): string {
@@ -11,6 +12,24 @@ export function pageOf(language: string, parts: readonly string[]): string {
 <style>${resultStyle}</style>
 ${parts.join('\n')}
 </html>`;
+}
+
+/** `linkStory` returns the HTML of a line that has a `storyIndex`. */
+export function linesAsHtml(paragraphs: readonly Paragraph[], linkStory: (text: string, index: number) => string): readonly string[] {
+  const item = ({ text: content, storyIndex }: Line): string =>
+    `<li>${storyIndex === undefined ? escapeHtml(content) : linkStory(content, storyIndex)}</li>`;
+  const blocksOf = ({ text: content, kind, emphasis }: Line, at: number, lines: Paragraph): readonly string[] => {
+    if (kind === undefined) return [emphasis === 'heading' ? text('h2', content) : text('p', content, emphasis)];
+    if (kind === 'error') return [text('pre', content)];
+    if (lines[at - 1]?.kind === kind) return [];
+    const end = lines.findIndex((line, index) => index > at && line.kind !== kind);
+    const items = lines.slice(at, end < 0 ? undefined : end).map(item);
+    return [kind === 'step' ? `<ol>${items.join('')}</ol>` : `<ul>${items.join('')}</ul>`];
+  };
+  return paragraphs.flatMap((lines) => {
+    const shown = lines.map((line) => ({ ...line, text: line.editorText ?? line.text })).filter((line) => line.text !== '');
+    return shown.flatMap(blocksOf);
+  });
 }
 
 export function link(command: string, label: string, args: readonly number[] = []): string {

@@ -2,9 +2,9 @@
 
 import * as vscode from 'vscode';
 import { type FaultKind, faultKinds } from '../../model/kinds/faultKinds.ts';
+import { faultNames } from '../../report/faultSearch.ts';
 import { t } from '../../text/translate.ts';
 import type { Program } from '../program.ts';
-import { faultNames } from './faultPage.ts';
 
 /** Resolves to undefined if the user cancels, and to an empty list for the usual kinds. `memory` keeps the choice for the next time. */
 export async function chooseFaults(program: Program, memory: vscode.Memento): Promise<readonly FaultKind[] | undefined> {

@@ -69,3 +69,9 @@ it.each([
   const { cycle } = createCheckReport(storedTrace(`deadlock/${program}`), null).findings[0]!;
   expect(cycle?.map(({ name, holds, wants }) => [name, holds?.lock, wants?.lock])).toEqual(parties);
 });
+
+it('a note on what is left is also in the Markdown for agents', () => {
+  const report = { ...createCheckReport(replay(testManifest, segments), null), leftNotes: ['No heap snapshot was taken.'] };
+  for (const text of [checkLines(report, style).join('\n'), checkMarkdown(report, ['a.ts'])])
+    expect(text).toMatch(/What is left.*No heap snapshot was taken/s);
+});

@@ -96,7 +96,7 @@ it('a sentence links its time and its lines, and its names are no HTML', () => {
 it('a pass is green only without a doubt', () => {
   const pagesWith = (doubts: readonly ReturnType<typeof translatableText>[]) => {
     const tried = { nodes: [], faults: {}, messages: [], simulatedMs: 1, invariants: [], failOn: [], refused: [], sharedFiles: [], doubts };
-    const report = { kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: false, tried };
+    const report = { kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: false, tried: { ...tried, cutOffAfterMs: null } };
     const run = { schedule: 's', trace: null, other: null, hasFailed: false, sentences: [], doubts };
     return [faultPage({ name: 'a', run }, 'en'), faultPage({ name: 'a', run: null, search: { report } as never }, 'en')];
   };
@@ -115,6 +115,8 @@ it('a canceled search without a failure says what it has tried', () => {
     failOn: ['exit'],
     refused: [],
     sharedFiles: [],
+    doubts: [],
+    cutOffAfterMs: null,
   };
   const report = { kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: true, tried } as unknown as ExplorationReport;
   const page = faultPage({ name: 'a', run: null, search: { report } as never }, 'en');

@@ -14,18 +14,19 @@ import { attempt } from '../../../model/attempt.ts';
 import type { Fault, RunRules } from '../../../model/schedule/faults.ts';
 import type { ReplayReport } from '../../../model/schedule/report.ts';
 import { type ClusterScheduleFile, problemOfFault } from '../../../model/schedule/scheduleFile.ts';
+import { storyLines } from '../../../report/faultSearch.ts';
+import { doubtLines } from '../../../report/reportLines.ts';
 import { formatCount } from '../../../text/format.ts';
 import { translateText } from '../../../text/translate.ts';
 import { exitAfterOutput } from '../../arguments/invariantsOption.ts';
 import type { ParsedOptions } from '../../arguments/options.ts';
 import { UsageError } from '../../arguments/usageError.ts';
 import { exitCodes } from '../../exitCodes.ts';
+import { linesAsText } from '../../output/renderLines.ts';
 import { printable, printableJson } from '../../terminal/printable.ts';
 import { styleFor } from '../../terminal/style.ts';
 import { unlessCanceled } from '../exploreCommand.ts';
 import { readCount, readMs } from '../optionValues.ts';
-import { linesAsText } from '../reportLines.ts';
-import { doubtLines, storyLines } from './searchText.ts';
 import { defaultLimitMs, Session } from './session.ts';
 
 /** @throws UsageError, HostError, NotSimulatedError */

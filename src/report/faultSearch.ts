@@ -1,0 +1,125 @@
+// The report of a search for faults.
+
+import type { FailureKind, FaultKind } from '../model/kinds/faultKinds.ts';
+import type { ExplorationReport, FoundFailure, StorySentence, TriedFaults } from '../model/schedule/report.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
+import { t, translatable, translateCount, translateText } from '../text/translate.ts';
+import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
+import { canceledLine, noFailureLine } from './scheduleSearch.ts';
+
+const maxListed = 12;
+export const faultNames: Readonly<Record<FaultKind, string>> = {
+  delay: translatable('delays'),
+  lose: translatable('lost datagrams'),
+  repeat: translatable('repeated datagrams'),
+  reset: translatable('reset connections'),
+  split: translatable('split messages'),
+  partition: translatable('partitions'),
+  pause: translatable('pauses of nodes'),
+  crash: translatable('crashes'),
+  power: translatable('power cuts'),
+  kill: translatable('killed nodes'),
+};
+const failureNames: Readonly<Record<FailureKind, { readonly found: string; readonly checked: string }>> = {
+  invariant: { found: 'a violated invariant', checked: translatable('Invariants') },
+  error: { found: 'an uncaught error', checked: translatable('uncaught errors') },
+  exit: { found: 'a command that fails', checked: translatable('exit codes') },
+  hang: { found: 'a run that does not finish', checked: translatable('that the program finishes') },
+};
+
+export function faultSearchReport(report: ExplorationReport, tried: TriedFaults): readonly Paragraph[] {
+  const runs = translateCount(report.runs, 'run', 'runs');
+  const duration = formatDuration(report.durationMs * 1e6);
+  const doubts = doubtLines(tried.doubts);
+  if (report.kind === 'failure') return failureParagraphs(report.failure, runs, duration, tried);
+  if (report.runs === 0) return [[canceledLine(duration), ...doubts]];
+  const effort = t('{0} of simulated time in {1}', formatDuration(tried.simulatedMs * 1e6), duration);
+  return [
+    [noFailureLine(report, doubts, runs, effort), ...doubts, ...triedLines(tried)],
+    report.kind === 'noFailure' && report.error !== null
+      ? [
+          { text: t('{0} of them failed, but not again with the same faults:', formatCount(report.unconfirmed)) },
+          { text: report.error, kind: 'error' },
+        ]
+      : [],
+    [...uncheckedLines(tried), ...limitLines(tried), { text: t('A search finds only shallow bugs, and proves nothing.') }],
+  ];
+}
+
+export function storyLines(sentences: readonly StorySentence[]): Paragraph {
+  return sentences.map(({ text, places }, storyIndex) => ({
+    text: translateText(text),
+    kind: 'step',
+    place: places.at(-1) ?? null,
+    namesPlace: true,
+    storyIndex,
+  }));
+}
+
+function failureParagraphs(failure: FoundFailure, runs: string, duration: string, tried: TriedFaults): readonly Paragraph[] {
+  const { kind, faults, sentences, isShrunk } = failure.cluster!;
+  const effort = t('seed {0}, {1}', String(failure.seed), duration);
+  const text = `Found ${failureNames[kind].found} in ${runs} (${effort}).`;
+  const mayHideViolation = kind !== 'invariant' && tried.invariants.length > 0;
+  return [
+    [
+      { text, editorText: t('Found a failure in {0} ({1}).', runs, effort), emphasis: 'bad' },
+      { text: failure.error, kind: 'error' },
+      ...doubtLines(tried.doubts),
+    ],
+    [{ ...storyHeading(faults.length, isShrunk), emphasis: 'heading' }, ...storyLines(sentences)],
+    [
+      ...limitLines(tried),
+      { text: mayHideViolation ? 'To search only for violated invariants, add --fail-on invariant.' : '', editorText: '' },
+    ],
+  ];
+}
+
+function storyHeading(faults: number, isShrunk: boolean): Line {
+  if (faults === 0) return { text: t('It fails without any injected fault:') };
+  if (!isShrunk) return { text: t('The search was canceled before it knew which of these faults are needed:') };
+  const editorText = t('These steps lead to the failure. Each fault is needed to cause it:');
+  return { text: `It needs ${faults === 1 ? 'this fault' : `each of these ${faults} faults`}:`, editorText };
+}
+
+function triedLines({ nodes, messages, notApplied, faults, invariants, failOn }: TriedFaults): Paragraph {
+  const counts = Object.entries(faults).map(([kind, count]) => ({ kind: kind as FaultKind, count: formatCount(count) }));
+  const checked = [...invariants.map((name) => `"${name}"`), ...failOn.map((kind) => t(failureNames[kind].checked))];
+  const lines: Paragraph = [
+    { text: t('Nodes: {0}', listOf(nodes)) },
+    { text: notApplied ? t('Messages that a fault can hit: {0}', listOf(messages)) : t('Messages: {0}', listOf(messages)) },
+    {
+      text: `Faults: ${counts.map(({ kind, count }) => `${kind} ${count}`).join(', ')}`,
+      editorText: t('Faults: {0}', listOf(counts.map(({ kind, count }) => t('{0} ({1})', t(faultNames[kind]), count)))),
+    },
+    { text: t('Checked: {0}', checked.join(', ') || t('nothing')) },
+  ];
+  return lines.map((line) => ({ ...line, kind: 'item' }));
+}
+
+/** What would not have counted as a failure. */
+function uncheckedLines({ invariants, cutOffAfterMs }: TriedFaults): Paragraph {
+  const withoutInvariant = {
+    text: "No invariant was checked. Add one, such as --expect 'at most one role=leader per term'.",
+    editorText: t('No invariant was checked. Choose one when you break the cluster again.'),
+  };
+  const cutOff = translatable('Without faults, the program had not ended after {0} (--duration), so no run had to finish.');
+  return [
+    ...(invariants.length === 0 ? [withoutInvariant] : []),
+    ...(cutOffAfterMs === null ? [] : [{ text: t(cutOff, formatDuration(cutOffAfterMs * 1e6)) }]),
+  ];
+}
+
+/** What the simulation could not do. */
+function limitLines({ refused, notApplied = [] }: TriedFaults): Paragraph {
+  return [
+    ...(refused.length === 0 ? [] : [{ text: t('No node listens at {0}, so connections to there were refused.', listOf(refused)) }]),
+    ...(notApplied.length === 0 ? [] : [{ text: t('These faults could not apply:') }]),
+    ...notApplied.map((text): Line => ({ text, kind: 'item' })),
+  ];
+}
+
+function listOf(names: readonly string[]): string {
+  const listed = names.slice(0, maxListed).join(', ') || t('none');
+  return names.length > maxListed ? t('{0} and {1} more', listed, formatCount(names.length - maxListed)) : listed;
+}

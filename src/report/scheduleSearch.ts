@@ -1,0 +1,83 @@
+// The report of a search for a failing schedule.
+
+import type { DecidingEvent, ExplorationReport, FailureExplanation } from '../model/schedule/report.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
+import { t, translateCount, translateText } from '../text/translate.ts';
+import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
+
+export function scheduleSearchReport(report: ExplorationReport): readonly Paragraph[] {
+  const schedules = translateCount(report.runs, 'schedule', 'schedules');
+  const duration = formatDuration(report.durationMs * 1e6);
+  const doubts = doubtLines(report.doubts);
+  switch (report.kind) {
+    case 'failure': {
+      const { seed, error, story } = report.failure;
+      const canceled = report.isCanceled && story.order === null ? ` ${t('Canceled before its cause was found.')}` : '';
+      const text = t('Found a failure in {0} ({1}).', schedules, t('seed {0}, {1}', String(seed), duration)) + canceled;
+      return [[{ text, emphasis: 'bad' }, { text: error, kind: 'error' }, ...doubts], orderLines(story), delayLines(story)];
+    }
+    case 'alwaysFails': {
+      const text = t('It failed every time, in {0} ({1}).', schedules, duration);
+      const reason = report.isCanceled ? [] : [unscheduledLine(report.passesUnscheduled)];
+      return [[{ text, emphasis: 'bad' }, { text: report.error, kind: 'error' }, ...doubts], reason];
+    }
+    case 'noFailure': {
+      if (report.runs === 0) return [[canceledLine(duration, ' If it hangs, set a --timeout.'), ...doubts]];
+      const effort = `${translateCount(report.orders, 'different order', 'different orders')}, ${duration}`;
+      const unconfirmed = t(
+        '{0} of them failed, but replays of the same orders had other results. The reason is unknown. Look for a shared port, another process or node:crypto.',
+        formatCount(report.unconfirmed),
+      );
+      return [
+        [noFailureLine(report, doubts, schedules, effort), ...doubts],
+        report.error === null
+          ? [{ text: '', editorText: t('An order that was not tried can still fail.') }]
+          : [{ text: unconfirmed }, { text: report.error, kind: 'error' }],
+      ];
+    }
+  }
+}
+
+export function canceledLine(duration: string, commandLineAdvice = ''): Line {
+  const editorText = t('Canceled during the first run ({0}).', duration);
+  return { text: editorText + commandLineAdvice, editorText };
+}
+
+/** It is shown as a success only if the search was complete, no run has failed and nothing is in doubt. */
+export function noFailureLine(report: ExplorationReport, doubts: Paragraph, runs: string, effort: string): Line {
+  const canceled = report.isCanceled ? `${t('The search was canceled.')} ` : '';
+  if (report.kind === 'noFailure' && report.unconfirmed > 0)
+    return { text: canceled + t('No repeatable failure in {0} ({1}).', runs, effort), emphasis: 'bad' };
+  const isClear = !report.isCanceled && doubts.length === 0;
+  return { text: canceled + t('No failure in {0} ({1}).', runs, effort), emphasis: isClear ? 'good' : 'heading' };
+}
+
+function unscheduledLine(passes: boolean): Line {
+  if (passes)
+    return {
+      text: t(
+        'It passes without the scheduler, in one run. The reason is unknown. One difference is that computing takes no time under the scheduler.',
+      ),
+    };
+  const editorText = t('It also fails without the scheduler. No run has passed, so it is unknown whether the order is the reason.');
+  return { text: `${editorText} If it needs Git or its own folder, use --in-place.`, editorText };
+}
+
+/** `storyIndex` of a line is an index in this list. */
+export function eventsOf({ order, delays }: FailureExplanation): readonly DecidingEvent[] {
+  return [...(order ?? []), ...delays];
+}
+
+function orderLines({ sentence, order }: FailureExplanation): Paragraph {
+  if (order === null) return [{ text: translateText(sentence), emphasis: 'heading' }];
+  const steps = order.map(({ text, place }, storyIndex): Line => {
+    const label = storyIndex === 0 ? 'First:' : 'Second:';
+    return { text: place === null ? '' : label, editorText: translateText(text), kind: 'step', place, storyIndex };
+  });
+  return [{ text: translateText(sentence), editorText: t('It fails in this order:'), emphasis: 'heading' }, ...steps];
+}
+
+function delayLines({ order, delays }: FailureExplanation): Paragraph {
+  const items = delays.map(({ text }, at): Line => ({ text: translateText(text), kind: 'item', storyIndex: (order?.length ?? 0) + at }));
+  return items.length === 0 ? [] : [{ text: t('This is enough to cause that:') }, ...items];
+}

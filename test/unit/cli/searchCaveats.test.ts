@@ -1,0 +1,82 @@
+// Whatever limits the result of a search is named in the terminal, in the editor's page and in the answer for agents.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { explorationMarkdown, explorationText } from '../../../src/cli/explore/explorationText.ts';
+import { colorsFor } from '../../../src/cli/terminal/colors.ts';
+import { resultPage } from '../../../src/extension/explore/resultPage.ts';
+import { faultPage } from '../../../src/extension/faults/faultPage.ts';
+import type { ExplorationReport, TriedFaults } from '../../../src/model/schedule/report.ts';
+import { translatableText } from '../../../src/model/texts/translatableText.ts';
+
+const stored = (name: string) => JSON.parse(readFileSync(join(import.meta.dirname, '../../fixtures/editor', name, 'report.json'), 'utf8'));
+const [race, fixedRace, takeover] = ['race', 'fixedRace', 'takeover'].map(stored);
+const style = { colors: colorsFor({ isTTY: false } as never, {}), width: Number.POSITIVE_INFINITY, showPath: String };
+const doubts = [translatableText('The leader was always null.')];
+const unconfirmed = { kind: 'noFailure', unconfirmed: 2, error: 'EADDRINUSE' };
+const limited: TriedFaults = {
+  ...takeover.tried,
+  doubts,
+  invariants: [],
+  refused: ['127.0.0.1:5432'],
+  notApplied: ['crash (a node needs a process of its own for that)'],
+  cutOffAfterMs: 30_000,
+};
+const limits = ['always null', 'No node listens at 127.0.0.1:5432', 'could not apply', 'a node needs a process of its own'];
+
+function pageOf(report: ExplorationReport): string {
+  if (report.tried === undefined) return resultPage('a', report, 'en');
+  const run = report.kind === 'failure' ? { ...report.failure.cluster, hasFailed: true, trace: null, doubts: report.tried.doubts } : null;
+  return faultPage({ name: 'a', search: { report }, run } as never, 'en');
+}
+
+it.each([
+  [
+    'faults without a failure',
+    { ...fixedRace, ...unconfirmed, isCanceled: true, tried: limited },
+    [
+      ...limits,
+      'canceled',
+      'that a fault can hit',
+      '2 of them failed',
+      'EADDRINUSE',
+      'No invariant',
+      'not ended after 30',
+      'proves nothing',
+    ],
+  ],
+  [
+    'faults with a failure',
+    { ...takeover, failure: { ...takeover.failure, cluster: { ...takeover.failure.cluster, isShrunk: false } }, tried: limited },
+    [...limits, 'which of these faults'],
+  ],
+  [
+    'faults that ends in its first run',
+    { ...fixedRace, runs: 0, isCanceled: true, tried: limited },
+    ['during the first run', 'always null'],
+  ],
+  [
+    'schedules without a failure',
+    { ...fixedRace, ...unconfirmed, isCanceled: true, doubts },
+    ['canceled', 'always null', '2 of them failed'],
+  ],
+  [
+    'schedules with a failure',
+    { ...race, failure: { ...race.failure, story: { ...race.failure.story, order: null } }, isCanceled: true, doubts },
+    ['before its cause was found', 'always null'],
+  ],
+  [
+    'schedules in which all fail',
+    { ...fixedRace, kind: 'alwaysFails', error: 'broken', output: '', passesUnscheduled: false, doubts },
+    ['also fails without the scheduler', 'always null'],
+  ],
+  ['schedules that ends in its first run', { ...fixedRace, runs: 0, isCanceled: true, doubts }, ['during the first run', 'always null']],
+])('a search of %s has the same caveats for the terminal, the editor and agents', (_name, report, caveats) => {
+  const missingFrom = (text: string) => caveats.filter((caveat) => !text.includes(caveat));
+  expect({
+    terminal: missingFrom(explorationText(report, style)),
+    editor: missingFrom(pageOf(report)),
+    agents: missingFrom(explorationMarkdown(report)),
+  }).toEqual({ terminal: [], editor: [], agents: [] });
+});
