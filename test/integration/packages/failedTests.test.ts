@@ -4,10 +4,11 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { checkJudgement, errorsOf, judgedRunners, recordProject } from '../../support/runners/checkJudgement.ts';
 import { ensureRunners } from '../../support/runners/packages.ts';
+import { allOptions } from '../../support/runners/setups.ts';
 import { onlyThorough } from '../../support/thorough.ts';
 
 it.each(['Mocha', 'AVA', 'tap'] as const)('%s: a failed test and hook come before what a passing test provokes', (name) =>
-  checkJudgement(judgedRunners[name], ensureRunners('current')),
+  checkJudgement(judgedRunners[name], ensureRunners('current'), name === 'AVA' || name === 'tap' ? allOptions : []),
 );
 
 describe.each([['30', 'current'] as const, ...onlyThorough(['29', 'previous'])])('Jest %s', (_version, packages) => {

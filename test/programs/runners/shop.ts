@@ -14,3 +14,14 @@ export async function loadItem(name: string): Promise<Item> {
 export async function waitForStock(): Promise<void> {
   await new Promise(() => {});
 }
+
+/** For `--instances` and `--state`. */
+class Basket {
+  price = 0;
+
+  add(price: number): void {
+    this.price += price;
+  }
+}
+
+new Basket().add(3);

@@ -9,7 +9,7 @@ import type { Trace } from '../../../src/model/trace/trace.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { record } from '../../e2e/support/record.ts';
 import { makeFolder, programs } from '../../e2e/support/runs.ts';
-import { env, outcomesOf } from './checkRunner.ts';
+import { assertProbed, env, outcomesOf } from './checkRunner.ts';
 
 interface JudgedRunner {
   /** Arguments of `node`. */
@@ -52,13 +52,19 @@ export const judgedRunners = {
   },
 } as const satisfies Readonly<Record<string, JudgedRunner>>;
 
-/** `packages`: the folder whose node_modules contains the runner. @throws AssertionError */
-export async function checkJudgement({ args, header, hook }: JudgedRunner, packages: string): Promise<void> {
-  const trace = await recordProject(args, packages, {
+/** `packages`: the folder whose node_modules contains the runner. `options`: of `run`. @throws AssertionError */
+export async function checkJudgement(
+  { args, header, hook }: JudgedRunner,
+  packages: string,
+  options: readonly string[] = [],
+): Promise<void> {
+  const files = {
     [file]: readFileSync(join(programs, 'runners/judged.mjs'), 'utf8').replace(/.*/, header),
-    'limit.mjs': 'export const limit = 17;',
+    'limit.mjs': 'class Basket { fill() { this.price = 17; return this.price; } } export const limit = new Basket().fill();',
     'crash.cjs': "throw new Error('on purpose');",
-  });
+  };
+  const trace = await recordProject(args, packages, files, options);
+  if (options.length > 0) assertProbed(trace, file);
   assert.deepEqual(outcomesOf(trace), ['counts: failed', 'expects a crash: succeeded']);
   const [ofTest, ofHook, ...others] = errorsOf(trace);
   assert.equal(ofHook, `error ${file}:16 ${hook} failed: the database is gone`);
@@ -67,12 +73,17 @@ export async function checkJudgement({ args, header, hook }: JudgedRunner, packa
   assert.deepEqual(trace.header.gaps, []);
 }
 
-/** `args`: of `node`. */
-export async function recordProject(args: readonly string[], packages: string, files: Readonly<Record<string, string>>): Promise<Trace> {
+/** `args`: of `node`. `options`: of `run`. */
+export async function recordProject(
+  args: readonly string[],
+  packages: string,
+  files: Readonly<Record<string, string>>,
+  options: readonly string[] = [],
+): Promise<Trace> {
   const cwd = makeFolder();
   symlinkSync(join(packages, 'node_modules'), join(cwd, 'node_modules'), 'junction');
   for (const [name, text] of Object.entries({ 'package.json': '{}', ...files })) writeFileSync(join(cwd, name), text);
-  const recorded = await record(['--', process.execPath, ...args], { node: process.execPath, cwd, env });
+  const recorded = await record([...options, '--', process.execPath, ...args], { node: process.execPath, cwd, env });
   const { trace } = loadTrace(recorded.trace);
   for (const folder of [cwd, dirname(recorded.trace)]) rmSync(folder, { recursive: true });
   return trace;

@@ -7,6 +7,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { testsOf } from '../../../src/analysis/activities/tests.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { threadName } from '../../../src/analysis/threadNames.ts';
+import { valueLogOf } from '../../../src/analysis/values/valueLog.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { type SourceLocation, sourceLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
@@ -16,19 +17,24 @@ import type { Setup } from './setups.ts';
 
 const writtenFiles = ['features.test.ts', '__snapshots__/features.test.ts.snap', 'coverage/coverage-final.json'];
 const shopTests = ['shop › fails: failed', 'shop › hangs: failed', 'shop › loads: succeeded'];
-const featureTests = ['fakes a year', 'overlaps a', 'overlaps b', 'writes snapshots'].map((name) => `${name}: succeeded`);
+const featureTests = ['fakes a year', 'keeps the text of a function', 'overlaps a', 'overlaps b', 'writes snapshots'].map(
+  (name) => `${name}: succeeded`,
+);
 /** Without the variables of the runner that runs this code. */
 export const env = { PATH: process.env.PATH, HOME: process.env.HOME, XDG_CACHE_HOME: process.env.XDG_CACHE_HOME, NO_COLOR: '1' };
 /** These depend on which other timers exist, including that of the tracer: see docs/reference/differences.md. */
 const timerFrame = /\b(?:runNextTicks|listOnTimeout|processTimers) \(?node:internal/;
 /** On a slow machine, Vitest prints advice below the duration. */
 const speedHints = /^ +Duration .*(?:\n(?: .*)?$)*/m;
+/** The call in the header does not start its line, so `node --test` reports another column: see docs/reference/differences.md. */
+const columnInHeader = /(?<=^test at shop\.test\.ts:1):\d+$/;
 const dayNs = 24 * 3600e9;
 
 /** `packages`: the folder whose node_modules contains the runner. @throws AssertionError */
 export async function checkRunner(setup: Setup, packages: string, node: string = process.execPath): Promise<void> {
   const trace = await compareRuns(setup, packages, node);
   assert.deepEqual(outcomesOf(trace), [...shopTests, ...(setup.hasFeatures ? featureTests : [])].sort());
+  if (setup.options !== undefined) assertProbed(trace, 'shop.ts');
   const workers = testsOf(trace)
     .map((test) => trace.spans.thread[test])
     .filter((thread) => thread > 0);
@@ -64,8 +70,10 @@ async function compareRuns(setup: Setup, packages: string, node: string): Promis
   createProject(cwd, setup, packages);
   const plain = resultsOf(await run(node, setup.args, { cwd, env }), cwd);
   createProject(cwd, setup, packages);
-  const traced = await runTraced(['--', node, ...setup.args], { node, cwd, env });
-  assert.deepEqual(resultsOf(traced, cwd), plain);
+  const traced = await runTraced([...(setup.options ?? []), '--', node, ...setup.args], { node, cwd, env });
+  const comparable = (results: typeof plain): typeof plain =>
+    setup.options === undefined ? results : { ...results, lines: results.lines.map((line) => line.replace(columnInHeader, '')) };
+  assert.deepEqual(comparable(resultsOf(traced, cwd)), comparable(plain));
   assert.match(plain.lines.join('\n'), /no such item/);
   const { trace } = loadTrace(traced.trace);
   for (const folder of [cwd, dirname(traced.trace)]) rmSync(folder, { recursive: true });
@@ -98,6 +106,14 @@ function resultsOf({ stdout, stderr, code }: Ending, folder: string): { code: nu
       .sort(),
     files: files.map((file) => readFileSync(file, 'utf8')),
   };
+}
+
+/** A run whose options have recorded nothing would not show that their probes are harmless. */
+export function assertProbed(trace: Trace, name: string): void {
+  const log = valueLogOf(trace);
+  const hasValues = log?.recorded.spots.some(({ file }, spot) => file.endsWith(name) && log.rowsOfSpot(spot).length > 0);
+  assert.ok(hasValues, `no value of ${name} was recorded`);
+  assert.doesNotMatch(trace.header.gaps.join('\n'), /matched nothing/);
 }
 
 export function outcomesOf(trace: Trace): readonly string[] {

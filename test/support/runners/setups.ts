@@ -9,7 +9,12 @@ export interface Setup {
   readonly manifest: object;
   /** Whether the runner can run features.test.ts. */
   readonly hasFeatures: boolean;
+  /** Options of `run`. */
+  readonly options?: readonly string[];
 }
+
+/** All options that add probes. */
+export const allOptions: readonly string[] = ['--variables', '--record-arguments', '--state', 'price', '--instances', 'Basket'];
 
 const withTimeout = (call: string): string => `const withTimeout = (name: string, body: () => Promise<void>) => ${call};`;
 
