@@ -1,6 +1,6 @@
 // Programs that can only partly be traced, for example with coverage: they behave the same when traced, and the trace lists its gaps.
 
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { expectUnchanged, runBoth } from './support/runBoth.ts';
@@ -41,6 +41,9 @@ describe.each(nodes)('partly traced programs under Node $version', ({ path }) =>
     expectUnchanged(await runBoth(path, ['--no-warnings', 'gaps/inspectorCoverage.cjs', 'require'])));
 
   it('the trace reports that nodeOptions in a configuration file had no effect', async () => {
+    // Node.js ignores the file if the variable is set.
+    vi.stubEnv('NODE_OPTIONS', undefined);
+    onTestFinished(() => void vi.unstubAllEnvs());
     const pair = await runBoth(path, ['--experimental-config-file=gaps/node.config.json', 'gaps/options.cjs']);
     expectUnchanged(pair);
     const lines = exportLines(pair.traced.trace);

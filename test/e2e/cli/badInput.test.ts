@@ -1,3 +1,5 @@
+// `info` and `export` with missing, damaged or foreign files, and invalid command lines.
+
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';

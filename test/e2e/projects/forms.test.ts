@@ -1,3 +1,5 @@
+// `run app.ts` on each form of project, compared with the project's own tool.
+
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../../support/nodes.ts';
 import { byEffort } from '../../support/thorough.ts';

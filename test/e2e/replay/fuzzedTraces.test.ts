@@ -1,3 +1,5 @@
+// Random and damaged traces. `npm run soak -- fuzz` reads many more of them.
+
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { fuzzedTrace } from '../../support/fuzz/fuzzedTrace.ts';

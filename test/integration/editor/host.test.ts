@@ -1,3 +1,5 @@
+// The tests of test/support/hostTests in the real editor. `npm test` runs them in the stand-in, so both must behave alike.
+
 import { expect, it } from 'vitest';
 import { bundleHostTests, settingsOfHost } from '../../support/hostTests/bundleHostTests.ts';
 import { hostTests } from '../../support/hostTests/hostTests.ts';

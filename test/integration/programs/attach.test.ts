@@ -1,3 +1,5 @@
+// Attaching to a process whose inspector opens on an address that the command line cannot see.
+
 import { it } from 'vitest';
 import { expectRefusal, startProgram } from '../../e2e/support/attachedProgram.ts';
 

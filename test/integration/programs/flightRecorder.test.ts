@@ -1,3 +1,5 @@
+// The flight recorder in unusual states: after a pause, without file descriptors, and without the addon.
+
 import { expect, it } from 'vitest';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { expireStart, files, register, request, savedOn, startRegistered } from '../../e2e/support/flightServer.ts';
