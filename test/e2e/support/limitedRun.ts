@@ -10,7 +10,7 @@ import { exportLinesOf, type Line, makeFolder } from './runs.ts';
  * The main thread and a worker exchange messages and call async functions. One burst exceeds the rate limit however slow messages are.
  * The arguments are the numbers of slow and of fast rounds. The slow ones make the run outlast a time limit on any machine.
  */
-export const program = `
+const program = `
 import { Worker, isMainThread, parentPort } from 'node:worker_threads';
 async function think(n) { await null; return n; }
 async function ask(worker, n) {

@@ -12,7 +12,8 @@ function startRecording(environment = {}) {
   const texts = new TextPreviews(secrets, realm);
   return {
     show: (text: string) => texts.of(text, 200, false).slice(1, -1),
-    assign: (name: string, text: string) => texts.ofSecret(text, 200, secrets.namesPassword(name)).slice(1, -1),
+    assign: (name: string, text: string) =>
+      (secrets.describesToken(name) ? texts.ofTokenProperty(text, 200) : texts.of(text, 200, true)).slice(1, -1),
   };
 }
 
@@ -22,10 +23,20 @@ describe('within a text', () => {
     ['DB_PASSWORD=x&MADEUP', 'DB_PASSWORD=***'],
     ['DB_PASSWORD=x&MADEUP=1', 'DB_PASSWORD=***'],
     ['/login?password=MADEUP&page=2&token=MADEUP&sort=up', '/login?password=***&page=2&token=***&sort=up'],
-    ['{"password":"x\\"MADEUP","user":"ada"}', '{"password":***,"user":"ada"}'],
-    ['{"body":"{\\"password\\":\\"x\\\\\\"MADEUP\\"}","id":1}', expect.stringMatching(/^(?!.*MADEUP).*password.*\*\*\*,"id":1}$/)],
-    ["SET password = 'x'' MADEUP' WHERE id = 1", 'SET password = *** WHERE id = 1'],
-    ['password="x"MADEUP next', 'password=*** next'],
+    ['cd x &&PASSWORD=a&MADEUP', 'cd x &&PASSWORD=***'],
+    ['{"password":"MADEUP","user":"ada"}', '{"password":***,"user":"ada"}'],
+    ['{"password":"x\\"MADEUP","user":"ada"}', '{"password":***'],
+    ['{"body":"{\\"password\\":\\"MADEUP\\"}"}', '{"body":"{\\\\"password\\\\":***'],
+    ["SET password = 'MADEUP' WHERE id = 1", 'SET password = *** WHERE id = 1'],
+    ["SET password = 'x'' MADEUP' WHERE id = 1", 'SET password = ***'],
+    ['password="x"y,MADEUP', 'password=***'],
+    ["password='a\\' token='b MADEUP'", 'password=***'],
+    ['password         = MADEUP', 'password         = ***'],
+    ['password: |\n  MADEUP', 'password: ***'],
+    ['"tokens": [\n  "MADEUP"]', '"tokens": ***'],
+    ['user[password]=MADEUP', 'user[password]=***'],
+    ['user%5Bpassword%5D=MADEUP', 'user%5Bpassword%5D=***'],
+    ['<wsse:Password type="text">MADEUP</wsse:Password>', '<wsse:Password type="text">***'],
     ['run --password MADEUP', 'run --password ***'],
     ['postgres://ada:MADEUP@db/shop', 'postgres://***@db/shop'],
     ['user=ada&page=2', 'user=ada&page=2'],
@@ -47,19 +58,20 @@ describe('after a name of a secret has held a text', () => {
     ['password', 'sunshine'],
     ['passwordInput', 'sunshine'],
     ['tokenType', 'x7Kq93mZ'],
-    ['accessToken', 'qWxZpLkRtBnM'],
+    ['accessToken', 'opensesame'],
+    ['token', 'OPENSESAME'],
   ])('%s = %j is masked everywhere', (name, text) => {
     const { show, assign } = startRecording();
     expect([assign(name, text), show(text), show(`got ${text}`)]).toEqual(['***1', '***1', 'got ***']);
   });
 
-  it.each(['number', 'StringLiteral', 'END_TAG'])('tokenType = %j is masked only there', (word) => {
+  it.each(['number', 'JSXOpeningElement', 'LEFT_CURLY_BRACE', 'string-literal'])('tokenType = %j is masked only there', (word) => {
     const { show, assign } = startRecording();
     expect([assign('tokenType', word), show(word), show(`a ${word}`)]).toEqual(['***', word, `a ${word}`]);
   });
 
-  it('a password stays masked after a token has held it too', () => {
+  it('a password stays masked after a tokenType has held it too', () => {
     const { show, assign } = startRecording();
-    expect([assign('password', 'sunshine'), assign('token', 'sunshine'), show('sunshine')]).toEqual(['***1', '***1', '***1']);
+    expect([assign('password', 'sunshine'), assign('tokenType', 'sunshine'), show('sunshine')]).toEqual(['***1', '***1', '***1']);
   });
 });

@@ -82,7 +82,7 @@ export class Previews {
 
   #ofField(key: string, value: unknown, room: number, isInSecret: boolean, depth: number): string {
     const isNamed = this.#secrets.isName(key);
-    if (isNamed && typeof value === 'string') return this.#texts.ofSecret(value, maxInnerText, this.#secrets.namesPassword(key));
+    if (isNamed && typeof value === 'string' && this.#secrets.describesToken(key)) return this.#texts.ofTokenProperty(value, maxInnerText);
     return this.#ofMember(value, room, isNamed || (isInSecret && !this.#isWord(value)), depth);
   }
 

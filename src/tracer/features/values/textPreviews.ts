@@ -48,9 +48,9 @@ export class TextPreviews {
     return preview;
   }
 
-  /** For a text under the name of a secret. Unless it can be a password, a plain word is masked only here, and not wherever else it occurs. */
-  ofSecret(text: string, maxLength: number, mayBePassword: boolean): string {
-    if (mayBePassword || !this.#secrets.isPlainWord(text)) return this.#create(text, maxLength, true);
+  /** For a text under a name such as `tokenType`. A word is masked only here, and not wherever else it occurs. */
+  ofTokenProperty(text: string, maxLength: number): string {
+    if (!this.#secrets.mayBeWord(text)) return this.#create(text, maxLength, true);
     this.isMasked = true;
     this.identity = this.#secrets.distinguish(text);
     return `'${mask}'`;

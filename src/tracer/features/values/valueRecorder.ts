@@ -15,8 +15,8 @@ import { TextPreviews } from './textPreviews.ts';
 /** What each record needs of a spot. All have the same hidden class, unlike the planned ones. */
 interface RunningSpot {
   readonly isSecret: boolean;
-  /** See `SecretValues.namesPassword`. */
-  readonly namesPassword: boolean;
+  /** Its value has a name such as `tokenType`, or is about to get one. */
+  describesToken: boolean;
   /** The members of its object are not shown. */
   readonly isBrief: boolean;
   /** It stores the value of its expression, and no code runs in between. */
@@ -94,8 +94,8 @@ export class ValueRecorder {
       this.#lastPreview = preview;
       this.#lastAt = this.values;
     } else if (typeof value === 'string') {
-      const mayBePassword = spot.namesPassword || spots[spot.namedBy]!.namesSecret;
-      const preview = isSecret ? this.#texts.ofSecret(value, previewLength, mayBePassword) : this.#texts.of(value, previewLength, false);
+      const texts = this.#texts;
+      const preview = spot.describesToken ? texts.ofTokenProperty(value, previewLength) : texts.of(value, previewLength, isSecret);
       this.#write(site, index, id, this.#texts.isMasked ? shapes.masked : shapes.primitive, scope, this.#texts.identity, preview);
     } else {
       const identity = typeof value === 'symbol' ? this.objects.idOfSymbol(value) : 0;
@@ -113,11 +113,23 @@ export class ValueRecorder {
     const spots: RunningSpot[] = [];
     for (let at = 0; at < planned.length; at++) {
       recorder.observe('spot', site, planned[at] as SpotFacts, true);
-      spots[at] = toRunning(planned[at]!, this.#secrets);
+      spots[at] = toRunning(planned[at]!);
+      this.#markTokenProperty(planned, spots, at);
     }
     this.records += planned.length;
     this.#functions[site] = { spots, checkpoints };
     return spots;
+  }
+
+  /** The secret operands before a spot are on their way to its name, and the result of a function has the name of that function. */
+  #markTokenProperty(planned: readonly PlannedSpot[], spots: readonly RunningSpot[], at: number): void {
+    const { isSecret, first, use } = planned[at]!;
+    const secrets = this.#secrets;
+    const namesToken = (name: string = ''): boolean => secrets.describesToken(name);
+    const namesOther = (name: string = ''): boolean => secrets.isName(name) && !namesToken(name);
+    const has = ({ memberKey, key, name }: PlannedSpot, test: typeof namesToken): boolean => test(memberKey) || test(key ?? name);
+    if (!isSecret || !(has(planned[at]!, namesToken) || (use === 'returned' && has(planned[0]!, namesToken)))) return;
+    for (let each = first; each <= at; each++) spots[each]!.describesToken ||= spots[each]!.isSecret && !has(planned[each]!, namesOther);
   }
 
   #write(site: number, spot: number, id: number, shape: number, scope: number, identity: number, preview: string): void {
@@ -136,13 +148,20 @@ export class ValueRecorder {
   }
 }
 
-function toRunning(
-  { role, use, isSecret = false, step = 0, keySpot = 0, methodKey = 0, method, position, memberKey, name = '', key = '' }: PlannedSpot,
-  secrets: SecretValues,
-): RunningSpot {
+function toRunning({
+  role,
+  use,
+  isSecret = false,
+  step = 0,
+  keySpot = 0,
+  methodKey = 0,
+  method,
+  position,
+  memberKey,
+}: PlannedSpot): RunningSpot {
   return {
     isSecret,
-    namesPassword: isSecret && (secrets.namesPassword(name) || secrets.namesPassword(key) || secrets.namesPassword(memberKey ?? '')),
+    describesToken: false,
     isBrief: isBrief({ role, use }),
     copiesLast: memberKey === undefined && (role === 'declaration' || role === 'setVariable' || role === 'setField'),
     isKey: use === 'key' || (use === 'argument' && position === 1),
