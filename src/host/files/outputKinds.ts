@@ -13,12 +13,12 @@ type OutputKind = 'trace' | 'schedule' | 'export';
  * without white space, which a formatter changes.
  */
 const exportStarts: readonly RegExp[] = [
-  /^<!doctypehtml>.*<title>TraceConcurrency/i,
+  /^<!doctypehtml>.*<title>TraceConcurrency<\/title>/i,
   /^\{"type":"trace","version":\d+,/,
   /^(?:<\?xml[^>]*>)?<svgxmlns="[^"]+"width="[^"]+"height="[^"]+"viewBox="[^"]+"role="img"font-family="sans-serif"font-size="[^"]+"><title>/,
   /^sequenceDiagramparticipantn0as/,
   /^\{"resourceSpans":\[.*"scope":\{"name":"trace-concurrency"/,
-  /^\{"traceEvents":\[(?:\{"ph":"M","cat":"__metadata",|\],"displayTimeUnit":"ns","metadata":\{"startTime":)/,
+  /^\{"traceEvents":\[(?:\{"ph":"M","cat":"__metadata","pid":\d+,"tid":|\],"displayTimeUnit":"ns","metadata":\{"startTime":)/,
   // With sorted keys.
   /^\{"displayTimeUnit":"ns","metadata":\{"missing":\[.*\],"startTime":[^,]+\},"traceEvents":/,
   /^\{"creator":"trace-concurrency",/,

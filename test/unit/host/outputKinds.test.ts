@@ -20,6 +20,7 @@ it.each([
   ['trace', 'reserved', '', true],
   ['page', 'page.ejs', '<!doctype html><%= mine %>', false],
   ['page', 'index.html', '<!doctype html><title>Mine</title>', false],
+  ['page', 'notes.html', '<!doctype html><title>Trace Concurrency notes</title>', false],
   ['page', 'run.html', `${outputs.page}old`, true],
   ['page', 'run.ctrace', outputs.trace, false],
   ['diagram', 'app.ts', 'mine', false],
@@ -27,6 +28,7 @@ it.each([
   ['diagram', 'run.ctrace', outputs.trace, false],
   ['diagram', 'design.mmd', 'sequenceDiagram\n  Alice->>Bob: hello', false],
   ['diagram', 'logo.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>', false],
+  ['diagram', 'other.json', '{ "traceEvents": [{ "ph": "M", "cat": "__metadata", "name": "thread_name", "pid": 1 }] }', false],
   ['diagram', 'run.txt', `${outputs.diagram}old`, true],
   ['blank export', '.env', 'KEY=mine', false],
 ])('a %s replaces %s with %j: %s', (kind, name, before, isReplaced) => {
