@@ -15,7 +15,7 @@ export const noStalls: Partial<Thresholds> = { stallNs: neverNs };
 export const withoutAutomaticLooks: Partial<Thresholds> = { lookNs: 0 };
 
 /** Their findings say that something took long, which is true of any program on a slow enough machine. */
-export const timedRules: readonly string[] = ['event-loop-blocked', 'slow-await'];
+const timedRules: readonly string[] = ['event-loop-blocked', 'slow-await'];
 
 export function isTimed(rule: string): boolean {
   return timedRules.includes(rule);

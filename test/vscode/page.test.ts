@@ -90,7 +90,7 @@ it('selects a failed test as the evidence of its finding, and shows its error on
   const [trace] = w.calls('vscode.open')[0];
   const { id } = collectFindings(loadTrace(trace.fsPath).trace).find(({ rule }) => rule === 'test-failed');
   await w.execute('showFinding', String(trace), id);
-  await shown('.headline:visible', 'adds an item');
+  await shown('[data-page=selection] .headline:visible', 'adds an item');
   await shown('.current-finding', 'strictly equal');
   expect((await page.locator('aside.panel').innerText()).match(/strictly equal/g)).toHaveLength(1);
 });

@@ -1,5 +1,6 @@
 // Answers whether the code that this thread has loaded spells a text. Only such a text of a message can be a name; any other is data.
 
+import type { Stats } from 'node:fs';
 import { dirname, isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { attempt } from '../../../../model/attempt.ts';
@@ -10,11 +11,15 @@ import { dataProperty } from '../../../base/properties.ts';
 import { hasRoom, refuse } from '../../../base/refusals.ts';
 import type { Spelling } from './nameTexts.ts';
 import { SourceWords } from './sourceWords.ts';
-import { type AddWords, addUncached } from './wordCache.ts';
 
 /** Further modules, and further bytes of user code or of packages, spell nothing. */
 const maxModules = 50_000;
 const maxBytes = 32e6;
+
+/** Adds the words of a file to `words`. `read` returns its text. */
+export type AddWords = (words: SourceWords, path: string, stats: Stats, read: () => string) => void;
+
+const addUncached: AddWords = (words, _path, _stats, read) => words.add(read());
 
 /** The modules of the user, or those of packages. */
 class Modules {

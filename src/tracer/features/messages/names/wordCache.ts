@@ -2,20 +2,15 @@
 //
 // An entry has a table of hashes twice, with its key between them. Comparing bytes detects damage in much less time than a checksum.
 
-import type { Stats } from 'node:fs';
 import { join } from 'node:path';
 import { attempt } from '../../../../model/attempt.ts';
 import { contentKey } from '../../../../model/contentKey.ts';
 import { readCacheFile, readExactly, writeCacheFile, writeParts } from '../../../loading/cacheFiles.ts';
+import type { AddWords } from './programSource.ts';
 import { SourceWords } from './sourceWords.ts';
 
 /** A smaller module is searched about as fast as an entry is read. With more to search, V8 spends 50 ms on optimizing the search. */
 const minCachedBytes = 4096;
-
-/** Adds the words of a file to `words`. `read` returns its text. */
-export type AddWords = (words: SourceWords, path: string, stats: Stats, read: () => string) => void;
-
-export const addUncached: AddWords = (words, _path, _stats, read) => words.add(read());
 
 /** @param version - identifies the build of the tracer */
 export function addCached(folder: string, version: string): AddWords {
