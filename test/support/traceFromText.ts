@@ -13,10 +13,11 @@
 //   settle(p)       settles p, or the promise of f       react(p) reacted(p)   the reaction that settles p
 //   init(t,Timeout) creates async resource t             before(t) after(t)    a callback of t
 //   cancel(t)       cancels t                            call(then)        user code creates the next promise or resource
+//   all(p,q,r)      p is Promise.all of q and r
 
 import type { RunManifest } from '../../src/model/contract/launch.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
-import { codeOf, markKinds, transports } from '../../src/model/vocabulary.ts';
+import { aggregateModes, codeOf, markKinds, transports } from '../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../src/replay/replay.ts';
 import { segmentOf, site, testManifest } from './recordStream.ts';
@@ -121,6 +122,10 @@ class DrawnThread {
       case 'return':
         records.returnPromise(task, this.#promises.lastIndexOf(awaited));
         return records.exit(timeNs, task);
+      case 'all':
+        for (const member of ['', ...names.slice(1)]) records.promise(member === '' ? 0 : this.#promises.lastIndexOf(member));
+        this.#promises.push(name, ...names.slice(1).map((member) => `${member} in ${name}`));
+        return records.aggregate(codeOf(aggregateModes, 'all'), this.#promises.lastIndexOf(name), names.length - 1);
       case 'unhandled':
         return records.mark(timeNs, codeOf(markKinds, 'unhandledRejection'), 'Error: boom');
       default:

@@ -17,3 +17,16 @@ it('does not say that a promise was created at the call that returned it', () =>
   const [{ related }] = collectFindings(storedTrace('never-settled/libraryChain.cjs'));
   expect(related.map(({ location, message }) => [location.line, translateText(message)])).toEqual([[7, 'The promise was returned here']]);
 });
+
+it('a late listener is a warning if it has missed messages or the only event, or if its loop never ends', () => {
+  const severities = (program: string) =>
+    collectFindings(storedTrace(`late-listener/${program}`)).map(({ location, severity }) => `${location?.line} ${severity}`);
+  expect(severities('listeners.mjs').sort()).toEqual(['15 warning', '21 warning', '38 warning', '50 warning']);
+  expect(severities('example.ts')).toEqual(['8 warning']);
+});
+
+it('a finding at an await leads to the late listener, and one at the listener does not repeat its line', () => {
+  const findings = collectFindings(storedTrace('late-listener/listeners.mjs'));
+  const lines = findings.map(({ location, related }) => [location?.line, related.map((each) => each.location.line)]);
+  expect(Object.fromEntries(lines)).toEqual({ 15: [16], 21: [22], 38: [], 50: [] });
+});

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { explainWait } from '../../../src/cli/tools/explainWait.ts';
+import { explainWait, listOpenWaits } from '../../../src/cli/tools/explainWait.ts';
 import { findConcurrent } from '../../../src/cli/tools/findConcurrent.ts';
 import { parseToolInput } from '../../../src/cli/tools/toolInput.ts';
 import { evidenceId } from '../../../src/interchange/evidenceId.ts';
@@ -56,4 +56,16 @@ it('explains the longest wait of a function by its causes', () => {
 it('follows calls that wait for each other once', () => {
   const trace = traceFromText('A: enter(f) await(f) enter(g) await(g,f) resume(f) await(f,g) exit');
   expect(explainWait(new TraceIndex(trace), 'g')).toMatch(/It depends on:\n- w\d+: f .* for g .*$/);
+});
+
+it('a hanging Promise.all depends on each member that still waits, and then on what those await', () => {
+  const members = 'enter(inner) await(inner) enter(first) await(first,inner) enter(done) exit(done) enter(last) await(last)';
+  const trace = traceFromText(`A: ${members} enter(main) all(p,first,done,last) await(main,p) exit`);
+  const [, blockers] = explainWait(new TraceIndex(trace), 'main').split('It depends on:');
+  expect(blockers.match(/(?<=- w\d+: )\w+/g)).toEqual(['first', 'last', 'inner']);
+});
+
+it('lists one open wait for each line, and no wait that has ended', () => {
+  const trace = traceFromText('A: enter(done) await(done) resume(done) exit(done) enter(f) await(f) enter(f) await(f) enter(g) await(g)');
+  expect(listOpenWaits(new TraceIndex(trace)).match(/(?<=- w\d+: )\w+/g)).toEqual(['f', 'g']);
 });

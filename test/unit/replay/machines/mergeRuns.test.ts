@@ -136,6 +136,16 @@ describe('clocks', () => {
     for (const read of [replay, totalsOf])
       expect(read(testManifest, threads).header.gaps).toEqual([expect.stringMatching(/^3 messages were received before they were sent/)]);
   });
+
+  it('a message points backwards only if it is early by more than the errors of both clocks, which are 100 ns each', () => {
+    const gapsIfEarlyBy = (earlyNs: number) => {
+      const connections = [{ client: 0, server: 1, exchanges: [[second, second - earlyNs, 2 * second, 3 * second] as const] }];
+      const threads = simulateMachines([{ name: 'a' }, { name: 'b' }], connections, 9 * second).flatMap(({ run }) => run.threads);
+      return replay(testManifest, threads).header.gaps;
+    };
+    expect(gapsIfEarlyBy(200)).toEqual([]);
+    expect(gapsIfEarlyBy(201)).toEqual([expect.stringMatching(/^1 message was received before it was sent/)]);
+  });
 });
 
 describe('sockets', () => {
