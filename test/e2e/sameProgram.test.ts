@@ -84,12 +84,3 @@ it.each([
   const ending = await runCliHere(writeFiles({ 'app.mjs': '' }), 'run', ...args);
   expect(ending).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
 });
-
-it('the kind of a token is masked under its own name only, but a token is masked everywhere', async () => {
-  const source = `const kindOf = (text) => text.slice(0, 10);
-function tokenTypeOf(text) { return text.trim(); }
-const tokenType = kindOf('left_paren!'), other = { tokenKind: kindOf('identifier!') }, accessToken = 'opensesame';
-const texts = [tokenType, other.tokenKind, tokenTypeOf('keyword'), accessToken].map((word) => 'a ' + word);`;
-  const { trace } = await record(['--variables', 'app.mjs'], { cwd: writeFiles({ 'app.mjs': source }), node: process.execPath });
-  expect(loadTrace(trace).trace.values!.previews).toContain("['a left_paren', 'a identifier', 'a keyword', 'a ***']");
-});

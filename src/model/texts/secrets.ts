@@ -21,8 +21,9 @@ export function isSecret(name: string): boolean {
 
 /** In code, a `key` is mostly that of a map or a cache, unless its name is in capitals as that of an environment variable is. */
 const harmlessInCode = /(?<!(?:[aA]pi|API|[aA]ccess|[sS]ecret|[pP]rivate|[sS]igning|[eE]ncryption|[mM]aster|[lL]icense)[-_.]?)[kK]ey\d*$/;
-/** In code, other words can follow that of a secret, as in `passwordHash`. */
-const secretWord = /(?:^|[-_.#])(?:password|passwd|passphrase|secret|token|jwt|cookie|credential|api[-_]?key)s?(?:[-_.]|$)/i;
+/** In code, other words can follow that of a secret, as in `passwordHash`. The type or kind of a token is no secret. */
+const secretWord =
+  /(?:^|[-_.#])(?:password|passwd|passphrase|secret|token(?![-_.](?:type|kind))|jwt|cookie|credential|api[-_]?key)s?(?:[-_.]|$)/i;
 
 type ValuePatterns = Readonly<Record<'secretName' | 'secretWord' | 'harmlessInCode' | 'wordStart' | 'token' | 'userAndPassword', RegExp>>;
 

@@ -12,8 +12,7 @@ function startRecording(environment = {}) {
   const texts = new TextPreviews(secrets, realm);
   return {
     show: (text: string) => texts.of(text, 200, false).slice(1, -1),
-    assign: (name: string, text: string) =>
-      (secrets.describesToken(name) ? texts.ofTokenProperty(text, 200) : texts.of(text, 200, true)).slice(1, -1),
+    assign: (name: string, text: string) => texts.of(text, 200, secrets.isName(name)).slice(1, -1),
   };
 }
 
@@ -36,7 +35,10 @@ describe('within a text', () => {
     ['"tokens": [\n  "MADEUP"]', '"tokens": ***'],
     ['user[password]=MADEUP', 'user[password]=***'],
     ['user%5Bpassword%5D=MADEUP', 'user%5Bpassword%5D=***'],
-    ['<wsse:Password type="text">MADEUP</wsse:Password>', '<wsse:Password type="text">***'],
+    ['<wsse:Password type="text">MADEUP</wsse:Password>', '<wsse:Password ***'],
+    ['<server user="ada" password="MADEUP" port="1"/>', '<server user="ada" password=*** port="1"/>'],
+    ['<a href="/reset?token=MADEUP">Reset</a>', '<a href="/reset?token=***'],
+    ['{"url":"/?token=a","password":"b&MADEUP"}', '{"url":"/?token=***'],
     ['run --password MADEUP', 'run --password ***'],
     ['postgres://ada:MADEUP@db/shop', 'postgres://***@db/shop'],
     ['user=ada&page=2', 'user=ada&page=2'],
@@ -57,7 +59,7 @@ describe('after a name of a secret has held a text', () => {
   it.each([
     ['password', 'sunshine'],
     ['passwordInput', 'sunshine'],
-    ['tokenType', 'x7Kq93mZ'],
+    ['tokenValue', 'opensesame'],
     ['accessToken', 'opensesame'],
     ['token', 'OPENSESAME'],
   ])('%s = %j is masked everywhere', (name, text) => {
@@ -65,13 +67,8 @@ describe('after a name of a secret has held a text', () => {
     expect([assign(name, text), show(text), show(`got ${text}`)]).toEqual(['***1', '***1', 'got ***']);
   });
 
-  it.each(['number', 'JSXOpeningElement', 'LEFT_CURLY_BRACE', 'string-literal'])('tokenType = %j is masked only there', (word) => {
+  it.each(['number', 'JSXOpeningElement', 'LEFT_CURLY_BRACE', 'string-literal'])('tokenType = %j is no secret', (word) => {
     const { show, assign } = startRecording();
-    expect([assign('tokenType', word), show(word), show(`a ${word}`)]).toEqual(['***', word, `a ${word}`]);
-  });
-
-  it('a password stays masked after a tokenType has held it too', () => {
-    const { show, assign } = startRecording();
-    expect([assign('password', 'sunshine'), assign('tokenType', 'sunshine'), show('sunshine')]).toEqual(['***1', '***1', '***1']);
+    expect([assign('tokenType', word), assign('TOKEN_KIND', word), show(`a ${word}`)]).toEqual([word, word, `a ${word}`]);
   });
 });

@@ -80,12 +80,6 @@ export class Previews {
     return this.ofObject(value, known, room, isSecret, depth + (known.kind === 'object' && known.name !== '' ? 2 : 1));
   }
 
-  #ofField(key: string, value: unknown, room: number, isInSecret: boolean, depth: number): string {
-    const isNamed = this.#secrets.isName(key);
-    if (isNamed && typeof value === 'string' && this.#secrets.describesToken(key)) return this.#texts.ofTokenProperty(value, maxInnerText);
-    return this.#ofMember(value, room, isNamed || (isInSecret && !this.#isWord(value)), depth);
-  }
-
   #ofArray(array: readonly unknown[], room: number, isSecret: boolean, depth: number): string {
     const { length } = array;
     if (room <= 0 && length > 0) return `Array(${length})`;
@@ -124,7 +118,9 @@ export class Previews {
         const field = getOwnPropertyDescriptor(object, key);
         if (field === undefined || (keys === streamFields && !field.value)) continue;
         const inner = (room - text.length) / (keys.length > 3 ? 2 : 1);
-        const value = hasOwn(field, 'value') ? this.#ofField(key, field.value, inner, isSecret, depth) : '(getter)';
+        const value = hasOwn(field, 'value')
+          ? this.#ofMember(field.value, inner, this.#secrets.isName(key) || (isSecret && !this.#isWord(field.value)), depth)
+          : '(getter)';
         text += `${text && ', '}${this.#ofKey(key)}: ${value}`;
       }
     return text;

@@ -48,14 +48,6 @@ export class TextPreviews {
     return preview;
   }
 
-  /** For a text under a name such as `tokenType`. A word is masked only here, and not wherever else it occurs. */
-  ofTokenProperty(text: string, maxLength: number): string {
-    if (!this.#secrets.mayBeWord(text)) return this.#create(text, maxLength, true);
-    this.isMasked = true;
-    this.identity = this.#secrets.distinguish(text);
-    return `'${mask}'`;
-  }
-
   #create(text: string, maxLength: number, isSecret: boolean): string {
     const { length } = text;
     this.identity = length;

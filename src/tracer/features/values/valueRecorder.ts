@@ -15,8 +15,6 @@ import { TextPreviews } from './textPreviews.ts';
 /** What each record needs of a spot. All have the same hidden class, unlike the planned ones. */
 interface RunningSpot {
   readonly isSecret: boolean;
-  /** Its value has a name such as `tokenType`, or is about to get one. */
-  describesToken: boolean;
   /** The members of its object are not shown. */
   readonly isBrief: boolean;
   /** It stores the value of its expression, and no code runs in between. */
@@ -94,8 +92,7 @@ export class ValueRecorder {
       this.#lastPreview = preview;
       this.#lastAt = this.values;
     } else if (typeof value === 'string') {
-      const texts = this.#texts;
-      const preview = spot.describesToken ? texts.ofTokenProperty(value, previewLength) : texts.of(value, previewLength, isSecret);
+      const preview = this.#texts.of(value, previewLength, isSecret);
       this.#write(site, index, id, this.#texts.isMasked ? shapes.masked : shapes.primitive, scope, this.#texts.identity, preview);
     } else {
       const identity = typeof value === 'symbol' ? this.objects.idOfSymbol(value) : 0;
@@ -114,22 +111,10 @@ export class ValueRecorder {
     for (let at = 0; at < planned.length; at++) {
       recorder.observe('spot', site, planned[at] as SpotFacts, true);
       spots[at] = toRunning(planned[at]!);
-      this.#markTokenProperty(planned, spots, at);
     }
     this.records += planned.length;
     this.#functions[site] = { spots, checkpoints };
     return spots;
-  }
-
-  /** The secret operands before a spot are on their way to its name, and the result of a function has the name of that function. */
-  #markTokenProperty(planned: readonly PlannedSpot[], spots: readonly RunningSpot[], at: number): void {
-    const { isSecret, first, use } = planned[at]!;
-    const secrets = this.#secrets;
-    const namesToken = (name: string = ''): boolean => secrets.describesToken(name);
-    const namesOther = (name: string = ''): boolean => secrets.isName(name) && !namesToken(name);
-    const has = ({ memberKey, key, name }: PlannedSpot, test: typeof namesToken): boolean => test(memberKey) || test(key ?? name);
-    if (!isSecret || !(has(planned[at]!, namesToken) || (use === 'returned' && has(planned[0]!, namesToken)))) return;
-    for (let each = first; each <= at; each++) spots[each]!.describesToken ||= spots[each]!.isSecret && !has(planned[each]!, namesOther);
   }
 
   #write(site: number, spot: number, id: number, shape: number, scope: number, identity: number, preview: string): void {
@@ -161,7 +146,6 @@ function toRunning({
 }: PlannedSpot): RunningSpot {
   return {
     isSecret,
-    describesToken: false,
     isBrief: isBrief({ role, use }),
     copiesLast: memberKey === undefined && (role === 'declaration' || role === 'setVariable' || role === 'setField'),
     isKey: use === 'key' || (use === 'argument' && position === 1),
