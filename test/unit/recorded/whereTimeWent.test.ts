@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { partsOfCall } from '../../../src/analysis/calls/callParts.ts';
 import { outgoingCallsOf } from '../../../src/analysis/calls/outgoingCalls.ts';
+import { observationsOf } from '../../../src/analysis/observations.ts';
 import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
 import { predictLine } from '../../../src/analysis/path/predictions.ts';
 import { canPredict, savingIfHalved, waitsAtLine } from '../../../src/analysis/path/whatIf.ts';
@@ -103,15 +104,19 @@ server.close();`);
 
 it('a timer that is overdue has waited for the code that ran, also if the event loop has been idle in between', async () => {
   // Each new timer makes Node.js read the time. After the old ones, it schedules the overdue one a millisecond from then.
+  // The loop idles in only some of the rounds.
   const { trace } = await traceOf(`
-function compute(step) { hold(0.5); if (step === 4) performance.mark('holding'); hold(0.5); setTimeout(() => {}, 3_600_000).unref(); }
-await new Promise((resolve) => setTimeout(resolve, 50));
-await new Promise((resolve) => {
-  setTimeout(() => setTimeout(resolve, 1), 1);
-  for (let step = 0; step < 5; step++) setTimeout(compute, 1, step);
-  hold(2);
-});`);
-  expect(stepsAt(trace, 'holding')).toMatchObject([{ what: 'ran' }]);
+function compute(step, round) { hold(0.5); if (step === 4) performance.mark('holding' + round); hold(0.5); setTimeout(() => {}, 3_600_000).unref(); }
+for (let round = 0; round < 8; round++) {
+  await new Promise((resolve) => setTimeout(resolve, 50));
+  await new Promise((resolve) => {
+    setTimeout(() => setTimeout(resolve, 1), 1);
+    for (let step = 0; step < 5; step++) setTimeout(compute, 1, step, round);
+    hold(2);
+  });
+}`);
+  expect(observationsOf(trace, 'timerOverdue')).not.toEqual([]);
+  for (let round = 0; round < 8; round++) expect(stepsAt(trace, `holding${round}`), `round ${round}`).toMatchObject([{ what: 'ran' }]);
 });
 
 it('the end of a connection follows the code that has closed it, not a loop that ran in between', async () => {
