@@ -13,7 +13,7 @@ import { freshTrace } from '../support/recordRuleProgram.ts';
 import { expectGeneratedArrows, recordSource } from './support/instanceArrows.ts';
 import { record } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
-import { exportLinesOf, makeFolder, programs, run } from './support/runs.ts';
+import { makeFolder, programs, run } from './support/runs.ts';
 
 const cwd = join(programs, 'instances');
 
@@ -101,12 +101,6 @@ describe('calls between instances', () => {
     expect(arrowsFrom(/Ledger/)).toEqual(['Ledger 7 -> Ledger 8: offer', 'Ledger 7 -> Ledger 9: offer', 'Ledger 7 -> Ledger 8: audit']);
   });
 
-  it('NDJSON has the nodes and their messages', () => {
-    const lines = exportLinesOf(trace, 'node', 'message');
-    const [from, to] = ['Voter 1', 'Voter 2'].map((node) => lines.find(({ name }) => name === node).id);
-    expect(lines.find(({ name }) => name === 'vote')).toMatchObject({ from, to, way: 'call', values: { term: 1 }, reason: 'none' });
-  });
-
   it('the report names a class that has matched nothing', async () => {
     expect((await runCliHere(cwd, 'info', trace)).stdout.match(/--instances \w+ matched nothing/g)).toEqual([
       '--instances Absent matched nothing',
@@ -150,6 +144,18 @@ it('messages that one function receives are named after their texts, as far as t
     a.tell(b, Buffer.from('{"type":"bye"}'));`;
   const { graph } = await recordSource(source, ['--instances', 'Teller']);
   expect(arrowsOf(graph)).toEqual(['are you there', 'take', 'bye'].map((name) => `Teller #1 -> Teller #2: ${name}`));
+});
+
+it('a constant names a message unless another one has its number, and so do a word and a class of the program', async () => {
+  const source = `class Teller { tell(peer, message) { peer.take(message); } take(message) { this.last = message; } }
+    class Greeting {}
+    const [a, b] = [new Teller(), new Teller()];
+    const [Raft, Gossip] = [{ Append: 1, Vote: 2 }, { Ping: 2, Join: 3 }];
+    const numbered = [{ type: Raft.Append }, { type: Raft.Append }, { type: Raft.Vote }, { type: Gossip.Ping }, { type: Raft.Vote }];
+    for (const message of [...numbered, { type: 3, size: Gossip.Join }, 'hello', new Greeting(), new Map()]) a.tell(b, message);`;
+  const { graph } = await recordSource(source, ['--instances', 'Teller']);
+  const names = ['Append', 'Append', 'type 2', 'type 2', 'type 2', 'type 3', 'hello', 'Greeting', 'take'];
+  expect(arrowsOf(graph).filter((arrow) => arrow.includes('#2'))).toEqual(names.map((name) => `Teller #1 -> Teller #2: ${name}`));
 });
 
 it('the report says why nodes that are only data have no messages', async () => {

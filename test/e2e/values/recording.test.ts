@@ -33,6 +33,32 @@ it('masks secrets, and shows the values beside them', async () => {
     expect(stored).toContain(text);
 });
 
+it('shows each kind of object in its own way', async () => {
+  const previews = {
+    'new Proxy({ a: 1 }, {})': 'Proxy',
+    'new Map([[1, 2]])': 'Map(1) { 1 => 2 }',
+    'new Set([3])': 'Set(1) { 3 }',
+    'Object.assign(new WeakSet(), { a: 1 })': 'WeakSet',
+    'Object.assign(Promise.resolve(), { a: 1 })': 'Promise',
+    "new RangeError('far')": "RangeError('far')",
+    'new Date(0)': '1970-01-01T00:00:00.000Z',
+    'new Uint16Array(3)': 'Uint16Array(3)',
+    "new String('ab')": 'String',
+    "await import('node:os')": '{…}',
+    'process.env': '{…}',
+    "Object.assign(new (await import('node:stream')).Writable(), { url: '/a', b: 1 })": "Writable { url: '/a' }",
+    'Object.assign(Object.create(Object.create(class Job {}.prototype)), { a: 1 })': 'Job { a: 1 }',
+    '{ list: [1], inner: { a: 1 }, run() {} }': '{ list: [1], inner: { a: 1 }, run: ƒ run }',
+  };
+  const cwd = makeFolder();
+  const lines = Object.keys(previews).map((source) => `{ const shown = ${source}; }`);
+  writeFileSync(join(cwd, 'kinds.mjs'), lines.join('\n'));
+  const { trace } = await record(['--variables', 'kinds.mjs'], { ...options, cwd });
+  const log = valueLogOf(loadTrace(trace).trace);
+  const rows = Array.from(log.rows.preview, (_, row) => row).filter((row) => log.spotOf(row).name === 'shown');
+  expect(rows.map((row) => log.previewOf(row))).toEqual(Object.values(previews));
+});
+
 it('records only the chosen files, with the lines of their TypeScript source', async () => {
   const cwd = makeFolder();
   const decorated =

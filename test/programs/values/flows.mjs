@@ -133,5 +133,15 @@ function equalByChance() {
   use(box.width); // asks: width
 }
 
-if (isMainThread) for (const run of [sharedByRequests, readTooEarly, outOfOrder, fromWorker, unknownWriters, throughCallbacks, throughPackages, fromNodeHttp, lookAlikes, equalByChance]) await run();
+function symbolsAsKeys() {
+  const [own, twin, box] = [Symbol('tag'), Symbol('tag'), {}];
+  box[own] = 5; // is: own
+  box[Symbol.for('tag')] = 5; // is: registered
+  box[twin] = 5;
+  box[Symbol.for('other')] = 5;
+  use(box[own]); // asks: symbol
+  use(box[Symbol.for('tag')]); // asks: shared
+}
+
+if (isMainThread) for (const run of [sharedByRequests, readTooEarly, outOfOrder, fromWorker, unknownWriters, throughCallbacks, throughPackages, fromNodeHttp, lookAlikes, equalByChance, symbolsAsKeys]) await run();
 else parentPort.once('message', ({ side }) => parentPort.postMessage({ area: side * side })); // is: worker

@@ -1,5 +1,5 @@
-// Reads a value from Redis before a save that nobody has awaited. Takes the port of the server.
-// Its test installs ../services/redis.cjs as this package.
+// Reads a value from Redis before a save that nobody has awaited. Its test installs ../services/redis.cjs as the package.
+process.argv[2] = process.env.REDIS_PORT;
 const redis = require('redis');
 
 async function save(stock) {

@@ -95,6 +95,22 @@ const block = fc.array(statement, { maxLength: 5 }).map((statements) => {
 });
 
 describe('transform, for namespaces', () => {
+  it.each([
+    ['table[a]', "'one'"],
+    ['table?.[a]', "'one'"],
+    ['({ [a]: 2 })[1]', '2'],
+    ['new (class { [a] = 2; })()[1]', '2'],
+    ['({ a }).a', '1'],
+    ['({ b: a }).b', '1'],
+    ['(({ a } = { a: 3 }), N.a)', '3'],
+    ['(({ a = 4 } = {}), N.a)', '4'],
+    ['(({ b = a }) => b)({})', '1'],
+    ['(() => { enum E { A = 1, B = table[A].length } return E.B; })()', '3'],
+  ])('finds the exported variable or the enum member in %s', (expression, expected) => {
+    const members = "export let a = 1; const table = ['zero', 'one'];";
+    expect(evaluate(compile(`namespace N { ${members} export const found = ${expression}; }`), 'N.found')).toBe(expected);
+  });
+
   it('property: creates the same objects as esbuild, also for several blocks', () => {
     fc.assert(
       fc.property(block, block, fc.constantFrom('N', 'N.x', 'N.x.y'), (first, second, path) => {
