@@ -84,13 +84,22 @@ it('opens the source line at a double-click on a wait', async () => {
   await expect.poll(w.cursor).toMatch(/^wrong\.ts:1[01]$/);
 });
 
-it('selects a failed test as the evidence of its finding, and shows its error once', async () => {
-  const w = openWindow({ onPage });
+it('selects a failed test before the page knows its finding, and then shows its error once', async () => {
+  const story = Promise.withResolvers();
+  const w = openWindow({
+    onPage(webview) {
+      const { send } = webview;
+      webview.send = (sent) => (sent.message?.method === 'runStory' ? story.promise.then(() => send(sent)) : send(sent));
+      onPage(webview);
+    },
+  });
   await open(w, globSync(join(root, 'test/fixtures/rules/test-failed/example.*.ctrace'))[0]);
   const [trace] = w.calls('vscode.open')[0];
   const { id } = collectFindings(loadTrace(trace.fsPath).trace).find(({ rule }) => rule === 'test-failed');
   await w.execute('showFinding', String(trace), id);
   await shown('[data-page=selection] .headline:visible', 'adds an item');
+  await selection('What led to its end?');
+  story.resolve();
   await shown('.current-finding', 'strictly equal');
   expect((await page.locator('aside.panel').innerText()).match(/strictly equal/g)).toHaveLength(1);
 });

@@ -9,7 +9,7 @@ import { debugButton } from '../panels/selection/debugRecording.ts';
 import { selectionPage } from '../panels/selection/selectionPage.ts';
 import { screenReaderText } from '../panels/selection/selectionText.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
-import { withoutShownFinding } from '../state/currentFinding.ts';
+import { hasFindingArrived, withoutShownFinding } from '../state/currentFinding.ts';
 import type { CurrentTrace } from './currentTrace.ts';
 import type { LiveMode } from './live/liveMode.ts';
 import type { ViewPanels } from './viewPanels.ts';
@@ -34,7 +34,8 @@ export function showSelectionDetails(
   };
   store.subscribe((now, before) => {
     const { detail, causes, pair, reference } = now;
-    if (detail === before.detail && causes === before.causes && reference === before.reference) return;
+    const isSame = detail === before.detail && causes === before.causes && reference === before.reference;
+    if (isSame && !hasFindingArrived(now, before)) return;
     afterPress(side.pages.selection, () =>
       replacePage(
         side,
