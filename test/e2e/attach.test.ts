@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { listeningPorts } from '../../src/host/attach/listeningPorts.ts';
 import { listOpenFiles } from '../../src/host/attach/nodeProcess.ts';
+import { readStat } from '../../src/host/system/processes.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { makeFolder, type Running, start, startCli } from '../unit/cli/commandLine.ts';
@@ -87,6 +88,16 @@ describe('attach', () => {
     expect(listeningPorts(program.child.pid!).own).toEqual([]);
     writeFileSync(join(folder, 'continue'), '');
     expect(await ask(program)).toBe('undefined undefined');
+  });
+
+  it('does not signal a suspended process', async () => {
+    const program = await startProgram();
+    program.child.kill('SIGSTOP');
+    onTestFinished(() => void program.child.kill('SIGCONT'));
+    await expect.poll(() => readStat(program.child.pid!)?.[0]).toBe('T');
+    await expectRefusal(program, 'it is suspended');
+    program.child.kill('SIGCONT');
+    expect(await ask(program)).toContain('inspector false');
   });
 
   it('does not use the inspector port if another process has it', async () => {

@@ -6,7 +6,6 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { Writable } from 'node:stream';
 import { vi } from 'vitest';
-import { programSignals } from '../../../src/host/launch/signals.ts';
 import { commandLine, type ProcessResult } from '../../unit/cli/commandLine.ts';
 
 const built = dirname(commandLine);
@@ -27,7 +26,7 @@ interface Place {
  */
 export async function runCliHere(place: string | Place, ...args: readonly string[]): Promise<ProcessResult> {
   const { cwd, env = process.env, dist = built } = typeof place === 'string' ? { cwd: place } : place;
-  const before = { cwd: process.cwd(), env: process.env, listeners: programSignals.map((name) => process.listeners(name)) };
+  const before = { cwd: process.cwd(), env: process.env, listeners: signalListeners() };
   const [own, program] = [captureOwnOutput(), captureProgram()];
   process.chdir(cwd);
   process.env = env;
@@ -38,14 +37,17 @@ export async function runCliHere(place: string | Place, ...args: readonly string
     return { stdout: stdout + own.stdout, stderr: stderr + own.stderr, code, signal: program.signal };
   } finally {
     for (const spy of [...own.spies, ...program.spies]) spy.mockRestore();
-    for (const [at, name] of programSignals.entries()) {
-      process.removeAllListeners(name);
-      for (const listener of before.listeners[at]) process.on(name, listener);
-    }
+    for (const [name, listener] of signalListeners()) process.off(name, listener);
+    for (const [name, listener] of before.listeners) process.on(name, listener);
     process.off('exit', saveNoCode).chdir(before.cwd);
     process.env = before.env;
     process.exitCode = undefined;
   }
+}
+
+function signalListeners() {
+  const names = process.eventNames().filter((name) => String(name).startsWith('SIG'));
+  return names.flatMap((name) => process.rawListeners(name).map((listener) => [name, listener]));
 }
 
 function captureOwnOutput() {
