@@ -81,9 +81,10 @@ async function whenIdle(until: AbortSignal, idle: () => void): Promise<void> {
     await once(echo, 'message');
     await timerPromises.setImmediate();
     const resources = process.getActiveResourcesInfo().join();
-    if (/FSReq|GetAddrInfo/.test(resources)) await realSleep(1);
+    // Requests to the thread pool have names such as FSReqPromise, CloseReq and GetAddrInfoReqWrap.
+    if (resources.includes('Req')) await realSleep(1);
     const state = `${resources} ${sockets.map(({ bytesRead }) => bytesRead)}`;
-    quietTrips = state !== before || /FSReq|GetAddrInfo|Connect|Immediate/.test(resources) ? 0 : quietTrips + 1;
+    quietTrips = state !== before || /Req|Connect|Immediate/.test(resources) ? 0 : quietTrips + 1;
     before = state;
     if (quietTrips < 4 || until.aborted) continue;
     quietTrips = 0;
