@@ -38,6 +38,8 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
   const queue = createSerialQueue();
   let state: LiveState = { live: true, paused: false, change: first };
   const shown = { generation: first.generation };
+  /** If the update to this generation fails, the next one waits for a newer generation. A closed source would fail without end. */
+  let tried = first.generation;
   let isUpdating = false;
 
   const setState = (change: Partial<LiveState>): void => {
@@ -47,7 +49,8 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
   };
 
   function updateIfNewer(): void {
-    if (isUpdating || state.paused || state.change.generation <= shown.generation) return;
+    if (isUpdating || state.paused || state.change.generation <= Math.max(shown.generation, tried)) return;
+    tried = state.change.generation;
     isUpdating = true;
     queue
       .enqueue(() => updateToNewest(live, shown, dependencies))
