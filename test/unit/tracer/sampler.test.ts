@@ -5,11 +5,13 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
+import { attempt } from '../../../src/model/attempt.ts';
 import { noLimits } from '../../../src/model/contract/launch.ts';
 import { tickNs } from '../../../src/model/contract/levels.ts';
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import { Clock } from '../../../src/tracer/base/clock.ts';
 import { AwaitedCalls } from '../../../src/tracer/features/watch/awaitedCalls.ts';
+import { RecentSteps } from '../../../src/tracer/features/watch/recentSteps.ts';
 import { Sampler } from '../../../src/tracer/features/watch/sampler.ts';
 import * as stepKinds from '../../../src/tracer/features/watch/stepKinds.ts';
 import { Turns } from '../../../src/tracer/features/watch/turns.ts';
@@ -191,4 +193,34 @@ it('lets calls start while the stack is too full to write their steps, and write
   expect(begin).toHaveBeenCalled();
   begin.mockRestore();
   expect(recorded().size).toBe(2000);
+});
+
+const stepMethods = Object.entries(Object.getOwnPropertyDescriptors(RecentSteps.prototype)).flatMap(([name, { value }]) =>
+  typeof value === 'function' && name !== 'constructor' ? [name] : [],
+);
+
+function expectNextCallToKeepItsId({ pass, turn, call, finish, recorded }: ReturnType<typeof startThread>): void {
+  const task = call();
+  pass(1e9);
+  turn();
+  finish(task);
+  const names = [...recorded()].map(([id, records]) => [id, ...records.map(([name]) => name)]);
+  expect(names.at(-1)).toEqual([task, 'enter', 'suspend', 'resume', 'exit']);
+}
+
+it.each(stepMethods)('a stack overflow in "%s", while a call starts, does not shift the ids of later calls', (name) => {
+  const thread = startThread();
+  const spy = vi.spyOn(RecentSteps.prototype, name as 'add').mockImplementation(() => {
+    throw new RangeError();
+  });
+  attempt(() => thread.sampler.enter(1));
+  spy.mockRestore();
+  expectNextCallToKeepItsId(thread);
+});
+
+it('nor does an overflow in the last "enter" record of a closer look, which has used up an id', () => {
+  const thread = startThread();
+  thread.recorder.begin().at(thread.recorder.clock).enterNow(1);
+  thread.sampler.start();
+  expectNextCallToKeepItsId(thread);
 });

@@ -73,9 +73,9 @@ export class RecentSteps {
     this.end = at + stride;
   }
 
-  /** For the last step. */
+  /** For the next step. */
   setActivity(id: number): void {
-    this.#steps[this.end - stride + activityAt] = id;
+    this.#steps[this.end + activityAt] = id;
   }
 
   /** O(1) for each step that has been added. */

@@ -55,6 +55,8 @@ export class Sampler {
   /** To be called when no async function is running. */
   start(): void {
     this.#writer.start();
+    // A stack overflow in the last `enter` record may have used up an id.
+    this.recorder.lastTask = Math.max(this.recorder.lastTask, this.recorder.writtenTasks);
     this.steps.firstTask = this.recorder.lastTask + 1;
     this.#startTurn();
   }
@@ -73,9 +75,9 @@ export class Sampler {
       this.#startCallback();
     }
     const recorder = this.recorder;
-    const activity = this.activity.idOfCall(callback);
+    this.steps.setActivity(this.activity.idOfCall(callback));
+    // The last call: after a stack overflow between the step and the increment, two steps would have one id.
     this.steps.add(stepKinds.enter | (site << siteShift), recorder.lastTask + 1);
-    this.steps.setActivity(activity);
     return ++recorder.lastTask;
   }
 
