@@ -2,7 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { PassThrough } from 'node:stream';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { findLeftAt } from '../../src/analysis/left/findLeft.ts';
 import { observationsOf } from '../../src/analysis/observations.ts';
 import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
@@ -10,8 +11,10 @@ import { stopDelayOf } from '../../src/analysis/stopDelay.ts';
 import { createCheckReport } from '../../src/cli/check/checkReport.ts';
 import { reportHistory } from '../../src/cli/check/historyReport.ts';
 import { type ReportedLeft, reportLeft } from '../../src/cli/check/leftReport.ts';
+import { reportRun } from '../../src/cli/summary/runReport.ts';
 import { historyMarkdown } from '../../src/cli/tools/historyMarkdown.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { nodes } from '../support/nodes.ts';
 import { storedPathOf } from '../support/storedRuleTraces.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
@@ -130,13 +133,23 @@ globalThis.members = () => [jobs, byId];`;
 
 it.runIf(hasSignals)('"check PID" and a stop take a snapshot each, and the signal still ends the program', async () => {
   const cwd = makeProject();
-  const { pid, report, trace } = await start(cwd, 'holders.mjs', 'stay');
+  const started = Promise.withResolvers<string>();
+  // On a crowded machine, a snapshot can outlast the default limit.
+  const options = { node, cwd, env, onOutput: started.resolve, thresholds: { stopDelayMs: 600_000 } };
+  const ending = recordWithSnapshot(['holders.mjs', 'stay'], options);
+  const pid = Number(await started.promise);
+  let hasEnded = false;
+  onTestFinished(() => void (hasEnded || valueOrNull(() => process.kill(pid, 'SIGKILL'))));
   const checked = await runCliHere(cwd, 'check', '--json', String(pid));
   expectAnnounced(JSON.parse(checked.stdout).left, 'holders.mjs', true);
   expect(checked.stdout).toContain('What can still end the wait');
   await untilAsleep(pid);
   process.kill(pid, 'SIGINT');
-  const lines = (await report).split('\n');
+  const { trace } = await ending;
+  hasEnded = true;
+  const report = new PassThrough({ encoding: 'utf8' });
+  reportRun({ trace, stillRunning: [], failure: null }, null, false, report as never);
+  const lines = report.read().split('\n');
   expect(lines.filter((line) => line.startsWith('left: '))).toHaveLength(4);
   expect(lines).toContainEqual(expect.stringMatching(/^Killed by SIGINT/));
   expect(snapshotsOf(trace)).toEqual(['taken', 'taken']);

@@ -41,7 +41,7 @@ export function snapshotRequestName(pid: number): string {
 export const takenSuffix = '.taken';
 /** After a pid, it names a file in the folder of the run. That exists while the process takes a snapshot because a signal stops it. */
 export const stoppingSuffix = '.stopping';
-/** Such a snapshot is then given up. `SNAPSHOT_MS` of stops.c has the same value. */
+/** Such a snapshot is then given up. It is less than the ten seconds after which `docker stop` sends SIGKILL. */
 export const maxStopDelayMs = 8000;
 /** Of the file to which the reader writes. It is the reader's only argument. */
 export const reportSuffix = '.holders';

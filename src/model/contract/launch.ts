@@ -5,6 +5,7 @@ import type { ImportOrigin } from '../stored/imported.ts';
 import type { MachineDescription } from '../stored/machine.ts';
 import type { MergedMachine } from '../stored/merged.ts';
 import type { ChosenFields } from './chosenFields.ts';
+import { maxStopDelayMs } from './holders.ts';
 import type { LevelOption } from './levels.ts';
 import type { EndlessStall } from './stackSamples.ts';
 import type { SaveTriggers, Trigger } from './triggers.ts';
@@ -99,9 +100,11 @@ export interface Thresholds {
   readonly stallNs: number;
   /** Duration of a closer look that a thread takes by itself. */
   readonly lookNs: number;
+  /** Maximum duration of the heap snapshot that delays a stop. */
+  readonly stopDelayMs: number;
 }
 
-export const defaultThresholds: Thresholds = { stallNs: 50e6, lookNs: 1e9 };
+export const defaultThresholds: Thresholds = { stallNs: 50e6, lookNs: 1e9, stopDelayMs: maxStopDelayMs };
 
 /** Limits of a recording; null means unlimited. */
 export interface RecordingLimits {

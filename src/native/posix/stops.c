@@ -21,8 +21,6 @@
 
 /** The guard takes locks of libuv and V8. If the signal has interrupted their owner, the handler ends the process after this time. */
 #define GUARD_MS 500
-/** Less than the ten seconds after which `docker stop` sends SIGKILL. The launcher knows it as `maxStopDelayMs`. */
-#define SNAPSHOT_MS 8000
 
 static const int signals[] = {SIGINT, SIGTERM, SIGURG};
 #define SIGNAL_COUNT 3
@@ -38,6 +36,8 @@ static struct {
   struct sigaction initial[SIGNAL_COUNT], replaced[SIGNAL_COUNT];
   /** Its signals take effect at once. 0 unless the parent is a part of the program. */
   pid_t parent;
+  /** After this time, the guard gives up the snapshot and ends the process. */
+  int32_t max_delay_ms;
   uv_thread_t thread;
   bool has_guard;
   uv_sem_t wakes_guard;
@@ -101,7 +101,7 @@ static void guard(void *data) {
     v8.request_interrupt(state.isolate, on_interrupt, NULL);
     uv_async_send(&state.async);
     state.is_guarded = true;
-    uv_sleep(SNAPSHOT_MS);
+    uv_sleep(state.max_delay_ms);
   }
   // This thread blocks all signals, so `raise` would have no effect.
   restore_handler(state.stop);
@@ -193,13 +193,14 @@ static napi_value catch_signals(napi_env env, napi_callback_info info) {
   return NULL;
 }
 
-/** watchStops(onSignal, parent: number): see `StopWatcher` in mapping.ts. */
+/** watchStops(onSignal, parent: number, maxDelayMs: number): see `StopWatcher` in mapping.ts. */
 napi_value watch_stops(napi_env env, napi_callback_info info) {
-  size_t count = 2;
-  napi_value arguments[2], result;
+  size_t count = 3;
+  napi_value arguments[3], result;
   uv_loop_t *loop;
   if (state.env != NULL || napi_get_cb_info(env, info, &count, arguments, NULL, NULL) != napi_ok ||
-      napi_get_value_int32(env, arguments[1], &state.parent) != napi_ok || napi_get_uv_event_loop(env, &loop) != napi_ok ||
+      napi_get_value_int32(env, arguments[1], &state.parent) != napi_ok ||
+      napi_get_value_int32(env, arguments[2], &state.max_delay_ms) != napi_ok || napi_get_uv_event_loop(env, &loop) != napi_ok ||
       napi_create_function(env, "catchSignals", NAPI_AUTO_LENGTH, catch_signals, NULL, &result) != napi_ok ||
       napi_create_reference(env, arguments[0], 1, &state.callback) != napi_ok || uv_async_init(loop, &state.async, on_async) != 0) {
     return NULL;

@@ -44,11 +44,13 @@ export interface StopWatcher {
    * @param onSignal - called between two callbacks. For a stop, it is called only if the signal has found the thread idle, and the signal then ends the
    * process. `sender`: its pid; 0 for a terminal
    * @param parent - a pid whose signals take effect at once, or 0
+   * @param maxDelayMs - how long after a stop the process ends at the latest
    * @returns a function that says which signals to catch from now on; undefined on Windows
    */
   watchStops(
     onSignal: (isStop: boolean, sender: number) => void,
     parent: number,
+    maxDelayMs: number,
   ): ((stops: boolean, requests: boolean) => void) | undefined;
 }
 

@@ -7,7 +7,7 @@ import { readRecordingOptions, recordingOptions } from '../../../src/cli/argumen
 import { type RunRequest, runTraced } from '../../../src/host/launch/runTraced.ts';
 import { makeFolder, programs, rejectTracerFailures, root, type TracedEnding } from './runs.ts';
 
-interface RecordOptions extends Pick<RunRequest, 'thresholds'> {
+interface RecordOptions extends Pick<RunRequest, 'thresholds' | 'onOutput'> {
   readonly node: string;
   readonly cwd?: string;
   readonly env?: NodeJS.ProcessEnv;
@@ -24,7 +24,7 @@ interface RecordOptions extends Pick<RunRequest, 'thresholds'> {
  */
 export async function record(
   args: readonly string[],
-  { node, cwd = programs, env = process.env, thresholds, takesHeapSnapshot = false }: RecordOptions,
+  { node, cwd = programs, env = process.env, thresholds, onOutput, takesHeapSnapshot = false }: RecordOptions,
 ): Promise<TracedEnding> {
   const parsed = parseOptions(args, recordingOptions, true);
   const [first, ...rest] = parsed.positionals;
@@ -44,6 +44,7 @@ export async function record(
     preload: join(root, 'dist/preload.cjs'),
     onOutput: (text, stream) => {
       output[stream] += text;
+      onOutput?.(text, stream);
     },
   });
   if (failure !== null) throw new Error(failure);

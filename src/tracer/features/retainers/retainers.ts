@@ -13,6 +13,7 @@ import {
   stoppingSuffix,
   takenSuffix,
 } from '../../../model/contract/holders.ts';
+import { defaultThresholds } from '../../../model/contract/launch.ts';
 import { guarded } from '../../base/guard.ts';
 import { workerThreads } from '../../base/nodeModules.ts';
 import { readdirSync, renameSync, writeFileSync } from '../../base/originalFs.ts';
@@ -60,7 +61,8 @@ class Retainers {
     const onSignal = (isStop: boolean, sender: number): void => (isStop ? this.#onStop(sender) : this.#onRequest());
     const parent = parts.contract.takesHeapSnapshot === true && this.#isTraced(process.ppid) ? process.ppid : 0;
     this.#isForked = parent !== 0 && process.connected === true;
-    this.#catchSignals = parts.addon?.watchStops(onSignal, parent);
+    const { stopDelayMs } = { ...defaultThresholds, ...parts.contract.thresholds };
+    this.#catchSignals = parts.addon?.watchStops(onSignal, parent, stopDelayMs);
   }
 
   addWorker(worker: Worker): void {
