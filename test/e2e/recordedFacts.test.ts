@@ -68,6 +68,7 @@ const inOtherFacts = [
   'handlesReleased',
   'messageName',
   'messageAhead',
+  'workerTerminated',
   ...(process.platform === 'win32' ? [] : ['processTitle']),
 ];
 

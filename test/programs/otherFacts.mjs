@@ -21,6 +21,7 @@ if (isMainThread) {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   connect(server.address().port, '127.0.0.1').resume().write('*1\r\n$4\r\nPING\r\n');
   new Worker(import.meta.filename).postMessage({ type: 'start' });
+  void new Worker('', { eval: true }).terminate();
   // It is opened and released again and again, so the tracer sees both states at any speed.
   let timer = null;
   setInterval(() => {

@@ -380,6 +380,8 @@ const rows = {
   value: { spot: 'number', id: 'number', shape: valueShapes as typeof valueShapes, scope: 'number', identity: 'number', preview: 'text' },
   /** Replaces a record of `--variables` in an export or an upload, so that times and the numbers of records stay the same. */
   valueLeftOut: {},
+  /** This thread has called `terminate` on a worker that had not ended. */
+  workerTerminated: { threadId: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -167,8 +167,11 @@ function recordWorker(
 ): void {
   const id = worker.threadId;
   recorder.begin(name.length).spawnThread(time, id, name);
+  const handle = getSymbolProperty(worker, 'kHandle') as object;
+  // Its exit code does not tell a terminated worker from one that has failed.
+  observeInstance('workers', handle, 'stopThread', { before: () => recorder.observe('workerTerminated', 0, { threadId: id }) });
   // Patches the callback of the native handle, because the program could count an additional `exit` listener.
-  observeInstance('workers', getSymbolProperty(worker, 'kHandle') as object, 'onexit', {
+  observeInstance('workers', handle, 'onexit', {
     before(_handle, { 0: exitCode, 1: reason }) {
       const exitNs = recorder.now();
       const code = Number(exitCode) || 0;
