@@ -2,7 +2,7 @@
 
 import type { LaneIndex, SpanIndex, TaskIndex } from '../model/trace/indexes.ts';
 import type { CssPixels, Nanoseconds } from '../model/units.ts';
-import type { MessageLines, ThreadStrip } from './threads/threadGeometry.ts';
+import type { MessageLines, ThreadLines, ThreadStrip } from './threads/threadGeometry.ts';
 
 /** A row of the timeline. Concurrent calls of a function take several thin rows, its tracks, which share the label of the first. */
 export interface Row {
@@ -116,6 +116,8 @@ export interface Tile {
   };
   readonly threads: readonly ThreadStrip[];
   readonly messages: MessageLines;
+  /** From the creation of a thread to its start, and from its end to its creator. */
+  readonly lifeLines: ThreadLines;
   readonly marks: {
     readonly at: Float32Array;
     readonly row: Uint32Array;

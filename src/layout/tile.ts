@@ -8,6 +8,7 @@ import { gatherCounters } from './counters/gatherCounters.ts';
 import type { Tile, TileRequest } from './geometry.ts';
 import { findPinnedRows } from './rows/pinnedRows.ts';
 import type { RowLayout } from './rows.ts';
+import { gatherLifeLines } from './threads/gatherLifeLines.ts';
 import { gatherMessages } from './threads/gatherMessages.ts';
 import { gatherThreadStrips } from './threads/gatherThreadStrips.ts';
 import { gatherMarks } from './tiles/gatherMarks.ts';
@@ -62,6 +63,7 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
     spans: gatherSpans(index, layout, window, names),
     threads: gatherThreadStrips(index, layout, window),
     messages,
+    lifeLines: gatherLifeLines(index, layout, window),
     marks: gatherMarks(index, layout, window, names),
     counters: gatherCounters(index, layout, window),
     ...(matches && { matches: matches.gather(window), matchingMessages: messages.message.filter((each) => matches.messages[each] === 1) }),

@@ -21,7 +21,8 @@ export interface AxisData {
 
 export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: Scale, theme: Theme): void {
   ctx.fillStyle = theme.background;
-  ctx.fillRect(0, 0, scale.width, scale.height);
+  // The axis also extends over the scrollbar of the lanes, and an opaque canvas is black at first.
+  ctx.fillRect(0, 0, Math.max(scale.width, ctx.canvas.clientWidth), scale.height);
   setFont(ctx, `11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   // The view can move away from the time that the pointer was on.

@@ -15,7 +15,7 @@ import { heightOf, yOf } from './scale.ts';
 import { drawLabels } from './threads/drawLabels.ts';
 import { drawMarks } from './threads/drawMarks.ts';
 import { drawMessageLabels } from './threads/drawMessageLabels.ts';
-import { areSparse, drawMessages, drawSelectedMessages } from './threads/drawMessages.ts';
+import { areSparse, drawLifeLines, drawMessages, drawSelectedMessages } from './threads/drawMessages.ts';
 import { drawThreadColumns, drawThreadTints } from './threads/drawThreadStrips.ts';
 import { messagePaths } from './threads/messagePaths.ts';
 import type { Tag } from './threads/tags.ts';
@@ -62,6 +62,7 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       if (!areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
       drawThreadTints(sceneContext, tile, scale, theme);
       if (areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
+      drawLifeLines(sceneContext, tile, scale, theme);
       const threads = tile.threads.map((strip) => (scene.boxedRows?.has(strip.row) ? { ...strip, labels: [] } : strip));
       drawThreadColumns(sceneContext, { ...tile, threads }, scale, theme);
       drawCounters(sceneContext, tile, scale, theme);

@@ -38,17 +38,21 @@ export interface ThreadStrip {
   readonly labels: readonly SliceLabel[];
 }
 
-/**
- * The messages that are in flight at some time of the window, slowest first. If there are too many, a line is the slowest of `count`
- * messages between the same rows at about the same time. Times are not clamped, because that would change the slope.
- */
-export interface MessageLines {
+/** Lines between strips. Times are not clamped, because that would change the slope. */
+export interface ThreadLines {
   readonly from: Float64Array;
   /** Never less than `from`. */
   readonly to: Float64Array;
   /** −1 if that end is unknown. It then has the time of the other end. */
   readonly fromRow: Int32Array;
   readonly toRow: Int32Array;
+}
+
+/**
+ * The messages that are in flight at some time of the window, slowest first. If there are too many, a line is the slowest of `count`
+ * messages between the same rows at about the same time.
+ */
+export interface MessageLines extends ThreadLines {
   /** The sender's hue. */
   readonly hue: Uint8Array;
   readonly count: Uint32Array;

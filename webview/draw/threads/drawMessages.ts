@@ -1,9 +1,10 @@
 // Draws messages as straight lines in the color of their sender: faint if there are many, strong if they are slow or selected.
 
+import type { Tile } from '../../../src/layout/geometry.ts';
 import type { MessageLines } from '../../../src/layout/threads/threadGeometry.ts';
 import type { Theme } from '../../theme/theme.ts';
 import type { Scale } from '../scale.ts';
-import type { MessagePath, Segment } from './messagePaths.ts';
+import { type MessagePath, messagePaths, type Segment } from './messagePaths.ts';
 
 export interface VisibleMessages {
   readonly lines: MessageLines;
@@ -46,6 +47,15 @@ export function drawMessages(ctx: CanvasRenderingContext2D, { lines, paths }: Vi
     setColor(ctx, theme.hues[lines.hue[path.line]].fill);
     drawPath(ctx, path, true);
   }
+}
+
+/** Starts and ends of threads order events as messages do. Their lines are gray and dotted. */
+export function drawLifeLines(ctx: CanvasRenderingContext2D, { lifeLines, originNs }: Tile, scale: Scale, theme: Theme): void {
+  ctx.lineWidth = 1;
+  setColor(ctx, theme.dim);
+  ctx.setLineDash([2, 3]);
+  for (const path of messagePaths({ messages: lifeLines, originNs }, scale)) drawPath(ctx, path, true);
+  ctx.setLineDash([]);
 }
 
 export function drawSelectedMessages(

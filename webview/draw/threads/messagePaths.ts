@@ -1,6 +1,6 @@
 // The lines of messages on screen, for drawing and for hit testing.
 
-import type { Tile } from '../../../src/layout/geometry.ts';
+import type { ThreadLines } from '../../../src/layout/threads/threadGeometry.ts';
 import { barHeightOf, barTopOf, type Scale, xOf } from '../scale.ts';
 
 export interface Segment {
@@ -27,7 +27,10 @@ const loopDepth = 8;
 const margin = 10;
 
 /** The visible lines, slowest first. */
-export function messagePaths({ messages, originNs }: Tile, scale: Scale): readonly MessagePath[] {
+export function messagePaths(
+  { messages, originNs }: { readonly messages: ThreadLines; readonly originNs: number },
+  scale: Scale,
+): readonly MessagePath[] {
   const paths: MessagePath[] = [];
   const { from, to, fromRow, toRow } = messages;
   for (let line = 0; line < from.length; line++) {

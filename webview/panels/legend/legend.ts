@@ -1,9 +1,8 @@
-// The legend: a sample of each symbol, drawn with the same functions as the timeline.
+// The legend of the timeline: a sample of each symbol, drawn with the same functions as the timeline.
 
 import { t } from '../../../src/text/translate.ts';
 import { element } from '../../dom/element.ts';
-import { drawCauses } from '../../draw/focus/drawCauses.ts';
-import { context2d, createCanvasRenderer } from '../../draw/renderer.ts';
+import { createCanvasRenderer } from '../../draw/renderer.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { createDialog } from '../dialogs.ts';
 import { type LegendEntry, legendSections } from './legendEntries.ts';
@@ -30,16 +29,20 @@ function withFirstHue(theme: Theme, hue: number): Theme {
 }
 
 function createSection(heading: string, entries: readonly LegendEntry[], theme: Theme): HTMLElement {
-  const items = entries.map((entry) => element('li', {}, createSample(entry, theme), entry.meaning));
+  const flagOf = ({ flag }: LegendEntry): HTMLElement | null =>
+    flag === undefined ? null : element('span', { class: 'finding-number', 'aria-hidden': 'true' }, flag);
+  const items = entries.map((entry) => element('li', {}, createSample(entry, theme), flagOf(entry), entry.meaning));
   return element('section', {}, element('h2', {}, heading), element('ul', {}, ...items));
 }
 
 function createSample(entry: LegendEntry, theme: Theme): HTMLCanvasElement {
-  const canvas = element('canvas', { 'aria-hidden': 'true' });
+  const [canvas, top] = [element('canvas', { 'aria-hidden': 'true' }), element('canvas')];
   const scale = { fromNs: 0, nsPerPixel: 1, width: sampleWidth, height, scrollTop: 0, rows: entry.rows ?? oneRow };
-  const renderer = createCanvasRenderer(canvas, element('canvas'));
+  const renderer = createCanvasRenderer(canvas, top);
   renderer.resize(sampleWidth, height);
   renderer.drawScene({ background: { rows: [], grid: [] }, tile: { ...emptyTile, ...entry }, selectedMessages: new Set() }, scale, theme);
-  drawCauses(context2d(canvas, {}), { boxes: [], segments: [], markers: [], ...entry.causes }, scale, theme);
+  const causes = { boxes: [], segments: [], markers: [], ...entry.causes };
+  renderer.drawFocus({ causes, selected: null, range: null, cursorNs: null, ...entry.focus }, scale, theme);
+  canvas.getContext('2d')!.drawImage(top, 0, 0, sampleWidth, height);
   return canvas;
 }

@@ -3,14 +3,18 @@
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { t } from '../../../src/text/translate.ts';
 import type { CauseShapes } from '../../draw/focus/drawCauses.ts';
+import type { Focus } from '../../draw/focus/drawFocus.ts';
 import type { Scale } from '../../draw/scale.ts';
-import { bar, counter, failure, lines, mark, slice, span, strip, wait } from './sampleTiles.ts';
+import { activities, bar, counter, failure, lines, mark, shortSlices, slice, span, strip, wait } from './sampleTiles.ts';
 
 export interface LegendEntry extends Partial<Tile> {
   readonly meaning: string;
   /** By default, one row in the middle. */
   readonly rows?: Scale['rows'];
   readonly causes?: Partial<CauseShapes>;
+  readonly focus?: Partial<Omit<Focus, 'causes'>>;
+  /** The number of a finding, which is no part of the canvas. */
+  readonly flag?: string;
 }
 
 const twoRows = [0, 1].map((row) => ({ y: row * 18, height: 18, barTop: row * 10, barHeight: 8 }));
@@ -69,6 +73,11 @@ function messageEntries(): readonly LegendEntry[] {
       threads: [strip()],
       messages: lines([35, -1, 35, 0], [65, 0, 65, -1]),
     },
+    {
+      meaning: t('Dotted: a thread starts another one, or learns of its end. This orders events as a message does.'),
+      ...between,
+      lifeLines: lines([15, 0, 35, 1], [70, 1, 85, 0]),
+    },
   ];
 }
 
@@ -83,7 +92,12 @@ function selectionEntries(): readonly LegendEntry[] {
     { from: turn, to: end, texts: [] },
   ];
   const boxes = [{ x: 30, y: 8, width: 45, height: 20, texts: [] }];
+  const origin = { from: start, to: end, edgeY: start.y, name: '1', isCurrent: true, isHistory: false, isLate: false };
   return [
+    { meaning: t('The selected item.'), slices: slice(30, 70), focus: { selected: { interval: { fromNs: 30, toNs: 70 }, row: 0 } } },
+    { meaning: t('The selected area.'), threads: [strip()], focus: { range: { area: { fromNs: 30, toNs: 70, rows: null }, rows: [] } } },
+    { meaning: t('A finding, with its number in the panel.'), threads: [strip()], flag: '1' },
+    { meaning: t('A step on the way of a value, with its number in the panel.'), focus: { origins: [origin] } },
     {
       meaning: t('The chain of causes that led to the selection.'),
       rows: twoRows,
@@ -103,9 +117,11 @@ function functionEntries(): readonly LegendEntry[] {
   const belowChart = [{ y: 0, height: 36, barTop: 32, barHeight: 3 }];
   return [
     { meaning: t('Running. Fainter while a function that it called runs.'), slices: slice(10, 90), calls: bar(40, 75) },
+    { meaning: t('Calls that are narrower than a pixel.'), strips: shortSlices(20, 21, 35, 36, 37, 50, 64, 65, 80) },
     { meaning: t('Waiting: for a timer, a response or another task.'), ...wait(0) },
     { meaning: t('Ready, but its thread was busy.'), ...wait(1) },
     { meaning: t('Error: the task was rejected.'), ...failure(80) },
+    { meaning: t('Request, test, command or outgoing call. Red: it has failed.'), spans: activities() },
     { meaning: t('Number of concurrent calls, if there are too many for tracks.'), charts: [chart], rows: belowChart },
     {
       meaning: t('Counter, such as CPU usage. Hatched: waiting for a CPU, or queued.'),

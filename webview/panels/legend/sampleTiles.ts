@@ -3,7 +3,7 @@
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { grayHue } from '../../../src/layout/hue.ts';
 import type { BusyColumns, ThreadStrip } from '../../../src/layout/threads/threadGeometry.ts';
-import { type MarkKind, markKinds, type SpanKind, spanKinds } from '../../../src/model/vocabulary.ts';
+import { activityOutcomes, type MarkKind, markKinds, type SpanKind, spanKinds } from '../../../src/model/vocabulary.ts';
 
 export const sampleWidth = 100;
 
@@ -24,6 +24,7 @@ export const emptyTile: Tile = {
   charts: [],
   threads: [],
   messages: lines(),
+  lifeLines: lines(),
   marks: { at: f32(), row: u32(), kind: u8(), count: u32(), event: u32(), name: u32() },
   counters: counter([], []),
   names: [''],
@@ -73,6 +74,20 @@ export function span(kind: SpanKind, busy: readonly number[] = []): Partial<Tile
     threads: [strip(busy)],
     spans: { ...bar(30, 70), kind: u8(spanKinds.indexOf(kind)), outcome: u8(0), span: u32(0), name: u32(0) },
   };
+}
+
+/** The second one has failed. */
+export function activities(): Tile['spans'] {
+  const kind = spanKinds.indexOf('request');
+  const outcome = u8(activityOutcomes.indexOf('succeeded'), activityOutcomes.indexOf('failed'));
+  return { from: f32(10, 55), to: f32(45, 90), row: u32(0, 0), kind: u8(kind, kind), outcome, span: u32(0, 1), name: u32(0, 0) };
+}
+
+/** Each is a pixel wide. */
+export function shortSlices(...starts: readonly number[]): Tile['strips'] {
+  const [from, zeros] = [f32(...starts), new Uint32Array(starts.length)];
+  const busy = Uint8Array.from(starts, (_, at) => (at % 2 === 0 ? 255 : 90));
+  return { from, to: from.map((x) => x + 1), row: zeros, hue: u8(...zeros), busy, slice: zeros, count: zeros };
 }
 
 export function lines(...ends: readonly (readonly [from: number, fromRow: number, to: number, toRow: number])[]): Tile['messages'] {

@@ -93,7 +93,9 @@ function vectorClock(detail: Detail): Child {
   const rows = detail.vectorClock.map(({ thread, value, own }) =>
     element('tr', { class: own ? 'own' : null }, element('th', { scope: 'row' }, thread), element('td', {}, formatCount(value))),
   );
-  return rows.length === 0
-    ? null
-    : disclosure('clock', t('Vector clock'), element('table', { class: 'clock' }, element('tbody', {}, ...rows)));
+  const table = element('table', { class: 'clock' }, element('tbody', {}, ...rows));
+  const basis = t(
+    'It counts all recorded events, also each call and wait. The clocks of the Messages view count only the events that it draws.',
+  );
+  return rows.length === 0 ? null : disclosure('clock', t('Vector clock'), table, element('p', { class: 'dim' }, basis));
 }

@@ -2,11 +2,13 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { defaultRowOptions, layoutRows } from '../../../../src/layout/rows.ts';
+import { defaultRowOptions, layoutRows, rowOfThread } from '../../../../src/layout/rows.ts';
 import { maxLines } from '../../../../src/layout/threads/binMessages.ts';
 import { gatherMessages } from '../../../../src/layout/threads/gatherMessages.ts';
 import type { MessageLines } from '../../../../src/layout/threads/threadGeometry.ts';
+import { layoutTile } from '../../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
+import { eventCode } from '../../../../src/model/codes.ts';
 import { syntheticTrace } from '../../../support/syntheticTrace.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
 
@@ -64,4 +66,15 @@ it.each([
 ])('the label of a slow message says what its receiver did: %#', (receiver, reason) => {
   const index = new TraceIndex(traceFromText(`A: spawn(B) send(m)\n${receiver}`));
   expect(linesOf(index, 0, 1e6).labels).toEqual([expect.stringMatching(reason)]);
+});
+
+it('a line leads from the creation of a thread to its start, and from its end to its creator', () => {
+  const index = new TraceIndex(traceFromText('A: spawn(B)            join(B)\nB:          b1  exit'));
+  const layout = layoutRows(index, { ...defaultRowOptions, hideIdle: false });
+  const request = { fromNs: 0, toNs: 1e6, nsPerPixel: 1000, firstRow: 0, endRow: layout.rows.length };
+  const { fromRow, toRow, from, to } = layoutTile(index, layout, request).lifeLines;
+  const [a, b] = [0, 1].map((thread) => rowOfThread(index, layout, thread));
+  const { timeNs, kind, count } = index.trace.events;
+  const [spawn, join] = [eventCode.spawn, eventCode.join].map((code) => timeNs.at([...kind].slice(0, count).indexOf(code)));
+  expect([[...fromRow], [...toRow], from[0], to[1]]).toEqual([[a, b], [b, a], spawn, join]);
 });

@@ -3,8 +3,12 @@
 import { expect, it, vi } from 'vitest';
 import type { Row } from '../../../../src/layout/geometry.ts';
 import { grayHue } from '../../../../src/layout/hue.ts';
+import { spanTraits } from '../../../../src/model/kinds/spanKinds.ts';
 import { drawRows } from '../../../../webview/draw/drawRows.ts';
+import { spanShape } from '../../../../webview/draw/drawSpans.ts';
 import { drawCauses } from '../../../../webview/draw/focus/drawCauses.ts';
+import { legendSections } from '../../../../webview/panels/legend/legendEntries.ts';
+import { emptyTile } from '../../../../webview/panels/legend/sampleTiles.ts';
 import type { Theme } from '../../../../webview/theme/theme.ts';
 
 const hues = Array.from({ length: grayHue + 1 }, (_, hue) => ({
@@ -38,6 +42,14 @@ it('the legend has the colors of the first functions below it', () => {
   const used = drawn((ctx) => drawRows(ctx, { rows, grid: [] }, scale, theme));
   vi.unstubAllGlobals();
   expect(used).toEqual(expect.arrayContaining(['fill 2', 'calling 2', 'waiting 2']));
+});
+
+it('the legend of the timeline has an entry for each layer of a tile, and for each shape of a span', () => {
+  const entries = legendSections().flatMap(([, own]) => own);
+  const unexplained = Object.keys(emptyTile).filter((layer) => !entries.some((entry) => layer in entry));
+  expect(unexplained).toEqual(['request', 'originNs', 'names']);
+  const shapes = entries.flatMap(({ spans }) => Array.from(spans?.kind ?? [], spanShape));
+  expect(new Set(shapes)).toEqual(new Set(Object.values(spanTraits).map(({ shape }) => shape)));
 });
 
 it('the label of a cause does not cover the name of a mark', () => {
