@@ -13,6 +13,7 @@ import { deprecatedRowsOf } from '../model/olderLayouts/deprecatedRows.ts';
 import type { Command } from '../model/trace/commands.ts';
 import type { EventIndex, MessageIndex } from '../model/trace/indexes.ts';
 import { labelOfMessage, valuesOfMessage } from '../model/trace/messageLabels.ts';
+import { boundOf } from '../model/trace/timeBounds.ts';
 import type { MergedHeader, Trace } from '../model/trace/trace.ts';
 import {
   activityOutcomes,
@@ -145,10 +146,15 @@ function* eventLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   const { events } = trace;
   for (const { event, clock } of eventsByTime(trace)) {
     yield `{"type":"event","id":${text.event(event)},"thread":${text.laneOfEvent(event)},"seq":${text.sequence(event)}` +
-      `,"timeNs":${text.time(events.timeNs.at(event))},"kind":"${eventKinds[events.kind[event]]}"${detail(trace, event)}` +
+      `,"timeNs":${text.time(events.timeNs.at(event))}${boundField(trace, event)},"kind":"${eventKinds[events.kind[event]]}"${detail(trace, event)}` +
       `,"task":${text.task(events.task[event])},"name":${text.string(events.name[event])}` +
       `,"source":${text.source(events.source[event])},"cause":${text.event(events.cause[event])},"clock":${clock === null ? 'null' : `{${clock}}`}}\n`;
   }
+}
+
+function boundField(trace: Trace, event: EventIndex): string {
+  const bound = boundOf(trace, event);
+  return bound === undefined ? '' : `,"timeBound":"${bound}"`;
 }
 
 function detail(trace: Trace, event: EventIndex): string {

@@ -90,6 +90,7 @@ export class TraceBuilder {
     const laneOrder = metadata.lanes.order.concat(order);
     let pending = runsOf({ header }).some((run) => isUpToEnd(run.header)) ? undefined : noPendingPromises;
     const findPending = (): Trace['pendingPromises'] => this.#findPending(metadata, tables);
+    const timeBounds = new Map(parts.flatMap(({ replay }) => replay.timeBounds));
     this.#last = {
       header: { ...header, gaps: [...header.gaps, ...gaps] },
       strings: texts.strings,
@@ -99,6 +100,7 @@ export class TraceBuilder {
       threads,
       ...tables,
       ...derived,
+      ...(timeBounds.size > 0 && { timeBounds }),
       // It takes O(promises), and most snapshots of a live trace are not analyzed.
       get pendingPromises() {
         pending ??= findPending();

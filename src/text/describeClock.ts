@@ -1,6 +1,7 @@
-// Says how well the clock of a machine in a merged trace is known.
+// Says how well a time is known: the clock of a machine in a merged trace, or a time that was not measured.
 
 import type { MergedMachine } from '../model/stored/merged.ts';
+import type { TimeBound } from '../model/trace/timeBounds.ts';
 import { formatDuration } from './format.ts';
 import { t } from './translate.ts';
 
@@ -11,6 +12,12 @@ export function describeClock(machines: readonly MergedMachine[], machine: numbe
   const errors = clock.map(([, , errorNs]) => errorNs);
   const [least, most] = [errors.reduce((a, b) => Math.min(a, b)), errors.reduce((a, b) => Math.max(a, b))];
   return t('±{0} to ±{1} against {2}', formatDuration(least), formatDuration(most), machines[anchor]!.name);
+}
+
+/** Adds to a formatted time that it is only a bound, if it is one. */
+export function formatBounded(time: string, bound: TimeBound | undefined): string {
+  if (bound === undefined) return time;
+  return bound === 'earliest' ? t('{0} or later', time) : t('{0} or earlier', time);
 }
 
 /** A duration between two machines. `uncertaintyNs`: 0 on one machine, infinite if it is unknown. */

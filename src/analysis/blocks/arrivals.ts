@@ -3,10 +3,11 @@
 import { eventCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
+import { boundOf } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { threadOfSlice } from './blocks.ts';
+import { type Point, pointOfEvent, threadOfSlice } from './blocks.ts';
 
 /** A block can receive any number of messages, and a path can visit it many times. */
 const maxArrivals = 16;
@@ -14,6 +15,13 @@ const maxArrivals = 16;
 /** Whether it starts the callback of a server, and its cause is the `connect` of the client. */
 export function isAccept({ events }: Trace, event: EventIndex): boolean {
   return events.kind[event] === eventCode.wake && events.detail[event] !== 0;
+}
+
+/** Where an arrival comes from. If the send was not measured, the time until the arrival stays with the sender's code. */
+export function originOf(trace: Trace, arrival: EventIndex): Point | null {
+  const cause = trace.events.cause[arrival];
+  const point = pointOfEvent(trace, cause);
+  return point !== null && boundOf(trace, cause) === 'earliest' ? { ...point, atNs: trace.events.timeNs.at(arrival) } : point;
 }
 
 const arrivalsByThread = oncePerTrace((trace) => {

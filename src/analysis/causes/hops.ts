@@ -2,8 +2,8 @@
 
 import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
-import { arrivalsIn } from '../blocks/arrivals.ts';
-import { type Point, pointOfEvent } from '../blocks/blocks.ts';
+import { arrivalsIn, originOf } from '../blocks/arrivals.ts';
+import type { Point } from '../blocks/blocks.ts';
 import { type Dependency, dependenciesOf } from '../path/dependencies.ts';
 
 export interface Hop extends Dependency {
@@ -16,7 +16,7 @@ export function hopsInto(trace: Trace, { block, atNs }: Point): readonly Hop[] {
   const { events, slices } = trace;
   const startNs = slices.startNs.at(block);
   const arrived = arrivalsIn(trace, block, atNs + 1).flatMap((event): Hop[] => {
-    const from = pointOfEvent(trace, events.cause[event]);
+    const from = originOf(trace, event);
     const what = eventKinds[events.kind[event]] === 'join' ? 'waited' : 'message';
     const to = { block, atNs: events.timeNs.at(event) };
     return from === null || from.block === block ? [] : [{ ...from, what, event, isPresumed: false, to }];

@@ -6,7 +6,7 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { aggregateModes, eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { pointBeforeCall } from '../attribution/lastCode.ts';
-import { arrivalsIn, isAccept } from '../blocks/arrivals.ts';
+import { arrivalsIn, isAccept, originOf } from '../blocks/arrivals.ts';
 import { blockOf, endOfBlock, type Point, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { detailOf, threadHas } from '../coverage.ts';
 import { incidentalTimersOf } from './lastWork.ts';
@@ -46,7 +46,7 @@ export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Depend
   for (const waker of wakersOf(trace, wait)) add('ready', pointOfEvent(trace, waker));
   add('ready', pointOfEvent(trace, tasks.settleEvent[trace.attribution?.endedCalls.get(wait) ?? -1] ?? -1), -1, true);
   for (const arrival of arrivalsIn(trace, block))
-    add(eventKinds[events.kind[arrival]] === 'join' ? 'waited' : 'message', pointOfEvent(trace, events.cause[arrival]), arrival);
+    add(eventKinds[events.kind[arrival]] === 'join' ? 'waited' : 'message', originOf(trace, arrival), arrival);
   const hasCause = found.some(({ what }) => what !== 'waited') || (wait >= 0 && waits.readyNs.at(wait) <= waits.startNs.at(wait));
   const since: PresumedCause | null = (hasCause ? null : causeOfUnknownHandle(trace, block)) ?? startOfWait(trace, block);
   if (!hasCause && isScheduledAtWatch(trace, block)) return found;

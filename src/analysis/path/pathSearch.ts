@@ -16,7 +16,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabulary.ts';
 import { commandOfWait } from '../attribution/commandCalls.ts';
-import { arrivalsIn, isAccept } from '../blocks/arrivals.ts';
+import { arrivalsIn, isAccept, originOf } from '../blocks/arrivals.ts';
 import { partsOf } from '../blocks/blockParts.ts';
 import {
   blockOf,
@@ -25,7 +25,6 @@ import {
   maxBreakNs,
   nextInBlock,
   type Point,
-  pointOfEvent,
   pointOfTask,
   threadOfSlice,
   waitBefore,
@@ -109,7 +108,7 @@ export class PathSearch {
     const { events, slices } = this.#trace;
     const arrival = arrivalsIn(this.#trace, block, this.#nowNs).at(-1);
     if (arrival === undefined) return null;
-    const sender = pointOfEvent(this.#trace, events.cause[arrival]);
+    const sender = originOf(this.#trace, arrival);
     if (sender === null || sender.block === block || sender.atNs <= slices.startNs.at(block)) return null;
     this.#addCode(block, events.timeNs.at(arrival));
     this.#addArrival(arrival, sender.atNs);

@@ -3,6 +3,7 @@
 import { threadName } from '../../analysis/threadNames.ts';
 import type { MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import { hasLatency } from '../../model/trace/timeBounds.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { grayHue } from '../hue.ts';
@@ -30,7 +31,7 @@ export function gatherMessages(index: TraceIndex, layout: RowLayout, window: Til
     .map((line) => ({ ...line, from: messages.startOf(line.message) - window.originNs, latencyNs: messages.latencyOf(line.message) }))
     .sort((a, b) => b.latencyNs - a.latencyNs);
   const omitted = lines.splice(maxLines).reduce((sum, { count }) => sum + count, 0);
-  const slowest = lines.slice(0, maxLabels).filter(({ latencyNs }) => latencyNs > 0);
+  const slowest = lines.slice(0, maxLabels).filter(({ message, latencyNs }) => latencyNs > 0 && hasLatency(trace, message));
   return {
     from: Float64Array.from(lines, ({ from }) => from),
     to: Float64Array.from(lines, ({ from, latencyNs }) => from + latencyNs),

@@ -198,8 +198,9 @@ const rows = {
   /**
    * A worker is about to post a message, and may be terminated before it can record the send. `name`: the id of a string, or 0.
    * With the endpoint 0, that call has thrown. Replay turns it into the name of the send.
+   * Without `isTimed`, the record has the time of the thread's last reading of the clock, which can be much earlier.
    */
-  messageAhead: { endpoint: 'number', name: 'number', origin: recordedOrigins as typeof recordedOrigins, values: 'text' },
+  messageAhead: { endpoint: 'number', name: 'number', origin: recordedOrigins as typeof recordedOrigins, values: 'text', isTimed: 'flag' },
   /** The next uncaught error or unhandled rejection goes to a listener that a test has added, or to one that listens only once. */
   errorExpected: {},
   /** A test runner has reported an error that belongs to no test, and was created at the site. `isHook`: whether `name` is that of a hook. */

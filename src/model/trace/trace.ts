@@ -38,6 +38,7 @@ import type { PendingPromiseTable } from './pendingPromise.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
 import type { SourceHints } from './sourceHints.ts';
 import type { Standstill } from './standstills.ts';
+import type { TimeBound } from './timeBounds.ts';
 import type { Times } from './times.ts';
 import type { RecordedValues } from './values.ts';
 
@@ -58,6 +59,8 @@ export interface Trace {
   readonly aggregates: AggregateTable;
   readonly promises: PromiseFacts;
   readonly events: EventTable;
+  /** The events whose time was not measured. Absent if there are none. */
+  readonly timeBounds?: ReadonlyMap<EventIndex, TimeBound>;
   readonly messages: MessageTable;
   readonly spans: SpanTable;
   /** Absent if there are none. */

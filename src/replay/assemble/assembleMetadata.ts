@@ -111,6 +111,7 @@ export function assembleMetadata(
     live,
     isCluster: clusterOf(manifest.command) !== null,
   });
+  if (!live) for (const { replay } of known) replay.addAnnouncedSend();
   for (const thread of seenToEnd)
     if (state !== 'growing' && known[thread].replay.ended === null) known[thread].replay.addExit(ends[thread]);
   const mayGoOn = ({ header, replay }: KnownThread, thread: number): boolean =>

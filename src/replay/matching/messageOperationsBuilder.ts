@@ -41,6 +41,13 @@ interface OpenEndpoint {
   received: number;
 }
 
+/** See the observation `messageAhead`. */
+interface Announcement {
+  readonly endpoint: number;
+  readonly name: SendName | undefined;
+  readonly isTimed: boolean;
+}
+
 /** Code of the transport of an endpoint that was opened in a gap, until its next record. */
 const unknownTransport = codeOf(transports, 'pipe');
 
@@ -79,7 +86,7 @@ export class MessageOperationsBuilder {
   /** The row that the next name belongs to; −1 if there is none. */
   #lastSend = -1;
   /** The announced messages without a send. There are several if a getter of one message posts another. */
-  readonly #ahead: { readonly endpoint: number; readonly name: SendName | undefined }[] = [];
+  readonly #ahead: Announcement[] = [];
 
   /** Number of rows, and the index of the next one. */
   get length(): number {
@@ -191,19 +198,18 @@ export class MessageOperationsBuilder {
     this.#links.push({ link, role, index, offset, key, name: name.slice(0, maxNameLength), timeNs, ownRow, own });
   }
 
-  /** See the observation `messageAhead`. */
-  announce(endpoint: number, name: SendName | undefined): void {
+  announce(endpoint: number, name: SendName | undefined, isTimed: boolean): void {
     if (endpoint === 0) this.#ahead.pop();
-    else if (this.#ahead.length < maxAhead) this.#ahead.push({ endpoint, name });
+    else if (this.#ahead.length < maxAhead) this.#ahead.push({ endpoint, name, isTimed });
   }
 
-  /** At the end of the thread: returns the endpoint of an announced message that has no send; 0 if there is none. */
-  endAhead(): number {
-    const endpoint = this.#ahead.at(-1)?.endpoint ?? 0;
-    const known = this.#endpoints[this.#find(endpoint)];
-    if (known === undefined) return 0;
+  /** At the end of the thread: returns the announced message that has no send, if there is one. */
+  endAhead(): Announcement | undefined {
+    const last = this.#ahead.at(-1);
+    const known = this.#endpoints[this.#find(last?.endpoint ?? 0)];
+    if (known === undefined) return undefined;
     known.isLastSendUnsure = true;
-    return endpoint;
+    return last;
   }
 
   forgetLastSend(): void {

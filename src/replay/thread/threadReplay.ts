@@ -11,6 +11,7 @@ import { recordedOrigins } from '../../model/kinds/nameOrigins.ts';
 import type { SamplerDescription } from '../../model/stored/machine.ts';
 import { counterScale } from '../../model/trace/counters.ts';
 import type { IgnoredPromise } from '../../model/trace/promiseFacts.ts';
+import type { TimeBound } from '../../model/trace/timeBounds.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import { isAlarm } from '../../model/vocabulary.ts';
 import { RecordReader } from '../../model/wire/readRecords.ts';
@@ -138,8 +139,8 @@ export class ThreadReplay implements Records {
   readonly #aborts: Aborts;
   readonly #stalls: Stalls = new Stalls(this.spans);
   readonly #promiseIds: IdToRow = new IdToRow();
-  /** The time of the last record before a checkpoint. That of a terminated worker has the later time at which its creator wrote it. */
-  #beforeCheckpointNs: number | undefined;
+  /** Set if the creator of a terminated worker has written its last records, which have a later time: that of its own last record. */
+  #terminatedAfterNs: number | undefined;
   #checkpointAt = 0;
   /** End of the last stall. */
   #lastStallNs = 0;
@@ -151,6 +152,8 @@ export class ThreadReplay implements Records {
   readonly ignoredCalls: (Pick<IgnoredPromise, 'source' | 'caller' | 'returnedNs'> &
     Readonly<Record<'promise' | 'alternatives', number>>)[] = [];
   readonly eventRanges: GrowingRange[] = [];
+  /** Its part of `Trace.timeBounds`. */
+  readonly timeBounds: [event: number, bound: TimeBound][] = [];
   readonly #ids: ThreadTexts;
   readonly #observations: RunRows['observations'];
   readonly #observedIds: Ids = { site: (id) => this.#ids.sourceOf(id), promise: (id) => this.#promiseIds.rowOf(id) };
@@ -250,7 +253,18 @@ export class ThreadReplay implements Records {
 
   /** Adds an exit that only another thread has recorded. No records may follow. */
   addExit(timeNs: number): void {
-    this.state.events.add(timeNs, eventCode.exit, -1, 0, -1);
+    const exit = this.state.events.add(timeNs, eventCode.exit, -1, 0, -1);
+    if (!this.node.hasStopSignal) this.timeBounds.push([exit, 'latest']);
+    this.state.events.assignTo(this.eventRanges);
+  }
+
+  /** Adds the send of a worker that was ended within `postMessage`. Only its exit may follow. */
+  addAnnouncedSend(): void {
+    const announced = this.messages.endAhead();
+    if (announced === undefined) return;
+    if (!announced.isTimed) this.timeBounds.push([this.state.events.length, 'earliest']);
+    this.send(this.#terminatedAfterNs ?? this.state.nowNs, announced.endpoint, 0, []);
+    this.messages.forgetLastSend();
     this.state.events.assignTo(this.eventRanges);
   }
 
@@ -472,7 +486,8 @@ export class ThreadReplay implements Records {
 
   checkpoint(time: number, checkpoint: Checkpoint): void {
     const { state } = this;
-    this.#beforeCheckpointNs = state.nowNs;
+    // A thread's own checkpoint counts at least its top-level code.
+    this.#terminatedAfterNs = checkpoint.tasks === 0 && this.header?.threadId !== 0 ? state.nowNs : undefined;
     this.#ids.resumeFrom(checkpoint.strings, checkpoint.sites);
     this.sharing.resumeFrom(checkpoint.shared);
     this.counters.resumeFrom(checkpoint.series);
@@ -517,14 +532,14 @@ export class ThreadReplay implements Records {
   end(time: number, exitCode: number, lost: number): void {
     const { state } = this;
     state.suspendIterations();
-    const unsure = this.messages.endAhead();
-    if (unsure !== 0) this.send(this.#beforeCheckpointNs ?? state.nowNs, unsure, 0, []);
+    this.addAnnouncedSend();
     state.nowNs = time;
     if (this.header?.omitsEnds === true && this.#isInCall()) this.#calledExit = true;
     this.#runningAtEnd += state.stack.depth;
     while (state.stack.depth > 0) state.pop();
     if (state.root >= 0 && state.tasks.openWait[state.root] < 0) state.finish(state.root, outcomeCode.finished);
-    state.events.add(time, eventCode.exit, state.root, 0, -1, state.texts.intern(`exit code ${exitCode}`));
+    const exit = state.events.add(time, eventCode.exit, state.root, 0, -1, state.texts.intern(`exit code ${exitCode}`));
+    if (this.#terminatedAfterNs !== undefined) this.timeBounds.push([exit, 'latest']);
     this.ended = { exitCode, lost };
   }
 
@@ -567,6 +582,8 @@ export class ThreadReplay implements Records {
 
   send(time: number, endpoint: number, bytes: number, moved: readonly number[]): void {
     const event = this.#event(time, eventCode.send, '', this.messages.transportOf(endpoint));
+    // On TCP, this record stands for a refused connection, and has the time of the refusal.
+    if (this.messages.transportOf(endpoint) === transportCode.tcp) this.timeBounds.push([event, 'latest']);
     this.sharing.send(this.messages.add('send', time, event, endpoint, 0, bytes, moved));
   }
 
@@ -694,7 +711,8 @@ export class ThreadReplay implements Records {
     if (kind === leftOutCode) return;
     if (kind === nameCode)
       return void this.messages.name(this.#sendName(values[0], values[2], values[3]), Number(values[1]) || 0, Number(values[4]) || 0);
-    if (kind === aheadCode) return void this.messages.announce(Number(values[0]), this.#sendName(values[1], values[2], values[3]));
+    if (kind === aheadCode)
+      return void this.messages.announce(Number(values[0]), this.#sendName(values[1], values[2], values[3]), values[4] === 1);
     if (kind === annotationCode) return this.node.annotate(values, this.#observedIds.site(site), this.messages.length);
     // The segment of the launcher has no task, which the others need.
     if (kind === hintsCode) return this.node.readHints(values);

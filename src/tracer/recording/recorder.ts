@@ -201,9 +201,10 @@ export class Recorder extends TaskRecorder {
     this.begin(6).observation(this.clock.time, observationTypes.messageName.code, 0, end === 0 ? [id] : [id, end]);
   }
 
+  /** Reads the clock, because this may be the only record of the send. */
   announceMessage(endpoint: number, name: string): void {
     const id = name === '' ? 0 : this.intern(name);
-    this.begin(6).observation(this.clock.time, observationTypes.messageAhead.code, 0, [endpoint, id]);
+    this.begin(15).observation(this.clock.read(), observationTypes.messageAhead.code, 0, [endpoint, id, 0, 0, 1]);
   }
 
   /** Records a span that has just ended. */

@@ -3,7 +3,9 @@
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
+import { boundOf } from '../../model/trace/timeBounds.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
+import { formatBounded } from '../../text/describeClock.ts';
 import { formatCount, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { eventKindLabel } from '../kindLabels.ts';
@@ -30,7 +32,7 @@ function factsOf(index: TraceIndex, event: EventIndex): Detail['facts'] {
   const cause = trace.events.cause[event];
   const source = sourcePhrases(trace, trace.events.source[event], '');
   return [
-    fact(t('time'), formatInstant(trace.events.timeNs.at(event))),
+    fact(t('time'), formatBounded(formatInstant(trace.events.timeNs.at(event)), boundOf(trace, event))),
     {
       name: t('thread'),
       value: [

@@ -7,11 +7,12 @@ import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { labelOfMessage, valuesOfMessage } from '../../model/trace/messageLabels.ts';
 import { uncertaintyOfEvents } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import { boundOf, hasLatency } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
-import { formatUncertain } from '../../text/describeClock.ts';
-import { formatBytes, formatInstant } from '../../text/format.ts';
+import { formatBounded, formatUncertain } from '../../text/describeClock.ts';
+import { formatBytes, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { messageTitle, plainText, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
 import { sliceAt } from '../neighbor.ts';
@@ -65,17 +66,18 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   return [
     { name: t('sent'), value: endpointPhrases(index, messages.send[message], latency) },
     { name: t('received'), value: endpointPhrases(index, messages.receive[message], latency) },
-    ...(Number.isNaN(latency)
-      ? []
-      : [
-          fact(t('latency'), formatUncertain(latency, uncertaintyOfEvents(index.trace, messages.send[message], messages.receive[message]))),
-        ]),
+    ...(Number.isNaN(latency) ? [] : [fact(t('latency'), latencyText(index.trace, message, latency))]),
     ...(messages.bytes[message] >= 0 ? [fact(t('size'), formatBytes(messages.bytes[message]))] : []),
     ...(peer === '' ? [] : [fact(t('peer'), peer)]),
     ...(messageBases[messages.basis[message]] === 'key' ? [fact(t('basis'), t('the same key on both sides of the untraced peer'))] : []),
     ...(reason === '' ? [] : [fact(t('unmatched'), reason)]),
     ...nameFacts(index.trace, message),
   ];
+}
+
+function latencyText(trace: Trace, message: MessageIndex, ns: number): string {
+  if (!hasLatency(trace, message)) return t('not measured, at most {0}', formatDuration(ns));
+  return formatUncertain(ns, uncertaintyOfEvents(trace, trace.messages.send[message], trace.messages.receive[message]));
 }
 
 /** An HTTP message that is named after its route needs no explanation. */
@@ -94,7 +96,7 @@ function nameFacts(trace: Trace, message: MessageIndex): Detail['facts'] {
 function endpointPhrases(index: TraceIndex, event: EventIndex, latencyNs: number): Phrase[] {
   if (event < 0) return [{ text: t('unknown') }];
   const { trace } = index;
-  const at = formatInstant(trace.events.timeNs.at(event), latencyNs);
+  const at = formatBounded(formatInstant(trace.events.timeNs.at(event), latencyNs), boundOf(trace, event));
   const slice = sliceAt(index, event);
   const time: Phrase = slice === null ? { text: at } : { text: at, select: slice };
   const task = trace.events.task[event];

@@ -8,6 +8,7 @@ import { shownCode } from '../../layout/diagram/choosePoints.ts';
 import { orderOf } from '../../layout/diagram/orderOf.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { boundOf } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { DiagramFocus, DiagramNotes } from '../../protocol/diagramFocus.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
@@ -45,7 +46,7 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
     title: titleOf(arrangement, point),
     sentences: [
       ...describeFaults(graph, point),
-      ...describeFates(graph, point),
+      ...describeFates(trace, graph, point),
       ...describeBasis(trace, graph, point),
       ...describeChanges(before, after),
     ],
@@ -142,15 +143,13 @@ export function searchText(arrangement: Arrangement, point: number): string {
   return `${nodes[points.node[point]].name} ${names[messages.name[message]].text} ${fate}`.toLowerCase();
 }
 
-function describeFates(graph: NodeGraph, point: number): readonly string[] {
+function describeFates(trace: Trace, graph: NodeGraph, point: number): readonly string[] {
   const { messages, points } = graph;
   if (points.kind[point] === pointCode.receive) {
     const send = points.cause[point];
-    return [
-      send < 0
-        ? t('Its send was not recorded.')
-        : t('It was sent {0} earlier.', formatDuration(points.timeNs[point] - points.timeNs[send])),
-    ];
+    if (send < 0) return [t('Its send was not recorded.')];
+    const ago = formatDuration(points.timeNs[point] - points.timeNs[send]);
+    return [boundOf(trace, points.event[send]) ? t('It was sent at most {0} earlier.', ago) : t('It was sent {0} earlier.', ago)];
   }
   const own = points.kind[point] === pointCode.send ? messagesOf(graph, point) : [];
   const to = (fate: number): readonly number[] =>

@@ -5,6 +5,7 @@ import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { filterRows, groupRows } from '../../model/columns/selectRows.ts';
 import type { LaneIndex, MessageIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
+import { hasLatency } from '../../model/trace/timeBounds.ts';
 import type { Distribution, Statistics } from '../../protocol/statistics.ts';
 import { transportLabel } from '../labels.ts';
 import { distributionOf } from './distribution.ts';
@@ -41,10 +42,11 @@ function messagesIn({ trace, messages }: TraceIndex, scope: Scope): Uint32Array 
 }
 
 function latencies(index: TraceIndex, messages: Uint32Array): Distribution {
-  const latencyOf = (message: MessageIndex): number =>
-    Math.max(0, index.messages.receivedNs.at(message) - index.messages.sentNs.at(message));
-  const matched = filterRows(messages, (message) => !Number.isNaN(latencyOf(message)));
-  return distributionOf(new Float64Array(matched).map(latencyOf), (at) => ({ kind: 'message', index: matched[at] }));
+  const matched = filterRows(messages, (message) => hasLatency(index.trace, message));
+  return distributionOf(
+    new Float64Array(matched).map((message) => index.messages.latencyOf(message)),
+    (at) => ({ kind: 'message', index: matched[at] }),
+  );
 }
 
 /** The time that each task that resumed in the time range had waited for its thread. */

@@ -175,7 +175,7 @@ export class MessageNames {
 
   /** As {@link record}, before the send. */
   announce(name: string, endpoint: number): void {
-    if (this.#hasMoreThan(name)) this.#recorder.observe('messageAhead', 0, { ...this.#describe(name), endpoint }, true);
+    if (this.#hasMoreThan(name)) this.#recorder.observe('messageAhead', 0, { ...this.#describe(name), endpoint, isTimed: true });
     else this.#recorder.announceMessage(endpoint, name);
     this.begin();
   }

@@ -1,0 +1,18 @@
+// Events whose time was not measured, so that `events.timeNs` is only a bound.
+
+import type { EventIndex, MessageIndex } from './indexes.ts';
+import type { Trace } from './trace.ts';
+
+/** `earliest`: the event happened at its time or later. `latest`: at its time or earlier. */
+export type TimeBound = 'earliest' | 'latest';
+
+/** Undefined if the time was measured. */
+export function boundOf({ timeBounds }: Pick<Trace, 'timeBounds'>, event: EventIndex): TimeBound | undefined {
+  return timeBounds?.get(event);
+}
+
+/** Whether both ends of the message are known and were measured. Only then the time between them is its latency. */
+export function hasLatency(trace: Pick<Trace, 'timeBounds' | 'messages'>, message: MessageIndex): boolean {
+  const [send, receive] = [trace.messages.send[message]!, trace.messages.receive[message]!];
+  return send >= 0 && receive >= 0 && boundOf(trace, send) === undefined && boundOf(trace, receive) === undefined;
+}
