@@ -33,13 +33,7 @@ export const channelSource: Feature = {
 function observeChannel(channel: Channel | undefined, pid: number, isParent: boolean): void {
   if (channel === undefined) return;
   topicOf('channelOpened').publish(channel, pid, isParent);
-  let start = channel.bytesRead;
-  observeInstance(name, channel, 'onread', {
-    before() {
-      topicOf('channelRead').publish(channel, start);
-      start = channel.bytesRead;
-    },
-  });
+  observeInstance(name, channel, 'onread', { before: () => topicOf('channelRead').publish(channel) });
 }
 
 /** `owner` is a child process, or `process`. */

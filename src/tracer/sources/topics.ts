@@ -156,8 +156,7 @@ export interface Events {
   childSpawned: [child: ChildProcess, pid: number];
   /** The IPC channel to a child or to the parent. `pid` is that of the child. */
   channelOpened: [handle: object, pid: number, isParent: boolean];
-  /** `start` is the number of bytes that it had read before. */
-  channelRead: [handle: object, start: number];
+  channelRead: [handle: object];
 
   /** A TCP connection is about to be closed, reset or shut down. `key`: see `tcpIdentity`. */
   connectionEnding: [handle: object, key: string];

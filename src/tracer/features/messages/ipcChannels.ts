@@ -14,10 +14,11 @@ export const ipcChannels: Feature = {
     return {
       channelOpened(handle, pid, isParent) {
         const channel = handle as StreamHandle;
-        streams.identify(streams.follow(channel, channel.getAsyncId()), { transport: 'ipc', key: `${pid}${isParent ? 'p' : 'c'}` });
+        const stream = streams.follow(channel, channel.getAsyncId());
+        stream.read = channel.bytesRead;
+        streams.identify(stream, { transport: 'ipc', key: `${pid}${isParent ? 'p' : 'c'}` });
       },
-      // While the async hook is disabled, only the channel's callback reports reads.
-      channelRead: (handle, start) => !tracer.resources.isEnabled && streams.of(handle) && streams.reading(streams.of(handle)!, start),
+      channelRead: (handle) => streams.channelRead(handle),
       childSpawned: (child, pid) => followStdio(child, pid, streams),
     };
   },

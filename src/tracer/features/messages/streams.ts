@@ -73,9 +73,9 @@ export class Streams {
     return stream;
   }
 
-  /** Skips the bytes that may have been read while the async hook was disabled, because it is unknown when they arrived. */
+  /** Skips the bytes that may have been read while the async hook was disabled, because it is unknown when they arrived. An IPC channel reports all reads. */
   #skipUnobserved(stream: Stream): void {
-    if (stream.interruptions === this.#resources.interruptions) return;
+    if (stream.interruptions === this.#resources.interruptions || stream.identity?.transport === 'ipc') return;
     stream.interruptions = this.#resources.interruptions;
     stream.read = stream.handle.bytesRead;
     stream.responseStart = stream.read;
@@ -118,6 +118,12 @@ export class Streams {
     this.#skipUnobserved(stream);
     stream.read = stream.responseStart = start;
     this.#onCallback(stream, this.#recorder.now());
+  }
+
+  /** Records the last read of an IPC channel, unless the async hook has reported it. */
+  channelRead(handle: object): void {
+    const stream = this.#streams.get(handle);
+    if (stream !== undefined && stream.handle.bytesRead > stream.read) this.#onCallback(stream, this.#recorder.now());
   }
 
   /** Stops observing the stream's callbacks. */
