@@ -40,8 +40,8 @@ export interface Row {
   readonly note?: string;
   /** Whether a strong line separates it from the row above. */
   readonly startsBlock?: boolean;
-  /** Whether a heading explains the strengths of the colors below it. */
-  readonly hasLegend?: boolean;
+  /** Whether a heading explains the strengths of the colors below it. `unsampled`: for threads whose CPU time was not measured. */
+  readonly legend?: 'threads' | 'unsampled' | 'functions';
   /** How a row with many concurrent calls shows them. The user can switch. */
   readonly crowded?: 'chart' | 'tracks';
   /** The task, if the row shows exactly one; −1 otherwise. */

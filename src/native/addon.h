@@ -19,6 +19,9 @@ bool prepare_files(napi_env env);
 /** In an interrupt: writes the fields that describe the current stack (see model/contract/stackSamples.ts), and returns their length. */
 size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, const char *included, char *text, size_t size);
 
+/** To be called at the start of a turn of the event loop. */
+void refresh_thread_times(void);
+
 napi_value open_segment(napi_env env, napi_callback_info info);
 napi_value close_segment(napi_env env, napi_callback_info info);
 napi_value reserve(napi_env env, napi_callback_info info);
@@ -26,6 +29,10 @@ napi_value map(napi_env env, napi_callback_info info);
 napi_value unmap(napi_env env, napi_callback_info info);
 napi_value count_turns(napi_env env, napi_callback_info info);
 napi_value start_ticks(napi_env env, napi_callback_info info);
+napi_value refresh_times(napi_env env, napi_callback_info info);
+napi_value take_times(napi_env env, napi_callback_info info);
+napi_value watch_continues(napi_env env, napi_callback_info info);
+napi_value since_continued(napi_env env, napi_callback_info info);
 napi_value watch_stops(napi_env env, napi_callback_info info);
 napi_value start_watchdog(napi_env env, napi_callback_info info);
 napi_value wake_watchdog(napi_env env, napi_callback_info info);

@@ -39,6 +39,22 @@ bool is_absolute_path(const char *path);
 /** Replaces the separators of a path by `/`. */
 void use_slashes(char *path);
 
+// scheduling.c
+
+/** Since the start of a thread: its time on a CPU, and in the queue for one. `waited_ns` stays 0 where the system does not tell. */
+typedef struct {
+  uint64_t ran_ns, waited_ns;
+} ThreadTimes;
+
+/** Updates `times` for the calling thread. Returns false if they are unknown. */
+bool read_thread_times(ThreadTimes *times);
+
+/** From now on, notes when the process continues after a stop. A listener of the program for SIGCONT wins. */
+void catch_continues(void);
+
+/** The `uv_hrtime` at which that has last happened, or 0. */
+uint64_t continued_ns(void);
+
 // memory.c
 
 /** A range of addresses whose pages can be replaced. It can be written to at any time, and takes no memory until then. */

@@ -43,6 +43,7 @@ static void end_turn(uv_handle_t *handle) {
     report_long_turn(turns);
     now_ns = uv_hrtime();
   }
+  refresh_thread_times();
   *turns->count = (*turns->count + 1) & 0x1fffffff;
   turns->started_ns = now_ns;
   turns->idle_ns = idle_ns;

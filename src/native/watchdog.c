@@ -119,7 +119,7 @@ static void request_sample(bool is_main_script) {
   v8.request_interrupt(state.isolate, on_interrupt, NULL);
 }
 
-/** The event loop is blocked if it has neither waited nor started an iteration since the last tick. */
+/** The event loop is blocked if it has neither waited nor started an iteration since the last tick. A stop of the process does not count. */
 static void watch(void *data) {
   (void)data;
   name_thread("trace watchdog");
@@ -131,7 +131,8 @@ static void watch(void *data) {
     uv_metrics_t metrics;
     uv_metrics_info(state.loop, &metrics);
     uint64_t waited_ns = uv_metrics_idle_time(state.loop) - idle_ns;
-    if (waited_ns == 0 && metrics.loop_count == iterations) request_sample(iterations == 0);
+    bool was_stopped = continued_ns() > state.progress_ns;
+    if (waited_ns == 0 && metrics.loop_count == iterations && !was_stopped) request_sample(iterations == 0);
     else note_progress();
     if (waited_ns >= PARK_NS && !state.is_woken) {
       uv_cond_wait(&woken, &lock);

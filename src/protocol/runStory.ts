@@ -4,6 +4,7 @@ import type { Finding } from '../analysis/findings/finding.ts';
 import type { LongWait } from '../analysis/hangs/longWait.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
+import type { OffCpu, Timed } from '../model/trace/offCpu.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { LeftList } from './leftList.ts';
@@ -58,6 +59,7 @@ export interface Route {
   readonly largest: {
     readonly action: Action;
     readonly share: number;
+    readonly time: Timed;
     /** If that was code: the request or test for which it ran longest, which may have delayed the others. */
     readonly culprit?: { readonly span: SpanIndex; readonly name: string };
   } | null;
@@ -90,7 +92,7 @@ export interface Action {
 }
 
 /** The steps with the same action. `hue` and `select` are those of the longest one. */
-export interface ActionTotal {
+export interface ActionTotal extends OffCpu {
   readonly action: Action;
   readonly ns: Nanoseconds;
   readonly hue: number;

@@ -19,10 +19,12 @@ import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
 import type { ActionTotal } from '../protocol/runStory.ts';
+import { withOffCpu } from '../text/describeOffCpu.ts';
 import { describeTrigger } from '../text/describeTrigger.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
 import { countActivities, countRequests, describeCountedTime, describeFailedRequests } from './activityCounts.ts';
+import { describeCpuShortage } from './cpuShortage.ts';
 import { endingOf } from './ending.ts';
 import { describeEnd, uncaughtError } from './outcome.ts';
 import { describeSimulation } from './simulatedRun.ts';
@@ -61,10 +63,11 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
   const passed = countActivities(trace, 'test', ['succeeded']);
   if (passed > 0) return describePassed(trace, translateCount(passed, 'test passed', 'tests passed'));
   const requests = wasInterrupted(trace) ? describeRequests(trace) : describeFailedRequests(trace, minFailedShare);
-  // A wrong result matters more than where the time went.
+  const shortage = describeCpuShortage(trace, parts);
+  // A wrong result matters more than where the time went. A busy machine is no fact about the program, but too many threads are.
   return (
     headlineFor('result', trace, findings.filter(needsAction)) ??
-    describeMessages(trace) ??
+    (shortage !== null && shortage.cause !== 'machine' ? `${duration}, ${shortage.text}` : describeMessages(trace)) ??
     requests ??
     (handledStopOf(trace) === null
       ? explainDuration(trace, duration, durationNs, parts)
@@ -192,6 +195,8 @@ function wasInterrupted(trace: Trace): boolean {
 }
 
 function explainDuration(trace: Trace, lead: string, durationNs: number, parts: readonly ActionTotal[]): string {
+  const shortage = describeCpuShortage(trace, parts);
+  if (shortage !== null) return `${lead}, ${shortage.text}`;
   const isStartup = ({ action }: ActionTotal): boolean => action.state !== 'running' && action.state !== 'waiting';
   const startupNs = totalTime(parts.filter(isStartup));
   const largest = parts.find((part) => !isStartup(part));
@@ -203,7 +208,7 @@ function explainDuration(trace: Trace, lead: string, durationNs: number, parts: 
       '{0}, of which {1} went into {2}',
       lead,
       formatDuration(largest.ns),
-      withInputsOnPath(trace, costOf(largest, parts), largest.action.source),
+      withOffCpu(withInputsOnPath(trace, costOf(largest, parts), largest.action.source), largest),
     );
   const tracerNs = totalTime(parts.filter(({ action }) => action.state === 'tracing'));
   if (!hasWorked && 2 * tracerNs > startupNs) return t('{0}, of which {1} was work of the tracer itself', lead, formatDuration(tracerNs));

@@ -1,7 +1,7 @@
 // Says which CPU samples of `--profile` have no records.
 
+import { findLostSamples } from '../analysis/account/missingSamples.ts';
 import { threadName } from '../analysis/threadNames.ts';
-import { findLostSamples } from '../analysis/time/missingSamples.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t } from '../text/translate.ts';

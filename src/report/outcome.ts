@@ -9,6 +9,7 @@ import { baseName, shortLocation } from '../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace, TraceHeader } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
+import { withOffCpu } from '../text/describeOffCpu.ts';
 import { describeTrigger } from '../text/describeTrigger.ts';
 import { formatDuration } from '../text/format.ts';
 import { t } from '../text/translate.ts';
@@ -18,12 +19,13 @@ import { describeSimulatedEnd } from './simulatedRun.ts';
 /** Smaller parts of a run don't explain its duration. */
 const minPart = 1 / 10;
 
-/** `path`: the critical path, empty if unknown. `nameOf`: what to call its longest part. */
+/** `path`: the critical path, empty if unknown. `nameOf`: what to call its longest part. `shortage`: see `describeCpuShortage`. */
 export function describeOutcome(
   header: TraceHeader,
   path: readonly PathPart[],
   stop: HandledStop | null = null,
   nameOf: (part: PathPart) => string = ({ name }) => name,
+  shortage?: string,
 ): string {
   const { ended, durationNs, trigger } = header;
   const runs = endingsOfRuns(header);
@@ -38,20 +40,21 @@ export function describeOutcome(
     const handled = `stopped by ${stop.signal}, which it handled ${formatDuration(durationNs - stop.atNs)} before its end`;
     return `${describeExit(ended)} after ${formatDuration(durationNs)}: ${handled}.`;
   }
+  if (shortage !== undefined) return `${describeExit(ended)} after ${formatDuration(durationNs)}, ${shortage}.`;
   const part = longestParts(path).at(0);
   // A part without a location is in Node.js or a library, and says little about the program.
-  const isUseful =
-    part !== undefined && (part.location !== null || part.beside !== undefined || isLongStartup(part)) && part.ns >= durationNs * minPart;
+  const isUseful = part !== undefined && (part.location !== null || isNewsWithoutPlace(part)) && part.ns >= durationNs * minPart;
   // A wait that was over does not say why the program still ran when it was killed.
   const last = path.findLast(({ what }) => what === 'waited');
   const wasOver = part?.what === 'waited' && (last?.name !== part.name || last.location?.line !== part.location?.line);
-  const where = isUseful && !(ended?.signal && wasOver) ? `, of which ${describePart({ ...part, name: nameOf(part) })}` : '';
+  const where =
+    isUseful && !(ended?.signal && wasOver) ? `, of which ${withOffCpu(describePart({ ...part, name: nameOf(part) }), part)}` : '';
   return `${describeExit(ended)} after ${formatDuration(durationNs)}${where}.`;
 }
 
 /** Every short run is mostly startup, which is no news. */
-function isLongStartup({ what, ns }: PathPart): boolean {
-  return (what === 'loaded' || what === 'tracer') && ns >= 1e9;
+function isNewsWithoutPlace({ what, ns, beside }: PathPart): boolean {
+  return beside !== undefined || what === 'stopped' || ((what === 'loaded' || what === 'tracer') && ns >= 1e9);
 }
 
 const maxListedRuns = 5;
@@ -129,6 +132,8 @@ function describePart({ what, name, location, ns, detail, beside }: PathPart): s
       return `the message ${subject} took ${duration}`;
     case 'loaded':
       return `loading ${subject} took ${duration}`;
+    case 'stopped':
+      return `the process of ${subject} was stopped for ${duration}`;
     case 'tracer':
       return `the tracer took ${duration} for ${subject}`;
   }

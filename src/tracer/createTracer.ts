@@ -25,6 +25,7 @@ import { startLoading } from './sources/modules.ts';
 import { topicOf } from './sources/topics.ts';
 import { RecordedResources } from './tasks/asyncResources.ts';
 import { BusyTurns } from './tasks/busyTurns.ts';
+import { LostTime } from './tasks/lostTime.ts';
 import { Promises } from './tasks/promises.ts';
 import { StallDetector } from './tasks/stallDetector.ts';
 
@@ -37,7 +38,8 @@ export function createTracer(launch: Launch, scope: ModuleScope, link: TracerLin
   includeInUserCode(contract.includedPaths ?? []);
   const isAttached = contract.attached?.program === process.pid;
   const { recorder, addon } = startRecording(launch, contract, link);
-  const stallDetector = new StallDetector(recorder, contract.thresholds?.stallNs ?? defaultThresholds.stallNs);
+  const lostTime = new LostTime(recorder, addon);
+  const stallDetector = new StallDetector(recorder, contract.thresholds?.stallNs ?? defaultThresholds.stallNs, lostTime);
   const registry = new Registry(recorder.clock);
   let { checkpoints } = recorder;
   const readStates = (moment: Moment, callbacks?: number): boolean => {
@@ -61,7 +63,7 @@ export function createTracer(launch: Launch, scope: ModuleScope, link: TracerLin
     hasProgramHooks: () => loading?.hasProgramHooks() !== false,
   });
   const isSimulated = link?.elapsedMs !== undefined;
-  const turns = isSimulated ? undefined : new BusyTurns(recorder, flushTimer);
+  const turns = isSimulated ? undefined : new BusyTurns(recorder, lostTime, flushTimer);
   const resources = new RecordedResources(recorder, stallDetector, turns);
   resources.own.hideTimer(flushTimer);
   recorder.endLastTurn = () => stallDetector.endTurn();

@@ -1,6 +1,6 @@
 // The data of the minimap that needs no analysis: the load of each process over the whole run, and where its window begins.
 
-import { busyTimeBetween } from '../layout/threads/busyTime.ts';
+import { cpuTime, timeByState } from '../analysis/account/threadStates.ts';
 import { lifeOf } from '../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { runDuration } from '../model/trace/excerpt.ts';
@@ -25,7 +25,7 @@ function busyByProcess(index: TraceIndex, columns: number): Minimap['series'] {
     busy.set(process, values);
     const endNs = lifeOf(index.trace, at).to;
     for (let column = Math.floor(Math.max(0, thread.startNs) / stepNs); column < columns && column * stepNs < endNs; column++)
-      values[column] += busyTimeBetween(index, at, column * stepNs, (column + 1) * stepNs) / stepNs;
+      values[column] += cpuTime(timeByState(index.trace, at, column * stepNs, (column + 1) * stepNs)) / stepNs;
   });
   const idle = new Float32Array(columns);
   return laneOrder

@@ -76,7 +76,7 @@ function printStacks() {
   queueMicrotask(() => console.log(new Error('microtask').stack));
 }
 setTimeout(() => {
-  for (const start = Date.now(); Date.now() - start < 250; );
+  for (const start = process.cpuUsage(); process.cpuUsage(start).user < 300_000; ) Math.sqrt(performance.now());
   setTimeout(() => require('node:fs').stat('.', printStacks), 150);
 }, 20);
 `;

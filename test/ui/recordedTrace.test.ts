@@ -33,7 +33,7 @@ describe('page of a recorded program', () => {
     await threads.nth(3).waitFor();
     await waitForPaint(page);
     expect(await page.title()).toBe('tree.mjs · Trace Concurrency');
-    expect(await threads.first().ariaSnapshot()).toMatch(/treeitem "tree\.mjs [^"]*% busy main thread"/);
+    expect(await threads.first().ariaSnapshot()).toMatch(/treeitem "tree\.mjs [^"]*% running main thread"/);
     expect(new Set(await threads.locator('.name').allTextContents()).size).toBe(4);
     expect({ pageErrors, requests }).toEqual({ pageErrors: [], requests: [] });
   });
@@ -44,6 +44,6 @@ describe('page of a recorded program', () => {
     await runCliHere(fixture.folder, 'import', slices, '-o', trace);
     const { page } = await fixture.openTrace(trace);
     const thread = page.locator('.labels [data-kind=thread]', { hasText: 'main thread' });
-    expect([await thread.textContent(), await thread.getAttribute('title')].join()).not.toContain('busy');
+    expect([await thread.textContent(), await thread.getAttribute('title')].join()).not.toContain('running');
   });
 });

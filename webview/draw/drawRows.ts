@@ -31,13 +31,15 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
   setFont(ctx, `11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   for (let at = first; at < last; at++) {
-    const { kind, rowInGroup, startsBlock, note, hasLegend } = background.rows[at];
+    const { kind, rowInGroup, startsBlock, note, legend } = background.rows[at];
     const isSeparated = kind !== 'thread' && rowInGroup === 0 && background.rows[at - 1]?.kind !== 'heading';
     ctx.fillStyle = startsBlock ? theme.gridLine : theme.rowLine;
     if (isSeparated) ctx.fillRect(0, yOf(scale, at) - 1, scale.width, 1);
     ctx.fillStyle = theme.dim;
     if (note !== undefined) ctx.fillText(fitText(ctx, note, scale.width - 2 * padding), padding, middleOf(scale, at));
-    if (hasLegend && !hasChain) drawStrengths(ctx, Math.round(middleOf(scale, at)), legendHue(background.rows, at), scale, theme);
+    if (legend === undefined || hasChain) continue;
+    const hue = legend === 'functions' ? legendHue(background.rows, at) : (background.rows[at + 1]?.hue ?? 0);
+    drawSwatches(ctx, Math.round(middleOf(scale, at)), swatchesOf(ctx, legend, hue, theme), scale, theme);
   }
 }
 
@@ -47,17 +49,32 @@ export function legendHue(rows: readonly Pick<Row, 'kind' | 'hue'>[], from: numb
   return 0;
 }
 
-function drawStrengths(ctx: CanvasRenderingContext2D, y: number, hue: number, scale: Scale, theme: Theme): void {
-  const { fill, calling, waiting } = theme.hues[hue];
-  const entries = [
+type Swatch = readonly [style: string | CanvasPattern, text: string];
+
+function swatchesOf(ctx: CanvasRenderingContext2D, legend: Row['legend'], hue: number, theme: Theme): readonly Swatch[] {
+  const { fill, calling, waiting, idle } = theme.hues[hue];
+  if (legend !== 'functions')
+    return [
+      [fill, t('running')],
+      [
+        hatchOf(ctx, theme, hue, 'faintLines'),
+        legend === 'threads' ? t('waiting for a CPU') : `${t('waiting for a CPU')}: ${t('not measured')}`,
+      ],
+      [hatchOf(ctx, theme, hue, 'dots'), t('blocked in a call')],
+      [idle, t('idle')],
+    ];
+  return [
     [fill, t('running')],
     [calling, t('in a call')],
     [waiting, t('waiting')],
     [hatchOf(ctx, theme, hue), t('ready')],
     [theme.hues[grayHue].fill, t('Node and libraries')],
-  ] as const;
+  ];
+}
+
+function drawSwatches(ctx: CanvasRenderingContext2D, y: number, swatches: readonly Swatch[], scale: Scale, theme: Theme): void {
   let x = padding;
-  for (const [style, text] of entries) {
+  for (const [style, text] of swatches) {
     const end = x + swatchWidth + 5 + textWidth(ctx, text);
     if (end > scale.width) return;
     ctx.fillStyle = theme.background;

@@ -127,14 +127,18 @@ function drawCaption(ctx: CanvasRenderingContext2D, text: string, box: Box, them
   if (width + 2 * textPadding <= box.width) drawTag(ctx, tag, theme.dim, theme);
 }
 
-function drawShade(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
+function drawShade(ctx: CanvasRenderingContext2D, box: SpanBox, theme: Theme): void {
+  const kind = spanKinds[box.kind];
   ctx.save();
+  // A callback that a stop has interrupted has a slice, although it did not run.
+  ctx.fillStyle = theme.hues[box.hue].idle;
+  if (kind === 'stopped') ctx.fillRect(box.left, box.top, box.width, box.height);
   ctx.fillStyle = theme.foreground;
   ctx.fillRect(box.left, box.top, 1, box.height);
   ctx.globalAlpha = 0.2;
   ctx.fillRect(box.left, box.top, box.width, box.height);
   ctx.restore();
-  drawCaption(ctx, t(spanTraits.paused.label), box, theme);
+  drawCaption(ctx, t(spanTraits[kind].label), box, theme);
 }
 
 /** The time is not the program's, so it loses the color of the code that ran. The label of the strip stays readable above it. */

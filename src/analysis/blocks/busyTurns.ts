@@ -23,5 +23,11 @@ export function unpolledFrom(trace: Trace, block: SliceIndex): Nanoseconds | und
   const turns = turnsByThread(trace).get(threadOfSlice(trace, block)) ?? [];
   const atNs = trace.slices.startNs.at(block);
   const turn = turns[countBefore(turns.length, (at) => turns[at].timeNs <= atNs)];
-  return dueByBlock(trace).get(block) ?? (turn !== undefined && turn.startNs <= atNs ? turn.unpolledNs : undefined);
+  const dueNs = dueTimeOf(trace, block);
+  return turn !== undefined && turn.startNs <= atNs ? Math.min(turn.unpolledNs, dueNs ?? Infinity) : dueNs;
+}
+
+/** Only for a timer that was late. */
+export function dueTimeOf(trace: Trace, block: SliceIndex): Nanoseconds | undefined {
+  return dueByBlock(trace).get(block);
 }

@@ -7,6 +7,7 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { waitReasons } from '../../model/vocabulary.ts';
+import { heldFrom } from '../account/readiness.ts';
 import { type Point, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { wakerOf } from '../blocks/waitCauses.ts';
 import { extendChain, type WaitChain } from '../path/pathSteps.ts';
@@ -52,7 +53,10 @@ export class StepCollector {
     if (hop.what === 'started') this.steps.push({ ...arrivalStep(trace, eventAt(trace.threads[to.thread], 1)), to });
     else if (hop.event >= 0) this.steps.push(arrivalStep(trace, hop.event));
     else if (wait >= 0 && waitReasons[trace.waits.reason[wait]] !== 'debugger') {
-      this.#addWait(hop, wait);
+      const heldNs = hop.what === 'waited' ? heldFrom(trace, hop.to.block, hop.atNs) : Infinity;
+      const isHeld = hop.to.atNs - heldNs >= minStepNs;
+      if (isHeld) this.#addWait({ ...hop, what: 'ready', block: hop.to.block, atNs: heldNs }, wait);
+      if (!isHeld || heldNs > hop.atNs) this.#addWait(isHeld ? { ...hop, to: { ...hop.to, atNs: heldNs } } : hop, wait);
       this.#addWaker(hop, wait);
     }
   }

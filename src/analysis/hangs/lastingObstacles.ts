@@ -4,12 +4,12 @@ import type { ObstacleKind } from '../../model/facts/observations.ts';
 import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { timeByState } from '../account/threadStates.ts';
 import { threadHas } from '../coverage.ts';
 import { isWithinLimit } from '../cutSearches.ts';
 import { isProvokedByTest } from '../findings/provoked.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Blocked, blockedThingsOf, listenerOfUnreadPart } from '../things/blockedThings.ts';
-import { idleTime } from '../time/idleTime.ts';
 import { reachesEnd, seenUntil } from '../traceEnd.ts';
 import { isOverdue } from '../waitGraph/overdue.ts';
 
@@ -48,7 +48,7 @@ function obstacleOf(trace: Trace, blocked: Blocked): Obstacle | null {
   if (source === 0 || !reachesEnd(trace, thread) || !threadHas(trace, thread, 'all records') || isProvokedByTest(trace, thread, fromNs))
     return null;
   const toNs = abandonedNs ?? seenUntil(trace, thread);
-  const isLong = abandonedNs === null ? isOverdue(trace, thread, fromNs) : idleTime(trace, thread, fromNs, toNs) >= minPatienceNs;
+  const isLong = abandonedNs === null ? isOverdue(trace, thread, fromNs) : timeByState(trace, thread, fromNs, toNs).idle >= minPatienceNs;
   if (!isLong) return null;
   const listener = kind === 'stuckWrite' ? listenerOfUnreadPart(trace, blocked, toNs) : 0;
   return { kind: listener === 0 ? kind : 'unreadPart', thread, source: listener || source, fromNs, toNs, count: 1 };

@@ -1,13 +1,12 @@
 // Finds the code that matters among the last blocks of a thread.
 
-import { reasonCode } from '../../model/codes.ts';
 import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
-import { blockOf, blocksOf, endOfBlock, type Point, pointOfTask, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
-import { unpolledFrom } from '../blocks/busyTurns.ts';
+import { busyBefore } from '../account/readiness.ts';
+import { blockOf, blocksOf, endOfBlock, type Point, pointOfTask, threadOfSlice } from '../blocks/blocks.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isPeriodic } from './periodicWork.ts';
@@ -18,9 +17,6 @@ const maxSkippedBlocks = 64;
 /** Calls without records, such as `kill`, take effect within this time. */
 const maxEffectDelayNs = 100e6;
 const maxSearchedEvents = 1000;
-const minStallNs = 10e6;
-/** A callback that is due follows the previous one without a break. */
-const maxTurnBreakNs = 2e6;
 
 /** The end of a block. If it is a timer without user code that was due right after other code, the end of that code. */
 export function lastWorkUpTo(trace: Trace, last: SliceIndex): Point | null {
@@ -88,42 +84,6 @@ function reachesOutside(trace: Trace, block: SliceIndex): boolean {
     if (kind === 'send' || kind === 'spawn' || (kind === 'create' && isIo(events.task[event]))) return true;
   }
   return false;
-}
-
-/**
- * From when the thread was too busy to take up the result of a block; infinite if it was not. If its turn has no record, that is presumed to
- * be the start of a long block that it followed without a break.
- */
-export function busyBefore(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
-  const { startNs, endNs } = trace.slices;
-  const recordedNs = unpolledFrom(trace, block);
-  if (recordedNs !== undefined) return recordedNs;
-  const stall = heldBy(trace, block, sinceNs, (other) => endNs.at(other) - startNs.at(other));
-  return stall < 0 ? Number.POSITIVE_INFINITY : startNs.at(stall);
-}
-
-/** The start of a long `Atomics.wait` that a callback followed without a break. Infinite if there is none. */
-export function sleepBefore(trace: Trace, callback: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
-  const { reason, startNs, endNs } = trace.waits;
-  const sleptNs = (block: SliceIndex): Nanoseconds => {
-    const wait = waitBefore(trace, block);
-    return reason[wait] === reasonCode['Atomics.wait'] ? endNs.at(wait) - startNs.at(wait) : 0;
-  };
-  const block = heldBy(trace, callback, sinceNs, sleptNs);
-  return block < 0 ? Number.POSITIVE_INFINITY : startNs.at(waitBefore(trace, block));
-}
-
-/** The last block right before a callback that has held the thread for long; −1 if there is none. */
-function heldBy(trace: Trace, callback: SliceIndex, sinceNs: Nanoseconds, heldNs: (block: SliceIndex) => Nanoseconds): SliceIndex {
-  const { startNs, endNs } = trace.slices;
-  for (let offset = 1; offset <= maxSkippedBlocks; offset++) {
-    const block = blockOf(trace, callback, -offset);
-    if (block < 0 || endNs.at(block) <= sinceNs) break;
-    const ns = heldNs(block);
-    if (startNs.at(callback) - endNs.at(block) > Math.max(maxTurnBreakNs, ns / 100)) break;
-    if (ns >= minStallNs) return block;
-  }
-  return -1;
 }
 
 /** For example the one with which Node.js clears the cached date of HTTP responses. */

@@ -3,9 +3,10 @@
 import { isSimulated } from '../../model/stored/machine.ts';
 import { runLengthOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { timeByState } from '../account/threadStates.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { hasCpuSamples } from '../time/cpuSamples.ts';
-import { busyTime } from '../time/missingSamples.ts';
+import { splitByWork } from '../time/threadWork.ts';
 import { criticalPath } from './criticalPath.ts';
 import { endsArbitrarily } from './endsArbitrarily.ts';
 
@@ -15,12 +16,14 @@ const minComputedShare = 0.5;
 /** A view waits for the answer, so a longer path is judged by its end. */
 const maxBlocks = 20_000;
 
-/** Whether one thread, or the critical path, has mostly run code. The tracer's work and the loading of packages alone are not enough. */
+/** Whether one thread, or the critical path, has mostly run code on a CPU. The tracer's work and the loading of packages alone are not enough. */
 export function needsProfile(trace: Trace): boolean {
   const { header, threads } = trace;
   if (header.imported !== undefined || isSimulated(header) || header.standstills !== undefined || hasCpuSamples(trace)) return false;
   const times = threads.map(({ startNs, endNs }, thread) =>
-    busyTime(trace, thread, startNs, endNs || header.durationNs, (piece) => piece.kind !== 'loading' || piece.location !== null),
+    splitByWork(trace, thread, startNs, endNs || header.durationNs)
+      .filter((piece) => piece.kind !== 'loading' || piece.location !== null)
+      .reduce((sum, piece) => sum + timeByState(trace, thread, piece.startNs, piece.endNs).running, 0),
   );
   if (times.some((ns, thread) => ns >= Math.max(minComputedNs, runLengthOf(trace, thread) * minComputedShare))) return true;
   return times.reduce((sum, ns) => sum + ns, 0) >= minComputedNs && !header.isRunning && !endsArbitrarily(trace) && pathComputes(trace);
@@ -28,9 +31,12 @@ export function needsProfile(trace: Trace): boolean {
 
 const timesOfPath = oncePerTrace((trace) => {
   const path = criticalPath(trace, { kind: 'run' }, maxBlocks);
-  const ns = { ran: 0, loaded: 0, tracer: 0, started: 0, waited: 0, message: 0, ready: 0 };
-  for (let at = 0; at < path.length; at++) ns[path.labelAt(at).what] += path.durationAt(at);
-  return { ...ns, total: path.durationNs };
+  const ns = { ran: 0, loaded: 0, tracer: 0, total: path.durationNs };
+  for (const { what, thread, startNs, endNs } of path) {
+    if (what === 'tracer') ns.tracer += endNs - startNs;
+    else if (what === 'ran' || what === 'loaded') ns[what] += timeByState(trace, thread, startNs, endNs).running;
+  }
+  return ns;
 });
 
 function pathComputes(trace: Trace): boolean {

@@ -1,42 +1,38 @@
 // Sums up the steps of a critical path, for the command line and the timeline.
 
 import { entryOf } from '../../model/entryOf.ts';
+import { sumOfTimes, type Timed } from '../../model/trace/offCpu.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { PathStep } from './pathSteps.ts';
 import type { Label, StepList } from './stepList.ts';
 
 /** One or more steps in which the same code did the same. */
-export interface PathPart extends Pick<PathStep, 'what' | 'name' | 'location'> {
-  readonly ns: Nanoseconds;
+export interface PathPart extends Pick<PathStep, 'what' | 'name' | 'location'>, Timed {
   /** Continues a sentence such as `f waited 3 ms`: `for Redis GET`. */
   readonly detail?: string;
   /** For a repeating timer that may only have polled shared memory: the code that another thread ran meanwhile. */
   readonly beside?: string;
 }
 
-interface Timed {
-  readonly ns: Nanoseconds;
-}
-
 /** Adds up the times of the parts with the same key. A sum has the other fields of its longest part. */
 export class PartSums<Part extends Timed> {
-  readonly #sums = new Map<string, { ns: Nanoseconds; longest: Part }>();
+  readonly #sums = new Map<string, { total: Timed; longest: Part }>();
 
   add(key: string, part: Part): void {
-    const sum = entryOf(this.#sums, key, () => ({ ns: 0, longest: part }));
-    sum.ns += part.ns;
+    const sum = entryOf(this.#sums, key, () => ({ total: { ns: 0 }, longest: part }));
+    sum.total = sumOfTimes([sum.total, part]);
     if (part.ns > sum.longest.ns) sum.longest = part;
   }
 
   /** In the order of the first parts. */
   list(): Part[] {
-    return Array.from(this.#sums.values(), ({ ns, longest }) => ({ ...longest, ns }));
+    return Array.from(this.#sums.values(), ({ total, longest }) => ({ ...longest, ...total }));
   }
 
   /** Removes and returns the sums of at least `minNs`. */
   take(minNs: Nanoseconds): Part[] {
-    const taken = [...this.#sums].filter(([key, { ns }]) => ns >= minNs && this.#sums.delete(key));
-    return taken.map(([, { ns, longest }]) => ({ ...longest, ns }));
+    const taken = [...this.#sums].filter(([key, { total }]) => total.ns >= minNs && this.#sums.delete(key));
+    return taken.map(([, { total, longest }]) => ({ ...longest, ...total }));
   }
 
   longestFirst(): Part[] {
@@ -72,7 +68,7 @@ export function condensePath(path: StepList, refine?: (step: PathStep, isShort: 
   const lastByKey = new Map(parts.map((part, at) => [keyOf(part), at]));
   for (const rest of short.list()) {
     const at = lastByKey.get(keyOf(rest));
-    if (at !== undefined) parts[at] = { ...parts[at], ns: parts[at].ns + rest.ns };
+    if (at !== undefined) parts[at] = { ...parts[at], ...sumOfTimes([parts[at], rest]) };
   }
   return parts;
 }

@@ -15,6 +15,7 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabulary.ts';
+import { heldFrom, unreadBefore } from '../account/readiness.ts';
 import { commandOfWait } from '../attribution/commandCalls.ts';
 import { arrivalsIn, isAccept, originOf } from '../blocks/arrivals.ts';
 import { partsOf } from '../blocks/blockParts.ts';
@@ -32,10 +33,8 @@ import {
 import type { Pausable } from '../pausable.ts';
 import { threadName } from '../threadNames.ts';
 import { lastHoldBefore } from '../time/heldTime.ts';
-import { unreadBefore } from './answeredCalls.ts';
 import { timeByCode } from './busyCode.ts';
 import { type Dependency, dependenciesOf } from './dependencies.ts';
-import { busyBefore, sleepBefore } from './lastWork.ts';
 import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, type WaitChain } from './pathSteps.ts';
 import { startOfWaitForTick } from './periodicWork.ts';
 import { StepList } from './stepList.ts';
@@ -136,17 +135,15 @@ export class PathSearch {
       const [thread, addRest] = [threadOfSlice(trace, block), (fromNs: Nanoseconds): void => this.#addArrival(latest.event, fromNs)];
       // A queue of messages can be longer than a turn of the event loop.
       const isQueued = queued !== undefined || 2 * busyTime(trace, thread, latest.atNs, this.#nowNs) > this.#nowNs - latest.atNs;
-      this.#addCodeAhead(block, isQueued ? latest.atNs : Math.max(latest.atNs, busyBefore(trace, block, latest.atNs)), addRest);
+      this.#addCodeAhead(block, isQueued ? latest.atNs : heldFrom(trace, block, latest.atNs), addRest);
       addRest(latest.atNs);
     } else {
       const since = startOfWaitForTick(trace, block, this.#chain, latest.atNs) ?? latest;
       const addReady = (fromNs: Nanoseconds): void => this.#addWait('ready', slices.task[block], wait, fromNs);
-      const busyNs = latest.what === 'waited' ? busyBefore(trace, block, since.atNs) : 0;
-      this.#addCodeAhead(block, Math.max(since.atNs, busyNs), addReady, latest.what === 'ready' ? since.block : -1);
-      // While its thread slept, or ran callbacks without records and did not poll, a callback counts as ready.
-      const heldNs =
-        latest.what === 'waited' ? Math.min(sleepBefore(trace, block, since.atNs), unreadBefore(trace, block, wait)) : Infinity;
-      if (heldNs < this.#nowNs) addReady(Math.max(since.atNs, heldNs));
+      const heldNs = latest.what === 'waited' ? heldFrom(trace, block, since.atNs) : since.atNs;
+      this.#addCodeAhead(block, heldNs, addReady, latest.what === 'ready' ? since.block : -1);
+      // While its thread slept, was stopped, or ran callbacks without records and did not poll, a callback counts as ready.
+      if (latest.what === 'waited' && this.#nowNs - heldNs >= maxBreakNs) addReady(heldNs);
       const count = this.steps.length;
       this.#addWait(latest.what, slices.task[block], wait, since.atNs, slices.endNs.at(since.block));
       if (latest.isGuess && this.steps.length > count) this.steps.markGuess();

@@ -2,12 +2,14 @@
 
 import { functionCodes } from '../../model/codes.ts';
 import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { OffCpu } from '../../model/trace/offCpu.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import { namesPause } from '../../model/words.ts';
+import { timeByState } from '../account/threadStates.ts';
 import { threadName } from '../threadNames.ts';
 import { namingTaskOf } from './busyCode.ts';
 import { waiterOf } from './waiters.ts';
@@ -15,8 +17,9 @@ import { waiterOf } from './waiters.ts';
 /**
  * `started`: until the code of a new process or thread ran. `ready`: the task could run, but its thread slept or ran code without records.
  * `loaded`: a package or an ES module, with its top-level code if it is CommonJS. `tracer`: work that the program would not have done alone.
+ * `stopped`: the process, by a signal.
  */
-export const stepKinds = ['ran', 'waited', 'started', 'message', 'ready', 'loaded', 'tracer'] as const;
+export const stepKinds = ['ran', 'waited', 'started', 'message', 'ready', 'loaded', 'tracer', 'stopped'] as const;
 export const rowKinds = ['slice', 'wait', 'event'] as const;
 
 export interface PathStep {
@@ -46,6 +49,13 @@ export interface WaitChain {
 export interface StepLabel {
   readonly name: string;
   readonly source: SourceIndex;
+}
+
+/** A wait is no time of its thread, which may do anything meanwhile. */
+export function offCpuOfStep(trace: Trace, { what, thread, startNs, endNs }: PathStep): OffCpu {
+  if (what === 'waited') return {};
+  const { cpuWait, blocked } = timeByState(trace, thread, startNs, endNs);
+  return { ...(cpuWait > 0 && { cpuWaitNs: cpuWait }), ...(blocked > 0 && { blockedNs: blocked }) };
 }
 
 /** Adds an inner wait, unless its line says nothing about the program: in Node.js, in a library, or in a function like `sleep`. */

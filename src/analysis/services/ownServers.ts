@@ -2,13 +2,8 @@
 
 import { hostOf, portOf } from '../../model/texts/socketKeys.ts';
 import type { Command } from '../../model/trace/commands.ts';
-import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import type { Nanoseconds } from '../../model/units.ts';
 import { threadOf } from '../attribution/commandFacts.ts';
-import { busyTime } from '../blocks/blocks.ts';
-import { wasIdle } from '../blocks/idleTime.ts';
-import { unrecordedTime } from '../time/unrecordedWork.ts';
 
 const anyHost: ReadonlySet<string> = new Set(['0.0.0.0', '[::]']);
 const tcpAddress = /^([\d.]+|\[.*\]):\d+$/;
@@ -19,10 +14,4 @@ export function mayBeServedByOwnThread(trace: Trace, command: Command): boolean 
   const isPeer = (own: string): boolean =>
     tcpAddress.test(own) ? own === peer || (anyHost.has(hostOf(own)) && portOf(own) === portOf(peer)) : peer === '';
   return trace.threads[threadOf(trace, command)].node?.addresses.some(isPeer) === true;
-}
-
-/** At level `watch`, short callbacks have no slices, and only the utilization shows them. */
-export function hadTimeToServe(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
-  const busyNs = busyTime(trace, thread, fromNs, toNs) + unrecordedTime(trace.threads[thread], fromNs, toNs);
-  return busyNs < (toNs - fromNs) / 2 && wasIdle(trace, thread, fromNs, toNs);
 }

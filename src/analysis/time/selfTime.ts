@@ -27,10 +27,9 @@ export function waitLength(trace: Trace, wait: WaitIndex): Nanoseconds {
   return timeUntilEnd(trace, wait, trace.waits.startNs.at(wait));
 }
 
-/** How long a task was ready before it ran; 0 if unknown. */
-export function readyLength(trace: Trace, wait: WaitIndex): Nanoseconds {
-  const ready = trace.waits.readyNs.at(wait);
-  return Number.isNaN(ready) ? 0 : timeUntilEnd(trace, wait, ready);
+/** How long a task was ready before it ran, by default since its waker; 0 if unknown. */
+export function readyLength(trace: Trace, wait: WaitIndex, readyNs: Nanoseconds = trace.waits.readyNs.at(wait)): Nanoseconds {
+  return Number.isNaN(readyNs) ? 0 : timeUntilEnd(trace, wait, readyNs);
 }
 
 function timeUntilEnd(trace: Trace, wait: WaitIndex, fromNs: Nanoseconds): Nanoseconds {

@@ -1,4 +1,4 @@
-// Splits the time of a thread into the tracer's own work, the loading of each package or file, and the rest.
+// Splits the time of a thread into the stops of its process, the tracer's own work, the loading of each package or file, and the rest.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { TracerWork } from '../../model/kinds/timeKinds.ts';
@@ -8,19 +8,30 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { spansByThread } from '../spansByThread.ts';
 
 type Work =
   | { readonly kind: 'tracer'; readonly work: TracerWork }
   /** It includes the top-level code of CommonJS modules. `name`: of the package or the file. Only a file has a location. `sinceNs`: the start of the whole load. */
   | { readonly kind: 'loading'; readonly name: string; readonly location: SourceLocation | null; readonly sinceNs: Nanoseconds }
-  | { readonly kind: 'rest' };
+  | { readonly kind: 'stopped' | 'rest' };
 
 export type WorkPiece = Work & { readonly startNs: Nanoseconds; readonly endNs: Nanoseconds };
 
 /** The pieces are in order of time, and cover the range without gaps or overlaps. O(log pieces of the thread + result). */
 export function splitByWork(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): readonly WorkPiece[] {
-  return cover(piecesOf(trace).get(thread) ?? [], { kind: 'rest', startNs: fromNs, endNs: toNs });
+  const stops = stopsOf(trace)[thread];
+  const pieces = cover(piecesOf(trace).get(thread) ?? [], { kind: 'rest', startNs: fromNs, endNs: toNs });
+  return stops.length === 0 ? pieces : pieces.flatMap((piece) => cover(stops, piece));
 }
+
+const stopSpansOf = spansByThread('stopped');
+const stopsOf = oncePerTrace((trace) => {
+  const { startNs, endNs } = trace.spans;
+  return stopSpansOf(trace).map((own) =>
+    own.map((span): WorkPiece => ({ kind: 'stopped', startNs: startNs.at(span), endNs: endNs.at(span) })),
+  );
+});
 
 /** False in older traces, in which loading can't be told from top-level code. */
 export function isLoadingRecorded(trace: Trace, thread: ThreadIndex): boolean {
@@ -32,6 +43,7 @@ export function endOfLoading(trace: Trace, thread: ThreadIndex, fromNs: Nanoseco
   if (!isLoadingRecorded(trace, thread)) return toNs;
   let [leadNs, maxLeadNs, loadedNs] = [0, 0, fromNs];
   for (const { kind, startNs, endNs } of splitByWork(trace, thread, fromNs, toNs)) {
+    if (kind === 'stopped') continue;
     leadNs += kind === 'rest' ? startNs - endNs : endNs - startNs;
     if (leadNs > maxLeadNs) [maxLeadNs, loadedNs] = [leadNs, endNs];
   }

@@ -19,15 +19,18 @@ import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { OffCpu } from '../../model/trace/offCpu.ts';
 import { machineNameOf } from '../../model/trace/runs.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { describeCpuShortage } from '../../report/cpuShortage.ts';
 import { describeMemoryGrowth } from '../../report/memoryGrowth.ts';
 import { missingFromAnalysis, uninstrumentedText } from '../../report/missing.ts';
 import { describeOutcome } from '../../report/outcome.ts';
 import { tellSimulation } from '../../report/simulatedRun.ts';
 import { describeValues } from '../../report/valueTexts.ts';
+import { withOffCpu } from '../../text/describeOffCpu.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
@@ -107,7 +110,7 @@ interface ReportedWait {
   readonly mayBeIdle: boolean;
 }
 
-export interface ReportedStep {
+export interface ReportedStep extends OffCpu {
   readonly what: PathPart['what'];
   readonly name: string;
   readonly place: SourceLocation | null;
@@ -117,8 +120,9 @@ export interface ReportedStep {
 }
 
 /** `ship (for Postgres UPDATE stock)` */
-export function stepName({ name, detail }: ReportedStep): string {
-  return detail === undefined ? displayName(name) : `${displayName(name)} (${detail})`;
+export function stepName(step: ReportedStep): string {
+  const name = displayName(step.name);
+  return withOffCpu(step.detail === undefined ? name : `${name} (${step.detail})`, step);
 }
 
 const maxEvidence = 100;
@@ -149,7 +153,13 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
   const stop = handledStopOf(trace);
   const outcome = isSimulated(trace.header)
     ? tellSimulation(trace)
-    : describeOutcome(trace.header, path, stop, ({ name, location }) => withInputsOnPath(trace, name, location));
+    : describeOutcome(
+        trace.header,
+        path,
+        stop,
+        ({ name, location }) => withInputsOnPath(trace, name, location),
+        describeCpuShortage(trace, path)?.text,
+      );
   const valuesNote = describeValues(trace);
   const memoryGrowth = describeMemoryGrowth(trace);
   const findings = [...reportFindings(trace).values()];
@@ -171,11 +181,13 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
     ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),
     left: reportLeft(trace),
     ...reportOverlap(trace),
-    criticalPath: path.map(({ what, name, location, ns, detail }) => ({
+    criticalPath: path.map(({ what, name, location, ns, cpuWaitNs, blockedNs, detail }) => ({
       what,
       name,
       place: location,
       ns: Math.round(ns),
+      ...(cpuWaitNs && { cpuWaitNs: Math.round(cpuWaitNs) }),
+      ...(blockedNs && { blockedNs: Math.round(blockedNs) }),
       ...(detail && { detail }),
     })),
     ...(trace.header.imported && { imported: true }),

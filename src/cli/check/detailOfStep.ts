@@ -4,13 +4,13 @@ import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import { codeBesideTick, synchronousCodeOf } from '../../analysis/path/codeOfStep.ts';
 import { commandOfStep } from '../../analysis/path/commandOfStep.ts';
 import type { PathPart } from '../../analysis/path/pathParts.ts';
-import type { PathStep } from '../../analysis/path/pathSteps.ts';
+import { offCpuOfStep, type PathStep } from '../../analysis/path/pathSteps.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { translateText } from '../../text/translate.ts';
 
 /** A short step is not told apart by its command, because thousands of different ones would each be too small to be listed. */
 export function detailOfStep(trace: Trace, step: PathStep, isShort = false): Partial<PathPart> {
-  return (isShort ? null : purposeOfWait(trace, step)) ?? detailOfCode(trace, step);
+  return { ...offCpuOfStep(trace, step), ...((isShort ? null : purposeOfWait(trace, step)) ?? detailOfCode(trace, step)) };
 }
 
 function purposeOfWait(trace: Trace, step: PathStep): Partial<PathPart> | null {

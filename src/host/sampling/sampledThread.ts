@@ -19,6 +19,8 @@ export class SampledThread {
   #last: ThreadTimes;
   #balanceNs: number | null = null;
   #wasActive = true;
+  /** As `ps` shows it. A thread runs when it changes its state, so this is read again only after it was active. */
+  #state = '';
   /** Series ids; null before the first sample. Created late, so that the thread has had time to set its name. */
   #series: { readonly running: number; readonly runnable: number } | null = null;
 
@@ -52,6 +54,10 @@ export class SampledThread {
     return this.#last;
   }
 
+  get isStopped(): boolean {
+    return this.#state === 'T';
+  }
+
   /** Whether the thread was idle in the last sample, and still is. */
   isUnchanged(): boolean {
     const now = this.#wasActive ? null : this.#thread.times();
@@ -73,8 +79,8 @@ export class SampledThread {
     const waitedNs = now.waitNs - this.#last.waitNs;
     const isActive = ranNs + waitedNs > 0;
     // Skips the check for threads that have been idle for a while, because it is expensive.
-    const isRunnable = (): boolean => (isActive || this.#wasActive) && this.#thread.isRunnable();
-    const parts = estimateShares(ranNs, waitedNs, passedNs, this.#balanceNs, isRunnable);
+    if (isActive || this.#wasActive || this.isStopped) this.#state = this.#thread.state();
+    const parts = estimateShares(ranNs, waitedNs, passedNs, this.#balanceNs, this.#state === 'R');
     this.#last = now;
     this.#balanceNs = parts.balanceNs;
     this.#wasActive = isActive || parts.balanceNs !== null;
@@ -122,16 +128,16 @@ class OsThread {
     return text === null ? null : parseSchedstat(text);
   }
 
-  /** Whether the thread is on a CPU or waits for one at this moment. */
-  isRunnable(): boolean {
+  /** `R` if the thread is on a CPU or waits for one at this moment, and `T` if it is stopped. Empty if unknown. */
+  state(): string {
     try {
       this.#stat ??= new ProcFile(`${this.#folder}/stat`);
     } catch {
-      return false;
+      return '';
     }
     const stat = this.#stat.read() ?? '';
     // The state follows the name, which is in parentheses and may contain any character.
-    return stat[stat.lastIndexOf(')') + 2] === 'R';
+    return stat.charAt(stat.lastIndexOf(')') + 2);
   }
 
   /** Until the thread has set its own name, this is the name of its process or creator. */

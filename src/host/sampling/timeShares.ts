@@ -13,29 +13,20 @@ export function toRecordedShare(part: number): number {
 export interface TimeShares {
   readonly running: number;
   readonly runnable: number;
-  /** Waiting time that was reported but is in no share yet; negative for the opposite. Null if the thread sleeps. */
+  /** The negative of the waiting time that is in a share, but was not reported yet. Null if the thread sleeps. */
   readonly balanceNs: number | null;
 }
 
 /**
  * Computes the shares of the last `passedNs` from the increase of the thread's times. Linux reports a wait for a CPU only after it has
  * ended. A thread that was runnable and has not run since has certainly waited, so that time counts at once, and not again when Linux
- * reports it. Other unreported time counts as sleep: a thread that is runnable now may just have woken up.
+ * reports it. Other unreported time counts as sleep: a thread that is runnable now may just have woken up. If it was a wait, a later
+ * share is larger than its interval, and readers move the excess back.
  */
-export function estimateShares(
-  ranNs: number,
-  waitedNs: number,
-  passedNs: number,
-  balanceNs: number | null,
-  isRunnable: () => boolean,
-): TimeShares {
+export function estimateShares(ranNs: number, waitedNs: number, passedNs: number, balanceNs: number | null, wantsCpu: boolean): TimeShares {
   if (!(passedNs > 0)) return { running: 0, runnable: 0, balanceNs };
-  const runningNs = Math.min(passedNs, Math.max(0, ranNs));
   const dueNs = (balanceNs ?? 0) + Math.max(0, waitedNs);
-  const wantsCpu = isRunnable();
   const isStarved = wantsCpu && balanceNs !== null && ranNs === 0 && waitedNs === 0;
   const runnableNs = isStarved ? passedNs : Math.max(0, dueNs);
-  const running = runningNs / passedNs;
-  const runnable = Math.min(1 - running, runnableNs / passedNs);
-  return { running, runnable, balanceNs: wantsCpu ? dueNs - runnable * passedNs : null };
+  return { running: Math.max(0, ranNs) / passedNs, runnable: runnableNs / passedNs, balanceNs: wantsCpu ? dueNs - runnableNs : null };
 }

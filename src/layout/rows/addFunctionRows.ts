@@ -26,7 +26,7 @@ export function addFunctionRows(builder: RowBuilder, index: TraceIndex): void {
     addFunctions(builder, index, own, level + 1, maxFunctions);
     addRuntime(builder, index, own, level + 1);
   };
-  builder.startSection(t('Your functions'), { hasLegend: true });
+  builder.startSection(t('Your functions'), { legend: 'functions' });
   for (const own of threads) if (listed.has(own)) add(own, 0);
   const rest = threads.filter((own) => !listed.has(own));
   if (rest.length === 0) return;

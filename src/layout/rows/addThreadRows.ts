@@ -1,14 +1,16 @@
 // The section "Threads": one strip for each thread of each process, or for a band of similar threads.
 
+import { cpuTime, timeByState } from '../../analysis/account/threadStates.ts';
 import { threadHas } from '../../analysis/coverage.ts';
 import { familyName, livesOf, threadFile, threadName } from '../../analysis/threadNames.ts';
 import { recordedTime } from '../../analysis/time/recordedTime.ts';
+import { isSimulated } from '../../model/stored/machine.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatPercent } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
-import { busyTimeOf } from '../threads/busyTime.ts';
+import type { Row } from '../geometry.ts';
 import { foldThreads } from '../threads/foldThreads.ts';
 import { launchersOf } from '../threads/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
@@ -28,7 +30,7 @@ const sizes = {
 } as const satisfies Record<string, RowSize>;
 
 export function addThreadRows(builder: RowBuilder, index: TraceIndex): void {
-  builder.startSection(t('Threads'));
+  builder.startSection(t('Threads'), legendOf(index.trace));
   const bands = foldThreads(index.trace);
   const size = sizeOf(bands.length, builder.options.viewHeight);
   for (const threads of bands) {
@@ -68,6 +70,12 @@ export function addSlimThreadRow(builder: RowBuilder, index: TraceIndex, thread:
   builder.add({ ...threadRow(index, thread), ...(builder.options.viewHeight === 'low' ? sizes.slim : sizes.small) }, 'nothing');
 }
 
+/** Imported and simulated threads have no states. */
+function legendOf({ header }: Trace): Pick<Row, 'legend'> {
+  if (header.imported !== undefined || isSimulated(header)) return {};
+  return { legend: header.sampler === null ? 'unsampled' : 'threads' };
+}
+
 function threadRow(index: TraceIndex, thread: ThreadIndex): NewRow {
   const { trace } = index;
   const label = threadName(trace, thread);
@@ -87,7 +95,7 @@ function roleOf(trace: Trace, thread: ThreadIndex): string {
 function busyShare(index: TraceIndex, threads: readonly ThreadIndex[]): string {
   const { trace } = index;
   if (threads.some((thread) => runOf(trace, thread).imported)) return '';
-  const busyNs = threads.reduce((sum, thread) => sum + busyTimeOf(index, thread), 0);
+  const busyNs = threads.reduce((sum, thread) => sum + cpuTime(timeByState(trace, thread, 0, Infinity)), 0);
   const share = busyNs / (threads.reduce((sum, thread) => sum + recordedTime(trace, [thread]), 0) || 1);
   return threads.every((thread) => threadHas(trace, thread, 'level full'))
     ? formatPercent(share)

@@ -44,7 +44,7 @@ export class RowBuilder implements RowLayout {
   }
 
   /** The heading appears only if rows follow. */
-  startSection(label: string, more: Partial<Pick<Row, 'facts' | 'hasLegend'>> = {}): void {
+  startSection(label: string, more: Partial<Pick<Row, 'facts' | 'legend'>> = {}): void {
     this.#heading = {
       kind: 'heading',
       lane: -1,

@@ -11,6 +11,7 @@ import { offsetIn, type TileWindow } from '../tiles/tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import type { Track } from '../tracks/track.ts';
 import { walkTrack } from '../tracks/walkTrack.ts';
+import { gatherStates } from './gatherStates.ts';
 import { labelSlices } from './labelSlices.ts';
 import { sumTracks } from './sumTracks.ts';
 import type { BusyColumns, Interval, ShareColumns, ThreadStrip } from './threadGeometry.ts';
@@ -37,6 +38,7 @@ function gatherStrip(index: TraceIndex, threads: readonly ThreadIndex[], window:
     busy: gatherColumns(index, busyTracks, capacity, window),
     user: gatherColumns(index, userTracks, capacity, window),
     unrecorded: gatherUnrecorded(index, threads, capacity, window),
+    states: gatherStates(index.trace, threads, capacity, window),
     labels: capacity === 1 ? inTile(threads.flatMap((thread) => labelSlices(index, thread, window))) : [],
   };
 }

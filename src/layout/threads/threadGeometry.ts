@@ -18,6 +18,13 @@ export interface BusyColumns extends ShareColumns {
   readonly slice: Uint32Array;
 }
 
+/** The intervals in which a thread has waited for a CPU or was blocked in a call. Each share includes the one before it. */
+export interface StateColumns extends Omit<ShareColumns, 'share'> {
+  readonly running: Float32Array;
+  readonly blocked: Float32Array;
+  readonly cpuWait: Float32Array;
+}
+
 export interface SliceLabel extends Interval {
   /** Alternatives, longest first. */
   readonly texts: readonly string[];
@@ -35,6 +42,7 @@ export interface ThreadStrip {
   readonly user: BusyColumns;
   /** At level `watch`: the share of the time outside of `busy` in which calls without records ran. */
   readonly unrecorded: ShareColumns;
+  readonly states: StateColumns;
   readonly labels: readonly SliceLabel[];
 }
 

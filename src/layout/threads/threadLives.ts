@@ -2,14 +2,13 @@
 
 import { sortTimes } from '../../model/columns/orderByTime.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { threadLife } from '../../model/trace/threadLife.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Interval } from './threadGeometry.ts';
 
-/** Limited to the part of the run that is loaded. */
-export function lifeOf({ threads, header }: Trace, thread: ThreadIndex): Interval {
-  const { startNs, endNs, replayedNs = header.durationNs } = threads[thread];
-  const from = Math.max(startNs, header.excerpt?.fromNs ?? 0);
-  return { from, to: Math.max(from, endNs < replayedNs ? endNs : replayedNs) };
+export function lifeOf(trace: Trace, thread: ThreadIndex): Interval {
+  const { fromNs, toNs } = threadLife(trace, thread);
+  return { from: fromNs, to: toNs };
 }
 
 /** The union of the intervals, in order. Closes gaps of up to `toleranceNs`. */

@@ -1,5 +1,6 @@
 // Collects the slices and waits of one row of a tile.
 
+import { readyFrom } from '../../analysis/account/readiness.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { trackKinds } from '../calls/taskGroup.ts';
 import { tracksOfTask } from '../calls/taskTracks.ts';
@@ -23,6 +24,9 @@ export interface RowTarget extends Pick<Row, 'lane' | 'task' | 'rowInGroup'> {
   readonly strips: StripColumns;
   readonly waits: WaitColumns;
 }
+
+/** The tracer records no shorter delay of the event loop. */
+const minReadyNs = 500_000;
 
 export function gatherRow(target: RowTarget): void {
   const { content, index, lane, rowInGroup } = target;
@@ -65,7 +69,6 @@ function gatherSlices(target: RowTarget, track: Track): void {
  */
 function gatherWaits(target: RowTarget, track: Track): void {
   const { index, row, hue, window, waits } = target;
-  const readyNs = index.waits.weightFrom;
   // A wait that never ended doesn't outlast its thread.
   const threadEndNs = lifeOf(index.trace, index.trace.lanes[target.lane].thread).to;
   let coveredTo = -Infinity;
@@ -74,7 +77,8 @@ function gatherWaits(target: RowTarget, track: Track): void {
       const to = Math.min(end, threadEndNs);
       if (from < coveredTo && to - coveredTo < window.stepNs) return;
       const start: Nanoseconds = Math.max(from, coveredTo);
-      const ready: Nanoseconds = readyNs.at(wait) >= from && readyNs.at(wait) < to ? Math.max(start, readyNs.at(wait)) : to;
+      const readyNs = to - from < minReadyNs ? index.waits.weightFrom.at(wait) : readyFrom(index.trace, wait);
+      const ready: Nanoseconds = readyNs >= from && readyNs < to ? Math.max(start, readyNs) : to;
       if (ready > start) waits.add(row, hue, start, ready, false, wait);
       if (ready < to) waits.add(row, hue, ready, to, true, wait);
       coveredTo = to;

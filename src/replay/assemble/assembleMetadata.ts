@@ -15,6 +15,7 @@ import { countEvents } from '../rows/eventRows.ts';
 import { tooManyRows } from '../rows/rowBudget.ts';
 import { finalStall, withoutIdleStalls, withoutUnsampledStalls } from '../stalls/busyStalls.ts';
 import { endsInCallback, findSilentEnd, type SilentEnd, spanOfSilence, withSilentStall } from '../stalls/silentEnds.ts';
+import { withStops } from '../stalls/stops.ts';
 import { combineLevels } from '../thread/levels.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
@@ -205,8 +206,9 @@ function describeParts({
   const stalls = new Map(manifest.endlessStalls?.map((stall) => [stall.pid, stall]));
   return known.map(({ replay, header }, thread) => {
     const own = sampled.of(known[thread]);
-    const spans = withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(replay.spans, own) : replay.spans, own);
     const lastNs = Math.min(ends[thread] || durationNs, durationNs);
+    const recorded = withStops(replay.spans, sampled.stopsOf(header.pid), { fromNs: header.startNs, toNs: lastNs });
+    const spans = withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(recorded, own) : recorded, own);
     const stall = finalStall(known[thread], stalls.get(header.pid), lastNs);
     const open = [...replay.pauses.openUntil(lastNs), ...stall.spans, ...spanOfSilence(replay, silentEnds[thread])];
     const ranUntilNs = Math.max(replay.state.nowNs, stall.isStillRunning ? lastNs : 0);

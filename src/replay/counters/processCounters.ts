@@ -6,6 +6,7 @@ import type { CounterKind } from '../../model/vocabulary.ts';
 import type { KnownProcess } from '../processes/processes.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
 import type { SampledSeries } from './sampledSeries.ts';
+import { settleShares } from './settleShares.ts';
 
 /** A series with a known end. */
 export interface AssignedSeries {
@@ -40,7 +41,7 @@ type SeriesOfThread = AssignedSeries & { readonly of: SampledSeries };
 /** O(series × log processes + threads). */
 export function assignCounters(processes: readonly KnownProcess[], samplers: readonly ThreadReplay[]): MachineCounters {
   const sampled = samplers.flatMap(({ counters, state }) =>
-    counters.series
+    settleShares(counters.series)
       .filter(({ pid, value }) => pid === 0 || value.length > 0)
       .map((series): SeriesOfThread => ({ of: series, ...toAssignedSeries(series, state.nowNs) })),
   );

@@ -2,9 +2,11 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { KnownThread } from '../processes/processes.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
 import type { SampledSeries } from './sampledSeries.ts';
+import { settleShares } from './settleShares.ts';
 
 export interface SampledThread {
   readonly running: SampledSeries;
@@ -18,23 +20,32 @@ export class SampledThreads {
   readonly isEmpty: boolean;
   /** By pid and OS thread, ordered by end. There are several if the ids were reused. */
   readonly #threads = new Map<string, SampledThread[]>();
+  /** By pid. */
+  readonly #stops = new Map<number, TimeRange[]>();
 
-  /** O(series). */
+  /** O(samples). */
   constructor(samplers: readonly ThreadReplay[]) {
     this.isEmpty = samplers.length === 0;
     const running = new Map<string, SampledSeries>();
     for (const { counters, state } of samplers) {
-      for (const series of counters.series) {
+      for (const series of settleShares(counters.series)) {
+        const endNs = Number.isNaN(series.endNs) ? state.nowNs : series.endNs;
+        if (series.kind === 'stopped' && series.fromNs.length > 0)
+          entryOf(this.#stops, series.pid, () => []).push({ fromNs: series.fromNs[0], toNs: endNs });
         const key = `${series.pid} ${series.osThread}`;
         if (series.osThread === 0) continue;
         if (series.kind === 'running') running.set(key, series);
         const other = running.get(key);
         if (series.kind !== 'runnable' || other === undefined) continue;
-        const endNs = Number.isNaN(series.endNs) ? state.nowNs : series.endNs;
         const threads = entryOf(this.#threads, key, () => []);
         if (endNs > (threads.at(-1)?.endNs ?? -1)) threads.push({ running: other, runnable: series, endNs });
       }
     }
+  }
+
+  /** The times in which a process with this pid was seen to be stopped. */
+  stopsOf(pid: number): readonly TimeRange[] {
+    return this.#stops.get(pid) ?? [];
   }
 
   /** Returns undefined if the thread was not sampled. */

@@ -30,25 +30,28 @@ export function withoutUnsampledStalls(spans: readonly ReplayedSpan[], sampled: 
 }
 
 /**
- * Returns the spans without the stalls in which the thread was hardly busy, but waited for a CPU because the machine was. Adds this time to
- * the others, and shortens them by the time that is neither. O(spans × log samples).
+ * Returns the spans without the stalls in which the thread was hardly busy, but was stopped or waited for a CPU. Adds the wait to the
+ * others, and shortens them by the time that is neither. O(spans + stalls × (stops + log samples)).
  */
 export function withoutIdleStalls(spans: readonly ReplayedSpan[], sampled: SampledThread | undefined): readonly ReplayedSpan[] {
-  if (sampled === undefined) return spans;
+  const stops = spans.filter(({ kind }) => kind === spanCode.stopped);
+  if (sampled === undefined && stops.length === 0) return spans;
   return spans.flatMap((span) => {
     if (span.kind !== spanCode.stall) return [span];
-    const waitedNs = timeWithin(sampled.runnable, span.startNs, span.endNs, 0);
-    const busyNs = busyTime(span, waitedNs, sampled.running);
-    const minimumNs = Math.max(span.delayed >= 0 ? minBusyNs : minAloneNs, Math.min(longNs, (span.endNs - span.startNs) * minShare));
-    return busyNs < minimumNs ? [] : [{ ...span, endNs: span.startNs + busyNs + waitedNs, waitedNs }];
+    const { startNs, endNs, delayed } = span;
+    const stoppedNs = stops.reduce((sum, stop) => sum + Math.max(0, Math.min(endNs, stop.endNs) - Math.max(startNs, stop.startNs)), 0);
+    const ns = endNs - startNs - stoppedNs;
+    const waitedNs = sampled === undefined ? 0 : Math.min(ns, timeWithin(sampled.runnable, startNs, endNs, 0));
+    const busyNs = sampled === undefined ? ns : busyTime(span, ns - waitedNs, sampled.running);
+    const minimumNs = Math.max(delayed >= 0 ? minBusyNs : minAloneNs, Math.min(longNs, ns * minShare));
+    return busyNs < minimumNs ? [] : [{ ...span, endNs: startNs + busyNs + waitedNs, waitedNs }];
   });
 }
 
-/** Synchronous sleep counts only if it was long and something else had to wait. */
-function busyTime({ startNs, endNs, delayed }: ReplayedSpan, waitedNs: number, running: SampledSeries): number {
-  const notWaitingNs = endNs - startNs - waitedNs;
-  if (delayed >= 0 && notWaitingNs >= minSleepNs) return notWaitingNs;
-  return Math.min(notWaitingNs, timeWithin(running, startNs - sampleNs, endNs + sampleNs, 1));
+/** Synchronous sleep counts only if it was long and something else had to wait. `ownNs`: the time in which the thread ran or slept. */
+function busyTime({ startNs, endNs, delayed }: ReplayedSpan, ownNs: number, running: SampledSeries): number {
+  if (delayed >= 0 && ownNs >= minSleepNs) return ownNs;
+  return Math.min(ownNs, timeWithin(running, startNs - sampleNs, endNs + sampleNs, 1));
 }
 
 /** The time in [from, to) in which the thread was in this state. `unsampled`: its share where there are no samples. */

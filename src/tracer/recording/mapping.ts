@@ -54,4 +54,16 @@ export interface StopWatcher {
   ): ((stops: boolean, requests: boolean) => void) | undefined;
 }
 
-export type Addon = Mapping & Watchdog & TurnCounter & StopWatcher;
+/** See `src/native/threadTimes.c`. The times are those of the calling thread, in nanoseconds. */
+export interface ThreadTimes {
+  /** To be called at the start of a turn. Reads the times, unless the last reading is recent. {@link TurnCounter} does so too. */
+  refreshTimes(): void;
+  /** Writes two 64-bit floats: how long the thread has waited for a CPU since the last reading, and how long it has slept. 0 if unknown. */
+  takeTimes(result: ArrayBuffer): void;
+  /** Only for the main thread. */
+  watchContinues(): void;
+  /** The time since the process last got SIGCONT; undefined if it never did. */
+  sinceContinued(): number | undefined;
+}
+
+export type Addon = Mapping & Watchdog & TurnCounter & StopWatcher & ThreadTimes;

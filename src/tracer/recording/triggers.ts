@@ -57,8 +57,9 @@ export class Triggers {
     this.#report({ kind: 'slow-request', atNs: this.#clock.time, durationNs, detail: name, isOpen: true });
   }
 
-  onStall(startNs: number, durationNs: number): void {
-    if (durationNs > this.#stallNs) this.#report({ kind: 'stall', atNs: startNs + durationNs, durationNs, detail: '' });
+  /** `ownNs`: the part in which the thread neither waited for a CPU nor was stopped. */
+  onStall(startNs: number, durationNs: number, ownNs: number): void {
+    if (ownNs > this.#stallNs) this.#report({ kind: 'stall', atNs: startNs + durationNs, durationNs, detail: '' });
   }
 
   onError(text: string): void {

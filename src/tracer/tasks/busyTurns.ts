@@ -3,11 +3,13 @@
 //     poll [a][b]      poll [c][   d   ] poll [e][f]
 //             idle ────┘ The results of c and d came with this poll. Those of e and f came during c and d, or could not be taken up earlier.
 //
-// A timer is the exception, because Node.js can let the loop idle for a millisecond although one is overdue. It gets its own record.
+// A timer has a time at which it is due, so one that is late gets its own record.
 
 import { performance } from 'node:perf_hooks';
+import { tickNs } from '../../model/contract/levels.ts';
 import { dataProperty } from '../base/properties.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import type { LostTime } from './lostTime.ts';
 
 // Captured at startup, because the program may replace them.
 const getterOf = (name: string): (() => unknown) | undefined => Object.getOwnPropertyDescriptor(performance.nodeTiming, name)?.get;
@@ -19,18 +21,23 @@ const minDelayNs = 500_000;
 
 export class BusyTurns {
   readonly #recorder: Recorder;
+  readonly #lostTime: LostTime;
   /** −1 while the turn is unknown. */
   #polls: number = readMetrics().loopCount;
   #idleMs: number = readIdleMs();
   #startNs: number;
   #unpolledNs: number;
+  /** Whether the running callback is the first after a wait of the event loop, and since when that had nothing to do. */
+  #hasWaited = false;
+  #idleSinceNs = 0;
   /** The end of the last turn that has a record. */
   #busyUntilNs = 0;
   /** The time from which Node.js counts the start of a timer, in whole milliseconds. */
   readonly #timerOriginNs: number;
 
   /** @param newTimer - has just been started */
-  constructor(recorder: Recorder, newTimer: NodeJS.Timeout) {
+  constructor(recorder: Recorder, lostTime: LostTime, newTimer: NodeJS.Timeout) {
+    this.#lostTime = lostTime;
     this.#recorder = recorder;
     const readOriginNs = (): number => -timerNs(newTimer.refresh(), '_idleStart') + recorder.clock.read();
     // If the system pauses the thread during a reading, that one is too late, and overdue timers would seem to be on time.
@@ -41,8 +48,11 @@ export class BusyTurns {
   /** To be called before each callback of the event loop, right after reading the clock. */
   onCallback(lastActiveNs: number): void {
     const polls = readMetrics().loopCount;
+    this.#hasWaited = false;
     if (polls === this.#polls) return;
     const idleMs = readIdleMs();
+    this.#hasWaited = idleMs !== this.#idleMs;
+    this.#idleSinceNs = lastActiveNs;
     const isWithoutBreak = this.#polls >= 0 && polls === this.#polls + 1 && idleMs === this.#idleMs;
     this.endTurn(lastActiveNs);
     const nowNs = this.#recorder.clock.time;
@@ -58,7 +68,10 @@ export class BusyTurns {
     if (!(startNs >= 0)) return;
     const dueNs = this.#timerOriginNs + startNs + timerNs(resource, '_idleTimeout');
     const lateNs = dueNs + minDelayNs;
-    if (lateNs <= this.#busyUntilNs && lateNs <= this.#unpolledNs) this.#recorder.observe('timerOverdue', 0, { dueNs }, true);
+    const isLate = dueNs + tickNs <= this.#recorder.clock.time;
+    // Node.js can let the loop idle for a millisecond although a timer is overdue, so its turn may not show a shorter delay.
+    if (isLate || (lateNs <= this.#busyUntilNs && lateNs <= this.#unpolledNs)) this.#recorder.observe('timerOverdue', 0, { dueNs }, true);
+    if (isLate && this.#hasWaited) this.#lostTime.recordStop(dueNs > this.#idleSinceNs ? dueNs : this.#idleSinceNs);
   }
 
   /** Also to be called when callbacks are no longer reported. */

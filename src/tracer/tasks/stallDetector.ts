@@ -4,11 +4,12 @@ import { performance } from 'node:perf_hooks';
 import { maxGapAfterStallNs } from '../../model/contract/stallGap.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import type { LostTime } from './lostTime.ts';
 
 /** Captured at startup, because the program may replace it. Time that the event loop has waited for events, in milliseconds. */
 const idleMs: () => number = Object.getOwnPropertyDescriptor(performance.nodeTiming, 'idleTime')?.get ?? (() => 0);
 
-/** A longer stall causes a closer look. Shorter ones are common on a busy machine. */
+/** A longer stall causes a closer look. */
 const noticeableNs = 200e6;
 /** Minimum interval between two readings of the idle time, which keeps their cost negligible. */
 const idleIntervalNs = 1e6;
@@ -23,6 +24,7 @@ export interface StallListener {
 export class StallDetector {
   listener: StallListener | undefined;
   readonly stallNs: number;
+  readonly lostTime: LostTime;
   readonly #recorder: Recorder;
   /** Start of the current turn; 0 while the main script runs, which is not a turn of the event loop. */
   #start = 0;
@@ -32,7 +34,8 @@ export class StallDetector {
   /** The last long turn that {@link endIdleTurn} has seen. Its due time is computed once, because the tracer also reads the clock. */
   #longTurn = { startNs: 0, dueNs: 0 };
 
-  constructor(recorder: Recorder, stallNs: number) {
+  constructor(recorder: Recorder, stallNs: number, lostTime: LostTime) {
+    this.lostTime = lostTime;
     this.stallNs = stallNs;
     this.#recorder = recorder;
   }
@@ -55,10 +58,11 @@ export class StallDetector {
     const start = this.#start;
     this.#start = time;
     const idleBefore = this.#idleNs;
-    if (!this.readIdleTime(time) || start === 0 || lastActive - start <= this.stallNs) return;
-    const waitedNs = Math.max(0, this.#idleNs - idleBefore - idleSinceNs);
-    const blockedNs = lastActive - start - waitedNs;
-    if (blockedNs > this.stallNs) this.record(time, start, blockedNs);
+    if (!this.readIdleTime(time)) return;
+    const waitedNs = this.#idleNs - idleBefore - idleSinceNs;
+    const blockedNs = lastActive - start - (waitedNs > 0 ? waitedNs : 0);
+    if (start !== 0 && blockedNs > this.stallNs) this.record(time, start, blockedNs);
+    else this.lostTime.startTurn();
   }
 
   /** Shortens the current turn by a time in which the tracer has done work of its own. */
@@ -104,10 +108,12 @@ export class StallDetector {
     return true;
   }
 
+  /** Only the time that the thread has spent itself starts a closer look or saves a trace. */
   record(time: number, start: number, blockedNs: number): void {
+    const ownNs = blockedNs - this.lostTime.endTurn(start);
     this.#recorder.begin().span(time, stall, time - start, blockedNs, '');
     this.listener?.onStall(start, start + blockedNs);
-    this.#recorder.triggers.onStall(start, blockedNs);
-    if (blockedNs > noticeableNs) this.#recorder.lookCloser('stall');
+    this.#recorder.triggers.onStall(start, blockedNs, ownNs);
+    if (ownNs > noticeableNs) this.#recorder.lookCloser('stall');
   }
 }

@@ -1,7 +1,8 @@
 // Words a step of a chain of causes, and chooses the item that it selects.
 
+import { timeByState } from '../../analysis/account/threadStates.ts';
 import { isAccept } from '../../analysis/blocks/arrivals.ts';
-import { busyTime, waitBefore } from '../../analysis/blocks/blocks.ts';
+import { waitBefore } from '../../analysis/blocks/blocks.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import type { ChainStep, Moment } from '../../analysis/causes/step.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
@@ -15,10 +16,11 @@ import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
 import { eventKinds, taskCodesOf, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { CauseStep } from '../../protocol/causes.ts';
+import { withOffCpu } from '../../text/describeOffCpu.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translateText } from '../../text/translate.ts';
-import { describeBusyCode } from '../busyText.ts';
+import { describeDelay } from '../busyText.ts';
 import { sourceOfEvent, sourceOrTask } from '../detail/description.ts';
 import { eventPhrases } from '../detail/history.ts';
 import { receivedMessage } from '../detail/messageLabel.ts';
@@ -59,7 +61,7 @@ function wordingOf(index: TraceIndex, step: ChainStep): Wording {
     case 'arrived':
       return wordArrival(index, step.event, step);
     case 'ran':
-      return wordSlice(index, step.slice, t('{0} ran', codeName(index, step.slice)));
+      return wordSlice(index, step.slice, runText(index, step.slice, step));
     case 'resumed':
       return wordSlice(index, step.slice, resumeText(index, step.slice));
     case 'woke':
@@ -72,6 +74,14 @@ function wordingOf(index: TraceIndex, step: ChainStep): Wording {
     default:
       return assertUnreachable(step);
   }
+}
+
+function runText(index: TraceIndex, slice: SliceIndex, { from, to }: ChainStep): string {
+  const { cpuWait, blocked, stopped } = timeByState(index.trace, to.thread, from.atNs, to.atNs);
+  const [name, ns] = [codeName(index, slice), unheldTime(index.trace, to.thread, from.atNs, to.atNs)];
+  // The time of a debugger is no part of the step.
+  if (stopped - (to.atNs - from.atNs - ns) > ns / 2) return t('{0} was held up by a stop of its process', name);
+  return withOffCpu(t('{0} ran', name), { ns, cpuWaitNs: cpuWait, blockedNs: blocked });
 }
 
 function resumeText(index: TraceIndex, slice: SliceIndex): string {
@@ -128,9 +138,8 @@ function receiverText(index: TraceIndex, sentNs: number, { thread, atNs }: Momen
   const name = threadName(index.trace, thread);
   if (atNs - sentNs < minStepNs) return name;
   if (sentNs < index.trace.threads[thread].startNs) return t('{0}, which was still starting', name);
-  const isBusy = 2 * busyTime(index.trace, thread, sentNs, atNs) > atNs - sentNs;
-  const code = isBusy ? describeBusyCode(index.trace, thread, sentNs, atNs) : null;
-  return code === null ? name : t('{0}, which was busy with {1}', name, code);
+  const delay = describeDelay(index.trace, thread, sentNs, atNs);
+  return delay === null ? name : t('{0}, which {1}', name, delay);
 }
 
 function wordSlice({ trace }: TraceIndex, slice: SliceIndex, text: string): Wording {
@@ -138,11 +147,14 @@ function wordSlice({ trace }: TraceIndex, slice: SliceIndex, text: string): Word
   return { text, source, select: { kind: 'slice', index: slice } };
 }
 
-function waitText(index: TraceIndex, { kind, wait, outer }: ChainStep & { kind: 'waited' | 'ready' }): string {
+function waitText(index: TraceIndex, { kind, wait, outer, from, to }: ChainStep & { kind: 'waited' | 'ready' }): string {
   const { waits, tasks, strings } = index.trace;
   const name = taskName(index, waits.task[outer]);
   const task = waits.task[wait];
-  if (kind === 'ready') return t('{0} waited for its busy thread', name);
+  if (kind === 'ready') {
+    const delay = describeDelay(index.trace, to.thread, from.atNs, to.atNs);
+    return delay === null ? t('{0} waited for its thread', name) : t('{0} waited for its thread, which {1}', name, delay);
+  }
   const reason = reasonOfBackOff(index.trace, task);
   if (reason !== null) return t('{0} backed off after {1}', name, translateText(reason));
   const isCallback = outer !== wait && ['start', 'next'].includes(waitReasons[waits.reason[wait]]);

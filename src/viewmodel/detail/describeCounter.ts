@@ -23,6 +23,7 @@ const layerLabels: Readonly<Record<CounterKind, string>> = {
   eventLoopDelay: translatable('longest delay'),
   poolBusy: translatable('active'),
   poolQueued: translatable('queued'),
+  stopped: translatable('stopped'),
 };
 
 export function describeCounter(index: TraceIndex, lane: LaneIndex, atNs: Nanoseconds): Description {

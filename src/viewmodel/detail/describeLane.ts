@@ -1,22 +1,18 @@
 // Describes a lane: a machine, a process, a thread, a function or activities.
 
-import { threadHas } from '../../analysis/coverage.ts';
-import { recordedTime } from '../../analysis/time/recordedTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
-import { busyTimeOf } from '../../layout/threads/busyTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
-import { runOf } from '../../model/trace/runs.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
-import type { Nanoseconds } from '../../model/units.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { displayName } from '../../text/displayName.ts';
-import { formatCount, formatDuration, formatInstant, formatPercent } from '../../text/format.ts';
+import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { sourcePhrases, threadPhrase } from '../labels.ts';
 import { describeSpan } from './describeSpan.ts';
 import { type Description, fact, noHistory } from './description.ts';
-import { machineFacts, osThreadFacts, processFacts } from './machineFacts.ts';
+import { machineFacts, memoryFacts, processFacts } from './machineFacts.ts';
+import { lifeFacts } from './stateFacts.ts';
 
 export function describeLane(index: TraceIndex, lane: LaneIndex): Description {
   const { lanes } = index.trace;
@@ -63,23 +59,14 @@ function threadFacts(index: TraceIndex, thread: ThreadIndex): Detail['facts'] {
   return [
     fact('pid', `${pid} · ${t('thread {0}', String(threadId))}`),
     fact(t('lifetime'), t('{0}, starting at {1}', formatDuration(alive), formatInstant(startNs))),
-    ...(runOf(trace, thread).imported ? [] : [fact(t('ran'), describeBusyTime(index, thread, alive))]),
-    ...osThreadFacts(index, thread),
+    ...lifeFacts(trace, thread),
+    ...memoryFacts(index, thread),
     ...levelFacts(index, thread),
     fact(t('events'), formatCount(eventCount)),
     ...(exitCode === null ? [] : [fact(t('exit code'), String(exitCode))]),
     ...(lost > 0 ? [fact(t('lost records'), formatCount(lost))] : []),
     ...(complete ? [] : [fact(t('end'), t('not recorded'))]),
   ];
-}
-
-function describeBusyTime(index: TraceIndex, thread: ThreadIndex, lifetimeNs: Nanoseconds): string {
-  const [busyNs, recordedNs] = [busyTimeOf(index, thread), recordedTime(index.trace, [thread])];
-  const time = `${threadHas(index.trace, thread, 'level full') ? '' : '≥ '}${formatDuration(busyNs)}`;
-  const share = formatPercent(recordedNs > 0 ? busyNs / recordedNs : 0);
-  return recordedNs < lifetimeNs
-    ? t('{0}, {1} of the {2} that were recorded', time, share, formatDuration(recordedNs))
-    : t('{0}, {1} of its lifetime', time, share);
 }
 
 const maxLevels = 10;

@@ -25,7 +25,7 @@ import { describePause } from './describePause.ts';
 import { describeWork } from './describeWork.ts';
 import { type Description, fact, noHistory, sourceOrTask } from './description.ts';
 import { historyOfTask } from './history.ts';
-import { cpuFacts } from './machineFacts.ts';
+import { stateFacts } from './stateFacts.ts';
 
 export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
   const { spans } = index.trace;
@@ -46,7 +46,7 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
       ...packageFacts(index, span),
       fact(t('duration'), t('{0}, starting at {1}', formatDuration(unheldTime(index.trace, thread, fromNs, toNs)), formatInstant(fromNs))),
       ...callFacts(index, span, fromNs, toNs),
-      ...cpuFacts(index, thread, fromNs, toNs),
+      ...stateFacts(index.trace, thread, fromNs, toNs),
       { name: t('thread'), value: [threadPhrase(index.trace, thread)] },
       ...(task >= 0 ? [{ name: t('task'), value: [taskPhrase(index, task)] }] : []),
     ],

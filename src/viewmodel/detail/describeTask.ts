@@ -1,5 +1,6 @@
 // Describes a task, a slice or a wait.
 
+import { readyFrom } from '../../analysis/account/readiness.ts';
 import { waitBefore } from '../../analysis/blocks/blocks.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../analysis/path/whatIf.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
@@ -21,8 +22,8 @@ import { translatePhrases } from '../translatePhrases.ts';
 import { describePause } from './describePause.ts';
 import { type Description, fact, sourceOrTask } from './description.ts';
 import { historyOfTask, historyOfWait } from './history.ts';
-import { cpuFacts } from './machineFacts.ts';
 import { eventsOfSlice, messagesOfTask, type SliceEvents } from './sliceEvents.ts';
+import { stateFacts } from './stateFacts.ts';
 import { describeWaitTarget, isDebuggerWait } from './waitTarget.ts';
 
 type Facts = Detail['facts'][number][];
@@ -54,7 +55,7 @@ export function describeSlice(index: TraceIndex, slice: SliceIndex): Description
         ...(before < 0 ? [] : sourcePhrases(index.trace, waits.source[before])),
       ],
     },
-    ...cpuFacts(index, tasks.thread[task], slices.startNs.at(slice), slices.startNs.at(slice) + durationOf(index.slices, slice)),
+    ...stateFacts(index.trace, tasks.thread[task], slices.startNs.at(slice), slices.startNs.at(slice) + durationOf(index.slices, slice)),
     ...messageFacts(index, sliceEvents),
     ...taskFacts(index, task),
   ];
@@ -77,7 +78,7 @@ export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
     const fromNs = waits.startNs.at(wait);
     return describePause(index, index.trace.tasks.thread[task], task, fromNs, fromNs + durationOf(index.waits, wait));
   }
-  const ready = readyLength(index.trace, wait);
+  const ready = readyLength(index.trace, wait, readyFrom(index.trace, wait));
   const durationNs = waitLength(index.trace, wait);
   const duration = formatDuration(durationNs);
   const facts: Facts = [
@@ -85,7 +86,7 @@ export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
     fact(t('from'), formatInstant(waits.startNs.at(wait), durationNs)),
     fact(t('until'), open ? t('the end of the trace') : formatInstant(waits.endNs.at(wait), durationNs)),
   ];
-  if (ready > 0) facts.push(fact(t('ready'), t('{0}, while its thread was busy', formatDuration(ready))));
+  if (ready > 0) facts.push(fact(t('ready'), formatDuration(ready)));
   facts.push(...whatIfFacts(index.trace, wait), ...taskFacts(index, task));
   const woken = waits.wokenBy[wait];
   return {
@@ -124,7 +125,7 @@ function waitedText(index: TraceIndex, task: TaskIndex): string {
   let ready = 0;
   for (const wait of waitsOf(index.trace, task)) {
     waited += waitLength(index.trace, wait);
-    ready += readyLength(index.trace, wait);
+    ready += readyLength(index.trace, wait, readyFrom(index.trace, wait));
   }
   return ready > 0 ? t('{0}, including {1} ready', formatDuration(waited), formatDuration(ready)) : formatDuration(waited);
 }

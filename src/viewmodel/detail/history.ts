@@ -1,5 +1,6 @@
 // Builds the history of a task and the chain of causes of a wait, one line per step.
 
+import { readyFrom } from '../../analysis/account/readiness.ts';
 import { type CauseHop, findWaitCauses } from '../../analysis/blocks/waitCauses.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
@@ -14,7 +15,7 @@ import { type EventKind, eventKinds, outcomes, taskKinds, waitReasons } from '..
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
-import { describeBusyCode } from '../busyText.ts';
+import { describeDelay } from '../busyText.ts';
 import { otherThread, sourcePhrases, taskName, taskPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { messagePhrase, receivedMessage } from './messageLabel.ts';
@@ -78,11 +79,12 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
       ],
     },
   ];
-  const ready = readyLength(index.trace, wait);
+  const readyNs = readyFrom(index.trace, wait);
+  const ready = readyLength(index.trace, wait, readyNs);
   let thread = tasks.thread[waits.task[wait]];
   if (ready > 0) {
-    const code = describeBusyCode(index.trace, thread, waits.readyNs.at(wait), waits.readyNs.at(wait) + ready);
-    const text = code === null ? t('ready, but not yet resumed') : t('ready, but its thread was busy with {0}', code);
+    const delay = describeDelay(index.trace, thread, readyNs, readyNs + ready);
+    const text = delay === null ? t('ready, but not yet resumed') : t('ready, but its thread {0}', delay);
     lines.push({ time: formatDuration(ready), text: [{ text }] });
   }
   const end = open ? runOf(index.trace, thread).durationNs : waits.endNs.at(wait);

@@ -32,6 +32,7 @@ export type ActionKind =
   | 'presumedCommand'
   | 'blocked'
   | 'ready'
+  | 'stopped'
   | 'exit'
   | 'message';
 
@@ -100,6 +101,12 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     cost: translatable('waiting for {1}, which was busy with {0}'),
   },
   ready: { state: 'waiting', label: translatable('{0} waited for its turn'), cost: translatable('waiting in {0}') },
+  stopped: {
+    state: 'waiting',
+    label: translatable('the process of {0} was stopped'),
+    short: translatable('stopped'),
+    cost: translatable('a stop of the process of {0}'),
+  },
   exit: { state: 'waiting', label: translatable('{0} was exiting'), cost: translatable('waiting for {0} to exit') },
   message: {
     state: 'waiting',

@@ -1,5 +1,6 @@
 // Computes the story of a run once, and that of any time range from it.
 
+import { timeByState } from '../../analysis/account/threadStates.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
@@ -8,7 +9,6 @@ import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import { totalTime } from '../../analysis/path/pathParts.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { threadName } from '../../analysis/threadNames.ts';
-import { findSeries, integralOf } from '../../analysis/time/counterTimes.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { runDuration, type TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex } from '../../model/trace/indexes.ts';
@@ -17,6 +17,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { markKinds } from '../../model/vocabulary.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
 import { countActivities, describeFailedRequests } from '../../report/activityCounts.ts';
+import { describeCauseOfShortage, isShortOfCpus } from '../../report/cpuShortage.ts';
 import { gotStuck, hasFailed, headlineOf } from '../../report/headline.ts';
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { uncaughtError } from '../../report/outcome.ts';
@@ -88,7 +89,7 @@ export function* createStory({ trace, loadedNs, lastOutput }: StoryInput, findin
   const isRepeated = lastOutput !== null && hasFailed(trace) && repeatsError(lastOutput.text, uncaughtError(trace));
   const ofRun = {
     ...whole,
-    timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, path) },
+    timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, path, headline) },
     headline,
     lastOutput: endsWithReport || isRepeated ? null : lastOutput,
     noFindings: failure ?? describeNoFindings(trace),
@@ -116,13 +117,13 @@ function describeUnexplainedFailure(trace: Trace): string | null {
   return requests === null ? null : t('{0}. No other problems found.', requests);
 }
 
-function noteOnTime(trace: Trace, path: ActionSteps): string | undefined {
+function noteOnTime(trace: Trace, path: ActionSteps, headline: string): string | undefined {
   const level = !traceHas(trace, 'level full') && t('At the watch level, a wait includes the code that it waited for.');
   const guess = path.lastPresuming;
   const doubt = guess && t('What ended a wait at {0} was not recorded. The timer before it may be unrelated.', formatInstant(guess.toNs));
   const loadingNs = totalTime(totalsByAction(path, allTime, ({ action }) => action.state === 'loading'));
   const loading = loadingNs > trace.header.durationNs * minLoadingShare && t('Recording makes imports slower.');
-  return [level, doubt, loading, describeCpuWait(trace)].filter(Boolean).join(' ') || undefined;
+  return [level, doubt, loading, describeCpuWait(trace, headline)].filter(Boolean).join(' ') || undefined;
 }
 
 const outputKinds: ReadonlySet<string> = new Set(['console', 'stdout', 'stderr']);
@@ -140,16 +141,13 @@ function lastOutputOf({ trace: { events, strings }, threads }: TraceIndex): RunS
   return last < 0 ? null : { text: strings[events.name[last]].trim(), select: { kind: 'event', index: last } };
 }
 
-const minShareOfRun = 1 / 3;
-
-/** Says when a busy machine explains much of a run's duration. Names the JavaScript thread that waited longest for a CPU. O(samples). */
-function describeCpuWait(trace: Trace): string | undefined {
+/** For a run without a critical path, or whose headline has another subject. Names the JavaScript thread that waited longest. */
+function describeCpuWait(trace: Trace, headline: string): string | undefined {
   // An endless loop would not end on an idle machine either.
   if (trace.header.endlessStalls?.length) return undefined;
-  const { series } = trace.counters;
-  const [longest] = findSeries(trace, [...series.keys()], 'runnable', (_, thread) => thread >= 0)
-    .map((index) => ({ thread: series[index].thread, ns: integralOf(trace, index) }))
-    .sort((a, b) => b.ns - a.ns);
-  if (longest === undefined || longest.ns <= trace.header.durationNs * minShareOfRun) return undefined;
-  return t('The machine was busy: {0} waited {1} for a CPU.', threadName(trace, longest.thread), formatDuration(longest.ns));
+  const waits = trace.threads.map((_, thread) => timeByState(trace, thread, 0, Infinity).cpuWait);
+  const ns = waits.reduce((most, each) => Math.max(most, each), 0);
+  const cause = isShortOfCpus(ns, trace.header.durationNs) ? describeCauseOfShortage(trace) : undefined;
+  if (cause === undefined || headline.includes(cause)) return undefined;
+  return t('{0} waited {1} for a CPU: {2}.', threadName(trace, waits.indexOf(ns)), formatDuration(ns), cause);
 }

@@ -5,7 +5,7 @@ import { codeOfSlice } from '../../analysis/path/busyCode.ts';
 import { codeBesideTick, synchronousCodeOf } from '../../analysis/path/codeOfStep.ts';
 import { commandOfStep } from '../../analysis/path/commandOfStep.ts';
 import { type PathEnd, searchCriticalPath } from '../../analysis/path/criticalPath.ts';
-import type { PathStep } from '../../analysis/path/pathSteps.ts';
+import { offCpuOfStep, type PathStep } from '../../analysis/path/pathSteps.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { isLoadingRecorded } from '../../analysis/time/threadWork.ts';
@@ -51,6 +51,7 @@ export function* stepsOfPath(trace: Trace, end: PathEnd, blocks: number): Pausab
     steps.push({
       fromNs: step.startNs,
       toNs: step.endNs,
+      ...offCpuOfStep(trace, step),
       action:
         delay ??
         (command === null
@@ -115,6 +116,8 @@ function actionOfStep(trace: Trace, step: PathStep, actionOf: ActionOf, shared: 
       return actionOf('module', name, null);
     case 'tracer':
       return actionOf('tracer', '', null);
+    case 'stopped':
+      return actionOf('stopped', ownThread, null);
     case 'message':
       return blocking('blocked') ?? actionOf('message', ownThread, null);
     case 'ready':

@@ -7,6 +7,7 @@ import { codeOfSlice } from '../../analysis/path/busyCode.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { activityCode, spanCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
+import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { ActionTotal, Route, Routes } from '../../protocol/runStory.ts';
@@ -76,7 +77,14 @@ function* describeRoute(trace: Trace, requests: readonly SpanIndex[]): Pausable<
     slowestNs: lengthOf(trace, slowest),
     slowest,
     largest:
-      largest === undefined ? null : { action: largest.action, share: largest.ns / sampledNs, ...(count > 1 && culpritOf(trace, largest)) },
+      largest === undefined
+        ? null
+        : {
+            action: largest.action,
+            share: largest.ns / sampledNs,
+            time: sumOfTimes([largest]),
+            ...(count > 1 && culpritOf(trace, largest)),
+          },
   };
 }
 

@@ -4,10 +4,11 @@ import { PartSums, totalTime } from '../../analysis/path/pathParts.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex } from '../../model/trace/indexes.ts';
+import type { OffCpu } from '../../model/trace/offCpu.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Action, ActionTotal, BandSegment, StoryItem } from '../../protocol/runStory.ts';
 
-export interface ActionStep extends TimeRange {
+export interface ActionStep extends TimeRange, OffCpu {
   readonly action: Action;
   readonly hue: number;
   readonly select: StoryItem;
@@ -32,8 +33,17 @@ export function totalsByAction(
   return sums.longestFirst();
 }
 
-function addStep(sums: PartSums<ActionTotal>, { action, hue, select }: ActionStep, ns: Nanoseconds): void {
-  sums.add(action.id, { action, ns, hue, select });
+function addStep(sums: PartSums<ActionTotal>, step: ActionStep, ns: Nanoseconds): void {
+  const { action, hue, select, cpuWaitNs, blockedNs } = step;
+  const part = ns / (step.toNs - step.fromNs);
+  sums.add(action.id, {
+    action,
+    ns,
+    hue,
+    select,
+    ...(cpuWaitNs && { cpuWaitNs: cpuWaitNs * part }),
+    ...(blockedNs && { blockedNs: blockedNs * part }),
+  });
 }
 
 interface Bin {

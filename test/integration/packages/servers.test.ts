@@ -5,12 +5,12 @@ import { root } from '../../e2e/support/runs.ts';
 import { without } from '../../e2e/support/variants.ts';
 import { checkDevServer } from '../../support/servers/checkDevServer.ts';
 import { smallServers } from '../../support/servers/devServers.ts';
-import { byEffort, isThorough } from '../../support/thorough.ts';
+import { byEffort } from '../../support/thorough.ts';
 
 describe('servers', () => {
   it.each(without(smallServers, byEffort(['fastify'], []), ({ project }) => project))(
     '$project answers as without the tracer, and its functions and routes are recorded across a reload',
-    // The heap snapshot of a stopped server takes a second. Only the soak `thorough` judges stalls.
-    (server) => checkDevServer(server, root, byEffort(['--no-heap-snapshot'], []), isThorough),
+    // The heap snapshot of a stopped server takes a second.
+    (server) => checkDevServer(server, root, byEffort(['--no-heap-snapshot'], [])),
   );
 });

@@ -5,16 +5,14 @@ import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts'
 import { expireStart, files, register, request, savedOn, startRegistered } from '../../e2e/support/flightServer.ts';
 import { runCliHere } from '../../e2e/support/runCliHere.ts';
 import { isTimed } from '../../support/anySpeed.ts';
-import { onlyThorough } from '../../support/thorough.ts';
 import { makeFolder, start } from '../../unit/cli/commandLine.ts';
 
-// An endless loop counts after three seconds anyway. With a lower limit, an earlier request could be the trigger on a busy machine.
-it.each<readonly [string, string, number, string]>([
-  ...onlyThorough(['a stall', '/block', 4, '350ms']),
-  ['an endless loop', '/spin', 11, '3s'],
-])('saves a trace with the line of %s after the start of the run has expired', async (_, path, line, limit) => {
+it.each([
+  ['a stall', '/block', 4],
+  ['an endless loop', '/spin', 11],
+])('saves a trace with the line of %s after the start of the run has expired', async (_, path, line) => {
   const cwd = makeFolder(files);
-  const server = startRegistered(cwd, `--keep 800ms --save-on stall=${limit}`);
+  const server = startRegistered(cwd, '--keep 800ms --save-on stall=350ms');
   await expireStart(cwd, server);
   void request(server, path);
   const findings = collectFindings(await savedOn(cwd, 'stall')).filter((each) => each.location?.line === line || !isTimed(each.rule));

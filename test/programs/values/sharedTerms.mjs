@@ -22,4 +22,3 @@ function sumUp(prices) {
 setTimeout(sumUp, 0, [3, 4]);
 // So many at once that their row is a chart.
 for (let id = 20; id < 28; id++) placeOrder({ id, price: 1 });
-// trace-concurrency-ignore-file event-loop-blocked, slow-await

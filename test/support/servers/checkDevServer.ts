@@ -15,12 +15,7 @@ import { useDevServer } from './useDevServer.ts';
 const editedFunction = ['loadItem src/items.ts:7', 'loadItem src/items.ts:9'];
 
 /** `installation`: the folder that has the packages of the server. `options`: of `run`. @throws AssertionError */
-export async function checkDevServer(
-  server: DevServer,
-  installation: string,
-  options: readonly string[] = [],
-  judgesStalls = true,
-): Promise<void> {
+export async function checkDevServer(server: DevServer, installation: string, options: readonly string[] = []): Promise<void> {
   const folder = join(installation, 'build', `${server.project}-server`);
   const file = `${folder}.ctrace`;
   const responses = await useDevServer(server, folder, [process.execPath, commandLine, 'run', '--quiet', ...options, '--out', file, '--']);
@@ -34,11 +29,10 @@ export async function checkDevServer(
   );
   const recordedQueries = trace.lanes.filter(({ name }) => name.includes('secret'));
   deepEqual(recordedQueries, []);
-  // On a busy machine, any code can cause a short stall, which is only information. A pause of the process causes a long one.
-  const mayBePause = (rule: string): boolean => !judgesStalls && rule === 'event-loop-blocked';
+  // On a busy machine, any code can cause a short stall, which is only information.
   deepEqual(
     createCheckReport(trace, damage)
-      .findings.filter(({ rule, severity }) => severity !== 'information' && !mayBePause(rule))
+      .findings.filter(({ severity }) => severity !== 'information')
       .map(({ message }) => message),
     [],
   );

@@ -99,8 +99,8 @@ describe('a thread that was busy for 600 ms, and has a slice for 200 ms of it', 
 
   it('has a lower bound of its running time in its details', () => {
     expect(describeLane(index, index.trace.threads[0].lane).facts).toContainEqual({
-      name: 'ran',
-      value: [{ text: '≥ 600 ms, 30% of its lifetime' }],
+      name: 'running',
+      value: [{ text: '≥ 600 ms · 30%' }],
     });
   });
 });

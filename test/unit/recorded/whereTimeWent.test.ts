@@ -12,7 +12,7 @@ import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts'
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { translateText } from '../../../src/text/translate.ts';
-import { describeBusyCode } from '../../../src/viewmodel/busyText.ts';
+import { describeDelay } from '../../../src/viewmodel/busyText.ts';
 import { criticalSteps } from '../../../src/viewmodel/run/criticalSteps.ts';
 import { routesOf } from '../../../src/viewmodel/run/routes.ts';
 import { noStalls } from '../../support/anySpeed.ts';
@@ -80,7 +80,7 @@ if (isMainThread) {
     culprit: { name: 'GET /orders/27' },
   });
   const atNs = timeOfMark(trace, 'packing');
-  expect(describeBusyCode(trace, 1, atNs, atNs + 1e6)).toBe('pack, working for GET /orders/27');
+  expect(describeDelay(trace, 1, atNs, atNs + 1e6)).toBe('was busy with pack, working for GET /orders/27');
   const opened = partsOfCall(trace, outgoingCallsOf(trace)[0][0], 0, trace.header.durationNs);
   expect(opened?.connectingNs).toBeGreaterThan(0);
 });

@@ -16,6 +16,7 @@ import { Sampler } from '../../../src/tracer/features/watch/sampler.ts';
 import * as stepKinds from '../../../src/tracer/features/watch/stepKinds.ts';
 import { Turns } from '../../../src/tracer/features/watch/turns.ts';
 import { Recorder } from '../../../src/tracer/recording/recorder.ts';
+import { LostTime } from '../../../src/tracer/tasks/lostTime.ts';
 import { StallDetector } from '../../../src/tracer/tasks/stallDetector.ts';
 import { makeFolder } from '../../e2e/support/runs.ts';
 import { testManifest } from '../../support/recordStream.ts';
@@ -38,7 +39,10 @@ function startThread() {
   const requestTick = () => {
     state.tickAtNs = state.ns + tickNs;
   };
-  const turns = new Turns(recorder, new StallDetector(recorder, Infinity), { countTurns: () => () => 0, startTicks: () => requestTick });
+  const turns = new Turns(recorder, new StallDetector(recorder, Infinity, new LostTime(recorder, undefined)), {
+    countTurns: () => () => 0,
+    startTicks: () => requestTick,
+  });
   turns.start(false);
   const sampler = new Sampler(recorder, turns, new AwaitedCalls());
   sampler.start();

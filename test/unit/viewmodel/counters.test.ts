@@ -109,7 +109,7 @@ describe('createTimelineSource, for a lane', () => {
       'Trace Concurrency: unknown',
       'libuv thread pool: 2 threads',
     ]);
-    expect(await facts('thread')).toContain('OS thread: 44% on CPU, 13% waiting for CPU, 44% idle');
+    expect(await facts('thread')).toContain('waiting for a CPU: not measured');
   });
 });
 
@@ -124,7 +124,7 @@ describe('createTimelineSource, for a slice', () => {
       ]),
     ]);
     expect(factsOf(await sourceOfTrace(starved).detail({ kind: 'slice', index: 0 }))).toContain(
-      'CPU time: 10% on CPU, 90% waiting for CPU',
+      'its thread: 10% running, 90% waiting for a CPU',
     );
   });
 

@@ -1,4 +1,5 @@
-// Draws the strips of threads: a tint while the thread exists, and in each pixel a column as high as the share of time it was busy.
+// Draws the strips of threads: a tint while the thread exists, and in each pixel a column as high as the share of time it ran.
+// The time in which it was blocked in a call is stacked on that, and then its wait for a CPU.
 
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { grayHue } from '../../../src/layout/hue.ts';
@@ -6,6 +7,7 @@ import type { Interval, ShareColumns, ThreadStrip } from '../../../src/layout/th
 import { countBefore } from '../../../src/model/columns/binarySearch.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { fillColumns } from '../fillColumns.ts';
+import { hatchOf } from '../hatch.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from '../scale.ts';
 import { fitText, setFont, textWidth } from '../text.ts';
 
@@ -15,6 +17,8 @@ const minSolidWidth = 3;
 /** The first few letters of a name say nothing. */
 const minShortenedWidth = 56;
 const textPadding = 5;
+/** Keeps a name readable on the patterns of states. */
+const haloWidth = 4;
 
 /** By pixel. Shared by all strips, because allocating them takes longer than filling them. */
 interface Buffers {
@@ -35,7 +39,7 @@ export function drawThreadColumns(ctx: CanvasRenderingContext2D, tile: Tile, scr
   for (const strip of tile.threads) {
     if (!isRowVisible(scale, strip.row)) continue;
     drawColumns(ctx, strip, buffers, scale, theme);
-    drawNames(ctx, strip, scale, theme);
+    drawNames(ctx, strip, buffers.busy, scale, theme);
   }
 }
 
@@ -102,17 +106,48 @@ function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, { shares
   const bottom = barTopOf(scale, strip.row) + fullHeight;
   fillHeights(busy, sharesByPixel(strip.busy, scale, shares), fullHeight);
   fillHeights(user, sharesByPixel(strip.user, scale, shares), fullHeight);
-  if (strip.unrecorded.from.length > 0) {
-    ctx.fillStyle = theme.hues[strip.hue].calling;
-    fillColumns(ctx, stackOn(busy, sharesByPixel(strip.unrecorded, scale, shares), fullHeight), bottom);
+  const faint = strip.unrecorded.from.length > 0 ? stackOn(busy, sharesByPixel(strip.unrecorded, scale, shares), fullHeight) : null;
+  if (strip.states.from.length > 0) {
+    const limits = drawStates(ctx, strip, shares, scale, theme);
+    for (const heights of faint === null ? [busy, user] : [faint, busy, user])
+      for (let x = 0; x < heights.length; x++) heights[x] = Math.min(heights[x], limits[x]);
   }
+  ctx.fillStyle = theme.hues[strip.hue].calling;
+  if (faint !== null) fillColumns(ctx, faint, bottom);
   ctx.fillStyle = theme.hues[grayHue].fill;
-  fillColumns(ctx, levelHidden(busy, user), bottom);
+  fillColumns(ctx, levelHidden(busy.slice(), user), bottom);
   ctx.fillStyle = theme.hues[strip.hue].fill;
   fillColumns(ctx, user, bottom);
 }
 
-function drawNames(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: Scale, theme: Theme): void {
+/** Returns by pixel how high the columns of running code may be. */
+function drawStates(
+  ctx: CanvasRenderingContext2D,
+  { row, hue, states }: ThreadStrip,
+  shares: Float32Array,
+  scale: Scale,
+  theme: Theme,
+): Uint8Array {
+  const fullHeight = barHeightOf(scale, row);
+  const [running, blocked, cpuWait] = [states.running, states.blocked, states.cpuWait].map((share) => {
+    const heights = new Uint8Array(shares.length);
+    fillHeights(heights, sharesByPixel({ ...states, share }, scale, shares), fullHeight);
+    return heights;
+  });
+  const layers = [
+    [cpuWait, hatchOf(ctx, theme, hue, 'faintLines')],
+    [blocked, theme.hues[hue].waiting],
+    [blocked, hatchOf(ctx, theme, hue, 'dots')],
+  ] as const;
+  for (const [heights, style] of layers) {
+    ctx.fillStyle = style;
+    fillColumns(ctx, heights, barTopOf(scale, row) + fullHeight);
+  }
+  return running.map((height, x) => (cpuWait[x] > 0 ? height : fullHeight));
+}
+
+/** `solid`: by pixel, the height of the running code. */
+function drawNames(ctx: CanvasRenderingContext2D, strip: ThreadStrip, solid: Uint8Array, scale: Scale, theme: Theme): void {
   const [top, height] = [barTopOf(scale, strip.row), barHeightOf(scale, strip.row)];
   if (strip.labels.length === 0) return;
   setFont(ctx, `600 12px ${theme.font}`);
@@ -128,7 +163,15 @@ function drawNames(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: Sca
     const whole = label.texts.find((text) => textWidth(ctx, text) <= room);
     const text = whole ?? (room < minShortenedWidth ? '' : fitText(ctx, label.texts.at(-1)!, room));
     if (text === '') continue;
-    ctx.fillStyle = colors.text;
-    ctx.fillText(text, left + textPadding + 1, top + height / 2 + 0.5);
+    const textLeft = left + textPadding + 1;
+    const isOnFill = solid
+      .subarray(Math.max(0, textLeft), textLeft + textWidth(ctx, text))
+      .every((each) => each >= height - minColumnHeight);
+    ctx.strokeStyle = colors.idle;
+    ctx.lineWidth = haloWidth;
+    ctx.lineJoin = 'round';
+    if (!isOnFill) ctx.strokeText(text, textLeft, top + height / 2 + 0.5);
+    ctx.fillStyle = isOnFill ? colors.text : theme.foreground;
+    ctx.fillText(text, textLeft, top + height / 2 + 0.5);
   }
 }

@@ -49,7 +49,7 @@ export function createItem(row: Row, isPinned: boolean, actions: LabelActions): 
 
 export function showFacts(item: HTMLElement, { kind, label, subtitle, location, facts, note }: Row): void {
   // An imported thread has no share of busy time.
-  const unit = facts === '' ? '' : t('busy');
+  const unit = facts === '' ? '' : t('running');
   const summary = kind === 'thread' ? [subtitle, `${facts} ${unit}`.trim()].filter(Boolean).join(' · ') : facts;
   const title = [label, location, summary, note].filter(Boolean).join(' · ');
   if (item.title === title) return;

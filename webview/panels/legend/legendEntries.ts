@@ -5,7 +5,7 @@ import { t } from '../../../src/text/translate.ts';
 import type { CauseShapes } from '../../draw/focus/drawCauses.ts';
 import type { Focus } from '../../draw/focus/drawFocus.ts';
 import type { Scale } from '../../draw/scale.ts';
-import { activities, bar, counter, failure, lines, mark, shortSlices, slice, span, strip, wait } from './sampleTiles.ts';
+import { activities, bar, counter, failure, lines, mark, shortSlices, slice, span, states, strip, wait } from './sampleTiles.ts';
 
 export interface LegendEntry extends Partial<Tile> {
   readonly meaning: string;
@@ -20,6 +20,7 @@ export interface LegendEntry extends Partial<Tile> {
 const twoRows = [0, 1].map((row) => ({ y: row * 18, height: 18, barTop: row * 10, barHeight: 8 }));
 const twoStrips = [0, 1].map((row) => ({ ...strip(), row, hue: row }));
 const shares = [0, 0.5, 1, 1, 0.25, 0, 0.75, 0];
+const starved = [0.25, 0.5, 0.25, 0.4];
 const blocked = [0, 1, 1, 0];
 
 export function legendSections(): readonly (readonly [heading: string, entries: readonly LegendEntry[]])[] {
@@ -34,8 +35,17 @@ export function legendSections(): readonly (readonly [heading: string, entries: 
 function threadEntries(): readonly LegendEntry[] {
   const loading = { ...strip([1]), labels: [{ from: 10, to: 90, texts: [t('load')], isUserCode: true }] };
   return [
-    { meaning: t('A thread: the higher a column, the busier it was. Threads of one file share a color.'), threads: [strip(shares)] },
+    { meaning: t('A thread: the higher a column, the more it ran. Threads of one file share a color.'), threads: [strip(shares)] },
     { meaning: t('Gray: Node.js, libraries, and untraced callbacks that they call.'), threads: [strip(shares, [0, 0, 0.5, 0])] },
+    {
+      meaning: t('Hatched: waiting for a CPU, as a mean over 50 ms or more. Only Linux measures it.'),
+      threads: [{ ...strip([1]), states: states(starved, starved, [1, 1, 1, 1]) }],
+    },
+    {
+      meaning: t('Dotted: blocked in a call, such as execSync or Atomics.wait.'),
+      threads: [{ ...strip([1]), states: states([1, 0, 0, 1], [1, 1, 1, 1], [1, 1, 1, 1]) }],
+    },
+    { meaning: t('The process was stopped, for example by Ctrl+Z.'), ...span('stopped') },
     {
       meaning: t('Faint: busy with calls that level watch did not record, as a mean over 100 ms or more.'),
       threads: [strip([0, 0.25, 0, 0.5, 0, 0], undefined, [0.5, 1, 0.75])],
@@ -119,7 +129,7 @@ function functionEntries(): readonly LegendEntry[] {
     { meaning: t('Running. Fainter while a function that it called runs.'), slices: slice(10, 90), calls: bar(40, 75) },
     { meaning: t('Calls that are narrower than a pixel.'), strips: shortSlices(20, 21, 35, 36, 37, 50, 64, 65, 80) },
     { meaning: t('Waiting: for a timer, a response or another task.'), ...wait(0) },
-    { meaning: t('Ready, but its thread was busy.'), ...wait(1) },
+    { meaning: t('Ready: only its thread held it up. A result from outside may have come later.'), ...wait(1) },
     { meaning: t('Error: the task was rejected.'), ...failure(80) },
     { meaning: t('Request, test, command or outgoing call. Red: it has failed.'), spans: activities() },
     { meaning: t('Number of concurrent calls, if there are too many for tracks.'), charts: [chart], rows: belowChart },

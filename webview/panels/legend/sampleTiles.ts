@@ -55,8 +55,14 @@ export function strip(busy: readonly number[] = [], user: readonly number[] = bu
     busy: columns(busy),
     user: columns(user),
     unrecorded: columns(unrecorded),
+    states: states([], [], []),
     labels: [],
   };
+}
+
+export function states(running: readonly number[], blocked: readonly number[], cpuWait: readonly number[]): ThreadStrip['states'] {
+  const { from, to } = columns(running);
+  return { from, to, running: f32(...running), blocked: f32(...blocked), cpuWait: f32(...cpuWait) };
 }
 
 function columns(shares: readonly number[]): BusyColumns {

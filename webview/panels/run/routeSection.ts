@@ -2,6 +2,7 @@
 
 import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { Route, Routes } from '../../../src/protocol/runStory.ts';
+import { withOffCpu } from '../../../src/text/describeOffCpu.ts';
 import { formatCount, formatDuration, formatPercent } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
@@ -28,7 +29,7 @@ function rowsOf({ name, count, failed, medianNs, slowestNs, slowest, largest }: 
   const [source, culprit] = [largest?.action.source, largest?.culprit];
   const remarks: Child[] = [
     failed === 0 ? null : `${t('{0} failed', formatCount(failed))}${largest === null ? '' : ' · '}`,
-    largest && `${formatPercent(largest.share)} ${largest.action.cost} `,
+    largest && `${formatPercent(largest.share)} ${withOffCpu(largest.action.cost, largest.time)} `,
     source ? sourceLink(source, links.reveal, shortLocation(source)) : null,
     ...(culprit === undefined
       ? []

@@ -2,6 +2,7 @@
 
 import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { ActionTotal, RangeStory, TimeSpent } from '../../../src/protocol/runStory.ts';
+import { withOffCpu } from '../../../src/text/describeOffCpu.ts';
 import { formatDuration } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { withDurations } from '../../dom/durations.ts';
@@ -41,8 +42,10 @@ function timeSection({ totalNs, parts, knownFromNs, note }: TimeSpent, actions: 
   );
 }
 
-function barOf({ action, ns, hue, select }: ActionTotal, fraction: number, actions: StoryActions): Bar {
-  const { id, label, source, state } = action;
+function barOf(part: ActionTotal, fraction: number, actions: StoryActions): Bar {
+  const { action, ns, hue, select } = part;
+  const { id, source, state } = action;
+  const label = withOffCpu(action.label, part);
   const link = button({ class: 'link covering', 'data-key': id, title: t('Select the longest step') }, () => actions.select(select), label);
   for (const type of ['pointerenter', 'focus']) link.addEventListener(type, () => actions.highlight(id));
   for (const type of ['pointerleave', 'blur', 'click']) link.addEventListener(type, () => actions.highlight(null));

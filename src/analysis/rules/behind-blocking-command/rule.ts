@@ -5,12 +5,13 @@ import { type Command, minBlockedNs } from '../../../model/trace/commands.ts';
 import { runOf } from '../../../model/trace/runs.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { wasIdle } from '../../account/wasIdle.ts';
 import { callsOf, sourceOfCommand } from '../../attribution/commandCalls.ts';
 import { connectionsOf, endedAt, nameOf, sentAt, threadOf } from '../../attribution/commandFacts.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { explainedBy } from '../../services/describeVictims.ts';
-import { hadTimeToServe, mayBeServedByOwnThread } from '../../services/ownServers.ts';
+import { mayBeServedByOwnThread } from '../../services/ownServers.ts';
 import { reachesEnd, seenUntil } from '../../traceEnd.ts';
 import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
 import { isOverdue } from '../../waitGraph/overdue.ts';
@@ -55,7 +56,7 @@ function findDelayed(trace: Trace, blocking: Command, commands: readonly Command
   const isStuck = endedAt(trace, blocking) === Number.POSITIVE_INFINITY;
   if (isStuck && !(reachesEnd(trace, thread) && isOverdue(trace, thread, sentAt(trace, delayed[0])))) return [];
   const isOwn = !isStuck && mayBeServedByOwnThread(trace, blocking);
-  if (isOwn && !hadTimeToServe(trace, thread, blocksFrom(delayed[0]), blocking.polledNs)) return [];
+  if (isOwn && !wasIdle(trace, thread, blocksFrom(delayed[0]), blocking.polledNs)) return [];
   const untilNs = isStuck ? seenUntil(trace, thread) || runOf(trace, thread).durationNs : blocking.polledNs;
   return [describe(trace, blocking, delayed, isStuck, untilNs - blocksFrom(delayed[0]))];
 }

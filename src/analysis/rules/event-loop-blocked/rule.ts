@@ -3,13 +3,14 @@
 import type { EndlessStall } from '../../../model/contract/stackSamples.ts';
 import { isSimulated } from '../../../model/stored/machine.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
-import type { SpanIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import { runOf } from '../../../model/trace/runs.ts';
 import { baseName, shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Thread, Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
+import { timeByState } from '../../account/threadStates.ts';
 import { awaitBehind } from '../../blocks/awaitBehind.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { findingId } from '../../findings/finding.ts';
@@ -17,7 +18,6 @@ import { isProvokedByTest } from '../../findings/provoked.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { handlesOpenDuring } from '../../handles/openHandles.ts';
 import type { StallFrame } from '../../stalls/stallFrames.ts';
-import { findSeries, integralOf } from '../../time/counterTimes.ts';
 import { endlessStallOf, reachesEnd } from '../../traceEnd.ts';
 import { findStalls, type StallGroup } from './findStalls.ts';
 import { findStarvedStart, withStarvation } from './starvation.ts';
@@ -29,7 +29,7 @@ export const eventLoopBlocked: Rule = {
   help: [
     `Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. If an installed package ran for most of the time, the finding names it. If several of your functions have shared the time, it says so, and \`--profile\` gives the part of each. It also shows an endless loop, if you stop the program. If such a loop only awaits settled promises, or is a chain of ticks, it shows the line that repeats and the timers that could not run. A loop of awaits that ends by itself is a stall like any other. If it runs before the first callback of the program, it is information, and only if it lasts ${thresholds.minStartNs.text} while a timer is pending.`,
     'Use the asynchronous version of a `…Sync` function, move computations to a worker thread, or split them with `await setImmediate()` from `node:timers/promises`.',
-    `Stalls under ${thresholds.minStallNs.text} and time spent waiting for a CPU do not count. At level \`full\`, a stall is missing if its process is killed right after it: within 14 ms, plus a fiftieth of its length. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.`,
+    `Stalls under ${thresholds.minStallNs.text} do not count, nor does time in which the thread was stopped or waited for a CPU. At level \`full\`, a stall is missing if its process is killed right after it: within 14 ms, plus a fiftieth of its length. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.`,
   ].join('\n\n'),
   severity: 'warning',
   thresholds,
@@ -140,17 +140,12 @@ function findEndlessStalls(trace: Trace): readonly Found[] {
             index,
             stall.startNs,
             thread.endNs,
-            describeStall(thread, stall, timeWithoutCpu(trace, index, stall, thread.endNs), header),
+            describeStall(thread, stall, timeByState(trace, index, stall.startNs, thread.endNs).cpuWait, header),
           ),
         ]
       : [];
   });
   return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
-}
-
-function timeWithoutCpu(trace: Trace, thread: ThreadIndex, { startNs }: EndlessStall, endNs: Nanoseconds): Nanoseconds {
-  const [series] = findSeries(trace, [...trace.counters.series.keys()], 'runnable', (_lane, owner) => owner === thread);
-  return series === undefined ? 0 : integralOf(trace, series, startNs, endNs);
 }
 
 function describeStall(thread: Thread, { name, file, line, startNs }: EndlessStall, waitedNs: Nanoseconds, header: Trace['header']): Found {

@@ -7,7 +7,7 @@ import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { wasIdle } from '../../blocks/idleTime.ts';
+import { wasIdle } from '../../account/wasIdle.ts';
 import { nearestUserCode, type UserCode } from '../../blocks/nearestUserCode.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';

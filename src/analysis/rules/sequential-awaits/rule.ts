@@ -7,9 +7,9 @@ import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts'
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { timeByState } from '../../account/threadStates.ts';
 import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
-import { idleTime } from '../../time/idleTime.ts';
 import { findRepeatedQueries } from './repeatedQueries.ts';
 import { thresholds } from './thresholds.ts';
 
@@ -133,7 +133,10 @@ function measure(trace: Trace, task: TaskIndex, steps: readonly SeriesStep[]): S
   const { waits, tasks } = trace;
   const durationNs = steps.at(-1)!.endNs - waits.startNs.at(steps[0].wait);
   if (durationNs < thresholds.minSavingNs.value) return [];
-  const idle = Float64Array.from(steps, ({ wait, endNs }) => idleTime(trace, tasks.thread[task], waits.startNs.at(wait), endNs)).sort();
+  const idle = Float64Array.from(
+    steps,
+    ({ wait, endNs }) => timeByState(trace, tasks.thread[task], waits.startNs.at(wait), endNs).idle,
+  ).sort();
   const savingNs = idle.subarray(0, -1).reduce((sum, ns) => sum + ns, 0);
   const isWorthwhile =
     savingNs >= Math.max(thresholds.minSavingNs.value, durationNs * thresholds.minSavingShare.value) &&

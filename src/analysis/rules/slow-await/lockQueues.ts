@@ -8,7 +8,7 @@ import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
 import { purposeOf } from '../../../model/words.ts';
-import { wasIdle } from '../../blocks/idleTime.ts';
+import { wasIdle } from '../../account/wasIdle.ts';
 import { threadHas } from '../../coverage.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';

@@ -7,12 +7,12 @@ import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { waitReasons } from '../../../model/vocabulary.ts';
+import { isInterrupted, wasIdle } from '../../account/wasIdle.ts';
 import { commandOfWait } from '../../attribution/commandCalls.ts';
-import { isInterrupted, wasIdle } from '../../blocks/idleTime.ts';
 import { detailOf } from '../../coverage.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import type { PathStep, WaitChain } from '../../path/pathSteps.ts';
-import { hadTimeToServe, mayBeServedByOwnThread } from '../../services/ownServers.ts';
+import { mayBeServedByOwnThread } from '../../services/ownServers.ts';
 import { serviceWaitOf, unansweredTime } from '../../services/serviceWaits.ts';
 import { spansByThread } from '../../spansByThread.ts';
 import { waitLength } from '../../time/selfTime.ts';
@@ -52,7 +52,7 @@ export function slowestLine(trace: Trace, path: Iterable<PathStep>, minNs: Nanos
 function wasThreadBusy(trace: Trace, thread: ThreadIndex, { chain, startNs, endNs }: SlowLine): boolean {
   if (detailOf(trace, thread, startNs, endNs) === 'full') return !wasIdle(trace, thread, startNs, endNs);
   const command = serviceWaitOf(trace, chain.wait)?.command;
-  if (command !== undefined && mayBeServedByOwnThread(trace, command) && !hadTimeToServe(trace, thread, startNs, endNs)) return true;
+  if (command !== undefined && mayBeServedByOwnThread(trace, command) && !wasIdle(trace, thread, startNs, endNs)) return true;
   const { spans } = trace;
   const overlapOf = (stall: SpanIndex): number => Math.min(endNs, spans.endNs.at(stall)) - Math.max(startNs, spans.startNs.at(stall));
   return stallsOf(trace)[thread].reduce((sum, stall) => sum + Math.max(0, overlapOf(stall) || 0), 0) >= (endNs - startNs) / 2;

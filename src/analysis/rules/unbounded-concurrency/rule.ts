@@ -5,11 +5,11 @@ import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { outcomes } from '../../../model/vocabulary.ts';
+import { timeByState } from '../../account/threadStates.ts';
 import { statusOfEvent } from '../../activities/statusOfEvent.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
-import { idleTime } from '../../time/idleTime.ts';
 import { type FanOut, findFanOut } from './fanOut.ts';
 import { findOverlappingCalls } from './overlappingCalls.ts';
 import { findPeaks, type Peak, type Resource } from './peaks.ts';
@@ -88,7 +88,7 @@ function harmOf(trace: Trace, peak: Peak): TranslatableText | null {
     // If the thread is busy or paused, it delays the callbacks itself.
     const isLong =
       slowestNs >= thresholds.longQueueNs.value &&
-      idleTime(trace, trace.tasks.thread[operations[0]], atNs, atNs + longestNs) >= thresholds.longQueueNs.value;
+      timeByState(trace, trace.tasks.thread[operations[0]], atNs, atNs + longestNs).idle >= thresholds.longQueueNs.value;
     return isLong ? translatableText('they took up to {0}', { ns: slowestNs }) : null;
   }
   const failed = Array.from(operations, (task) => outcomes[trace.tasks.outcome[task]] === 'rejected');

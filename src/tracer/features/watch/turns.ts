@@ -70,10 +70,10 @@ export class Turns {
     const passedNs = time - this.#callbackNs;
     this.#callbackNs = time;
     if (this.#busyNs === undefined) return;
-    this.#stalls.readIdleTime(time);
-    if (passedNs <= this.#stalls.stallNs) return;
-    const blockedNs = Math.min(passedNs, this.#busyNs());
+    const isRead = this.#stalls.readIdleTime(time);
+    const blockedNs = passedNs > this.#stalls.stallNs ? Math.min(passedNs, this.#busyNs()) : 0;
     if (blockedNs > this.#stalls.stallNs) this.#recordStall(time, blockedNs);
+    else if (isRead) this.#stalls.lostTime.startTurn();
   }
 
   /** A probe may be the caller, and an error would reject a call that has enough stack itself. */

@@ -82,6 +82,20 @@ describe('SampledProcess', () => {
     expect(new Set(ends.map(String))).toEqual(new Set(['short,2', 'main,3', ',3']));
   });
 
+  it('records a stop from the first to the last sample that finds it', () => {
+    const { proc, log, counters } = setUp();
+    proc.memory(7, 1);
+    proc.thread(7, 7, 'main', 0, 0);
+    const process = new SampledProcess(proc.folder, 7, log);
+    for (const [at, state] of [...'STTTSTS'].entries()) {
+      proc.thread(7, 7, 'main', at === 2 || at === 3 ? 1 : at, 0, state);
+      process.sample(passNs);
+      log.commit(passNs * (at + 1));
+    }
+    const stops = counters().filter(({ kind }) => kind === 'stopped');
+    expect(stops.map(({ pid, fromNs, endNs }) => [pid, fromNs[0] / passNs, endNs / passNs])).toEqual([[7, 2, 4]]);
+  });
+
   it('SampledMachine counts the busy CPUs from the busy share of all ticks', () => {
     const { proc, log, counters } = setUp();
     const machine = new SampledMachine(proc.folder, 8, log);
@@ -100,19 +114,18 @@ describe('estimateShares', () => {
   function sharesOf(passes: readonly { ran: number; waited: number; wants: boolean }[], passedNs = 100): number[][] {
     let balanceNs: number | null = null;
     return passes.map(({ ran, waited, wants }) => {
-      const parts = estimateShares(ran, waited, passedNs, balanceNs, () => wants);
+      const parts = estimateShares(ran, waited, passedNs, balanceNs, wants);
       balanceNs = parts.balanceNs;
       return [parts.running, parts.runnable];
     });
   }
 
-  it('property: returns parts that are not negative and add up to at most 1', () => {
+  it('property: loses no time that the kernel has reported', () => {
     fc.assert(
-      fc.property(times, fc.nat(100), (passes, passed) => {
-        for (const [running = -1, runnable = -1] of sharesOf(passes, passed)) {
-          expect(Math.min(running, runnable)).toBeGreaterThanOrEqual(0);
-          expect(running + runnable).toBeLessThanOrEqual(1);
-        }
+      fc.property(times, (passes) => {
+        const sumOf = (at: number): number => sharesOf(passes).reduce((sum, shares) => sum + shares[at] * 100, 0);
+        expect(sumOf(0)).toBeCloseTo(passes.reduce((sum, { ran }) => sum + ran, 0));
+        expect(sumOf(1) + 1e-6).toBeGreaterThanOrEqual(passes.reduce((sum, { waited }) => sum + waited, 0));
       }),
     );
   });
@@ -124,11 +137,6 @@ describe('estimateShares', () => {
       { ran: 40, waited: 125, wants: false },
     ];
     expect(sharesOf(passes).map(([, runnable]) => runnable)).toEqual([0, 1, 0.25]);
-  });
-
-  it('counts the part of a reported wait that does not fit into its interval while the thread stays runnable', () => {
-    const passes = [75, 25].map((waited) => ({ ran: 50, waited, wants: true }));
-    expect(sharesOf(passes).map(([, runnable]) => runnable)).toEqual([0.5, 0.5]);
   });
 
   it.each([true, false])('counts unreported time as sleep if the thread has run, and wants a CPU now: %s', (wants) => {

@@ -21,11 +21,12 @@ export class SimulatedProc {
     writeFileSync(join(this.folder, 'stat'), `cpu  ${busy} 0 0 ${idle} 0 0 0 0 0 0\ncpu0 1 2 3\n`);
   }
 
-  thread(pid: number, id: number, name: string, ranNs: number, waitedNs: number): void {
+  thread(pid: number, id: number, name: string, ranNs: number, waitedNs: number, state = 'S'): void {
     const folder = join(this.folder, String(pid), 'task', String(id));
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, 'comm'), `${name}\n`);
     writeFileSync(join(folder, 'schedstat'), `${ranNs} ${waitedNs} 7\n`);
+    writeFileSync(join(folder, 'stat'), `${id} (${name}) ${state} 1\n`);
   }
 
   memory(pid: number, kilobytes: number): void {

@@ -104,7 +104,7 @@ it('a busy machine is mentioned if a thread waited for a CPU for much of the run
     const counters = { series, count: 1, fromNs: Times.of(Float64Array.of(0)), value: Float64Array.of(share) };
     return storyOf({ ...traceFromText('A: a', exit(0)), counters }).timeSpent.note;
   });
-  expect(notes).toEqual([undefined, 'The machine was busy: A waited 1.00 s for a CPU.']);
+  expect(notes).toEqual([undefined, 'A waited 1.00 s for a CPU: the machine was busy.']);
 });
 
 it('a run that mostly loads modules says that recording slows this down', () => {

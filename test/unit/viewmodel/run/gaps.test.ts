@@ -105,9 +105,13 @@ describe('a thread that ran for half of its recorded time', () => {
     expect(lines.join('\n')).toMatch(/lifetime +recorded +running\n.* 10\.0 s +2\.00 s +1\.00 s +50%/);
   });
 
-  it('has that share in its details', () => {
+  it('has that time in its details, beside the time that was not recorded', () => {
     const { facts } = describeLane(new TraceIndex(trace), trace.threads[0].lane);
-    expect(facts).toContainEqual({ name: 'ran', value: [{ text: '1.00 s, 50% of the 2.00 s that were recorded' }] });
+    expect(facts.slice(2, 5).map(({ name, value }) => `${name}: ${value[0].text}`)).toEqual([
+      'running: 1.00 s · 10%',
+      'idle: 1.00 s · 10%',
+      'not recorded: 8.00 s · 80%',
+    ]);
   });
 });
 

@@ -33,7 +33,7 @@ function drawn(draw: (ctx: CanvasRenderingContext2D) => void): readonly unknown[
 
 it('the legend has the colors of the first functions below it', () => {
   const rows = [
-    rowAt(0, { kind: 'heading', hasLegend: true }),
+    rowAt(0, { kind: 'heading', legend: 'functions' }),
     rowAt(40, { kind: 'tasks', hue: grayHue }),
     rowAt(80, { kind: 'tasks', hue: 2 }),
   ];

@@ -6,15 +6,11 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
 import { mayBeInContact } from '../runContacts.ts';
-import { findSeries, integralOf } from '../time/counterTimes.ts';
-import { busyTime } from './blocks.ts';
+import { timeByState } from './threadStates.ts';
 
-/** Whether, for most of the time, the thread neither ran nor waited for a CPU. False if the run has a pause or gap there. O(spans + samples). */
+/** Whether the thread was idle for most of the time. False if the run has a pause or gap there. O(spans). */
 export function wasIdle(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
-  if (isInterrupted(trace, thread, fromNs, toNs)) return false;
-  const runnable = findSeries(trace, [...trace.counters.series.keys()], 'runnable', (_, own) => own === thread);
-  const starvedNs = runnable.reduce((sum, series) => sum + integralOf(trace, series, fromNs, toNs), 0);
-  return Math.max(starvedNs, busyTime(trace, thread, fromNs, toNs)) < (toNs - fromNs) / 2;
+  return !isInterrupted(trace, thread, fromNs, toNs) && timeByState(trace, thread, fromNs, toNs).idle > (toNs - fromNs) / 2;
 }
 
 /** Whether the run has a pause or gap in that time. O(spans). */

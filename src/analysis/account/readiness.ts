@@ -1,0 +1,113 @@
+// Divides the time in which a call does not run: it waits for something, and then it is ready while its thread can't run it.
+
+import { functionCodes, reasonCode } from '../../model/codes.ts';
+import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { callsOf } from '../attribution/commandCalls.ts';
+import { endedAt, threadOf, unreadFrom } from '../attribution/commandFacts.ts';
+import { arrivalsIn } from '../blocks/arrivals.ts';
+import { blockOf, maxBreakNs, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
+import { dueTimeOf, unpolledFrom } from '../blocks/busyTurns.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+
+const maxSkippedBlocks = 64;
+const minStallNs = 10e6;
+/** A callback that is due follows the previous one without a break. */
+const maxTurnBreakNs = 2e6;
+
+/**
+ * From when the thread, and no longer a timer or an operation, has decided when a block starts: a faster operation would have gained
+ * nothing after it. At least `sinceNs`, and infinite if the thread has not delayed the block.
+ */
+export function heldFrom(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
+  return Math.max(sinceNs, Math.min(busyBefore(trace, block, sinceNs), sleepBefore(trace, block, sinceNs), unreadBefore(trace, block)));
+}
+
+/**
+ * From when the task of a wait was ready; NaN if unknown. A result that only the event loop had to pass on counts as there: from the time
+ * of a timer or a send, and otherwise from when the thread could no longer look for it.
+ */
+export function readyFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
+  const { waits, events } = trace;
+  const [startNs, recordedNs, endNs] = [waits.startNs.at(wait), waits.readyNs.at(wait), waits.endNs.at(wait)];
+  const block = waits.awaited[wait] >= 0 || Number.isNaN(endNs) || recordedNs <= startNs ? -1 : callbackBehind(trace, wait);
+  if (block < 0) return recordedNs;
+  const sent = arrivalsIn(trace, block).map((arrival) => events.timeNs.at(events.cause[arrival]) || 0);
+  const readyNs = Math.max(heldFrom(trace, block, startNs), dueTimeOf(trace, block) ?? 0, sent[0] ?? 0);
+  return readyNs < (recordedNs || endNs) ? readyNs : recordedNs;
+}
+
+/** The block with which the event loop has ended a wait, directly or through promises; −1 if other code has. */
+function callbackBehind(trace: Trace, wait: WaitIndex): SliceIndex {
+  const { waits, slices, tasks } = trace;
+  let block = pointOfTask(trace, waits.task[wait], waits.endNs.at(wait))?.block ?? -1;
+  if (block < 0 || waitBefore(trace, block) !== wait) return -1;
+  for (let hops = 0; hops < maxSkippedBlocks; hops++) {
+    const waker = pointOfEvent(trace, waits.wokenBy[waitBefore(trace, block)] ?? -1);
+    if (waker === null || threadOfSlice(trace, waker.block) !== threadOfSlice(trace, block)) return block;
+    const task = slices.task[waker.block];
+    const isOwnWork = functionCodes.has(tasks.kind[task]) || waker.atNs - slices.startNs.at(waker.block) > maxBreakNs;
+    if (isOwnWork || waker.block >= block) break;
+    block = waker.block;
+  }
+  return -1;
+}
+
+/**
+ * From when the thread was too busy to take up the result of a block; infinite if it was not. If its turn has no record, that is presumed to
+ * be the start of a long block that it followed without a break.
+ */
+export function busyBefore(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
+  const { startNs, endNs } = trace.slices;
+  const recordedNs = unpolledFrom(trace, block);
+  if (recordedNs !== undefined) return recordedNs;
+  const stall = heldBy(trace, block, sinceNs, (other) => endNs.at(other) - startNs.at(other));
+  return stall < 0 ? Number.POSITIVE_INFINITY : startNs.at(stall);
+}
+
+/** The start of a long `Atomics.wait` that a callback followed without a break. Infinite if there is none. */
+function sleepBefore(trace: Trace, callback: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
+  const { reason, startNs, endNs } = trace.waits;
+  const sleptNs = (block: SliceIndex): Nanoseconds => {
+    const wait = waitBefore(trace, block);
+    return reason[wait] === reasonCode['Atomics.wait'] ? endNs.at(wait) - startNs.at(wait) : 0;
+  };
+  const block = heldBy(trace, callback, sinceNs, sleptNs);
+  return block < 0 ? Number.POSITIVE_INFINITY : startNs.at(waitBefore(trace, block));
+}
+
+/** The last block right before a callback that has held the thread for long; −1 if there is none. */
+function heldBy(trace: Trace, callback: SliceIndex, sinceNs: Nanoseconds, heldNs: (block: SliceIndex) => Nanoseconds): SliceIndex {
+  const { startNs, endNs } = trace.slices;
+  for (let offset = 1; offset <= maxSkippedBlocks; offset++) {
+    const block = blockOf(trace, callback, -offset);
+    if (block < 0 || endNs.at(block) <= sinceNs) break;
+    const ns = heldNs(block);
+    if (startNs.at(callback) - endNs.at(block) > Math.max(maxTurnBreakNs, ns / 100)) break;
+    if (ns >= minStallNs) return block;
+  }
+  return -1;
+}
+
+/** By block: from when its thread was too busy to read the answers in it. Only for a long time. */
+const unreadByBlock = oncePerTrace((trace) => {
+  const found = new Map<SliceIndex, Nanoseconds>();
+  for (const command of trace.commands ?? []) {
+    const [fromNs, endNs] = [unreadFrom(trace, command), endedAt(trace, command)];
+    const block = fromNs < endNs ? pointOfThread(trace, threadOf(trace, command), endNs)?.block : undefined;
+    if (block !== undefined) found.set(block, fromNs);
+  }
+  return found;
+});
+
+/**
+ * From when the thread was too busy to read the answer that a block has read or, at level `watch`, that has ended the wait before it.
+ * Infinite unless that took long.
+ */
+export function unreadBefore(trace: Trace, block: SliceIndex, wait: WaitIndex = waitBefore(trace, block)): Nanoseconds {
+  if (trace.commands === undefined) return Number.POSITIVE_INFINITY;
+  const last = callsOf(trace).byWait.get(wait)?.at(-1);
+  const isUnread = last !== undefined && unreadFrom(trace, last) < endedAt(trace, last);
+  return unreadByBlock(trace).get(block) ?? (isUnread ? unreadFrom(trace, last) : Number.POSITIVE_INFINITY);
+}

@@ -1,0 +1,130 @@
+// The account of time: in which state a thread was. Everything that says where time went reads it.
+//
+// The records say exactly when a thread was busy, which is in a callback. The samples of the operating system say for intervals of about
+// 50 ms how long it ran and how long it waited for a CPU. So within such an interval, only the shares of these states are known:
+//
+//     records   ████████████████········      busy 32 ms, free 16 ms
+//     samples   ran 10 ms, waited 14 ms
+//     account   running 10 ms, cpuWait 14 ms, blocked 8 ms, idle 16 ms
+
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { busyTime } from '../blocks/blocks.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { atomicsTime } from './atomicsTime.ts';
+import { type Period, periodsOf, type Sample } from './periods.ts';
+
+/** `blocked`: asleep in a synchronous call. `stopped`: by a signal or a debugger. `unknown`: in a gap of the recording. */
+export const threadStates = ['running', 'cpuWait', 'blocked', 'stopped', 'tracer', 'idle', 'unknown'] as const;
+export type ThreadState = (typeof threadStates)[number];
+
+/** `unsampled` is no state, but the part of the time without samples. There, busy time counts as running, and free time as idle. */
+export type StateTimes = Record<ThreadState | 'unsampled', Nanoseconds>;
+
+/** The fractions of the busy and of the free time of a sample. The rest of the first is running, and that of the second is idle. */
+interface Shares {
+  readonly busy: { readonly cpuWait: number; readonly blocked: number };
+  readonly free: { readonly cpuWait: number; readonly running: number };
+}
+
+interface Entry {
+  readonly period: Period;
+  readonly shares: Shares;
+  /** The sums of all earlier periods. */
+  readonly before: Readonly<StateTimes>;
+}
+
+const noTimes: Readonly<StateTimes> = { running: 0, cpuWait: 0, blocked: 0, stopped: 0, tracer: 0, idle: 0, unknown: 0, unsampled: 0 };
+const unsampled: Shares = { busy: { cpuWait: 0, blocked: 0 }, free: { cpuWait: 0, running: 0 } };
+/** Linux adds the time of a running thread only with a tick of its clock, and the sampler rounds its shares. */
+const [kernelTickNs, rounding] = [10e6, 0.001];
+
+/** The states add up to the part of the range in which the thread lived. O(slices + samples) once, then O(log slices). */
+export function timeByState(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): StateTimes {
+  const account = entryOf(accounts(trace), thread, () => createAccount(trace, thread));
+  const [times, earlier] = [timesUntil(trace, thread, account, toNs), timesUntil(trace, thread, account, fromNs)];
+  for (const state of threadStates) times[state] = Math.max(0, times[state] - earlier[state]);
+  times.unsampled -= earlier.unsampled;
+  return times;
+}
+
+/** The time on a CPU, as far as it was measured. */
+export function cpuTime({ running, tracer }: StateTimes): Nanoseconds {
+  return running + tracer;
+}
+
+const accounts = oncePerTrace(() => new Map<ThreadIndex, readonly Entry[]>());
+
+function createAccount(trace: Trace, thread: ThreadIndex): readonly Entry[] {
+  const periods = periodsOf(trace, thread);
+  const bySample = Map.groupBy(periods, ({ sample }) => sample);
+  const sharesBySample = new Map(Array.from(bySample, ([sample, own]) => [sample, sharesOf(trace, thread, sample, own)]));
+  let sums = noTimes;
+  return periods.map((period) => {
+    const entry = { period, shares: sharesBySample.get(period.sample)!, before: sums };
+    sums = timesWith(trace, thread, entry, period.toNs);
+    return entry;
+  });
+}
+
+/** Busy time in which the thread did not run was a wait for a CPU as far as there was one, and otherwise it slept. */
+function sharesOf(trace: Trace, thread: ThreadIndex, sample: Sample | undefined, periods: readonly Period[]): Shares {
+  if (sample === undefined) return unsampled;
+  let [allNs, busyNs, freeNs] = [0, 0, 0];
+  for (const period of periods) {
+    const ns = period.toNs - period.fromNs;
+    if (period.state !== 'unknown') allNs += ns;
+    if (period.state === 'unknown' || period.state === 'stopped') continue;
+    const ownBusyNs = busyUntil(trace, thread, period, period.toNs);
+    busyNs += ownBusyNs;
+    freeNs += ns - ownBusyNs;
+  }
+  const [ranNs, waitedNs] = [sample.running * allNs, sample.runnable * allNs];
+  const offCpuNs = Math.max(0, busyNs - ranNs);
+  const busyWaitNs = Math.min(waitedNs, offCpuNs);
+  const sleptNs = offCpuNs - busyWaitNs > kernelTickNs + rounding * allNs ? offCpuNs - busyWaitNs : 0;
+  const freeWaitNs = Math.min(waitedNs - busyWaitNs, freeNs);
+  const freeRanNs = Math.min(Math.max(0, ranNs - busyNs), freeNs - freeWaitNs);
+  return {
+    busy: { cpuWait: busyWaitNs / (busyNs || 1), blocked: sleptNs / (busyNs || 1) },
+    free: { cpuWait: freeWaitNs / (freeNs || 1), running: freeRanNs / (freeNs || 1) },
+  };
+}
+
+function busyUntil(trace: Trace, thread: ThreadIndex, { fromNs, state, unrecorded }: Period, atNs: Nanoseconds): Nanoseconds {
+  if (state === 'tracer') return atNs - fromNs;
+  const recordedNs = busyTime(trace, thread, fromNs, atNs);
+  return recordedNs + unrecorded * (atNs - fromNs - recordedNs - atomicsTime(trace, thread, fromNs, atNs));
+}
+
+function timesUntil(trace: Trace, thread: ThreadIndex, account: readonly Entry[], atNs: Nanoseconds): StateTimes {
+  const entry = account[countBefore(account.length, (at) => account[at].period.fromNs < atNs) - 1];
+  return entry === undefined ? { ...noTimes } : timesWith(trace, thread, entry, Math.min(atNs, entry.period.toNs));
+}
+
+/** The sums up to a time within the period of an entry. */
+function timesWith(trace: Trace, thread: ThreadIndex, { period, shares: { busy, free }, before }: Entry, atNs: Nanoseconds): StateTimes {
+  const times = { ...before };
+  const ns = atNs - period.fromNs;
+  if (period.state === 'unknown' || period.state === 'stopped') {
+    times[period.state] += ns;
+    return times;
+  }
+  if (period.sample === undefined) times.unsampled += ns;
+  const busyNs = busyUntil(trace, thread, period, atNs);
+  const freeNs = ns - busyNs;
+  times.cpuWait += busyNs * busy.cpuWait + freeNs * free.cpuWait;
+  if (period.state === 'tracer') {
+    times.tracer += busyNs * (1 - busy.cpuWait);
+    return times;
+  }
+  const asleep = 1 - free.cpuWait - free.running;
+  const atomicsNs = Math.min(freeNs, atomicsTime(trace, thread, period.fromNs, atNs));
+  times.running += busyNs * (1 - busy.cpuWait - busy.blocked) + freeNs * free.running;
+  times.blocked += busyNs * busy.blocked + atomicsNs * asleep;
+  times.idle += (freeNs - atomicsNs) * asleep;
+  return times;
+}

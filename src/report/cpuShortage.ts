@@ -1,0 +1,37 @@
+// Says that a run has lacked CPUs, and why.
+
+import { type CpuShortage, cpuShortageOf } from '../analysis/account/cpuShortage.ts';
+import { sumOfTimes, type Timed } from '../model/trace/offCpu.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
+import { t } from '../text/translate.ts';
+
+/** Less does not explain the duration of a run. Starting a few threads at once takes less than the time. */
+const [minShare, minNs] = [1 / 3, 500e6];
+
+/** Continues the duration of a run. Null unless much of its critical path has waited for a CPU. */
+export function describeCpuShortage(
+  trace: Trace,
+  path: readonly Timed[],
+): { readonly text: string; readonly cause: CpuShortage['cause'] } | null {
+  const { ns, cpuWaitNs = 0 } = sumOfTimes(path);
+  if (!isShortOfCpus(cpuWaitNs, ns)) return null;
+  const text = t('of which {0} went into waiting for a CPU: {1}', formatDuration(cpuWaitNs), describeCauseOfShortage(trace));
+  return { text, cause: cpuShortageOf(trace).cause };
+}
+
+export function isShortOfCpus(cpuWaitNs: number, ns: number): boolean {
+  return cpuWaitNs >= Math.max(minNs, ns * minShare);
+}
+
+export function describeCauseOfShortage(trace: Trace): string {
+  // The CPUs of one machine say nothing about another.
+  if (trace.header.merged !== undefined) return t('a machine lacked cores');
+  const { cause, threads, cpus } = cpuShortageOf(trace);
+  const cores = formatCount(Math.ceil(cpus));
+  if (cause === 'quota') return t('the CPU quota of its container ({0}) was used up', String(Number(cpus.toFixed(2))));
+  if (threads <= cpus) return cause === 'machine' ? t('the machine was busy') : t('its threads lacked cores, and had to share {0}', cores);
+  return cause === 'machine'
+    ? t('{0} threads lacked cores, and had to share {1} with other programs', formatCount(threads), cores)
+    : t('{0} threads lacked cores, and had to share {1}', formatCount(threads), cores);
+}

@@ -1,0 +1,57 @@
+// The laws of the account of time, which hold for every trace.
+
+import { heldFrom, readyFrom } from '../../src/analysis/account/readiness.ts';
+import { threadStates, timeByState } from '../../src/analysis/account/threadStates.ts';
+import { pointOfTask, waitBefore } from '../../src/analysis/blocks/blocks.ts';
+import { findCauses } from '../../src/analysis/causes/findCauses.ts';
+import { minStepNs } from '../../src/analysis/causes/stepCollector.ts';
+import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
+import { threadLife } from '../../src/model/trace/threadLife.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
+
+const pieces = 7;
+const toleranceNs = 1000;
+
+/** The states of a thread add up to each part of its life. */
+export function stateProblems(trace: Trace): readonly string[] {
+  return [...trace.threads.keys()].flatMap((thread) => {
+    const { fromNs, toNs } = threadLife(trace, thread);
+    const ns = (toNs - fromNs) / pieces;
+    return Array.from({ length: pieces }, (_, at) => timeByState(trace, thread, fromNs + at * ns, fromNs + (at + 1) * ns)).flatMap(
+      (times) => {
+        const sumNs = threadStates.reduce((sum, state) => sum + times[state], 0);
+        return Math.abs(sumNs - ns) <= toleranceNs ? [] : [`thread ${thread}: ${JSON.stringify(times)} in ${ns} ns`];
+      },
+    );
+  });
+}
+
+/** For the longest waits: the chain of causes, the critical path and the lane agree on the time in which the thread was the cause. */
+export function causeProblems(trace: Trace, maxWaits = 12): readonly string[] {
+  const { waits, tasks } = trace;
+  const lengthOf = (wait: number): number => waits.endNs.at(wait) - waits.startNs.at(wait);
+  const longest = Array.from({ length: waits.count }, (_, wait) => wait)
+    .filter((wait) => lengthOf(wait) > 2 * minStepNs)
+    .sort((a, b) => lengthOf(b) - lengthOf(a));
+  return longest.slice(0, maxWaits).flatMap((wait) => {
+    const [thread, endNs] = [tasks.thread[waits.task[wait]], waits.endNs.at(wait)];
+    const point = pointOfTask(trace, waits.task[wait], endNs);
+    if (point === null || waitBefore(trace, point.block) !== wait) return [];
+    const step = findCauses(trace, point).steps[0];
+    if (step?.kind !== 'waited' && step?.kind !== 'ready') return [];
+    if (step.to.atNs !== endNs || step.wait !== wait) return [];
+    const waitedNs = [...criticalPath(trace, { kind: 'time', thread, atNs: endNs + 1 }, 200)]
+      .filter(({ what, endNs: toNs }) => what === 'waited' && toNs > step.from.atNs && toNs <= endNs)
+      .reduce((sum, { startNs, endNs: toNs }) => sum + toNs - Math.max(startNs, step.from.atNs), 0);
+    const isPathReady = waitedNs < minStepNs;
+    const isLaneReady = endNs - readyFrom(trace, wait) >= minStepNs;
+    const isHeld = heldFrom(trace, point.block, step.from.atNs) < endNs;
+    return [
+      ...(step.kind === 'ready' && !isPathReady ? [`wait ${wait} is ready in its causes, and waits on the path`] : []),
+      ...(step.kind === 'waited' && isHeld && isPathReady && endNs - step.from.atNs > 2 * minStepNs
+        ? [`wait ${wait} is ready only on the path`]
+        : []),
+      ...(step.kind === 'waited' && isLaneReady && step.from.thread === thread ? [`wait ${wait} is ready only in its lane`] : []),
+    ];
+  });
+}

@@ -1,0 +1,240 @@
+// The states of a thread, from its records and the samples of the system, and what each reader says about them.
+
+import { describe, expect, it } from 'vitest';
+import { threadStates, timeByState } from '../../../src/analysis/account/threadStates.ts';
+import { pointOfTask } from '../../../src/analysis/blocks/blocks.ts';
+import { findCauses } from '../../../src/analysis/causes/findCauses.ts';
+import { withoutPauses } from '../../../src/analysis/pausable.ts';
+import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
+import { defaultRowOptions, layoutRows } from '../../../src/layout/rows.ts';
+import { layoutTile } from '../../../src/layout/tile.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
+import { spanCode } from '../../../src/model/codes.ts';
+import { observationTypes } from '../../../src/model/facts/observations.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
+import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
+import { replay } from '../../../src/replay/replay.ts';
+import { describeStep } from '../../../src/viewmodel/causes/describeStep.ts';
+import { describeLane } from '../../../src/viewmodel/detail/describeLane.ts';
+import { describeWait } from '../../../src/viewmodel/detail/describeTask.ts';
+import { createStory, storyInputOf } from '../../../src/viewmodel/run/createStory.ts';
+import { samplerSegment } from '../../support/counters.ts';
+import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
+import { stateProblems } from '../../support/timeLaws.ts';
+
+const ms = 1e6;
+const { busyTurn, timerOverdue } = observationTypes;
+/** Pairs of a length in milliseconds and a share. */
+type Shares = readonly (readonly [ms: number, share: number])[];
+const perMs = (shares: Shares) => shares.flatMap(([length, share]) => Array(length).fill(share * 1e4));
+
+interface Run {
+  readonly running?: Shares;
+  readonly runnable?: Shares;
+  /** Further threads of the process with the same samples. */
+  readonly others?: number;
+  readonly machine?: object;
+  readonly seenStopped?: Shares;
+}
+
+/** A run of 2 s. Its top-level code starts the timers 2 and 3. */
+function runOf(write: (records: RecordWriter) => void, { running, runnable = [[2000, 0]], others = 0, machine, seenStopped }: Run = {}) {
+  const thread = segmentOf({ osThread: 1 }, (records) => {
+    records.string('Timeout');
+    records.sourceFile('/app/app.ts', [site('call', 'setTimeout', 1)]);
+    for (const id of [2, 3]) {
+      records.createdAt(1);
+      records.asyncInit(0, id, 1, 1);
+    }
+    write(records);
+    records.end(2000 * ms, 0, 0);
+  });
+  const series = Object.entries({ running: running ?? [], runnable }).map(([kind, shares]) => ({ kind, pid: 1, values: perMs(shares) }));
+  const samples = [
+    ...series.map((each) => ({ ...each, osThread: 0, values: each.values.map((value) => value * (others + 1)) })),
+    ...Array.from({ length: others + 1 }, (_, at) => series.map((each) => ({ ...each, osThread: at + 1 }))).flat(),
+    ...(seenStopped ? [{ kind: 'stopped', pid: 1, osThread: 0, values: perMs(seenStopped) }] : []),
+  ];
+  const manifest = {
+    ...testManifest,
+    machine: { ...testManifest.machine, cpus: 2, ...machine },
+    ended: { atNs: 2000 * ms, code: 0, signal: null },
+  };
+  const trace = replay(manifest, running === undefined ? [thread] : [thread, samplerSegment(samples as never)]);
+  expect(stateProblems(trace)).toEqual([]);
+  return trace;
+}
+
+function callback(records: RecordWriter, fromMs: number, toMs: number, id = 2, dueMs = 0): void {
+  records.asyncBefore(fromMs * ms, id);
+  if (dueMs > 0) records.observation(fromMs * ms, timerOverdue.code, 0, timerOverdue.fields.encode({ dueNs: dueMs * ms }));
+  records.asyncAfter(toMs * ms, id);
+}
+
+function statesOf(trace: Trace, fromMs = 0, toMs = 2000) {
+  const times = timeByState(trace, 0, fromMs * ms, toMs * ms);
+  return Object.fromEntries(threadStates.map((state) => [state, Math.round(times[state] / ms)]).filter(([, length]) => length !== 0));
+}
+
+const busy = (records: RecordWriter) => callback(records, 0, 2000);
+const headlineOf = (trace: Trace) => withoutPauses(createStory(storyInputOf(new TraceIndex(trace)), [])).ofRun.headline;
+const spansOf = ({ spans }: Trace, kind: number) =>
+  [...spans.kind.keys()]
+    .filter((span) => spans.kind[span] === kind)
+    .map((span) => [spans.startNs.at(span) / ms, spans.endNs.at(span) / ms]);
+
+describe('the time of a callback', () => {
+  it('is running, waiting for a CPU or blocked, as the samples say', () => {
+    const trace = runOf(busy, {
+      running: [
+        [1000, 0.25],
+        [1000, 0],
+      ],
+      runnable: [
+        [1000, 0.75],
+        [1000, 0],
+      ],
+    });
+    expect([statesOf(trace, 0, 1000), statesOf(trace, 1000)]).toEqual([{ running: 250, cpuWait: 750 }, { blocked: 1000 }]);
+  });
+
+  it('gets a wait that the kernel has reported late', () => {
+    const trace = runOf(busy, {
+      running: [
+        [1999, 0],
+        [1, 1],
+      ],
+      runnable: [
+        [1999, 0],
+        [1, 500],
+      ],
+    });
+    expect([statesOf(trace, 0, 1499), statesOf(trace, 1499)]).toEqual([{ blocked: 1499 }, { running: 1, cpuWait: 500 }]);
+  });
+
+  it('is not blocked for less than a tick of the kernel', () => {
+    expect(
+      statesOf(
+        runOf((records) => callback(records, 0, 20), {
+          running: [
+            [20, 0.75],
+            [1980, 0],
+          ],
+        }),
+        0,
+        20,
+      ),
+    ).toEqual({ running: 20 });
+  });
+
+  it('counts as running without samples, and the details say so', () => {
+    const trace = runOf(busy);
+    expect(statesOf(trace)).toEqual({ running: 2000 });
+    const { facts } = describeLane(new TraceIndex(trace), trace.threads[0].lane);
+    expect(facts).toContainEqual({ name: 'waiting for a CPU', value: [{ text: 'not measured' }] });
+  });
+
+  it('is drawn in the strip of its thread', () => {
+    const index = new TraceIndex(
+      runOf(busy, {
+        running: [
+          [1000, 1],
+          [1000, 0.25],
+        ],
+        runnable: [
+          [1000, 0],
+          [1000, 0.5],
+        ],
+      }),
+    );
+    const request = { fromNs: 0, toNs: 2000 * ms, firstRow: 0, endRow: 3, nsPerPixel: 2 ** 22 };
+    const [{ states }] = layoutTile(index, layoutRows(index, defaultRowOptions), request).threads;
+    expect([states.from[0] / 1e9, states.running[9], states.blocked[9], states.cpuWait[9]]).toEqual([expect.closeTo(1, 1), 0.25, 0.5, 1]);
+  });
+});
+
+describe('a run that has waited for a CPU', () => {
+  const starved = { running: [[2000, 0.25]], runnable: [[2000, 0.75]] } as const;
+
+  it.each([
+    [{ others: 7 }, '8 threads lacked cores, and had to share 2'],
+    [{ others: 3 }, '4 threads lacked cores, and had to share 2 with other programs'],
+    [{ machine: { controlGroup: { version: 2, cpus: 0.25, memoryBytes: null } } }, 'the CPU quota of its container (0.25) was used up'],
+    [{}, 'the machine was busy'],
+  ])('says why in both headlines: %j', (more, cause) => {
+    const trace = runOf(busy, { ...starved, ...more });
+    const text = `2.00 s, of which 1.50 s went into waiting for a CPU: ${cause}`;
+    expect([headlineOf(trace), createCheckReport(trace, null).outcome]).toEqual([text, `Exit code 0 after ${text}.`]);
+  });
+
+  it('is not said to compute, unlike one that has run', () => {
+    const [waited, ran] = [starved, { running: [[2000, 1]] } as const].map((samples) => createCheckReport(runOf(busy, samples), null));
+    expect([waited.profileOffer, ran.profileOffer]).toEqual([undefined, expect.stringContaining('mostly computes')]);
+    expect(waited.criticalPath).toMatchObject([{ what: 'ran', ns: 2000 * ms, cpuWaitNs: 1500 * ms }]);
+  });
+});
+
+describe('a stop of the process', () => {
+  const stalled = (stoppedMs: number) => (records: RecordWriter) => {
+    callback(records, 0, 1000);
+    if (stoppedMs > 0) records.span(1000 * ms, spanCode.stopped, stoppedMs * ms, stoppedMs * ms, '');
+    records.span(1000 * ms, spanCode.stall, 1000 * ms, 1000 * ms, '');
+  };
+
+  it('is no stall, and has its own step on the critical path', () => {
+    const trace = runOf(stalled(990));
+    expect([spansOf(trace, spanCode.stall), statesOf(trace, 0, 1000)]).toEqual([[], { running: 10, stopped: 990 }]);
+    expect(createCheckReport(trace, null).outcome).toMatch(/of which the process of .+ was stopped for 990 ms\.$/);
+    expect(headlineOf(trace)).toMatch(/990 ms went into a stop of the process/);
+  });
+
+  it('leaves the rest of a real stall', () => {
+    expect(spansOf(runOf(stalled(600)), spanCode.stall)).toEqual([[0, 400]]);
+  });
+
+  it('is one span if both the thread and the launcher have seen it', () => {
+    const trace = runOf(stalled(500), { running: [[2000, 0]], seenStopped: [[700, 1]] });
+    expect(spansOf(trace, spanCode.stopped)).toEqual([[0, 1000]]);
+  });
+});
+
+describe('a timer that is late', () => {
+  /** The steps that have led to the callback of timer 3, and the time for which the details of its wait call it ready. */
+  function explain(trace: Trace) {
+    const index = new TraceIndex(trace);
+    const task = trace.slices.task[trace.slices.count - 1];
+    const steps = findCauses(trace, pointOfTask(trace, task, 1900 * ms)!).steps.map((step) => describeStep(index, step));
+    const ready = describeWait(index, trace.tasks.lastWait[task]).facts.find(({ name }) => name === 'ready');
+    return [...steps.map(({ text, time }) => `${text.replace(/^.*? waited/, 'waited')} · ${time}`), ready?.value[0].text];
+  }
+
+  it('has waited for the code that kept its thread busy, and was ready from its due time', () => {
+    const trace = runOf((records) => {
+      callback(records, 10, 1900);
+      callback(records, 1900, 1901, 3, 400);
+      records.observation(1901 * ms, busyTurn.code, 0, busyTurn.fields.encode({ startNs: 1900 * ms, unpolledNs: 10 * ms }));
+    });
+    expect(explain(trace)).toEqual([
+      expect.stringMatching(/^waited for its thread, which was busy with .+ · 1.89 s$/),
+      expect.stringMatching(/ · 10.0 ms$/),
+      '1.50 s',
+    ]);
+  });
+
+  it('has waited for a CPU, if its idle thread did', () => {
+    const trace = runOf((records) => callback(records, 1900, 1901, 3, 900), {
+      running: [[2000, 0]],
+      runnable: [
+        [900, 0],
+        [1000, 1],
+        [100, 0],
+      ],
+    });
+    expect(explain(trace)).toEqual([
+      'waited for its thread, which waited for a CPU · 1.00 s',
+      expect.stringMatching(/ · 900 ms$/),
+      '1.00 s',
+    ]);
+    expect(createCheckReport(trace, null).criticalPath).toContainEqual(expect.objectContaining({ what: 'ready', cpuWaitNs: 1000 * ms }));
+  });
+});

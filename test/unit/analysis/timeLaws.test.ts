@@ -1,0 +1,19 @@
+// The account of time on all stored traces.
+
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { root } from '../../e2e/support/runs.ts';
+import { causeProblems, stateProblems } from '../../support/timeLaws.ts';
+
+const fixtures = join(root, 'test/fixtures');
+
+it.each(['rules', 'recorded', 'releases'])('in %s, the states of a thread add up to its life, and all readers give one cause', (folder) => {
+  const files = globSync(`${folder}/**/*.ctrace`, { cwd: fixtures });
+  const problems = files.flatMap((file) => {
+    const { trace } = loadTrace(join(fixtures, file));
+    return [...stateProblems(trace), ...causeProblems(trace)].map((problem) => `${file}: ${problem}`);
+  });
+  expect([files.length > 10, problems]).toEqual([true, []]);
+});
