@@ -30,6 +30,8 @@ export class Cluster {
   leader: Leader = { id: '', term: 0 };
   /** The last entry that each server has executed. */
   readonly applied = new Map<ServerId, number>();
+  /** Multiplies the timeouts of servers and clients. The environment variable PATIENCE sets the first value. */
+  patience: number = Math.max(1, Number(process.env['PATIENCE']) || 1);
   readonly #members: Readonly<Record<ServerId, string>>;
   readonly #folder = mkdtempSync(join(tmpdir(), 'raft-'));
   readonly #observe: Observe;
@@ -134,6 +136,11 @@ export class Cluster {
     await this.#sendFaults(id);
   }
 
+  async setPatience(patience: number): Promise<void> {
+    this.patience = patience;
+    await Promise.all(this.ids.map((id) => this.#sendFaults(id)));
+  }
+
   /** Waits for a leader of a later term. */
   async elected(afterTerm: number): Promise<Leader> {
     while (this.leader.term <= afterTerm) await once(this.#reports, 'report');
@@ -170,7 +177,7 @@ export class Cluster {
 
   #faultsOf(id: ServerId): Faults {
     const links = Object.fromEntries(this.ids.map((to) => [to, this.#links.get(`${id} ${to}`) ?? perfect]));
-    return { links, disk: this.#disks.get(id) ?? 'good' };
+    return { links, disk: this.#disks.get(id) ?? 'good', patience: this.patience };
   }
 
   async #sendFaults(id: ServerId): Promise<void> {

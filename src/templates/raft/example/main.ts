@@ -6,6 +6,7 @@ import { ClientError } from '../src/client.ts';
 import { StoreHistory } from '../test/support/linearizabilityOfStore.ts';
 import { SafetyMonitor } from '../test/support/monitor.ts';
 import { Cluster } from './cluster.ts';
+import { adaptPatience } from './patience.ts';
 import { connect, count, healCluster, loseLeader, returnToCluster, splitCluster, startCounter } from './story.ts';
 
 const clients = ['client 1', 'client 2', 'client 3'];
@@ -23,21 +24,18 @@ trace.publish({ title: 'Raft' });
 trace.publish({ intended: 'closed-by-peer', reason: 'The story kills servers and cuts connections.' });
 trace.publish({ intended: 'never-settled', reason: 'A leader that is cut off from the majority must not answer.' });
 trace.publish({ intended: 'continues-after-timeout', reason: 'A client repeats a slow request, and the cluster applies it only once.' });
+const startMs = performance.now();
 const cluster = await Cluster.start(['1', '2', '3', '4', '5'], (server, observation) => {
   const violation = monitor.observe(server, observation);
   if (violation !== null) reportViolation(`${violation.property} at server ${server}: ${violation.reason}`);
 });
-const scene = { cluster, history: new StoreHistory() };
+const scene = { cluster, history: new StoreHistory(), noteAnswer: adaptPatience(cluster, performance.now() - startMs) };
 
-/** The clients give up after some seconds without an answer, whichever scene is playing. */
+/** The clients give up after two minutes without an answer, whichever scene is playing. */
 process.on('uncaughtException', function endEarly(error) {
   if (process.exitCode !== undefined) return;
   process.exitCode = 1;
-  const advice =
-    'The machine is probably too busy for five servers that hold elections in real time. Run it again with PATIENCE=3, or more.';
-  console.error(
-    error instanceof ClientError ? `The example has stopped, because a client got no answer (${error.message}).\n${advice}` : error,
-  );
+  console.error(error instanceof ClientError ? `The example has stopped, because a client got no answer (${error.message}).` : error);
   void cluster.close().finally(() => process.exit());
 });
 

@@ -12,7 +12,6 @@ import { type Server, startServer } from '../src/server.ts';
 import type { Disk } from '../src/storage/disk.ts';
 import { FaultyDisk } from '../test/support/faultyDisk.ts';
 import { describeObservation } from '../test/support/marks.ts';
-import { patience } from './patience.ts';
 
 export interface ServerSettings {
   readonly id: ServerId;
@@ -32,6 +31,8 @@ export interface Link {
 export interface Faults {
   readonly links: Readonly<Record<ServerId, Link>>;
   readonly disk: DiskState;
+  /** Multiplies the timeouts of the server, and its pauses between heartbeats. */
+  readonly patience: number;
 }
 
 export type DiskState = 'good' | 'slow' | 'full';
@@ -65,12 +66,22 @@ process.on('message', (order: Order) => {
   if (order === 'pause') return void readSync(0, Buffer.alloc(1));
   faults = order;
   limitSpace();
+  if (server !== undefined) Object.assign(server.node.options, timing());
   report('changed');
 });
 process.on('disconnect', () => process.exit());
 
 function limitSpace(): void {
   faultyDisk.freeBytes = faults.disk === 'full' ? 0 : Number.POSITIVE_INFINITY;
+}
+
+function timing() {
+  const { patience } = faults;
+  return {
+    electionTimeoutMs: { min: 500 * patience, max: 1000 * patience },
+    heartbeatMs: 100 * patience,
+    requestTimeoutMs: 5000 * patience,
+  };
 }
 
 function send(message: PeerMessage, address: string | undefined): void {
@@ -113,8 +124,9 @@ const disk: Disk = {
 limitSpace();
 let server: Server | undefined;
 const peers = await connectPeers(id, members[id]!, receive);
-const timing = { electionTimeoutMs: { min: 500 * patience, max: 1000 * patience }, heartbeatMs: 100 * patience };
-server = await startServer({ id, folder, members, send, disk, observe, ...timing, requestTimeoutMs: 5000 * patience });
+server = await startServer({ id, folder, members, send, disk, observe, ...timing() });
+// An order may have arrived meanwhile.
+Object.assign(server.node.options, timing());
 await serveHttp(server, http);
 report('started');
 

@@ -5,18 +5,26 @@ import { Client } from '../src/client.ts';
 import type { ServerId } from '../src/core/messages.ts';
 import type { StoreHistory } from '../test/support/linearizabilityOfStore.ts';
 import type { Cluster } from './cluster.ts';
-import { patience } from './patience.ts';
 
 export interface Scene {
   readonly cluster: Cluster;
   readonly history: StoreHistory;
+  readonly noteAnswer: () => void;
 }
 
 const key = 'counter';
-const incrementEveryMs = 20 * patience;
+const incrementEveryMs = 20;
+/** Long enough for the timeouts to double five times. */
+const giveUpMs = 120_000;
 
 export function connect({ cluster }: Scene): Client {
-  return new Client({ servers: Object.values(cluster.addresses), timeoutMs: 5000 * patience, attemptTimeoutMs: 300 * patience });
+  return new Client({
+    servers: Object.values(cluster.addresses),
+    timeoutMs: giveUpMs,
+    get attemptTimeoutMs() {
+      return 300 * cluster.patience;
+    },
+  });
 }
 
 export async function startCounter(scene: Scene): Promise<void> {
@@ -35,7 +43,8 @@ export async function count(scene: Scene, name: string, signal: AbortSignal): Pr
     await increment(scene, name, client);
     longestMs = Math.max(longestMs, performance.now() - startMs);
     increments += 1;
-    await sleep(incrementEveryMs);
+    scene.noteAnswer();
+    await sleep(incrementEveryMs * scene.cluster.patience);
   }
   client.close();
   return { increments, longestMs };
@@ -76,14 +85,14 @@ export async function splitCluster({ cluster }: Scene): Promise<{ readonly minor
   // By then the other clients are stuck, and this write stands alone in the diagram.
   await sleep(50);
   performance.mark('write to the old leader');
-  const isWritten = await writeToOldLeader(cluster.addresses[id]!);
+  const isWritten = await writeToOldLeader(cluster.addresses[id]!, 800 * cluster.patience);
   performance.mark(`the write is ${isWritten ? 'confirmed' : 'not confirmed'}`);
   await cluster.elected(term);
   return { minority, isWritten };
 }
 
-async function writeToOldLeader(address: string): Promise<boolean> {
-  const client = new Client({ servers: [address], timeoutMs: 800 * patience, attemptTimeoutMs: 800 * patience, useSession: false });
+async function writeToOldLeader(address: string, timeoutMs: number): Promise<boolean> {
+  const client = new Client({ servers: [address], timeoutMs, attemptTimeoutMs: timeoutMs, useSession: false });
   const isWritten = await client.put('lost', 'only two of five servers have this').then(
     () => true,
     () => false,

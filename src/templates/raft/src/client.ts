@@ -10,6 +10,7 @@ export interface ClientOptions {
   readonly servers: readonly string[];
   /** How long an operation may take, with all its attempts. */
   readonly timeoutMs?: number;
+  /** It is read for each attempt, so it can be a getter. */
   readonly attemptTimeoutMs?: number;
   /** Without a session, a write is not repeated if it may have been executed. etcd has no such sessions. */
   readonly useSession?: boolean;
@@ -53,7 +54,7 @@ interface Call {
 const encode = (text: string): string => Buffer.from(text).toString('base64');
 
 export class Client {
-  readonly #options: Required<ClientOptions>;
+  readonly #options: ClientOptions;
   readonly #agent = new Agent({ keepAlive: true });
   #server = 0;
   #session: Promise<string> | null = null;
@@ -61,7 +62,7 @@ export class Client {
   readonly #unanswered = new Set<number>();
 
   constructor(options: ClientOptions) {
-    this.#options = { timeoutMs: 5000, attemptTimeoutMs: 1000, useSession: true, ...options };
+    this.#options = options;
   }
 
   /** Returns null if the key does not exist. */
@@ -89,7 +90,7 @@ export class Client {
 
   async #write(method: string, fields: object): Promise<Answer> {
     const body = JSON.stringify(fields);
-    if (!this.#options.useSession) return this.#call({ method, body, canRepeat: false });
+    if (this.#options.useSession === false) return this.#call({ method, body, canRepeat: false });
     const number = ++this.#lastNumber;
     this.#unanswered.add(number);
     try {
@@ -115,12 +116,12 @@ export class Client {
 
   /** Asks one server after the other until one has the answer. */
   async #call(call: Call): Promise<Answer> {
-    const { servers, timeoutMs, attemptTimeoutMs } = this.#options;
+    const { servers, timeoutMs = 5000 } = this.#options;
     const endMs = performance.now() + timeoutMs;
     let executed: Executed = 'never';
     for (let pauseMs = 10; ; pauseMs = Math.min(2 * pauseMs, 200)) {
       const server = this.#server;
-      const answer = await ask(this.#agent, servers[server]!, call, attemptTimeoutMs);
+      const answer = await ask(this.#agent, servers[server]!, call, this.#options.attemptTimeoutMs ?? 1000);
       if (!('reason' in answer)) return answer;
       if (answer.executed === 'maybe') executed = 'maybe';
       if (answer.reason === 'unknownSession') this.#session = null;
