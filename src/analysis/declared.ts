@@ -20,7 +20,7 @@ export function withDeclaredReasons<Found extends { readonly rule: string }>(
     const reason = reasons.get(finding.rule);
     return reason === undefined
       ? finding
-      : { ...finding, suggestion: translatableText('The program says that this is intended: {0}', reason) };
+      : { ...finding, isIntended: true, suggestion: translatableText('The program says that this is intended: {0}', reason) };
   });
 }
 

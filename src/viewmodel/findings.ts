@@ -18,7 +18,7 @@ export interface Findings {
 }
 
 export function* createFindings(trace: Trace): Pausable<Findings> {
-  const findings = yield* applyRules(trace);
+  const findings = withoutIntendedWarnings(yield* applyRules(trace));
   let byEvidence: EvidenceMap<Finding> | undefined;
   return {
     list: () =>
@@ -29,6 +29,13 @@ export function* createFindings(trace: Trace): Pausable<Findings> {
       return kind === 'lane' || kind === 'message' || kind === 'counter' ? null : (byEvidence.get(kind, index) ?? null);
     },
   };
+}
+
+/** A warning that the program has declared as intended needs no action, so views show it last, as information. */
+function withoutIntendedWarnings(findings: readonly Finding[]): readonly Finding[] {
+  const isIntended = (finding: Finding): boolean => finding.isIntended === true && finding.severity !== 'error';
+  const intended = findings.filter(isIntended).map((finding): Finding => ({ ...finding, severity: 'information' }));
+  return [...findings.filter((finding) => !isIntended(finding)), ...intended];
 }
 
 function indexEvidence(trace: Trace, findings: readonly Finding[]): EvidenceMap<Finding> {

@@ -37,6 +37,8 @@ export interface Finding {
   readonly related: readonly { readonly message: TranslatableText; readonly location: SourceLocation }[];
   /** Of a deadlock: each party waits for the next one, and the last for the first. */
   readonly cycle?: readonly Party[];
+  /** Set if the program has declared that it causes this on purpose. */
+  readonly isIntended?: true;
 }
 
 /** A call, with those that it awaits, or a thread in the cycle of a deadlock. */

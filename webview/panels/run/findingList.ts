@@ -72,12 +72,13 @@ function messageOf({ message, name }: NumberedFinding): HTMLElement {
   return element('span', {}, subject && element('b', {}, subject), ...withDurations(text.slice(subject.length), 'b'));
 }
 
-function badge({ number, severity }: NumberedFinding): HTMLElement {
-  return element(
-    'span',
-    { class: `finding-number ${severity}`, title: t(severityLabels[severity]), 'aria-hidden': 'true' },
-    String(number),
-  );
+export function badgeClass({ severity, isIntended }: NumberedFinding): string {
+  return `finding-number ${severity}${isIntended ? ' intended' : ''}`;
+}
+
+function badge(finding: NumberedFinding): HTMLElement {
+  const attributes = { class: badgeClass(finding), title: t(severityLabels[finding.severity]), 'aria-hidden': 'true' };
+  return element('span', attributes, String(finding.number));
 }
 
 function advice({ location, suggestion }: NumberedFinding, { reveal }: StoryActions): HTMLElement {

@@ -5,7 +5,7 @@ import { element } from '../../dom/element.ts';
 import { placeFlags } from '../../draw/placeFlags.ts';
 import type { Scale } from '../../draw/scale.ts';
 import type { ViewState } from '../../state/viewState.ts';
-import { findingText } from './findingList.ts';
+import { badgeClass, findingText } from './findingList.ts';
 
 export interface Flags {
   readonly element: HTMLElement;
@@ -41,7 +41,7 @@ export function createFlags(showFinding: (finding: NumberedFinding) => void): Fl
 
 /** A line along the evidence, with the number on it. */
 function createFlag(finding: NumberedFinding, show: (finding: NumberedFinding) => void): HTMLElement {
-  const number = element('span', { class: `finding-number ${finding.severity}`, title: findingText(finding) }, String(finding.number));
+  const number = element('span', { class: badgeClass(finding), title: findingText(finding) }, String(finding.number));
   number.addEventListener('click', () => show(finding));
   return element('div', { class: 'flag' }, number);
 }
