@@ -14,6 +14,7 @@ import { explainRefusal } from '../../src/explore/cluster/unusedKinds.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { Fault } from '../../src/model/schedule/faults.ts';
 import type { Invariant } from '../../src/model/trace/nodes.ts';
+import { formatDuration } from '../../src/text/format.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { lockstepPrograms, printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
 import { count, late, ofInstances, pause, simulate } from './support/innerNodes.ts';
@@ -51,6 +52,26 @@ it('an invariant gets the state of each instance, with an enum by its number or 
   const { story, run } = await simulate('instances.cjs constant', [late], { checks });
   expect(story[0]).toMatch(/^left sends count \(instances.cjs:\d+\) to right/);
   expect(run.failure?.node?.name).toBe('right');
+});
+
+it('the story has the times of the diagram, and names the message that waits behind a late one', async () => {
+  const trace = join(makeFolder(), 'run.ctrace');
+  const checks = { expectations: ['never phase=1 and phase=Alone'], fields: { instances: ['Peer'], stateFields: ['phase'] } };
+  const sentences = await withSession(['instances.cjs', 'constant'], { checks }, async (session) =>
+    session.tell(await session.run({ seed: 0, faults: [late, { ...pause, ms: 1 }] }, usualRules, { isExplained: true, trace }), trace),
+  );
+  const { messages, points } = graphOf(loadTrace(trace).trace);
+  const sentNs = [...messages.send].map((point) => points.timeNs[point]).sort((a, b) => a - b);
+  const [second, third, paused] = [sentNs[1], sentNs[2], sentences[0].atMs * 1e6].map(formatDuration);
+  const story = sentences.map(({ text }) => translateText(text).replace(/ \(instances.cjs:\d+\)/, ''));
+  expect(paused).not.toBe(second);
+  expect(story.slice(0, -1).sort()).toEqual(
+    [
+      `At ${second}, left sends count to right, and it arrives 200 ms late.`,
+      `At ${second}, left sends count to right. At ${paused}, right pauses for 1.00 ms.`,
+      `At ${third}, left sends count to right, and it has to wait behind count.`,
+    ].sort(),
+  );
 });
 
 it('the driver has the name of the picture before any run is traced, and a search loses messages only on request', async () => {

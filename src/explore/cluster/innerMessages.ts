@@ -23,11 +23,12 @@ export class InnerMessages {
     applyFaults: () => Promise<void>,
   ): Promise<Questions['innerMessage'][1]> {
     const stage = this.#stage;
-    const { name, nth, place, isOrdered, isAwaited, isBehind } = asked;
+    const { name, nth, place, isOrdered, isAwaited, isBehind, sentMs } = asked;
     const [from, to] = [host.inner.get(asked.from) ?? host, host.inner.get(asked.to) ?? host];
     const createLane = (): Lane => ({ items: [], isBlocked: () => stage.isCut(from, to) });
     const lane = isOrdered ? entryOf(this.#lanes, `${from.id} ${to.id} ${host.lives}`, createLane) : createLane();
-    const message: Message = { name, nth, place, from, atMs: stage.nowMs, transport: isAwaited ? 'awaited' : 'inner', copies: [] };
+    const transport = isAwaited ? 'awaited' : 'inner';
+    const message: Message = { name, nth, place, from, atMs: stage.nowMs, ...(sentMs < stage.nowMs && { sentMs }), transport, copies: [] };
     const { thread } = host;
     let isLost = false;
     const item = stage.agenda.add(lane, stage.nowMs, () => {

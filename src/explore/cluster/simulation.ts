@@ -4,6 +4,7 @@ import type { Fault, FaultPlan } from '../../model/schedule/faults.ts';
 import type { Address } from '../../model/schedule/lockstep.ts';
 import type { Machine, RealEnding } from '../../model/schedule/machine.ts';
 import { Coordinator, type RunSetup } from './coordinator.ts';
+import { findHeldUp, type HeldUp } from './heldUp.ts';
 import type { AppliedFault, EventCount, Injector } from './injector.ts';
 import type { ClusterFailure, Judge } from './judge.ts';
 import type { SimulatedNode, Stage } from './stage.ts';
@@ -15,6 +16,8 @@ export interface ClusterRun {
   /** The faults that were planned, and have hit nothing. */
   readonly missed: readonly Fault[];
   readonly failure: ClusterFailure | null;
+  /** Empty unless it has failed. */
+  readonly heldUp: readonly HeldUp[];
   /** Undefined if the program was still running. */
   readonly ending: RealEnding | undefined;
   readonly endMs: number;
@@ -135,6 +138,7 @@ export class Simulation {
       applied,
       missed: this.#setup.plan.faults.filter((fault) => !happened.has(fault)),
       failure: judge.failure,
+      heldUp: judge.failure === null ? [] : findHeldUp(applied, stage),
       ending,
       endMs: stage.nowMs,
       traceMs: stage.nextTraceMs,

@@ -115,6 +115,8 @@ export interface Message {
   /** Counts the messages of its sender's thread; 0 on a port. */
   readonly nth: number;
   readonly atMs: number;
+  /** Set if the program has sent it earlier, and its own transport delivers it at `atMs`. */
+  readonly sentMs?: number;
   readonly place: Place;
   /** The program delivers the last two itself, and waits for the result of the last. */
   readonly transport: 'stream' | 'datagram' | 'channel' | 'port' | 'inner' | 'awaited';
@@ -166,6 +168,8 @@ export class Stage {
   /** The latest time that any thread has used for its trace. */
   traceMs = 0;
   onOccurrence: (occurrence: Occurrence) => void = () => undefined;
+  /** By the item of each copy. */
+  readonly sent: WeakMap<Item, Message> = new WeakMap();
   readonly #counts = new Map<string, number>();
   readonly #messages = new WeakMap<Input, readonly [Message, receiver: SimulatedNode]>();
 
@@ -221,6 +225,7 @@ export class Stage {
   /** To be called when all its copies are on their way. */
   noteSent(message: Message): void {
     const { from: sender, name, nth, copies } = message;
+    for (const { item } of copies) this.sent.set(item, message);
     sender.host.sentCount = Math.max(sender.host.sentCount, nth);
     this.note(`${sender.actor.id} sends ${name} to ${copies.map(({ to }) => to.actor.id).join(', ') || 'nobody'}`);
     const events = [`send ${name}`, ...(nth > 0 ? new Set([sender, sender.host].map(({ id }) => `from ${id} ${nth}`)) : [])];

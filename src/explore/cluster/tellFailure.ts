@@ -7,10 +7,11 @@ import type { StorySentence } from '../../model/schedule/report.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
 import { maskText } from '../../model/texts/secrets.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { HeldUp } from './heldUp.ts';
 import type { AppliedFault } from './injector.ts';
 import type { ClusterFailure, NamedState } from './judge.ts';
 import type { ClusterRun } from './simulation.ts';
-import type { Occurrence, SimulatedNode } from './stage.ts';
+import type { Message, Occurrence, SimulatedNode } from './stage.ts';
 
 export type NameOf = (node: SimulatedNode) => string;
 
@@ -22,29 +23,58 @@ export function distinctNames(nodes: readonly SimulatedNode[], nameOf: NameOf = 
 }
 
 const maxStates = 7;
+const maxHeldUp = 3;
 const maxLineLength = 200;
 
 const duration = (ms: number): TextValue => ({ ns: Math.round(ms * 1e6) });
 
+/** The sentences of the faults, and of the messages that a delay has held up, in the order of the diagram. */
+export function tellFaults(run: Pick<ClusterRun, 'applied' | 'nodes' | 'heldUp'>, nameOf: NameOf): readonly StorySentence[] {
+  const sentences = [...tellApplied(run, nameOf), ...run.heldUp.flatMap((each) => tellHeldUp(each, nameOf))];
+  return sentences.sort((a, b) => (a.sentMs ?? a.atMs) - (b.sentMs ?? b.atMs));
+}
+
+/** The diagram draws the fault of a message where that was sent. */
+function drawnMs({ fault, occurrence, atMs }: AppliedFault): number {
+  return (messageFaults.includes(fault.kind) ? occurrence?.message?.sentMs : undefined) ?? atMs;
+}
+
 /** One sentence for each fault but the delay of a lost message. Those that begin with the same event name it once. */
-export function tellFaults({ applied, nodes }: Pick<ClusterRun, 'applied' | 'nodes'>, nameOf: NameOf): readonly StorySentence[] {
+function tellApplied({ applied, nodes }: Pick<ClusterRun, 'applied' | 'nodes'>, nameOf: NameOf): readonly StorySentence[] {
   const losses = applied.filter(({ fault }) => fault.kind === 'lose');
   const isLost = (late: AppliedFault): boolean =>
     losses.some((loss) => loss.occurrence?.message === late.occurrence?.message && late.nodes.every((node) => loss.nodes.includes(node)));
-  const sorted = applied.filter((each) => each.fault.kind !== 'delay' || !isLost(each)).toSorted((a, b) => a.atMs - b.atMs);
+  const sorted = applied.filter((each) => each.fault.kind !== 'delay' || !isLost(each)).toSorted((a, b) => drawnMs(a) - drawnMs(b));
   return sorted.map((each, at) => {
-    const { atMs, occurrence, fault, loss } = each;
-    const effect = describeEffect(each, nodes, nameOf);
-    const isSameMoment = sorted[at - 1]?.atMs === atMs && sorted[at - 1]!.occurrence === occurrence;
-    const isNamed = occurrence !== null && !isSameMoment;
-    const event = isNamed ? describeEvent(occurrence, messageFaults.includes(fault.kind) ? each.nodes : [], nameOf) : '';
-    const text = isSameMoment
-      ? translatableText('At the same time, {0}.', effect)
-      : isNamed
-        ? translatableText('At {0}, {1}, and {2}.', duration(atMs), event, effect)
-        : translatableText('At {0}, {1}.', duration(atMs), effect);
-    const own = isNamed ? (occurrence.message ?? occurrence.change ?? occurrence.truncation)?.place : null;
-    return { text, atMs, places: [own ?? [], loss?.place ?? []].flat() };
+    const { atMs, occurrence, loss } = each;
+    const [effect, before] = [describeEffect(each, nodes, nameOf), sorted[at - 1]];
+    const isSameMoment = before?.occurrence === occurrence && drawnMs(before) === drawnMs(each);
+    const text = isSameMoment ? translatableText('At the same time, {0}.', effect) : describeFault(each, effect, nameOf);
+    const own = isSameMoment ? null : (occurrence?.message ?? occurrence?.change ?? occurrence?.truncation)?.place;
+    return { text, atMs, ...(drawnMs(each) < atMs && { sentMs: drawnMs(each) }), places: [own ?? [], loss?.place ?? []].flat() };
+  });
+}
+
+function describeFault(applied: AppliedFault, effect: TranslatableText, nameOf: NameOf): TranslatableText {
+  const { occurrence, fault, nodes } = applied;
+  const faultMs = drawnMs(applied);
+  if (occurrence === null) return translatableText('At {0}, {1}.', duration(faultMs), effect);
+  const event = describeEvent(occurrence, messageFaults.includes(fault.kind) ? nodes : [], nameOf);
+  const eventMs = (occurrence.isReceipt ? undefined : occurrence.message?.sentMs) ?? faultMs;
+  if (eventMs === faultMs) return translatableText('At {0}, {1}, and {2}.', duration(faultMs), event, effect);
+  const first = translatableText('At {0}, {1}.', duration(eventMs), event);
+  return translatableText('{0} {1}', first, translatableText('At {0}, {1}.', duration(faultMs), effect));
+}
+
+function tellHeldUp({ delayed, to, messages }: HeldUp, nameOf: NameOf): readonly StorySentence[] {
+  const effect = translatableText('it has to wait behind {0}', nameOfMessage(delayed));
+  const count = messages.length - maxHeldUp;
+  return messages.slice(0, maxHeldUp).map((message, at) => {
+    const { from: sender, place, sentMs: atMs = message.atMs } = message;
+    const event = describeEvent({ events: [], sender, receiver: to, message }, [to], nameOf);
+    const told = translatableText('At {0}, {1}, and {2}.', duration(atMs), event, effect);
+    const text = count > 0 && at === maxHeldUp - 1 ? translatableText('{0} Further messages that wait there: {1}.', told, { count }) : told;
+    return { text, atMs, places: place === null ? [] : [place] };
   });
 }
 
@@ -109,13 +139,17 @@ function describeEvent(
   if (truncation !== undefined)
     return translatableText('{0} truncates {1}', nameOf(sender), at(cleanText(truncation.path.split('/').at(-1)!), truncation.place));
   if (message === undefined) return translatableText('{0} changes to {1}', nameOf(sender), at(cleanText(change!.text), change!.place));
-  // A message without a name is named after a line of the running script, which may be compiled.
-  const isNameless = /^(?:data|.*\.[cm]?[jt]sx?:\d+)$/.test(message.name) && message.place !== null;
-  const what = at(isNameless ? translatableText('a message') : cleanText(message.name), message.place);
+  const what = at(nameOfMessage(message), message.place);
   if (isReceipt) return translatableText('{0} has received {1} from {2}', nameOf(receiver), what, nameOf(sender));
   const receivers = hit.length > 0 ? hit : message.copies.map(({ to }) => to);
   if (receivers.length === 0) return translatableText('{0} sends {1}', nameOf(sender), what);
   return translatableText('{0} sends {1} to {2}', nameOf(sender), what, receivers.map(nameOf).join(', '));
+}
+
+function nameOfMessage({ name, place }: Message): TextValue {
+  // A message without a name is named after a line of the running script, which may be compiled.
+  const isNameless = /^(?:data|.*\.[cm]?[jt]sx?:\d+)$/.test(name) && place !== null;
+  return isNameless ? translatableText('a message') : cleanText(name);
 }
 
 function describeEffect({ fault, nodes: hit, loss }: AppliedFault, all: readonly SimulatedNode[], nameOf: NameOf): TranslatableText {

@@ -50,9 +50,9 @@ function runButtons({ hasFailed, trace, other }: ToldRun, isFromSearch: boolean)
 }
 
 /** Its time leads to the Messages view, and each place to its line. */
-function sentenceLinks({ text: sentence, atMs, places }: StorySentence, at: number, hasTrace: boolean): string {
+function sentenceLinks({ text: sentence, atMs, sentMs = atMs, places }: StorySentence, at: number, hasTrace: boolean): string {
   const targets = [
-    ...(hasTrace ? [{ label: formatDuration(Math.round(atMs * 1e6)), args: [at] }] : []),
+    ...(hasTrace ? [{ label: formatDuration(Math.round(sentMs * 1e6)), args: [at] }] : []),
     ...places.map(({ file, line }, place) => ({ label: `${file.split(/[\\/]/).at(-1)}:${line}`, args: [at, place] })),
   ];
   let [html, rest] = ['', translateText(sentence)];

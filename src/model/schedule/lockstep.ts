@@ -102,6 +102,8 @@ export interface InnerMessage {
   readonly isOrdered: boolean;
   /** Whether its transport waits for a result, so that it can't be lost. */
   readonly isAwaited: boolean;
+  /** When its sender passed it on, in the time of the trace. It may have waited in a timer or a queue of the program since. */
+  readonly sentMs: number;
 }
 
 /** What a call is about to do to a file. */

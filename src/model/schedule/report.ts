@@ -35,6 +35,8 @@ export interface StorySentence {
   readonly text: TranslatableText;
   /** In virtual time. */
   readonly atMs: number;
+  /** Set if it tells of a message that the program had sent before `atMs`, and kept in a timer or a queue until then. */
+  readonly sentMs?: number;
   /** The lines that it names, in their order. */
   readonly places: readonly SourceLocation[];
 }

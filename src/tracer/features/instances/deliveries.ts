@@ -70,9 +70,10 @@ export class Deliveries {
     if (from.departures?.[0]?.callback !== this.callback) from.departures = [];
     const { departures } = from;
     for (let at = departures.length - 1; at >= 0; at--) if (departures[at]!.site === site) return departures[at]!;
-    const departure = { from, id: ++this.#departures, site, callback: this.callback };
+    const id = ++this.#departures;
+    this.#recorder.observe('departure', site, { departure: id });
+    const departure = { from, id, site, callback: this.callback, timeNs: this.#recorder.clock.time };
     departures[departures.length] = departure;
-    this.#recorder.observe('departure', site, { departure: departure.id });
     return departure;
   }
 

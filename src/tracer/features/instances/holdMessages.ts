@@ -126,7 +126,7 @@ class Holder {
       record(false);
     };
     const held: Held = { isAwaited, recordArrival: () => record(false), release };
-    const message = { from: departure.from.name, to: to.name, name, isOrdered, isAwaited };
+    const message = { from: departure.from.name, to: to.name, name, isOrdered, isAwaited, sentMs: departure.timeNs / 1e6 };
     const { nth, isHeld } = this.#link.offerMessage!(message, () => held.release());
     record(isHeld);
     if (isHeld && way === 'taken') this.#awaiting.set(top, held);

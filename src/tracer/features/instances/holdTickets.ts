@@ -105,7 +105,8 @@ export class Tickets {
 
   #offer(entry: object, { queue, site, allowsEmpty, reader }: Read, departure: Departure, to: Instance): Ticket {
     const [recorder, { top, parts }, name, isAwaited] = [this.#recorder, this.#stack, this.#nameOf(entry), !allowsEmpty];
-    const message = { from: parts.deliveries.nameOf(departure.from), to: parts.deliveries.nameOf(to), name, isOrdered: true, isAwaited };
+    const ends = { from: parts.deliveries.nameOf(departure.from), to: parts.deliveries.nameOf(to) };
+    const message = { ...ends, name, isOrdered: true, isAwaited, sentMs: departure.timeNs / 1e6 };
     const { nth, isHeld } = this.#link.offerEntry!(message, (isLost) => {
       ticket.state = isLost ? 'lost' : 'arrived';
     });

@@ -37,6 +37,8 @@ export interface Departure {
   readonly site: number;
   /** Counts the callbacks of the thread. */
   readonly callback: number;
+  /** The time of its record. */
+  readonly timeNs: number;
 }
 
-export const unknownDeparture: Departure = { from: unknownNode, id: 0, site: 0, callback: 0 };
+export const unknownDeparture: Departure = { from: unknownNode, id: 0, site: 0, callback: 0, timeNs: 0 };
