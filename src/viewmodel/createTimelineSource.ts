@@ -58,14 +58,16 @@ export function createTimelineSource(
   current: () => OpenTrace,
   analyst: Analyst = { analyze: async () => current().analysis, known: () => current().analysis.findings },
 ): TimelineSource {
-  let shown: { readonly numbering: string; readonly layout: RowLayout } | undefined;
+  let shown: { readonly numbering: string; readonly layout: RowLayout; readonly isGrowing: boolean } | undefined;
   let generation = 0;
   const table = new ActivityTable();
   const showRows = (options: RowOptions): RowLayout => {
-    const earlier = shown?.numbering === current().origin.numbering ? shown.layout : undefined;
+    const { numbering, isGrowing = false } = current().origin;
+    const same = shown?.numbering === numbering ? shown : undefined;
+    const earlier = same?.isGrowing && !isGrowing ? withoutHysteresis(same.layout) : same?.layout;
     const layout =
       layoutOwnLanes(current().index, options, earlier) ?? filterRows(current(), layoutRows(current().index, options, earlier));
-    shown = { numbering: current().origin.numbering, layout };
+    shown = { numbering, layout, isGrowing };
     return shown.layout;
   };
   const layout = (): RowLayout => (shown?.numbering === current().origin.numbering ? shown.layout : showRows(defaultRowOptions));
@@ -123,6 +125,11 @@ export function createTimelineSource(
     },
     statistics: async (area) => statisticsOf(current().index, scope(area)),
   };
+}
+
+/** At the end of a live run, the functions are chosen and nested as for its file. What is collapsed stays so. */
+function withoutHysteresis(layout: RowLayout): RowLayout {
+  return { ...layout, choices: { ...layout.choices, callers: new Int32Array(), chosen: new Set() } };
 }
 
 function filterRows(open: OpenTrace, layout: RowLayout): RowLayout {

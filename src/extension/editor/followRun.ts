@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { HostError } from '../../host/errors.ts';
 import { type RunUpdate, tailRun } from '../../host/runFolder/tailRun.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { t } from '../../text/translate.ts';
 import type { Timing } from '../../viewmodel/live/changeNotifier.ts';
@@ -110,15 +111,19 @@ export class FollowedRun {
     if (isPacked) return live.endAs(readRecordedRun(this.#file)) ? undefined : this.#listener.onFile();
     if (how === 'gone' && this.#isEmpty) throw new NoTrace(t('No trace was recorded.'));
     if (manifest !== null) live.end(manifest, cut);
-    if (live.fromNs > 0) this.#awaitFile();
+    this.#awaitFile(live);
   }
 
-  /** Opens the file when the launcher has packed the trace, because earlier parts of the run can be loaded from it. */
-  #awaitFile(): void {
+  /**
+   * The packed file has the last word, and replaces a live trace that differs from it. That happens if the run was long, if its limits
+   * have dropped records, if a process has written after the end, or if an abandoned run is adopted.
+   */
+  #awaitFile(live: LiveTrace): void {
     this.#timer = setInterval(() => {
-      if (existsSync(this.#folder)) return;
-      clearInterval(this.#timer);
-      if (existsSync(this.#file)) this.#listener.onFile();
-    }, filePollMs);
+      // The folder is deleted after the file has been written.
+      const [hasFolder, hasFile] = [existsSync(this.#folder), existsSync(this.#file)];
+      if (hasFile || !hasFolder) clearInterval(this.#timer);
+      if (hasFile && !valueOrNull(() => live.equals(readRecordedRun(this.#file)))) this.#listener.onFile();
+    }, filePollMs).unref();
   }
 }

@@ -12,6 +12,7 @@ import { limitSavedTraces, savedTracePath } from '../flight/savedTraces.ts';
 import { withSnapshot } from '../flight/saveSnapshot.ts';
 import { readEndlessStalls } from '../runFolder/present.ts';
 import { type RunPaths, removeRunFolder, runTimeNs, writeManifest } from '../runFolder/runFolder.ts';
+import { claimRun } from '../runFolder/supervisor.ts';
 import { awaitWriters } from '../runFolder/writers.ts';
 import { type Sampling, startSampling } from '../sampling/sampler.ts';
 import { writeLifetimes } from '../sampling/writeLifetimes.ts';
@@ -65,6 +66,7 @@ export function superviseRun(
   saving: SaveOptions = {},
   pace: Pace = new Pace(),
 ): Supervision {
+  claimRun(paths.folder);
   const previousTrace = fileVersion(paths.file);
   const isSampled = program !== null && manifest.machine.unsampled === undefined;
   // A flight recorder runs for days. Other runs are checked steadily, which also finds the short processes that a shell starts.

@@ -14,6 +14,7 @@ import { readPresent } from './present.ts';
 import { listSegments } from './runFolder.ts';
 import { SegmentTail } from './segmentTail.ts';
 import { isBeingSimulated, simulatedPresent } from './simulatedRun.ts';
+import { isSupervised } from './supervisor.ts';
 import { liveWriters } from './writers.ts';
 
 /** The manifest is reported first and the end last. The frames of a thread are reported in the order in which they were written. */
@@ -29,7 +30,7 @@ export type RunUpdate =
       readonly kind: 'end';
       /**
        * `ended`: the manifest contains the exit status. `gone`: the folder was deleted, which happens after its trace was written.
-       * `abandoned`: no process writes to it any more, because the launcher was killed. `unreadable`: it is not the folder of a run.
+       * `abandoned`: neither its processes nor its supervisor run any more. `unreadable`: it is not the folder of a run.
        */
       readonly how: 'ended' | 'gone' | 'abandoned' | 'unreadable';
       /** The last manifest that was read; null if there was none. */
@@ -150,7 +151,7 @@ class RunTail {
     if (manifest !== null && isSimulated(manifest))
       return manifest.savedNs === this.#simulatedNs || manifest.ended !== undefined ? null : simulatedPresent(manifest);
     if (manifest === null || manifest.ended !== undefined || this.#segments.size === 0 || nowMs < this.#nextPresentMs) return null;
-    this.#isLocal ||= liveWriters(this.#folder).length > 0;
+    this.#isLocal ||= this.#hasWriters();
     this.#nextPresentMs = nowMs + (this.#isLocal ? presentIntervalMs : writerCheckIntervalMs);
     return this.#isLocal ? valueOrNull(() => readPresent(this.#folder, manifest)) : null;
   }
@@ -228,7 +229,12 @@ class RunTail {
     const nowMs = performance.now();
     if (nowMs - this.#lastWriteMs < abandonedAfterMs || nowMs - this.#lastWriterCheckMs < writerCheckIntervalMs) return false;
     this.#lastWriterCheckMs = nowMs;
-    return this.#segments.size > 0 && liveWriters(this.#folder).length === 0 && !isBeingSimulated(this.#manifest!);
+    return this.#segments.size > 0 && !isSupervised(this.#folder) && !isBeingSimulated(this.#manifest!) && !this.#hasWriters();
+  }
+
+  /** The folder may be deleted at any moment. */
+  #hasWriters(): boolean {
+    return (valueOrNull(() => liveWriters(this.#folder).length) ?? 0) > 0;
   }
 
   #end(how: (RunUpdate & { kind: 'end' })['how'], why: string | null = null): void {

@@ -40,6 +40,19 @@ export class LiveSegments {
     return live.segment;
   }
 
+  /** A segment without frames is no part of a packed trace, so it is ignored. */
+  setCut(name: string, bytes: number): void {
+    const live = this.#byName.get(name);
+    if (live !== undefined) live.segment.cutBytes = bytes;
+  }
+
+  /** Whether each thread has as many bytes as one of the packed trace. Call {@link replay} first. */
+  hasSizesOf({ threads }: RecordedRun): boolean {
+    const packed = threads.map(({ frames }) => frames.reduce((sum, frame) => sum + (frame.payloadBytes ?? frame.payload.length), 0));
+    const replayed = this.replays.map(({ bytes }) => bytes);
+    return packed.sort().join() === replayed.sort().join();
+  }
+
   /** O(new records). */
   replay(): void {
     for (const { segment, queued } of this.#byName.values()) for (const payload of queued.splice(0)) segment.push(payload);

@@ -82,7 +82,7 @@ export class LiveTrace {
 
   /** Marks the run as ended. `cut`: by segment, the number of bytes after its last complete frame. */
   end(manifest: RunManifest, cut: ReadonlyMap<string, number>): void {
-    for (const [segment, bytes] of cut) this.#segments.push(segment, []).cutBytes = bytes;
+    for (const [segment, bytes] of cut) this.#segments.setCut(segment, bytes);
     this.#manifest = manifest;
     this.#live = false;
     this.#generation++;
@@ -97,6 +97,12 @@ export class LiveTrace {
     this.#origin = { ...this.#origin, damage: run.damage };
     this.end(run.manifest, new Map());
     return true;
+  }
+
+  /** Whether this trace, which has ended, has the same manifest and records as the packed one. */
+  equals(run: RecordedRun): boolean {
+    const hasSameManifest = JSON.stringify(run.manifest) === JSON.stringify(this.#manifest);
+    return this.fromNs === 0 && run.damage === null && hasSameManifest && this.#segments.hasSizesOf(run);
   }
 
   /** Creates a source for one view. */

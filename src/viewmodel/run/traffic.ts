@@ -65,7 +65,7 @@ function frequentNames({ strings }: Trace, flows: Flows): Traffic['names'] {
     if (name !== 0) counts.set(name, (counts.get(name) ?? 0) + count);
   });
   const named = Array.from(counts, ([name, count]) => ({ name: strings[name], count }));
-  return named.sort((a, b) => b.count - a.count).slice(0, maxListedNames);
+  return named.sort((a, b) => b.count - a.count || (a.name < b.name ? -1 : 1)).slice(0, maxListedNames);
 }
 
 /** Combines the threads of each family if there are too many. */

@@ -38,8 +38,8 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
   const queue = createSerialQueue();
   let state: LiveState = { live: true, paused: false, change: first };
   const shown = { generation: first.generation };
-  /** If the update to this generation fails, the next one waits for a newer generation. A closed source would fail without end. */
-  let tried = first.generation;
+  /** If the update for this change fails, the next one waits for a newer change. A closed source would fail without end. */
+  let tried = first;
   let isUpdating = false;
 
   const setState = (change: Partial<LiveState>): void => {
@@ -49,16 +49,19 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
   };
 
   function updateIfNewer(): void {
-    if (isUpdating || state.paused || state.change.generation <= Math.max(shown.generation, tried)) return;
-    tried = state.change.generation;
+    // An update can load the last generation before the page has heard of the end, so the end always gets its own.
+    const isNewer = state.change.generation > Math.max(shown.generation, tried.generation) || state.change.live !== tried.live;
+    if (isUpdating || state.paused || !isNewer) return;
+    tried = state.change;
     isUpdating = true;
     queue
       .enqueue(() => updateToNewest(live, shown, dependencies))
       .catch(dependencies.onError)
       .finally(() => {
         isUpdating = false;
-        dependencies.onStateChange();
+        // In this order, so that the header does not show the result of the run while the last update is still missing.
         updateIfNewer();
+        dependencies.onStateChange();
       });
   }
 

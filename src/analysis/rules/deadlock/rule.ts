@@ -61,7 +61,13 @@ function describeCycle(graph: WaitGraph, cycle: readonly WaitNode[], listed: Nod
   const steps = stepsOf(graph, cycle);
   const locks = cycle.map((node) => graph.holds.get(node)).filter((holds) => holds !== undefined);
   const behind = waitingBehind(graph, cycle, listed);
-  const tasks = cycle.filter((node) => graph.isTask(node));
+  const inCycle = cycle.filter((node) => graph.isTask(node));
+  // The start of a cycle depends on the order in which the threads were read, but its first step does not.
+  const first = Math.max(
+    0,
+    inCycle.findIndex((node) => graph.taskOf(node) === steps[0].task),
+  );
+  const tasks = inCycle.slice(first).concat(inCycle.slice(0, first));
   const others = tasks.filter((node) => sourceOfWait(graph, node) !== steps[0].source && graph.taskOf(node) !== steps[0].task);
   const acquired = [...new Map(locks.map(([{ source, holder }]) => [source, holder]))].flatMap(([source, holder]) =>
     relatedAt(
