@@ -2,8 +2,8 @@
 
 import { type Diagram, type DiagramSlice, findMore, type Order } from '../layout/diagram/diagram.ts';
 import { drawDiagram } from '../layout/diagram/drawDiagram.ts';
-import { drawLegend } from '../layout/diagram/drawLegend.ts';
-import { cutToWidth, type Frame, fontSize, heightOf, type Ink, type Shape } from '../layout/diagram/shapes.ts';
+import { drawLegend, type ShapeGroup } from '../layout/diagram/drawLegend.ts';
+import { cutToWidth, dashes, type Frame, fontSize, heightOf, type Ink, type Shape } from '../layout/diagram/shapes.ts';
 import { cleanText } from '../model/texts/cleanText.ts';
 import { formatInstant } from '../text/format.ts';
 import { t } from '../text/translate.ts';
@@ -16,10 +16,11 @@ const titleHeight = 44;
 
 /** `title`: that of the run. */
 export function diagramSvg(title: string, diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): string {
-  const legend = drawLegend(diagram, slice, frame);
+  const picture = drawDiagram(diagram, slice, frame, order);
+  const legend = drawLegend(diagram, slice, picture, frame.width);
   const [width, height] = [Math.ceil(frame.width), Math.ceil(titleHeight + heightOf(frame) + legend.height)];
-  const moved = (y: number, shapes: readonly Shape[]): readonly string[] => [
-    `<g transform="translate(0 ${round(y)})">`,
+  const moved = ({ x, y, shapes }: ShapeGroup): readonly string[] => [
+    `<g transform="translate(${round(x)} ${round(y)})">`,
     ...shapes.map(elementOf),
     '</g>',
   ];
@@ -30,8 +31,8 @@ export function diagramSvg(title: string, diagram: Diagram, slice: DiagramSlice,
     `<rect width="${width}" height="${height}" fill="${colors.background}"/>`,
     `<text x="10" y="20" font-size="15" font-weight="600" fill="${colors.foreground}">${escapeText(cutToWidth(title, (width - 20) / 1.4))}</text>`,
     elementOf({ kind: 'text', x: 10, y: 32, text: describePart(diagram, slice), ink: 'dim' }),
-    ...moved(titleHeight, drawDiagram(diagram, slice, frame, order)),
-    ...moved(titleHeight + heightOf(frame), legend.shapes),
+    ...moved({ x: 0, y: titleHeight, shapes: picture }),
+    ...legend.groups.flatMap((group) => moved({ ...group, y: titleHeight + heightOf(frame) + group.y })),
     '</svg>\n',
   ].join('\n');
 }
@@ -49,7 +50,7 @@ function elementOf(shape: Shape): string {
   const ink = paint(shape.ink);
   switch (shape.kind) {
     case 'line':
-      return `<polyline points="${shape.points.map(round).join(' ')}" fill="none" ${ink('stroke')} stroke-width="${shape.width}"${shape.isDashed ? ' stroke-dasharray="5 3"' : ''}/>`;
+      return `<polyline points="${shape.points.map(round).join(' ')}" fill="none" ${ink('stroke')} stroke-width="${shape.width}"${dashOf(dashes[shape.dash ?? 'solid'])}/>`;
     case 'polygon':
       return `<polygon points="${shape.points.map(round).join(' ')}" ${ink('fill')}/>`;
     case 'circle':
@@ -66,6 +67,10 @@ function elementOf(shape: Shape): string {
     case 'text':
       return `<text x="${round(shape.x)}" y="${round(shape.y + 4)}" ${ink('fill')} stroke="#ffffff" stroke-width="3" stroke-linejoin="round" paint-order="stroke"${shape.isBold ? ' font-weight="600"' : ''}>${escapeText(shape.text)}</text>`;
   }
+}
+
+function dashOf(lengths: readonly number[]): string {
+  return lengths.length === 0 ? '' : ` stroke-dasharray="${lengths.join(' ')}"`;
 }
 
 /** Not all programs for slides read colors with an alpha part. */

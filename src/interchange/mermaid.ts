@@ -19,7 +19,9 @@ export function mermaidOf(diagram: Diagram, { dots, arrows, folds, breaks, parti
     ) ?? [];
   const steps = [
     ...arrows.map((arrow) => ({ x: arrow.fromX, line: [arrowLine(diagram, arrow), ...faultNotes(arrow)].join('\n  ') })),
-    ...dots.flatMap(({ x, row, kind, text }) => (text || words[kind] ? { x, line: note(row, text || words[kind]) } : [])),
+    ...dots.flatMap(({ x, row, kind, text }) =>
+      kind !== 'exit' && (text || words[kind]) ? { x, line: note(row, text || words[kind]) } : [],
+    ),
     ...folds.map((fold) => ({ x: fold.fromX, line: across(`${translateCount(fold.count, 'message', 'messages')}: ${fold.text}`) })),
     ...diagram.violations
       .filter(({ x }) => x >= fromX && x <= toX)

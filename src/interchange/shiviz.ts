@@ -24,7 +24,7 @@ export function* exportShiviz(trace: Trace, { fromNs, toNs }: TimeRange): Genera
     const [clock, other, timeNs] = [clocks[node[point]], saved.get(cause[point]), trace.events.timeNs.at(event[point])];
     for (let host = 0; other !== undefined && host < clock.length; host++) clock[host] = Math.max(clock[host], other[host]);
     if (other !== undefined && --uses[cause[point]] === 0) saved.delete(cause[point]);
-    if ((hasOnlyMarks ? kind[point] === pointCode.mark : kind[point] !== pointCode.link) && timeNs >= fromNs && timeNs <= toNs) {
+    if ((hasOnlyMarks ? kind[point] === pointCode.mark : kind[point] <= pointCode.end) && timeNs >= fromNs && timeNs <= toNs) {
       hasEvents = true;
       clock[node[point]]++;
       const entries = keys.flatMap((key, host) => (clock[host] === 0 ? [] : `${key}:${clock[host]}`));

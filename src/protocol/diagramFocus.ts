@@ -34,6 +34,8 @@ export interface DiagramFocus extends Order {
   readonly sentences: readonly string[];
   readonly source: SourceLocation | null;
   readonly counts: { readonly before: number; readonly concurrent: number; readonly after: number };
+  /** What its clock depends on that is not drawn as it happened. */
+  readonly clockNotes: readonly string[];
   /** Whether the cut also has the past of other points, as that of a violation does. */
   readonly isWiderCut: boolean;
   /** The state of each row at the cut. A text stands for all its cells. */
@@ -70,6 +72,7 @@ export const isDiagramOptions: Check<DiagramOptions> = shape({
   folds: isBoolean,
   unfolded: listOf(isNumber, 1000),
   showsOutput: isBoolean,
+  showsClocks: isBoolean,
 });
 
 const targetChecks = [

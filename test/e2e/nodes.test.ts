@@ -12,6 +12,7 @@ import { onlyThorough } from '../support/thorough.ts';
 import { exportText } from './support/exportText.ts';
 import { launchHere } from './support/launchHere.ts';
 import { record } from './support/record.ts';
+import { runCliHere } from './support/runCliHere.ts';
 import { commandLine, makeFolder, programs, run } from './support/runs.ts';
 
 const cwd = join(programs, 'nodes');
@@ -109,6 +110,14 @@ it('check --invariants reports each result, and refuses a predicate that throws'
 
 it('export writes the crash and the restart as a sequence diagram', async () => {
   expect(await exportText(trace, 'mermaid')).toMatch(
-    /n0->>n2: vote\n {2}n2-->>n0: voteReply\n(?:.*….*\n)* {2}Note over n2: killed\n(?:.*….*\n)* {2}Note over n2: restarted\n/,
+    /n0->>n2: vote\n {2}n2-->>n0: voteReply\n(?:.*….*\n)* {2}Note over n2: killed by its parent\n(?:.*….*\n)* {2}Note over n2: restarted\n/,
   );
+});
+
+it('export writes the clocks only into an SVG', async () => {
+  const cwd = makeFolder();
+  const exported = (format: string) => runCliHere(cwd, 'export', trace, '--format', format, '--with-clocks', '-o', 'clocks');
+  await exported('svg');
+  expect(readFileSync(join(cwd, 'clocks'), 'utf8')).toContain('>vector clock, in the order of the rows<');
+  expect(await exported('mermaid')).toMatchObject({ code: 2, stderr: expect.stringContaining('--with-clocks needs --format svg') });
 });

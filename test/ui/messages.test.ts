@@ -95,6 +95,41 @@ it('the pointer reaches the diagram: a click beside all events clears the select
   await hint.waitFor();
 });
 
+it('a right click keeps the selection, and Escape closes the menu before it clears it', async () => {
+  await page.getByRole('button', { name: 'a came back' }).click();
+  await headline().toBe('a came back');
+  await page.locator('.diagram canvas').click({ position: { x: 2, y: 2 }, button: 'right' });
+  await page.getByRole('button', { name: 'More' }).click();
+  await page.keyboard.press('Escape');
+  await page.locator('#menu').waitFor({ state: 'hidden' });
+  // Changes are made in order, so this one shows that none has cleared the selection.
+  await changePanel();
+  await headline().toBe('a came back');
+  await page.keyboard.press('Escape');
+});
+
+it('the menu opens the legend of this view', async () => {
+  await page.getByRole('button', { name: 'More' }).click();
+  await page.getByRole('button', { name: 'Legend' }).click();
+  expect(await page.getByRole('dialog', { name: 'Legend' }).textContent()).toContain('consistent cut');
+  await page.keyboard.press('Escape');
+});
+
+it('one switch writes the clocks into the picture', async () => {
+  await page.getByRole('button', { name: 'Clocks' }).click();
+  await page.locator('[aria-pressed=true]', { hasText: 'Clocks' }).waitFor();
+  expect(await savedSvg()).toContain('>vector clock, in the order of the rows<');
+  await page.keyboard.press('Escape');
+});
+
+it('a wheel that counts in pages pans by more than a few pixels', async () => {
+  const earlier = page.getByRole('button', { name: 'Earlier events' });
+  for (const key of ['0', 'w', 'w', 'Shift+a', 'Shift+a', 'Shift+a']) await page.keyboard.press(key);
+  await earlier.waitFor({ state: 'hidden' });
+  await page.locator('.diagram canvas').evaluate((canvas) => canvas.dispatchEvent(new WheelEvent('wheel', { deltaX: 3, deltaMode: 2 })));
+  expect(await earlier.isVisible()).toBe(true);
+});
+
 async function changePanel(): Promise<void> {
   const toggle = page.locator('[aria-pressed]', { hasText: 'Logical time' });
   const before = await toggle.getAttribute('aria-pressed');

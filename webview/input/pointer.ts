@@ -86,16 +86,20 @@ export function listenToPointer(surface: HTMLElement, actions: PointerActions): 
 
 const pixelsPerLine = 28;
 
-function onWheel(event: WheelEvent, x: number, surface: HTMLElement, actions: PointerActions): void {
-  event.preventDefault();
+/** A wheel can count in lines or pages. */
+export function wheelPixels(event: WheelEvent, surface: HTMLElement): readonly [byX: number, byY: number] {
   const unit =
     event.deltaMode === WheelEvent.DOM_DELTA_LINE
       ? pixelsPerLine
       : event.deltaMode === WheelEvent.DOM_DELTA_PAGE
         ? surface.clientHeight
         : 1;
-  const byX = event.deltaX * unit;
-  const byY = event.deltaY * unit;
+  return [event.deltaX * unit, event.deltaY * unit];
+}
+
+function onWheel(event: WheelEvent, x: number, surface: HTMLElement, actions: PointerActions): void {
+  event.preventDefault();
+  const [byX, byY] = wheelPixels(event, surface);
   if (event.ctrlKey || event.metaKey) actions.zoom(x, Math.exp(Math.max(-120, Math.min(120, byY)) * 0.004));
   else if (event.shiftKey) actions.pan(byX === 0 ? byY : byX, 0);
   else {

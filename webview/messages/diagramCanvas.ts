@@ -1,8 +1,9 @@
 // The canvas of the Messages view, with its pointer gestures.
 
-import type { Dot, Fold } from '../../src/layout/diagram/diagram.ts';
+import { type Dot, type Fold, maxClockRows } from '../../src/layout/diagram/diagram.ts';
 import { drawDiagram } from '../../src/layout/diagram/drawDiagram.ts';
 import {
+  clockRowHeight,
   columnWidth,
   type Frame,
   heightOf,
@@ -14,6 +15,7 @@ import {
 } from '../../src/layout/diagram/shapes.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
+import { wheelPixels } from '../input/pointer.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { DiagramControl, DiagramState } from './diagramControl.ts';
 import { paintShapes } from './paintShapes.ts';
@@ -50,14 +52,15 @@ export class DiagramCanvas {
     return Math.max(20, (this.element.clientWidth - 90) / columnWidth);
   }
 
-  frameOf({ diagram, range }: DiagramState): Frame {
+  frameOf({ diagram, range, options }: DiagramState): Frame {
     const { clientWidth: width, clientHeight } = this.element;
     const nodes = diagram?.nodes ?? [];
+    const hasClocks = options.showsClocks && nodes.length <= maxClockRows;
     const rowHeight = Math.max(
-      minRowHeight,
+      hasClocks ? clockRowHeight(nodes.length) : minRowHeight,
       Math.min(maxRowHeight, Math.floor((clientHeight - margins.top - margins.bottom) / nodes.length)),
     );
-    return { ...range, left: labelWidth(nodes, width), width, rowHeight, rows: nodes.length };
+    return { ...range, left: labelWidth(nodes, width), width, rowHeight, rows: nodes.length, hasClocks };
   }
 
   paint(state: DiagramState): void {
@@ -91,7 +94,8 @@ export class DiagramCanvas {
     const canvas = this.#canvas;
     const frame = (): Frame => this.frameOf(control.store.get());
     let drag: { startX: number; lastX: number; hasMoved: boolean } | null = null;
-    canvas.addEventListener('pointerdown', ({ clientX, pointerId }) => {
+    canvas.addEventListener('pointerdown', ({ button, clientX, pointerId }) => {
+      if (button !== 0 && button !== 1) return;
       drag = { startX: clientX, lastX: clientX, hasMoved: false };
       canvas.setPointerCapture(pointerId);
     });
@@ -103,7 +107,7 @@ export class DiagramCanvas {
     });
     canvas.addEventListener('pointercancel', () => (drag = null));
     canvas.addEventListener('pointerup', (event) => {
-      const isClick = drag?.hasMoved === false;
+      const isClick = drag?.hasMoved === false && event.button === 0;
       drag = null;
       const picked = isClick ? this.#pick(control.store.get(), event) : null;
       if (picked === undefined) control.clearSelection();
@@ -113,9 +117,10 @@ export class DiagramCanvas {
     canvas.addEventListener('dblclick', reveal);
     const onWheel = (event: WheelEvent): void => {
       const { left, width } = frame();
-      const sideways = event.deltaX || (event.shiftKey || this.element.scrollHeight <= this.element.clientHeight ? event.deltaY : 0);
+      const [byX, byY] = wheelPixels(event, this.element);
+      const sideways = byX || (event.shiftKey || this.element.scrollHeight <= this.element.clientHeight ? byY : 0);
       if (event.ctrlKey || event.metaKey)
-        control.zoom(Math.exp(Math.max(-1, Math.min(1, event.deltaY / 250))), Math.max(0, (event.offsetX - left) / (width - left)));
+        control.zoom(Math.exp(Math.max(-1, Math.min(1, byY / 250))), Math.max(0, (event.offsetX - left) / (width - left)));
       else if (sideways === 0) return;
       else control.pan(sideways / (width - left));
       event.preventDefault();

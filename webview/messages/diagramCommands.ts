@@ -1,5 +1,7 @@
 // The commands of the Messages view, with their actions and buttons.
 
+import { maxClockRows } from '../../src/layout/diagram/diagram.ts';
+import { clockSpacing } from '../../src/layout/diagram/drawClocks.ts';
 import type { Move } from '../../src/protocol/diagramFocus.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
@@ -11,8 +13,10 @@ import type { ViewParts } from '../view/showTrace.ts';
 import type { DiagramCanvas } from './diagramCanvas.ts';
 import type { DiagramControl } from './diagramControl.ts';
 import { type DiagramCommandId, diagramKeys } from './diagramKeys.ts';
+import { showLegend } from './diagramLegend.ts';
 
 export interface DiagramCommand {
+  readonly id: DiagramCommandId;
   readonly title: string;
   readonly keys: readonly string[];
   /** `timeline`: only while the diagram has the focus. */
@@ -30,7 +34,7 @@ export interface DiagramTools {
 const playStepMs = 600;
 
 export function createDiagramTools(
-  { context }: ViewParts,
+  { context, theme }: ViewParts,
   control: DiagramControl,
   canvas: DiagramCanvas,
   showTimeline: () => void,
@@ -46,12 +50,15 @@ export function createDiagramTools(
     if (source) context.links.reveal(source);
     else if (store.get().focus !== null) context.announcer.showToast(t('The line of this event was not recorded.'));
   };
-  const zoom = (factor: number) => (): void => {
-    const { focus, range } = store.get();
-    const fraction = focus === null ? Number.NaN : (focus.x - range.fromX) / (range.toX - range.fromX);
-    control.zoom(factor, fraction >= 0 && fraction <= 1 ? fraction : 0.5);
-  };
+  const zoom =
+    (factor: number, fallback = 0.5) =>
+    (): void => {
+      const { focus, range } = store.get();
+      const fraction = focus === null ? Number.NaN : (focus.x - range.fromX) / (range.toX - range.fromX);
+      control.zoom(factor, fraction >= 0 && fraction <= 1 ? fraction : fallback);
+    };
   const toggleOutput = (): void => void control.reload({ showsOutput: !store.get().options.showsOutput });
+  const toggleClocks = (): void => void switchClocks(context, control, canvas, (factor) => zoom(factor, 0)());
   const actions: Readonly<Record<DiagramCommandId, () => void>> = {
     next: step('next'),
     previous: step('previous'),
@@ -64,6 +71,7 @@ export function createDiagramTools(
     messages: showTimeline,
     fold: toggleFolds,
     output: toggleOutput,
+    clocks: toggleClocks,
     axis: () => void control.reload({ axis: store.get().options.axis === 'real' ? 'logical' : 'real' }),
     zoomIn: zoom(1 / 1.5),
     zoomOut: zoom(1.5),
@@ -75,6 +83,7 @@ export function createDiagramTools(
     follow: () => void control.follow(),
     search: () => find.focus(),
     clear: () => control.clearSelection(),
+    legend: () => showLegend(theme.colors),
     help: () => showKeys(commands),
   };
   const commands: readonly DiagramCommand[] = diagramKeys.map((command) => ({ ...command, run: actions[command.id] }));
@@ -88,7 +97,9 @@ export function createDiagramTools(
   );
   const folds = button({ ...outlined, title: tooltipOf('fold') }, toggleFolds, t('Fold'));
   const output = button({ ...outlined, title: tooltipOf('output') }, toggleOutput, t('Output'));
+  const clocks = button({ ...outlined, title: tooltipOf('clocks') }, toggleClocks, t('Clocks'));
   store.subscribe(({ options }) => {
+    clocks.ariaPressed = String(options.showsClocks);
     output.ariaPressed = String(options.showsOutput);
     axes[0].ariaPressed = String(options.axis === 'logical');
     axes[1].ariaPressed = String(options.axis === 'real');
@@ -101,8 +112,24 @@ export function createDiagramTools(
     iconButton('expand', t('Next event'), step('next'), outlined),
   ];
   const group = (...buttons: readonly HTMLElement[]): HTMLElement => element('div', { class: 'segments', role: 'group' }, ...buttons);
-  const bar = element('div', { class: 'diagram-tools' }, group(...axes), folds, output, group(...steps), find);
+  const bar = element('div', { class: 'diagram-tools' }, group(...axes), folds, output, clocks, group(...steps), find);
   return { bar, commands, reveal, stopPlaying: player.stop };
+}
+
+/** In logical time, also zooms in until each event has room for its clock. */
+async function switchClocks(
+  { announcer }: ViewContext,
+  control: DiagramControl,
+  canvas: DiagramCanvas,
+  zoom: (factor: number) => void,
+): Promise<void> {
+  await control.reload({ showsClocks: !control.store.get().options.showsClocks });
+  const state = control.store.get();
+  const { fromX, toX, left, width, rows } = canvas.frameOf(state);
+  if (!state.options.showsClocks) return;
+  if (rows > maxClockRows) announcer.showToast(t('Too many nodes to write all clocks. Select an event.'));
+  const factor = (width - left) / (toX - fromX) / clockSpacing(state.slice?.dots ?? []);
+  if (state.options.axis === 'logical' && factor < 1) zoom(factor);
 }
 
 function tooltipOf(wanted: DiagramCommandId): string {
@@ -143,7 +170,7 @@ function createFindField({ announcer }: ViewContext, control: DiagramControl, ca
   return field;
 }
 
-export function showKeys(commands: readonly DiagramCommand[]): void {
+function showKeys(commands: readonly DiagramCommand[]): void {
   const rows = commands.flatMap(({ title, keys }) => [
     element('dt', {}, t(title)),
     element('dd', {}, ...keys.map((key) => element('kbd', {}, keyLabel(key)))),

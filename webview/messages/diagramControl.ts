@@ -80,7 +80,8 @@ export class DiagramControl {
     return { options, range, anchor, selected: focus && { point: focus.point, timeNs: focus.timeNs } };
   }
 
-  restore({ options, range, anchor, selected }: StoredDiagram): Promise<void> {
+  restore({ options: stored, range, anchor, selected }: StoredDiagram): Promise<void> {
+    const options = { ...defaultDiagramOptions, ...stored };
     [this.#isTouched, this.isFollowing] = [true, false];
     return this.#enqueue(async () => {
       const diagram = await this.#source.diagram(options);

@@ -15,6 +15,7 @@ export type DiagramCommandId =
   | 'messages'
   | 'fold'
   | 'output'
+  | 'clocks'
   | 'axis'
   | 'zoomIn'
   | 'zoomOut'
@@ -26,6 +27,7 @@ export type DiagramCommandId =
   | 'follow'
   | 'search'
   | 'clear'
+  | 'legend'
   | 'help';
 
 interface DiagramKeys extends Pick<Command, 'title' | 'keys' | 'scope'> {
@@ -45,6 +47,7 @@ export const diagramKeys: readonly DiagramKeys[] = [
   { id: 'messages', title: translatable('Switch between timeline and messages'), keys: ['t', 'Shift+t'], scope: 'page' },
   { id: 'fold', title: translatable('Fold or unfold routine messages'), keys: ['Shift+f'], scope: 'page' },
   { id: 'output', title: translatable('Show or hide what the nodes print'), keys: ['Shift+o'], scope: 'page' },
+  { id: 'clocks', title: translatable('Show or hide the vector clock of each event'), keys: ['Shift+v'], scope: 'page' },
   { id: 'axis', title: translatable('Switch between logical and real time'), keys: ['Shift+r'], scope: 'page' },
   { id: 'zoomIn', title: translatable('Zoom in'), keys: ['w', '+', '='], scope: 'page' },
   { id: 'zoomOut', title: translatable('Zoom out'), keys: ['s', '-'], scope: 'page' },
@@ -56,5 +59,6 @@ export const diagramKeys: readonly DiagramKeys[] = [
   { id: 'follow', title: translatable('Follow the latest events'), keys: ['g'], scope: 'page' },
   { id: 'search', title: translatable('Search'), keys: ['/', 'Mod+f'], scope: 'page' },
   { id: 'clear', title: translatable('Clear the selection'), keys: ['Escape'], scope: 'page' },
+  { id: 'legend', title: translatable('Legend'), keys: ['l'], scope: 'page' },
   { id: 'help', title: translatable('Keyboard shortcuts'), keys: ['?'], scope: 'page' },
 ];

@@ -105,6 +105,7 @@ function focusSections(diagram: LoadedDiagram, focus: DiagramFocus, { reveal }: 
         count('concurrent', t('{0} concurrent', formatCount(counts.concurrent))),
         count('after', t('{0} after', formatCount(counts.after))),
       ),
+      focus.clockNotes.length === 0 ? null : element('p', { class: 'dim' }, focus.clockNotes.join(' ')),
     ),
   ];
 }

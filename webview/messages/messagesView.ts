@@ -10,8 +10,9 @@ import { createStoryActions } from '../panels/run/storyActions.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import { DiagramCanvas } from './diagramCanvas.ts';
-import { createDiagramTools, type DiagramTools, showKeys } from './diagramCommands.ts';
+import { createDiagramTools, type DiagramTools } from './diagramCommands.ts';
 import { DiagramControl } from './diagramControl.ts';
+import type { DiagramCommandId } from './diagramKeys.ts';
 import { diagramPage } from './diagramPanel.ts';
 import { exportButtons } from './exportButtons.ts';
 import { fieldSection } from './fieldSection.ts';
@@ -29,18 +30,20 @@ export interface MessagesView {
   readonly control: DiagramControl;
   paint(): void;
   exportButtons(): readonly HTMLElement[];
-  showKeys(): void;
+  run(command: DiagramCommandId): void;
   stopPlaying(): void;
 }
 
 /** The commands of the timeline that also apply here. */
 const sharedCommands: readonly CommandId[] = ['nextFinding', 'previousFinding', 'pause', 'lookCloser', 'share', 'compare', 'theme', 'help'];
+const menuKeys = ['Escape', 'ArrowUp', 'ArrowDown'];
 const hints: readonly (readonly [keys: string, action: string])[] = [
   ['ArrowLeft ArrowRight', translatable('step')],
   ['[ ]', translatable('follow causes')],
   ['w s', translatable('zoom')],
   ['Enter', translatable('line')],
   ['t', translatable('timeline')],
+  ['l', translatable('legend')],
 ];
 
 export function createMessagesView(parts: ViewParts, theme: CurrentTheme, showTimeline: () => void): MessagesView {
@@ -53,17 +56,7 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme, showTi
   const tools = createDiagramTools(parts, control, canvas, showTimeline);
   const page = element('div', { class: 'page' });
   const keys = hints.map(([each, action]) => element('li', {}, element('kbd', {}, each.split(' ').map(keyLabel).join(' ')), t(action)));
-  const footer = element(
-    'div',
-    { class: 'footer' },
-    element(
-      'ul',
-      {},
-      ...keys,
-      element('li', {}, element('kbd', {}, '✕'), t('not delivered')),
-      element('li', {}, element('kbd', {}, '?'), t('arrival not recorded')),
-    ),
-  );
+  const footer = element('div', { class: 'footer' }, element('ul', {}, ...keys));
   const offer = element('div', { class: 'node-offer' });
   const stage = element(
     'div',
@@ -123,7 +116,7 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme, showTi
     control,
     paint,
     exportButtons: () => exportButtons(parts, control, canvas),
-    showKeys: () => showKeys(tools.commands),
+    run: (command) => tools.commands.find(({ id }) => id === command)!.run(),
     stopPlaying: tools.stopPlaying,
   };
 }
@@ -134,6 +127,8 @@ function listenToKeys({ panels }: ViewParts, root: HTMLElement, diagram: HTMLEle
     const target = event.target instanceof Element ? event.target : document.body;
     if (!root.checkVisibility() || target.closest('input[type=search], textarea, dialog[open], :popover-open') !== null) return;
     const name = keyName(event);
+    // The focus stays on the button that has opened a menu.
+    if (menuKeys.includes(name) && document.querySelector('.menu:popover-open') !== null) return;
     const own = commands.find(
       ({ keys, scope }) => keys.includes(name) && (scope === 'page' || target === diagram || target === document.body),
     );

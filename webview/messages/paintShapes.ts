@@ -1,6 +1,6 @@
 // Paints the shapes of a diagram on a canvas.
 
-import { fontSize, type Ink, type Shape } from '../../src/layout/diagram/shapes.ts';
+import { dashes, fontSize, type Ink, type Shape } from '../../src/layout/diagram/shapes.ts';
 import { grayHue } from '../../src/layout/hue.ts';
 import { hatchOf } from '../draw/hatch.ts';
 import type { Theme } from '../theme/theme.ts';
@@ -11,7 +11,9 @@ export function paintShapes(ctx: CanvasRenderingContext2D, shapes: readonly Shap
   ctx.lineJoin = 'round';
   for (const shape of shapes) {
     ctx.fillStyle = ctx.strokeStyle = colorOf(shape.ink);
-    ctx.setLineDash((shape.kind === 'line' && shape.isDashed) || (shape.kind === 'box' && shape.style === 'dashed') ? [5, 3] : []);
+    ctx.setLineDash(
+      dashes[(shape.kind === 'line' && shape.dash) || (shape.kind === 'box' && shape.style === 'dashed' ? 'dashed' : 'solid')],
+    );
     ctx.lineWidth = shape.kind === 'line' ? shape.width : shape.kind === 'circle' ? 1.4 : 1;
     ctx.beginPath();
     if (shape.kind === 'line' || shape.kind === 'polygon') {

@@ -30,8 +30,8 @@ export function addViewTools(
     notebook,
     toggleMessages: () => views.toggle(),
     views,
-    showKeysOfMessages() {
-      views.shown?.showKeys();
+    runInMessages(command) {
+      views.shown?.run(command);
       return views.shown !== null;
     },
     measure: () => void measuring.setPoint().catch(onError),

@@ -6,8 +6,8 @@ import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { findEndedByParents } from './endedByParents.ts';
 import type { GraphDraft } from './graphDraft.ts';
-import { findKilledChildren } from './killedChildren.ts';
 import { pointCode } from './nodeGraph.ts';
 
 /** A thread that is stopped so shortly before the last one with a state, or else the run, ends with it. */
@@ -25,7 +25,7 @@ export interface LastActs {
 
 /**
  * A node is down if its thread has failed or was killed while others went on, or if they have called it in vain.
- * A child that its parent has killed is down only if it is called afterwards, or restarted. After the last annotation, an orderly end
+ * A child that its parent has killed or terminated is down only if it is called afterwards, or restarted. After the last annotation, an orderly end
  * changes no state. In a gap, its state is unknown.
  * `crashes`: the points at which the faults of a simulation have ended threads.
  * Returns the last point of each thread, which follows the ends of all its nodes.
@@ -37,7 +37,7 @@ export function addEnds(
   crashes?: ReadonlyMap<ThreadIndex, number>,
 ): Int32Array {
   const restarted = new Set(trace.threads.map(({ node }) => node?.predecessor));
-  const killed = findKilledChildren(trace);
+  const endedByParents = findEndedByParents(trace);
   const ends = new Int32Array(trace.threads.length).fill(-1);
   const { durationNs } = trace.header;
   const annotated = trace.threads.filter(({ node }) => node?.annotations.some(({ step }) => step === 'state'));
@@ -62,15 +62,14 @@ export function addEnds(
       // The end of a killed process is only known to the last look at it.
       const wasStopped = endNs >= (runOf(trace, index).stoppedNs ?? Number.POSITIVE_INFINITY) - shutdownNs;
       const hasFailed = isCrash || (exitCode !== 0 && !wasStopped && (endNs < lastNs || endNs < shutdownEndNs - shutdownNs));
-      // A child can outlive a signal, and fail later with a code of its own. Codes above 128 stand for signals.
-      const isMeant = killed.has(index) && (exitCode === null || exitCode > 128);
-      const isMissed =
-        !wasStopped && missedNs.has(node) && (missedNs.get(node)! > endNs || (!isMeant && (exitCode ?? 0) !== 0)) && thread.threadId === 0;
-      // A worker that is terminated after its work has the exit code of one that failed.
+      const isMeant = endedByParents.has(index) && !isCrash;
+      const isCalled = missedNs.has(node) && (missedNs.get(node)! > endNs || (!isMeant && (exitCode ?? 0) !== 0));
+      const isMissed = !wasStopped && isCalled && (thread.threadId === 0 || (isMeant && endNs < lastNs));
+      // Older traces do not say whether a worker was terminated, which gives it the exit code of one that failed.
       const isDown = restarted.has(index) || isCrash || isMissed || (hasFailed && !isMeant && (endNs < lastNs || thread.threadId === 0));
-      const kind = isDown ? pointCode.down : hasFailed || endNs < annotationNs ? pointCode.end : pointCode.link;
+      const kind = isDown ? pointCode.down : hasFailed || endNs < annotationNs ? pointCode.end : pointCode.exit;
       // One of the nodes is the thread itself.
-      const text = describeEnd(thread, nodeCounts[index] > 2);
+      const text = describeEnd(thread, isMeant, nodeCounts[index] > 2);
       ends[index] = draft.addPoint(node, kind, eventAt(thread, eventCount), endNs, draft.texts.push(text) - 1, ends[index]);
     }
   }
@@ -78,19 +77,27 @@ export function addEnds(
 }
 
 /** The exit code of a thread that nodes share says nothing about any one of them. */
-function describeEnd({ exitCode, threadId }: Trace['threads'][number], isShared: boolean): TranslatableText {
-  const reason = exitCode === null ? translatableText('killed') : translatableText('exit code {0}', String(exitCode));
+function describeEnd({ exitCode, threadId }: Trace['threads'][number], isMeant: boolean, isShared: boolean): TranslatableText {
+  const meant = threadId === 0 ? translatableText('killed by its parent') : translatableText('terminated');
+  const reason = isMeant ? meant : exitCode === null ? translatableText('killed') : translatableText('exit code {0}', String(exitCode));
   if (!isShared) return reason;
   return threadId === 0 ? translatableText('process ended · {0}', reason) : translatableText('thread ended · {0}', reason);
 }
 
-/** After an uncaught error, a worker calls `process.exit`. A process that calls it may only obey a signal. */
+/**
+ * After an uncaught error, a worker runs nothing more and calls `process.exit`, unless its parent terminates it first.
+ * A process that calls it may only obey a signal.
+ */
 function hasEndedItself({ threads, events }: Trace, thread: ThreadIndex): boolean {
   const { eventCount, threadId } = threads[thread];
-  const marks: readonly number[] = threadId === 0 ? [markCode.uncaughtException, markCode.unhandledRejection] : [markCode['process.exit']];
+  const errors: readonly number[] = [markCode.uncaughtException, markCode.unhandledRejection];
+  let hasGoneOn = false;
   for (let seq = eventCount; seq > Math.max(0, eventCount - maxEventsAfterError); seq--) {
     const event = eventAt(threads[thread], seq);
-    if (events.kind[event] === eventCode.mark && marks.includes(events.detail[event])) return true;
+    hasGoneOn ||= threadId !== 0 && events.kind[event] === eventCode.wake;
+    if (events.kind[event] !== eventCode.mark) continue;
+    if (errors.includes(events.detail[event]) ? !hasGoneOn : threadId !== 0 && events.detail[event] === markCode['process.exit'])
+      return true;
   }
   return false;
 }

@@ -98,7 +98,7 @@ export class GraphDraft {
     return this.#timeNs.push(timeNs) - 1;
   }
 
-  /** An edge that orders, and is not drawn. */
+  /** An edge that orders, and whose ends are not drawn. */
   addLink(
     from: number,
     fromEvent: EventIndex,
@@ -142,7 +142,7 @@ export class GraphDraft {
     let latestNs = 0;
     for (const point of order) {
       const own = node.at(point);
-      timeNs[point] = lastNs[own] = Math.max(lastNs[own], this.#ownNs.get(point) ?? (kind.at(point) === pointCode.link ? 0 : latestNs));
+      timeNs[point] = lastNs[own] = Math.max(lastNs[own], this.#ownNs.get(point) ?? (kind.at(point) > pointCode.end ? 0 : latestNs));
       latestNs = Math.max(latestNs, timeNs[point]);
     }
     order.sort((a, b) => timeNs[a] - timeNs[b]);

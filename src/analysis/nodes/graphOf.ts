@@ -56,7 +56,7 @@ function buildGraph(trace: Trace, hasOutput: boolean): NodeGraph {
   const ends = addEnds(trace, draft, { annotationNs, missedNs, lastNs: Math.max(messageNs, deliveryNs, annotationNs) }, faults?.crashes);
   for (const join of joins) {
     const cause = ends[threadOfEvent(trace, trace.events.cause[join])];
-    draft.addPoint(nodeOf[threadOfEvent(trace, join)], pointCode.link, join, trace.events.timeNs.at(join), -1, cause);
+    draft.addPoint(nodeOf[threadOfEvent(trace, join)], pointCode.join, join, trace.events.timeNs.at(join), -1, cause);
   }
   const opening = openingOf(trace);
   const innerNodes = instances.flatMap((own) => [...own.values()]);
@@ -143,7 +143,7 @@ function addMarks(
 }
 
 /**
- * The edges between threads that are not drawn, so that the order of the points is that of the vector clocks. Returns the joins, whose
+ * The edges between threads that are no messages, so that the order of the points is that of the vector clocks. Returns the joins, whose
  * causes are ends. The messages of a thread that declares others are among them.
  */
 function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares: readonly boolean[]): readonly EventIndex[] {
@@ -153,7 +153,10 @@ function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares:
   for (const [edge, event] of into.entries()) {
     const [source, target] = [fromThread[edge], threadOfEvent(trace, event)];
     if (kind[event] === eventCode.join) joins.push(event);
-    else if (kind[event] !== eventCode.receive || declares[source] || declares[target])
+    else if (kind[event] === eventCode.start) {
+      const spawn = draft.addPoint(nodeOf[source], pointCode.spawn, from[edge], timeNs.at(from[edge]), nodeOf[target]);
+      draft.addPoint(nodeOf[target], pointCode.start, event, timeNs.at(event), -1, spawn);
+    } else if (kind[event] !== eventCode.receive || declares[source] || declares[target])
       draft.addLink(nodeOf[source], from[edge], timeNs.at(from[edge]), nodeOf[target], event, timeNs.at(event));
   }
   return joins;

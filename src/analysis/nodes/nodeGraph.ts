@@ -5,10 +5,33 @@ import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Delivery, NodeState } from '../../model/trace/nodes.ts';
 
-/** `end`: a node has ended in an orderly way. `link`: an end of an edge that is no message, such as the start of a thread. */
-export const pointCode = { send: 0, receive: 1, state: 2, mark: 3, down: 4, up: 5, partition: 6, end: 7, link: 8 } as const;
+/** The points after `end` only give an order. */
+export const pointCode = {
+  send: 0,
+  receive: 1,
+  state: 2,
+  mark: 3,
+  down: 4,
+  up: 5,
+  partition: 6,
+  /** A node has ended in an orderly way, while others went on. */
+  end: 7,
+  /** A node has ended with the run, and keeps its last state. */
+  exit: 8,
+  /** A thread learns of the end of one that it has created. */
+  join: 9,
+  spawn: 10,
+  start: 11,
+  /** An end of any other edge that is no message, such as the creation of an instance. */
+  link: 12,
+} as const;
 export type PointKind = keyof typeof pointCode;
 export const pointKinds = Object.keys(pointCode) as readonly PointKind[];
+
+/** Whether a point of this kind is at an end of the arrow for the start of a thread, or for its ordinary end. */
+export function isOfLife(code: number): boolean {
+  return code >= pointCode.end && code <= pointCode.start;
+}
 
 /** `lost`: it certainly did not arrive. `unknown`: one of its ends has no record. */
 export const fateCode = { delivered: 0, lost: 1, unknown: 2 } as const;
@@ -31,7 +54,7 @@ export interface Points {
   readonly event: Int32Array;
   /** The send of a receive, or the other end of a link; otherwise −1. */
   readonly cause: Int32Array;
-  /** The index of its first message, its state (−1 if it has become unknown), its text or its partition. */
+  /** The index of its first message, its state (−1 if it has become unknown), its text, its partition, or the node that it spawns. */
   readonly detail: Int32Array;
 }
 

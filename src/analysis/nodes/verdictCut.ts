@@ -15,5 +15,5 @@ export function pointsOfVerdict(graph: NodeGraph, verdict: Verdict): readonly nu
     return [...last.values()].sort((a, b) => isOwn(b) - isOwn(a) || b - a);
   };
   const changes = verdict.failure === 'invariant' ? lastOfEachNode((point) => changesState(graph, point)) : [];
-  return changes.length > 0 ? changes : lastOfEachNode((point) => kind[point] !== pointCode.link).slice(0, 1);
+  return changes.length > 0 ? changes : lastOfEachNode((point) => kind[point] <= pointCode.end).slice(0, 1);
 }

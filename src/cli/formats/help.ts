@@ -20,6 +20,7 @@ ${exportFormats.map(({ name, description }) => `  --format ${name.length > 8 ? `
   --to 2m           Export only the part before this time
   --invariants FILE With svg and mermaid: mark where these are violated
   --with-output     With svg and mermaid: show what each node has printed
+  --with-clocks     With svg: write the vector clock below each event
   --variables       Include the values that "run --variables" has recorded: all
                     in html and ndjson, the inputs of calls in otlp and chrome
 

@@ -6,7 +6,7 @@ import { exportCpuProfile } from '../../analysis/time/cpuProfile.ts';
 import { hasCpuSamples } from '../../analysis/time/cpuSamples.ts';
 import { limitNewObjects, loadTrace } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import { exportDiagram } from '../../interchange/exportDiagram.ts';
+import { exportDiagram, TooManyNodes } from '../../interchange/exportDiagram.ts';
 import type { ExportFormatName } from '../../interchange/exportFormats.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { exportNdjson } from '../../interchange/ndjson.ts';
@@ -43,6 +43,7 @@ export const exportSubcommand: Subcommand = {
     otlp: 'value',
     invariants: 'value',
     'with-output': 'flag',
+    'with-clocks': 'flag',
     variables: 'flag',
     ...timeRangeOptions,
   },
@@ -97,8 +98,9 @@ function diagramText(
   const broken = checkInvariants(checked).find(({ result }) => result === 'broken');
   if (broken !== undefined) throw new UsageError(`--invariants: ${translateText(broken.message)}`);
   try {
-    return [exportDiagram(checked, format, range, flags.has('with-output'))];
+    return [exportDiagram(checked, format, range, { showsOutput: flags.has('with-output'), showsClocks: flags.has('with-clocks') })];
   } catch (error) {
+    if (error instanceof TooManyNodes) throw new UsageError(`${path}: ${error.message}`);
     throw error instanceof RangeError ? new UsageError(`${path}: ${error.message} The options --from and --to choose a part.`) : error;
   }
 }
@@ -112,6 +114,7 @@ async function exportTrace(parsed: ParsedOptions, installation: Installation): P
   const ofDiagram = ['invariants', 'with-output'].find((name) => parsed.values.has(name) || parsed.flags.has(name));
   if (ofDiagram !== undefined && format !== 'svg' && format !== 'mermaid')
     throw new UsageError(`--${ofDiagram} needs --format svg or mermaid`);
+  if (parsed.flags.has('with-clocks') && format !== 'svg') throw new UsageError('--with-clocks needs --format svg');
   if (parsed.flags.has('variables') && !formatsWithValues.includes(format))
     throw new UsageError(`--variables needs a format that can hold values: ${formatsWithValues.join(', ')}`);
   if (url !== undefined && (format !== 'otlp' || out !== undefined)) throw new UsageError('--otlp needs --format otlp, and replaces -o');

@@ -16,6 +16,7 @@ import { type Placed, placeInLogicalTime, placeInRealTime } from './placePoints.
 
 export interface Arrangement extends Omit<Placed, 'folds'>, Pick<Chosen, 'shown' | 'nodes' | 'rowOf'> {
   readonly graph: NodeGraph;
+  readonly options: DiagramOptions;
   readonly diagram: Diagram;
   readonly labels: readonly BandLabel[];
   /** By row, from left to right. */
@@ -98,6 +99,7 @@ export function arrange(graph: NodeGraph, options: DiagramOptions, violated: rea
     ...chosen,
     ...placed,
     graph,
+    options,
     diagram,
     labels,
     bands,
@@ -123,12 +125,13 @@ function contentOf({ shown }: Chosen, { x, fromX, toX }: Placed): Extent {
   return content;
 }
 
-/** The text of a mark, or why a node is down. */
+/** The text of a mark, or why a node has ended. */
 export function textOfPoint({ texts, points }: NodeGraph, point: number): string {
   const text = texts[points.detail[point]] ?? '';
   return typeof text === 'string' ? text : translateText(text);
 }
 
+/** The line of a node begins at its start and stops at its ordinary end, if these are drawn. */
 function bandsOf(
   graph: NodeGraph,
   { shown, rowOf, nodes }: Chosen,
@@ -139,9 +142,14 @@ function bandsOf(
   const { count, node, kind, detail, timeNs } = graph.points;
   const plain = { text: '', hue: grayHue, isDown: false };
   const bands = nodes.map((_, row): TimedBand[] => [{ ...plain, row, fromX, toX, fromNs: 0, toNs }]);
+  /** By row: its last point that is shown. */
+  const last = nodes.map(() => -1);
   for (let point = 0; point < count; point++) {
-    const [code, own] = [kind[point], bands[rowOf[node[point]]]];
+    const [code, row] = [kind[point], rowOf[node[point]]];
+    const own = bands[row];
     if (own === undefined || shown[point] === shownCode.hidden) continue;
+    if (code === pointCode.start && last[row] < 0) own[0] = { ...own[0], fromX: x[point] };
+    last[row] = point;
     const before = own.at(-1)!;
     if (code !== pointCode.state && code !== pointCode.down && !(code === pointCode.up && before.isDown)) continue;
     const look =
@@ -153,6 +161,9 @@ function bandsOf(
     own[own.length - 1] = { ...before, toX: x[point], toNs: timeNs[point] };
     own.push({ ...plain, ...look, row: before.row, fromX: x[point], toX, fromNs: timeNs[point], toNs });
   }
+  for (const [row, point] of last.entries())
+    if (kind[point] === pointCode.end || kind[point] === pointCode.exit)
+      bands[row].push({ ...bands[row].pop()!, toX: x[point], toNs: timeNs[point] });
   return bands;
 }
 

@@ -1,6 +1,6 @@
 // Chooses the points that a diagram draws, and the routine stretches that it folds.
 
-import { fateCode, type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
+import { fateCode, isOfLife, type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
 import type { BandLabel } from './bandLabels.ts';
 import type { DiagramName, DiagramOptions } from './diagram.ts';
 
@@ -45,6 +45,7 @@ export function choosePoints(
   const { count, node, kind, timeNs } = graph.points;
   for (let point = 0; point < count; point++)
     if (rows.rowOf[node[point]] < 0 && kind[point] !== pointCode.partition) shown[point] = shownCode.hidden;
+  showLives(graph, rows.rowOf, shown);
   const routine = findRoutine(shown, Math.min(rows.nodes.length, 10));
   const isOpen = ({ first, last }: Stretch): boolean => options.unfolded.some((atNs) => atNs >= timeNs[first] && atNs <= timeNs[last]);
   const stretches = options.folds && options.axis === 'logical' ? routine.filter((stretch) => !isOpen(stretch)) : [];
@@ -83,6 +84,18 @@ function markPoints({ points, messages, nodes }: NodeGraph, names: readonly Diag
       shown[point] = kind === pointCode.mark && areMarksUsual ? shownCode.drawn : shownCode.notable;
   }
   return shown;
+}
+
+/** A start or an end is drawn with its arrow if both nodes have rows. So is an end while others go on, which needs no arrow. */
+function showLives({ points: { count, node, kind, cause }, hasOwnTime }: NodeGraph, rowOf: Int32Array, shown: Uint8Array): void {
+  const hasRow = (point: number): boolean => point >= 0 && rowOf[node[point]] >= 0;
+  for (let point = count - 1; point >= 0; point--) {
+    if (!isOfLife(kind[point]) || !hasRow(point)) continue;
+    const hasArrow = (kind[point] === pointCode.start || kind[point] === pointCode.join) && hasRow(cause[point]);
+    if (hasArrow || (kind[point] === pointCode.end && !hasOwnTime)) shown[point] ||= shownCode.drawn;
+    // The nodes of a thread end together, each as the cause of the next.
+    if (shown[point] > 0 && hasRow(cause[point])) shown[cause[point]] ||= shownCode.drawn;
+  }
 }
 
 /** Of the nodes that have something to show, those that went down, and then the busiest. The ends of the others are hidden. */

@@ -16,9 +16,21 @@ export interface DiagramOptions {
   readonly unfolded: readonly Nanoseconds[];
   /** Whether the lines that nodes print are marks. */
   readonly showsOutput: boolean;
+  /** Whether each event has its vector clock below it. */
+  readonly showsClocks: boolean;
 }
 
-export const defaultDiagramOptions: DiagramOptions = { axis: 'logical', toggled: [], folds: true, unfolded: [], showsOutput: false };
+export const defaultDiagramOptions: DiagramOptions = {
+  axis: 'logical',
+  toggled: [],
+  folds: true,
+  unfolded: [],
+  showsOutput: false,
+  showsClocks: false,
+};
+
+/** The clocks of more nodes are too high to write them at every event. */
+export const maxClockRows = 16;
 
 export interface Extent {
   readonly fromX: number;
@@ -120,6 +132,21 @@ export interface Dot {
   /** Of a send: its values, such as `(2, yes)`. */
   readonly values: string;
   readonly text: string;
+  /** By row. Only with {@link DiagramOptions.showsClocks}, and up to {@link maxClockRows} rows. */
+  readonly clock?: readonly number[];
+}
+
+/**
+ * An arrow that is no message. `start`, `end`: of a thread. `indirect`: an order between two events that comes from something that is not
+ * shown, and that no other arrows give.
+ */
+export interface Link extends Extent {
+  readonly kind: 'start' | 'end' | 'indirect';
+  readonly fromRow: number;
+  readonly toRow: number;
+  /** Points. */
+  readonly cause: number;
+  readonly effect: number;
 }
 
 /** A row is −1 if the node is unknown. */
@@ -167,15 +194,16 @@ export interface Partition extends Extent {
 
 /** Everything to draw in a range. */
 export interface DiagramSlice extends Extent {
-  /** From left to right. Without sends and receives if there is a `density`. */
+  /** From left to right. Without the ends of arrows if there is a `density`. */
   readonly dots: readonly Dot[];
   readonly arrows: readonly Arrow[];
+  readonly links: readonly Link[];
   readonly bands: readonly Band[];
   readonly folds: readonly Fold[];
   /** The times in which nothing happened. */
   readonly breaks: readonly { readonly x: number; readonly ns: Nanoseconds }[];
   readonly partitions: readonly Partition[];
-  /** If there are too many messages to draw them: for each row, the sends and receives in equal parts of the range. */
+  /** If there are too many messages to draw them: for each row, the ends of arrows in equal parts of the range. */
   readonly density: readonly (readonly number[])[] | null;
 }
 

@@ -1,28 +1,50 @@
-// The shapes of the messages and the points of a diagram.
+// The shapes of the arrows and the points of a diagram.
 
-import type { Arrow, Diagram, Dot, Order } from './diagram.ts';
-import { type Frame, type Ink, middleOf, pixelOf, type Shape } from './shapes.ts';
+import type { PointKind } from '../../analysis/nodes/nodeGraph.ts';
+import type { Arrow, Diagram, Dot, Link, Order } from './diagram.ts';
+import { type Frame, type Ink, middleOf, pixelOf, type Shape, type Sign, type SignedShape, signed } from './shapes.ts';
 
 const head = { length: 8, width: 3.2, gap: 4 };
 /** Of an arrow whose other end has no record, in real time. */
 const minStub = 14;
 
-export function arrowShapes(arrow: Arrow, { names }: Diagram, frame: Frame, order: Order | null): readonly Shape[] {
+export function arrowShapes(arrow: Arrow, { names }: Diagram, frame: Frame, order: Order | null): readonly SignedShape[] {
   const { hue, isReply } = names[arrow.name];
   const ink: Ink = { hue, strength: 'fill' };
   const isSelected = order !== null && (arrow.send === order.point || arrow.receive === order.point);
   const points = pathOfArrow(arrow, frame);
-  const [x1, y1, x2, y2] = points.slice(-4);
-  const line: Shape = { kind: 'line', points, ink, width: isSelected ? 2.6 : 1.2, isDashed: isReply };
-  if (arrow.isLost) return [line, ...cross(x2, y2, 4, 'alarm')];
-  if (arrow.isPending) return [line, { kind: 'circle', x: x2, y: y2, radius: 4.5, fill: 'background', ink }];
-  if (arrow.isInDoubt) return [line, { kind: 'text', x: x2 - 3, y: y2, text: '?', ink: 'foreground', isBold: true }];
+  const [x, y] = points.slice(-2);
+  const sign = isReply ? 'reply' : 'message';
+  const line: SignedShape = { sign, kind: 'line', points, ink, width: isSelected ? 2.6 : 1.2, dash: isReply ? 'dashed' : 'solid' };
+  if (arrow.isLost) return [line, ...signed('lost', ...cross(x, y, 4))];
+  if (arrow.isPending) return [line, { sign: 'pending', kind: 'circle', x, y, radius: 4.5, fill: 'background', ink }];
+  if (arrow.isInDoubt) return [line, { sign: 'inDoubt', kind: 'text', x: x - 3, y, text: '?', ink: 'foreground', isBold: true }];
+  return [line, { sign, kind: 'polygon', points: headOf(points), ink }];
+}
+
+/** An indirect arrow has an open head. */
+export function linkShapes(
+  { kind, fromX, toX, fromRow, toRow, cause, effect }: Link,
+  frame: Frame,
+  order: Order | null,
+): readonly SignedShape[] {
+  const points = [pixelOf(frame, fromX), middleOf(frame, fromRow), pixelOf(frame, toX), middleOf(frame, toRow)];
+  const width = cause === order?.point || effect === order?.point ? 2.4 : 1.4;
+  const ink = kind === 'indirect' ? 'accent' : 'dim';
+  const line: Shape = { kind: 'line', points, ink, width, dash: 'dotted' };
+  return kind === 'indirect'
+    ? signed('indirect', line, { kind: 'line', points: headOf(points), ink, width: 1.2 })
+    : signed('life', line, { kind: 'polygon', points: headOf(points), ink });
+}
+
+/** One side, the tip, and the other side. */
+function headOf(path: readonly number[]): readonly number[] {
+  const [x1, y1, x2, y2] = path.slice(-4);
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
   const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
   const [tipX, tipY] = [x2 - dx * head.gap, y2 - dy * head.gap];
   const [baseX, baseY] = [tipX - dx * head.length, tipY - dy * head.length];
-  const sides = [baseX - dy * head.width, baseY + dx * head.width, baseX + dy * head.width, baseY - dx * head.width];
-  return [line, { kind: 'polygon', points: [tipX, tipY, ...sides], ink }];
+  return [baseX - dy * head.width, baseY + dx * head.width, tipX, tipY, baseX + dy * head.width, baseY - dx * head.width];
 }
 
 /** A message that is not known to have arrived ends before the line of its receiver, unless that was down. One to the same node is an arch. */
@@ -41,32 +63,51 @@ export function pathOfArrow(
   return [x1, y1, x2, endsEarly && toRow >= 0 ? y2 - Math.sign(y2 - y1) * Math.min(17, stub) : y2];
 }
 
+/** Without corners, it is a circle or a cross. */
+interface Look {
+  readonly sign: Sign;
+  readonly corners?: readonly number[];
+}
+
+const circle: Look = { sign: 'event' };
+const diamond: Look = { sign: 'mark', corners: [0, -6, 6, 0, 0, 6, -6, 0] };
+const bar: Look = { sign: 'lineEnd', corners: [-2, -6, 2, -6, 2, 6, -2, 6] };
+const looks: Readonly<Record<PointKind, Look>> = {
+  send: circle,
+  receive: circle,
+  state: { sign: 'state', corners: [-4, -4, 4, -4, 4, 4, -4, 4] },
+  mark: diamond,
+  down: { sign: 'down' },
+  up: { sign: 'up', corners: [-4, -5, 5, 0, -4, 5] },
+  partition: diamond,
+  end: bar,
+  exit: bar,
+  join: circle,
+  spawn: circle,
+  start: bar,
+  link: circle,
+};
+
 /** With a selection, points before it are filled, those after it are hollow, and concurrent ones have a second ring. */
-export function dotShapes({ point, row, x: position, kind }: Dot, frame: Frame, order: Order | null): readonly Shape[] {
+export function dotShapes({ point, row, x: position, kind }: Dot, frame: Frame, order: Order | null): readonly SignedShape[] {
   const [x, y] = [pixelOf(frame, position), middleOf(frame, row)];
   const isPast = order === null || point <= order.past[row];
   const isConcurrent = !isPast && point < order.future[row];
-  const rings: Shape[] =
-    isConcurrent || point === order?.point
-      ? [{ kind: 'circle', x, y, radius: isConcurrent ? 7 : 9, fill: isPast ? 'accent' : 'background', ink: 'accent' }]
-      : [];
-  if (kind === 'down') return [...rings, ...cross(x, y, 5, 'alarm')];
-  if (kind === 'send' || kind === 'receive')
-    return [
-      ...rings,
-      { kind: 'circle', x, y, radius: 3.5, fill: isPast ? 'foreground' : 'background', ink: isConcurrent ? 'accent' : 'foreground' },
-    ];
-  const corners = kind === 'state' ? [-4, -4, 4, -4, 4, 4, -4, 4] : kind === 'up' ? [-4, -5, 5, 0, -4, 5] : [0, -6, 6, 0, 0, 6, -6, 0];
+  const ring: Shape = { kind: 'circle', x, y, radius: isConcurrent ? 7 : 9, fill: isPast ? 'accent' : 'background', ink: 'accent' };
+  const rings = isConcurrent ? signed('concurrent', ring) : point === order?.point ? signed('selected', ring) : [];
+  const { sign, corners } = looks[kind];
+  if (kind === 'down') return [...rings, ...signed(sign, ...cross(x, y, 5))];
+  const [fill, ink] = [isPast ? 'foreground' : 'background', isConcurrent ? 'accent' : 'foreground'] as const;
+  const fillSign = isPast || isConcurrent ? sign : 'after';
+  if (corners === undefined) return [...rings, { sign: fillSign, kind: 'circle', x, y, radius: 3.5, fill, ink }];
   const points = corners.map((offset, at) => offset + (at % 2 === 0 ? x : y));
-  const outline: Shape = {
-    kind: 'line',
-    points: [...points, points[0], points[1]],
-    ink: isConcurrent ? 'accent' : 'foreground',
-    width: 1.2,
-  };
-  return [...rings, { kind: 'polygon', points, ink: isPast ? 'foreground' : 'background' }, outline];
+  return [
+    ...rings,
+    { sign: fillSign, kind: 'polygon', points, ink: fill },
+    { sign, kind: 'line', points: [...points, points[0], points[1]], ink, width: 1.2 },
+  ];
 }
 
-export function cross(x: number, y: number, size: number, ink: Ink): readonly Shape[] {
-  return [size, -size].map((rise) => ({ kind: 'line', points: [x - size, y - rise, x + size, y + rise], ink, width: 2 }));
+function cross(x: number, y: number, size: number): readonly Shape[] {
+  return [size, -size].map((rise) => ({ kind: 'line', points: [x - size, y - rise, x + size, y + rise], ink: 'alarm', width: 2 }));
 }

@@ -2,19 +2,21 @@
 
 import { grayHue } from '../hue.ts';
 import type { Diagram, DiagramSlice, Extent, Order, Violation } from './diagram.ts';
-import { arrowShapes, dotShapes } from './drawArrows.ts';
+import { arrowShapes, dotShapes, linkShapes } from './drawArrows.ts';
 import { labelShapes } from './drawLabels.ts';
 import { pauseShapes } from './faultMarks.ts';
-import { boxOf, cutInMiddle, type Frame, heightOf, margins, middleOf, pixelOf, type Shape } from './shapes.ts';
+import { bottomOf, boxOf, cutInMiddle, type Frame, heightOf, margins, middleOf, pixelOf, type SignedShape } from './shapes.ts';
 
 const bandHeight = 18;
 
-export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): readonly Shape[] {
+export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): readonly SignedShape[] {
   const isVisible = ({ fromX, toX }: Extent): boolean => toX >= frame.fromX && fromX <= frame.toX;
   const dots = slice.dots.filter(({ x }) => isVisible({ fromX: x, toX: x }));
   const visible = {
     ...slice,
     dots,
+    // They explain clocks and orders. Without these, they would only bring back what the user has hidden.
+    links: slice.links.filter((link) => isVisible(link) && (link.kind !== 'indirect' || frame.hasClocks || order !== null)),
     bands: slice.bands.filter(isVisible),
     folds: slice.folds.filter(isVisible),
     partitions: slice.partitions.filter(isVisible),
@@ -25,13 +27,14 @@ export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame,
     ...pauseShapes(diagram, frame),
     ...densityShapes(slice, frame),
     ...cutLines(diagram, frame, order),
+    ...visible.links.flatMap((link) => linkShapes(link, frame, order)),
     ...arrows,
     ...dots.flatMap((dot) => dotShapes(dot, frame, order)),
     ...diagram.violations.filter(({ x, row }) => row >= 0 && isVisible({ fromX: x, toX: x })).map((each) => violationFrame(each, frame)),
     ...labelShapes(diagram, visible, frame, order),
-    { kind: 'box', x: 0, y: 0, width: frame.left, height: heightOf(frame), ink: 'background', style: 'filled' },
+    { sign: 'line', kind: 'box', x: 0, y: 0, width: frame.left, height: heightOf(frame), ink: 'background', style: 'filled' },
     ...diagram.nodes.map(
-      (name, row): Shape => ({
+      (name, row): SignedShape => ({
         kind: 'text',
         x: 10,
         y: middleOf(frame, row),
@@ -43,53 +46,64 @@ export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame,
   ];
 }
 
-function backdrop({ bands, folds, breaks, partitions }: DiagramSlice, frame: Frame): readonly Shape[] {
-  const [top, height] = [margins.top - 4, frame.rows * frame.rowHeight + 4];
+function backdrop({ bands, folds, breaks, partitions }: DiagramSlice, frame: Frame): readonly SignedShape[] {
+  const [top, height] = [margins.top - 4, bottomOf(frame) - margins.top + 4];
   const vertical = (x: number): readonly number[] => [pixelOf(frame, x), top, pixelOf(frame, x), top + height];
   return [
-    ...partitions.flatMap((each): Shape[] => [
+    ...partitions.flatMap((each): SignedShape[] => [
       ...each.rows.map(
-        (row): Shape => ({
+        (row): SignedShape => ({
+          sign: 'partition',
           kind: 'box',
           ...boxOf(frame, each, margins.top + row * frame.rowHeight, frame.rowHeight),
           ink: 'alarm',
           style: 'tinted',
         }),
       ),
-      { kind: 'line', points: vertical(each.fromX), ink: each.rows.length > 0 ? 'alarm' : 'dim', width: 1.2, isDashed: true },
+      {
+        ...(each.rows.length > 0 ? { sign: 'partition', ink: 'alarm' } : { sign: 'healed', ink: 'dim' }),
+        kind: 'line',
+        points: vertical(each.fromX),
+        width: 1.2,
+        dash: 'dashed',
+      },
     ]),
-    ...bands.map((band): Shape => {
+    ...bands.map((band): SignedShape => {
       const box = boxOf(frame, band, middleOf(frame, band.row) - bandHeight / 2, bandHeight);
-      if (band.isDown) return { kind: 'box', ...box, ink: 'dim', style: 'hatched' };
+      if (band.isDown) return { sign: 'downBand', kind: 'box', ...box, ink: 'dim', style: 'hatched' };
+      const isPlain = band.hue === grayHue && band.text === '';
       return {
+        sign: isPlain ? 'line' : 'band',
         kind: 'box',
         ...box,
-        ink: { hue: band.hue, strength: band.hue === grayHue && band.text === '' ? 'idle' : 'waiting' },
+        ink: { hue: band.hue, strength: isPlain ? 'idle' : 'waiting' },
         style: 'filled',
       };
     }),
-    ...breaks.map(({ x }): Shape => ({ kind: 'line', points: vertical(x), ink: 'background', width: 5 })),
+    ...breaks.map(({ x }): SignedShape => ({ sign: 'silence', kind: 'line', points: vertical(x), ink: 'background', width: 5 })),
     ...folds.flatMap((fold) =>
-      (['tinted', 'dashed'] as const).map((style): Shape => ({ kind: 'box', ...boxOf(frame, fold, top, height), ink: 'dim', style })),
+      (['tinted', 'dashed'] as const).map(
+        (style): SignedShape => ({ sign: 'fold', kind: 'box', ...boxOf(frame, fold, top, height), ink: 'dim', style }),
+      ),
     ),
   ];
 }
 
-function densityShapes({ density, fromX, toX }: DiagramSlice, frame: Frame): readonly Shape[] {
+function densityShapes({ density, fromX, toX }: DiagramSlice, frame: Frame): readonly SignedShape[] {
   const most = Math.max(1, ...(density ?? []).map((counts) => Math.max(...counts)));
-  return (density ?? []).map((counts, row): Shape => {
+  return (density ?? []).map((counts, row): SignedShape => {
     const y = middleOf(frame, row);
     const upper = counts.flatMap((count, bin) => {
       const rise = count === 0 ? 0 : 1 + 4 * Math.sqrt(count / most);
       return [bin, bin + 1].map((edge) => [pixelOf(frame, fromX + ((toX - fromX) * edge) / counts.length), rise]);
     });
     const points = [...upper.flatMap(([x, rise]) => [x, y - rise]), ...upper.toReversed().flatMap(([x, rise]) => [x, y + rise])];
-    return { kind: 'polygon', points, ink: { hue: 0, strength: 'fill' } };
+    return { sign: 'density', kind: 'polygon', points, ink: { hue: 0, strength: 'fill' } };
   });
 }
 
 /** Each passes a row just after its last point in the cut. That of a violation is red. */
-function cutLines({ violations }: Diagram, frame: Frame, order: Order | null): readonly Shape[] {
+function cutLines({ violations }: Diagram, frame: Frame, order: Order | null): readonly SignedShape[] {
   const pathOf = (cutX: readonly number[]): readonly number[] =>
     cutX.flatMap((position, row) => {
       const x = Math.max(frame.left + 2, Math.min(frame.width + 50, pixelOf(frame, position) + 11));
@@ -97,14 +111,24 @@ function cutLines({ violations }: Diagram, frame: Frame, order: Order | null): r
     });
   const red = violations
     .filter(({ cutX }) => cutX.some((x) => x >= frame.fromX))
-    .map(({ cutX, isOnlyPossible }): Shape => ({ kind: 'line', points: pathOf(cutX), ink: 'alarm', width: 3, isDashed: isOnlyPossible }));
+    .map(
+      ({ cutX, isOnlyPossible }): SignedShape => ({
+        sign: isOnlyPossible ? 'possibleViolation' : 'violation',
+        kind: 'line',
+        points: pathOf(cutX),
+        ink: 'alarm',
+        width: 3,
+        dash: isOnlyPossible ? 'dashed' : 'solid',
+      }),
+    );
   if (order === null || violations.some(({ cutX }) => cutX.every((x, row) => x === order.cutX[row]))) return red;
-  return [{ kind: 'line', points: pathOf(order.cutX), ink: { hue: 0, strength: 'waiting' }, width: 5 }, ...red];
+  return [{ sign: 'cut', kind: 'line', points: pathOf(order.cutX), ink: { hue: 0, strength: 'waiting' }, width: 5 }, ...red];
 }
 
-function violationFrame({ x: position, row }: Violation, frame: Frame): Shape {
+function violationFrame({ x: position, row, isOnlyPossible }: Violation, frame: Frame): SignedShape {
   const [x, y] = [pixelOf(frame, position), middleOf(frame, row)];
   return {
+    sign: isOnlyPossible ? 'possibleViolation' : 'violation',
     kind: 'line',
     points: [x - 11, y - 11, x + 11, y - 11, x + 11, y + 11, x - 11, y + 11, x - 11, y - 11],
     ink: 'alarm',

@@ -6,9 +6,10 @@ import { grayHue } from '../hue.ts';
 import { timeAxis } from '../timeAxis.ts';
 import type { Diagram, DiagramSlice, Dot, Order } from './diagram.ts';
 import { pathOfArrow } from './drawArrows.ts';
+import { clockShapes } from './drawClocks.ts';
 import { addFaultLabels } from './faultMarks.ts';
 import { LabelRoom } from './labelRoom.ts';
-import { boxOf, cutToWidth, type Frame, margins, middleOf, pixelOf, type Shape, textWidth } from './shapes.ts';
+import { bottomOf, boxOf, cutToWidth, type Frame, margins, middleOf, pixelOf, type SignedShape, textWidth } from './shapes.ts';
 
 /** From the middle of a row to that of a label. */
 const labelOffset = 16;
@@ -20,8 +21,10 @@ const maxEarlyMarkLength = 24;
 /** Below more rows, a label may be scrolled out of view. */
 const maxRowsInView = 10;
 
-export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): readonly Shape[] {
+export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): readonly SignedShape[] {
   const room = new LabelRoom(frame);
+  const [top, bottom] = [margins.top / 2 - 2, bottomOf(frame) + 9];
+  const clocks = frame.hasClocks ? clockShapes(room, diagram, slice, frame, order, top) : [];
   const centered = (x: number, text: string): number => pixelOf(frame, x) - textWidth(text) / 2;
   const offsets = [labelOffset, ...(frame.rowHeight >= 70 ? [labelOffset + 12] : [])].flatMap((offset) => [-offset, offset]);
   const around = (x: number, row: number, text: string): [number, number][] =>
@@ -48,7 +51,6 @@ export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame,
   // At a violation, the state matters more than the clock.
   if (selected !== undefined && !diagram.violations.some(({ x, row }) => x === selected.x && row === selected.row))
     room.add(clock, 'accent', around(selected.x, selected.row, clock), true);
-  const [top, bottom] = [margins.top / 2 - 2, margins.top + frame.rows * frame.rowHeight + 9];
   if (slice.density !== null) room.add(t('Too many messages to draw. Zoom in to see them.'), 'foreground', [[frame.left, top]]);
   for (const { fromX, text, rows } of slice.partitions)
     room.add(
@@ -78,12 +80,13 @@ export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame,
   addNames(room, diagram, slice, frame, around);
   for (const mark of marks)
     if (mark.text.length > maxEarlyMarkLength) addMark(mark) || addMark({ ...mark, text: `${mark.text.slice(0, maxEarlyMarkLength)}…` });
+  for (const { kind, x, row, text } of slice.dots) if (kind === 'end' || kind === 'exit') room.add(text, 'dim', around(x, row, text));
+  addLinkLabels(room, slice, frame);
   addTimes(room, diagram, slice, frame, top);
-
-  return room.shapes;
+  return [...clocks, ...room.shapes];
 }
 
-/** On its band where the points leave room, and otherwise below it. Above, it would be read as that of another row. */
+/** On its band where the points leave room, and otherwise below it. Above, it would be read as that of another row, unless clocks lie between. */
 function addBandLabels(room: LabelRoom, endX: number, { bands, dots, arrows }: DiagramSlice, frame: Frame): void {
   // An arrow that was refused, or that ends in a fold, has no dot.
   const tips = arrows.flatMap((arrow) => (arrow.isInDoubt || (arrow.isLost && !arrow.isRefused) ? [] : { row: arrow.toRow, x: arrow.toX }));
@@ -106,9 +109,19 @@ function addBandLabels(room: LabelRoom, endX: number, { bands, dots, arrows }: D
     const text =
       [band.text, band.text.split(' · ')[0]].find((each) => isLast || textWidth(each) <= width + 8) ?? cutToWidth(band.text, width + 8);
     const places: [number, number][] = [[x + 2, y + labelOffset]];
+    if (frame.hasClocks) places.push([x + 2, y - labelOffset]);
     // Text is hard to read on hatching.
     if (free !== undefined) places.splice(band.isDown ? 1 : 0, 0, [free + 10, y]);
     [text, text.split(' · ')[0]].some((each) => room.add(each, band.isDown ? 'alarm' : 'foreground', places, band.hue !== grayHue));
+  }
+}
+
+/** Halfway to the next row. An end has its label at its point. */
+function addLinkLabels(room: LabelRoom, { links }: DiagramSlice, frame: Frame): void {
+  for (const { kind, fromX, toX, fromRow, toRow } of links.filter((link) => link.kind !== 'end')) {
+    const part = 1 / (2 * Math.max(1, Math.abs(toRow - fromRow)));
+    const place = [pixelOf(frame, fromX + (toX - fromX) * part) + 5, middleOf(frame, fromRow + (toRow - fromRow) * part)] as const;
+    room.add(kind === 'start' ? t('start') : t('indirect'), kind === 'start' ? 'dim' : 'accent', [place]);
   }
 }
 

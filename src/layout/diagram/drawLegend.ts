@@ -2,60 +2,45 @@
 
 import { t } from '../../text/translate.ts';
 import type { Diagram, DiagramSlice } from './diagram.ts';
-import { cross } from './drawArrows.ts';
-import { cutToWidth, type Frame, type Ink, type Shape, textWidth } from './shapes.ts';
+import { legendEntries } from './legendEntries.ts';
+import { arrow, drawSample, type Scene, sampleSize } from './legendScenes.ts';
+import { cutToWidth, type Shape, type SignedShape, textWidth } from './shapes.ts';
 
-interface Entry {
-  readonly text: string;
-  /** `x`: its left end. */
-  sample(x: number, y: number): readonly Shape[];
+/** Shapes that are moved by `x` and `y`. */
+export interface ShapeGroup {
+  readonly x: number;
+  readonly y: number;
+  readonly shapes: readonly Shape[];
 }
 
-const sizes = { margin: 10, sample: 22, gap: 18, line: 18 };
+const sizes = { margin: 10, gap: 14, line: sampleSize.height + 2 };
 
-/** Starts at y = 0. */
+/** `picture`: the shapes of the diagram. Starts at y = 0. */
 export function drawLegend(
   diagram: Diagram,
   slice: DiagramSlice,
-  frame: Frame,
-): { readonly shapes: readonly Shape[]; readonly height: number } {
-  const shapes: Shape[] = [];
+  picture: readonly SignedShape[],
+  width: number,
+): { readonly groups: readonly ShapeGroup[]; readonly height: number } {
+  const groups: ShapeGroup[] = [];
   let [x, y] = [sizes.margin, sizes.line / 2];
-  for (const entry of entriesOf(diagram, slice)) {
-    const text = cutToWidth(entry.text, frame.width - sizes.sample - 3 * sizes.margin);
-    const width = sizes.sample + 6 + textWidth(text);
-    if (x > sizes.margin && x + width > frame.width) [x, y] = [sizes.margin, y + sizes.line];
-    shapes.push(...entry.sample(x, y), { kind: 'text', x: x + sizes.sample + 6, y, text, ink: 'foreground' });
-    x += width + sizes.gap;
+  for (const [name, scene] of entriesOf(diagram, slice, picture)) {
+    const text = cutToWidth(name, width - sampleSize.width - 3 * sizes.margin);
+    const length = sampleSize.width + textWidth(text);
+    if (x > sizes.margin && x + length > width) [x, y] = [sizes.margin, y + sizes.line];
+    const { shapes, middleY } = drawSample(scene);
+    groups.push({ x, y: y - middleY, shapes: [...shapes, { kind: 'text', x: sampleSize.width, y: middleY, text, ink: 'foreground' }] });
+    x += length + sizes.gap;
   }
-  return { shapes, height: y + sizes.line };
+  return { groups, height: y + sizes.line };
 }
 
-function entriesOf({ names, violations }: Diagram, { arrows, bands, folds, dots, fromX, toX }: DiagramSlice): readonly Entry[] {
-  const line = (text: string, ink: Ink, width: number, isDashed: boolean): Entry => ({
-    text,
-    sample: (x, y) => [{ kind: 'line', points: [x, y, x + sizes.sample, y], ink, width, isDashed }],
-  });
-  const box = (text: string, style: 'hatched' | 'dashed'): Entry => ({
-    text,
-    sample: (x, y) => [{ kind: 'box', x, y: y - 6, width: sizes.sample, height: 12, ink: 'dim', style }],
-  });
-  const sign = (text: string, shown: string): Entry => ({
-    text,
-    sample: (x, y) => [{ kind: 'text', x: x + 10, y, text: shown, ink: 'foreground', isBold: true }],
-  });
+/** The names of the messages stand for the entries of messages and replies. */
+function entriesOf({ names }: Diagram, { arrows }: DiagramSlice, picture: readonly SignedShape[]): readonly (readonly [string, Scene])[] {
   const used = [...new Set(arrows.map(({ name }) => names[name]))].sort((a, b) => a.rank - b.rank || Number(a.isReply) - Number(b.isReply));
-  const signs: readonly (readonly [boolean, Entry])[] = [
-    [arrows.some(({ isLost }) => isLost), { text: t('not delivered'), sample: (x, y) => cross(x + 14, y, 4, 'alarm') }],
-    [arrows.some(({ isInDoubt }) => isInDoubt), sign(t('arrival not recorded'), '?')],
-    [dots.some(({ kind }) => kind === 'state'), sign(t('change of state'), '■')],
-    [dots.some(({ kind }) => kind === 'mark'), sign(t('mark'), '◆')],
-    [bands.some(({ isDown }) => isDown), box(t('down'), 'hatched')],
-    [folds.length > 0, box(t('routine messages'), 'dashed')],
-    [violations.some(({ x }) => x >= fromX && x <= toX), line(t('cut of the violation'), 'alarm', 3, false)],
-  ];
+  const signs = new Set<string | undefined>(picture.map(({ sign }) => sign).filter((sign) => sign !== 'message' && sign !== 'reply'));
   return [
-    ...used.map(({ text, hue, isReply }) => line(text || t('without a name'), { hue, strength: 'fill' }, 1.6, isReply)),
-    ...signs.flatMap(([isUsed, entry]) => (isUsed ? entry : [])),
+    ...used.map((name) => [name.text || t('without a name'), { ...arrow({}), diagram: { names: [name] } }] as const),
+    ...Object.entries(legendEntries).flatMap(([sign, { name, scene }]) => (signs.has(sign) ? [[t(name), scene] as const] : [])),
   ];
 }

@@ -7,7 +7,7 @@ import { type Chosen, shownCode } from './choosePoints.ts';
 import type { Diagram, FaultMark, SimulatedDiagram } from './diagram.ts';
 import type { LabelRoom } from './labelRoom.ts';
 import type { Placed } from './placePoints.ts';
-import { boxOf, type Frame, middleOf, pixelOf, type Shape, textWidth } from './shapes.ts';
+import { boxOf, type Frame, middleOf, pixelOf, type SignedShape, textWidth } from './shapes.ts';
 
 const pauseHeight = 26;
 
@@ -40,12 +40,12 @@ function visibleFaults({ simulation }: Diagram, frame: Frame): readonly FaultMar
 }
 
 /** A paused node keeps its state, so the band stays visible. */
-export function pauseShapes(diagram: Diagram, frame: Frame): readonly Shape[] {
+export function pauseShapes(diagram: Diagram, frame: Frame): readonly SignedShape[] {
   return visibleFaults(diagram, frame)
     .filter(({ kind }) => kind === 'pause')
     .flatMap((fault) => {
       const box = boxOf(frame, fault, middleOf(frame, fault.row) - pauseHeight / 2, pauseHeight);
-      return (['tinted', 'dashed'] as const).map((style): Shape => ({ kind: 'box', ...box, ink: 'alarm', style }));
+      return (['tinted', 'dashed'] as const).map((style): SignedShape => ({ sign: 'pause', kind: 'box', ...box, ink: 'alarm', style }));
     });
 }
 

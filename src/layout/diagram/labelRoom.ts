@@ -1,13 +1,13 @@
 // Places the labels of a diagram so that none covers another. The first to ask get their place.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { cutToWidth, type Frame, type Ink, type Shape, textWidth } from './shapes.ts';
+import { cutToWidth, type Frame, type Ink, type SignedShape, textWidth } from './shapes.ts';
 
 const gap = 6;
 const lineHeight = 12;
 
 export class LabelRoom {
-  readonly shapes: Shape[] = [];
+  readonly shapes: SignedShape[] = [];
   readonly #frame: Frame;
   /** By line of text: the start, end and middle of each label. */
   readonly #taken = new Map<number, number[][]>();
@@ -16,9 +16,9 @@ export class LabelRoom {
     this.#frame = frame;
   }
 
-  /** Keeps labels off a small sign at this point. */
-  reserve(x: number, y: number): void {
-    entryOf(this.#taken, Math.floor(y / lineHeight), () => []).push([x, x, y]);
+  /** Keeps labels off a small sign at this point. `x` is its middle. */
+  reserve(x: number, y: number, width = 0): void {
+    entryOf(this.#taken, Math.floor(y / lineHeight), () => []).push([x - width / 2, x + width / 2, y]);
   }
 
   /** Uses the first of the places that has room. Returns false if none has. `x` is the left end. */

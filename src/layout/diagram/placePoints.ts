@@ -39,7 +39,7 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
   const breaks: { x: number; ns: number }[] = [];
   const silenceNs = shortestSilence(graph, shown);
   const nearNs = 4 * usualFlight(graph, shown);
-  let [floor, end, lastNs, old, lastDown] = [0, 0, Number.NaN, 0, -1];
+  let [floor, end, lastNs, old, lastEnd] = [0, 0, Number.NaN, 0, -1];
   for (let point = 0; point < count; point++) {
     const [own, stretch] = [node[point], stretches[folds.length]];
     if (point === stretch?.first) {
@@ -55,13 +55,13 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
       x[point] = level[own] = Math.max(level[own], after, floor);
       continue;
     }
-    if (kind[point] === pointCode.down) {
+    if (kind[point] === pointCode.down || kind[point] === pointCode.end || kind[point] === pointCode.exit) {
       // The nodes of a thread end with it, at one moment.
-      if (event[point] === event[lastDown] && level[own] < x[lastDown]) {
-        x[point] = level[own] = x[lastDown];
+      if (event[point] === event[lastEnd] && level[own] < x[lastEnd]) {
+        x[point] = level[own] = x[lastEnd];
         continue;
       }
-      lastDown = point;
+      lastEnd = point;
     }
     for (; timeNs[old] < timeNs[point] - nearNs; old++) floor = Math.max(floor, x[old] - 1);
     if (timeNs[point] - lastNs >= silenceNs) {
@@ -79,9 +79,10 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
   return { x, folds, breaks, fromX: 0, toX: end + widths.arrow, stubX: widths.arrow * 0.75 };
 }
 
-function usualFlight({ points: { count, cause, timeNs } }: NodeGraph, shown: Uint8Array): number {
+function usualFlight({ points: { count, kind, cause, timeNs } }: NodeGraph, shown: Uint8Array): number {
   const flights: number[] = [];
-  for (let point = 0; point < count; point++) if (shown[point] > 0 && cause[point] >= 0) flights.push(timeNs[point] - timeNs[cause[point]]);
+  for (let point = 0; point < count; point++)
+    if (shown[point] > 0 && cause[point] >= 0 && kind[point] === pointCode.receive) flights.push(timeNs[point] - timeNs[cause[point]]);
   return Math.max(0, percentile(flights, 0.5));
 }
 

@@ -11,14 +11,32 @@ export type Ink =
   | 'accent'
   | { readonly hue: number; readonly strength: 'fill' | 'waiting' | 'idle' };
 
+/** The lengths of a stroke and of a gap. */
+export const dashes = { solid: [], dashed: [5, 3], dotted: [1.5, 3] } as const;
+type Dash = keyof typeof dashes;
+
 export type Shape =
   /** `points`: x and y of each. */
-  | { readonly kind: 'line'; readonly points: readonly number[]; readonly ink: Ink; readonly width: number; readonly isDashed?: boolean }
+  | { readonly kind: 'line'; readonly points: readonly number[]; readonly ink: Ink; readonly width: number; readonly dash?: Dash }
   | { readonly kind: 'polygon'; readonly points: readonly number[]; readonly ink: Ink }
   | { readonly kind: 'circle'; readonly x: number; readonly y: number; readonly radius: number; readonly fill: Ink; readonly ink: Ink }
   | ({ readonly kind: 'box'; readonly ink: Ink; readonly style: 'filled' | 'tinted' | 'hatched' | 'dashed' } & Box)
   /** `x` is its left end, and `y` its middle. */
   | { readonly kind: 'text'; readonly x: number; readonly y: number; readonly text: string; readonly ink: Ink; readonly isBold?: boolean };
+
+/** What a shape means. The legend has an entry for each. */
+export type Sign =
+  | ('line' | 'band' | 'downBand' | 'pause' | 'partition' | 'healed' | 'silence' | 'fold' | 'density')
+  | ('message' | 'reply' | 'lost' | 'pending' | 'inDoubt' | 'life' | 'indirect')
+  | ('event' | 'state' | 'mark' | 'lineEnd' | 'down' | 'up' | 'clock')
+  | ('selected' | 'concurrent' | 'after' | 'cut' | 'violation' | 'possibleViolation');
+
+/** Only a label explains itself. A diagram draws no other shape without a sign. */
+export type SignedShape = (Shape & { readonly sign: Sign }) | (Shape & { readonly kind: 'text'; readonly sign?: undefined });
+
+export function signed(sign: Sign, ...shapes: readonly Shape[]): readonly SignedShape[] {
+  return shapes.map((shape) => ({ ...shape, sign }));
+}
 
 export interface Box {
   readonly x: number;
@@ -33,6 +51,8 @@ export interface Frame extends Extent {
   readonly width: number;
   readonly rowHeight: number;
   readonly rows: number;
+  /** Whether there is room for a clock below each event. */
+  readonly hasClocks?: boolean;
 }
 
 export const fontSize = 11;
@@ -50,8 +70,21 @@ export function middleOf({ rowHeight }: Frame, row: number): number {
   return margins.top + (row + 0.5) * rowHeight;
 }
 
-export function heightOf({ rows, rowHeight }: Frame): number {
-  return margins.top + rows * rowHeight + margins.bottom;
+/** A clock is a column with a number for each row. `top`: from the middle of its own row. */
+export const clockSizes = { top: 12, entry: 11 } as const;
+
+/** The least height of a row that has its clocks, and the labels of the next row below them. */
+export function clockRowHeight(rows: number): number {
+  return clockSizes.top + rows * clockSizes.entry + 38;
+}
+
+/** The clocks of the last row reach beyond its half. */
+export function bottomOf({ rows, rowHeight, hasClocks }: Frame): number {
+  return margins.top + rows * rowHeight + (hasClocks ? Math.max(0, clockSizes.top + rows * clockSizes.entry + 2 - rowHeight / 2) : 0);
+}
+
+export function heightOf(frame: Frame): number {
+  return bottomOf(frame) + margins.bottom;
 }
 
 /** An estimate, because an export has no fonts to measure. */

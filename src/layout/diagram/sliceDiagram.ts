@@ -1,16 +1,17 @@
 // Collects what a diagram has in a range. Every message there is drawn or counted.
 
-import { fateCode, type NodeGraph, pointCode, pointKinds } from '../../analysis/nodes/nodeGraph.ts';
+import { fateCode, isOfLife, type NodeGraph, pointCode, pointKinds } from '../../analysis/nodes/nodeGraph.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { type Arrangement, textOfPoint } from './arrange.ts';
 import { shownCode } from './choosePoints.ts';
-import type { Arrow, Band, DiagramSlice, Dot, Extent } from './diagram.ts';
+import { type Arrow, type Band, type DiagramSlice, type Dot, type Extent, type Link, maxClockRows } from './diagram.ts';
+import { clocksOf, edgesOf } from './drawnClocks.ts';
 
 const bins = 600;
 const maxBandsPerRow = 600;
 const maxMarks = 400;
 
-/** `maxDots`: more sends and receives are only counted. O(points + messages). */
+/** `maxDots`: more ends of arrows are only counted. O(points + messages), and with clocks O(points × rows). */
 export function sliceDiagram(arrangement: Arrangement, range: Extent, maxDots: number): DiagramSlice {
   const { fromX, toX } = range;
   const { graph, x, shown, rowOf, nodes } = arrangement;
@@ -20,7 +21,7 @@ export function sliceDiagram(arrangement: Arrangement, range: Extent, maxDots: n
   let total = 0;
   for (let point = 0; point < count; point++) {
     if (shown[point] < shownCode.drawn || x[point] < fromX || x[point] > toX || kind[point] === pointCode.partition) continue;
-    if (kind[point] > pointCode.receive) others.push(point);
+    if (kind[point] > pointCode.receive && !isOfLife(kind[point])) others.push(point);
     else {
       if (++total <= maxDots) ends.push(point);
       density[rowOf[node[point]]][Math.min(bins - 1, Math.floor(((x[point] - fromX) / (toX - fromX)) * bins))]++;
@@ -32,11 +33,14 @@ export function sliceDiagram(arrangement: Arrangement, range: Extent, maxDots: n
     ? others.filter((point) => others.length <= maxMarks || kind[point] === pointCode.down).slice(0, maxMarks)
     : ends.concat(others);
   const overlaps = (each: Extent): boolean => each.toX >= fromX && each.fromX <= toX;
+  const clocks = arrangement.options.showsClocks && !isDense && nodes.length <= maxClockRows ? clocksOf(arrangement, points) : null;
+  const dots = points.sort((a, b) => x[a] - x[b] || a - b).map((point) => dotOf(arrangement, point));
   return {
     fromX,
     toX,
-    dots: points.sort((a, b) => x[a] - x[b] || a - b).map((point) => dotOf(arrangement, point)),
+    dots: clocks === null ? dots : dots.map((dot) => ({ ...dot, clock: clocks.get(dot.point)! })),
     arrows: isDense ? [] : arrows,
+    links: isDense ? [] : linksOf(arrangement, range),
     bands: arrangement.bands.flatMap((own) => bandsIn(own, range)),
     folds: arrangement.folds.filter(overlaps).slice(0, maxDots),
     breaks: arrangement.breaks.filter((each) => each.x >= fromX && each.x <= toX),
@@ -48,7 +52,8 @@ export function sliceDiagram(arrangement: Arrangement, range: Extent, maxDots: n
 function dotOf({ graph, x, rowOf, labels }: Arrangement, point: number): Dot {
   const { node, kind, detail, timeNs } = graph.points;
   const code = kind[point];
-  const text = code === pointCode.state ? (labels[detail[point]]?.text ?? '') : code > pointCode.state ? textOfPoint(graph, point) : '';
+  const hasText = code > pointCode.state && code <= pointCode.exit;
+  const text = code === pointCode.state ? (labels[detail[point]]?.text ?? '') : hasText ? textOfPoint(graph, point) : '';
   const name = code === pointCode.send ? graph.messages.name[detail[point]] : -1;
   return {
     point,
@@ -64,6 +69,14 @@ function dotOf({ graph, x, rowOf, labels }: Arrangement, point: number): Dot {
 
 function valuesOf({ messages, texts }: Pick<NodeGraph, 'messages' | 'texts'>, message: number): string {
   return String(texts[messages.values[message]] ?? '');
+}
+
+function linksOf(arrangement: Arrangement, { fromX, toX }: Extent): readonly Link[] {
+  const { graph, x, shown, rowOf } = arrangement;
+  const rowAt = (point: number): number => rowOf[graph.points.node[point]];
+  return edgesOf(arrangement)
+    .filter(({ cause, effect }) => x[effect] >= fromX && x[cause] <= toX && Math.max(shown[cause], shown[effect]) >= shownCode.drawn)
+    .map((edge) => ({ ...edge, fromX: x[edge.cause], toX: x[edge.effect], fromRow: rowAt(edge.cause), toRow: rowAt(edge.effect) }));
 }
 
 /** Null if there are too many. */

@@ -5,6 +5,7 @@ import { pastOf, type Status, statusesAt } from '../../analysis/nodes/cuts.ts';
 import { fateCode, type NodeGraph, pointCode, pointKinds } from '../../analysis/nodes/nodeGraph.ts';
 import { type Arrangement, describePartition, textOfPoint } from '../../layout/diagram/arrange.ts';
 import { shownCode } from '../../layout/diagram/choosePoints.ts';
+import { edgesOf } from '../../layout/diagram/drawnClocks.ts';
 import { orderOf } from '../../layout/diagram/orderOf.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -32,10 +33,12 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
       ? statusesAt(graph, cut.with(node[point], lastEffect(graph, point)))[node[point]]
       : statuses[node[point]];
   const event = events[point];
-  const isOfThread = kind[point] === pointCode.down || kind[point] === pointCode.up;
+  const isOfThread = ['down', 'up', 'start', 'end', 'exit'].includes(pointKinds[kind[point]]);
   const near = isOfThread ? null : nearestUserCode(trace, trace.events.task[event], trace.events.timeNs.at(event)).location;
+  const { folded, ...order } = orderOf(arrangement, point, cut);
   return {
-    ...orderOf(arrangement, point, cut),
+    ...order,
+    clockNotes: describeClock(arrangement, order.past, folded),
     event,
     row: rowOf[node[point]],
     x: x[point],
@@ -52,7 +55,7 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
     ],
     source: sourceLocation(trace, trace.events.source[event]) ?? near,
     isWiderCut: points.length > 1,
-    states: tableOf(arrangement.nodes.map((each) => statuses[each])),
+    states: tableOf(arrangement.nodes.map((each) => (kind[cut[each]] === pointCode.end ? 'ended' : statuses[each]))),
     ...(graph.simulation && {
       simulated: {
         messages: variableMessages(trace, graph, graph.simulation, messagesOf(graph, point)),
@@ -61,6 +64,18 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
       },
     }),
   };
+}
+
+/** `past`: see `Order`. */
+function describeClock(arrangement: Arrangement, past: readonly number[], folded: number): readonly string[] {
+  const isPast = (point: number): boolean => point <= past[arrangement.rowOf[arrangement.graph.points.node[point]]];
+  const isIndirect = edgesOf(arrangement).some(({ kind, effect }) => kind === 'indirect' && isPast(effect));
+  return [
+    ...(folded > 0 ? [t('Folded events that this clock counts: {0}.', formatCount(folded))] : []),
+    ...(isIndirect
+      ? [t('It also follows the arrows marked "indirect", which stand for hidden messages or other steps that are not shown.')]
+      : []),
+  ];
 }
 
 function describeFaults({ simulation }: NodeGraph, point: number): readonly string[] {
@@ -115,6 +130,15 @@ function titleOf({ graph, labels, diagram: { names } }: Arrangement, point: numb
       return t('{0} went down', who) + (textOfPoint(graph, point) && `: ${textOfPoint(graph, point)}`);
     case 'up':
       return t('{0} came back', who);
+    case 'spawn':
+      return t('{0} created {1}', who, nodes[detail].name);
+    case 'start':
+      return t('{0} started', who);
+    case 'end':
+    case 'exit':
+      return `${t('{0} ended', who)}: ${textOfPoint(graph, point)}`;
+    case 'join':
+      return t('{0} learned that {1} had ended', who, listNodes(graph, [points.node[points.cause[point]]]));
     case 'partition':
       return describePartition(graph, point);
     default:
@@ -178,12 +202,12 @@ function valueText(value: unknown): string {
   return String(value ?? '') || '–';
 }
 
-function tableOf(statuses: readonly Status[]): DiagramFocus['states'] {
-  const fields = [...new Set(statuses.flatMap((status) => (status === null || status === 'down' ? [] : Object.keys(status))))].slice(
-    0,
-    maxFields,
-  );
-  const rowOf = (status: Status): readonly string[] | string => {
+function tableOf(statuses: readonly (Status | 'ended')[]): DiagramFocus['states'] {
+  const fields = [
+    ...new Set(statuses.flatMap((status) => (status === null || typeof status === 'string' ? [] : Object.keys(status)))),
+  ].slice(0, maxFields);
+  const rowOf = (status: Status | 'ended'): readonly string[] | string => {
+    if (status === 'ended') return t('ended');
     if (status === null || status === 'down') return status === null ? '' : t('down');
     return fields.map((field) => (Object.hasOwn(status, field) ? valueText(status[field]) : ''));
   };

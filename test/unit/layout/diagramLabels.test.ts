@@ -9,7 +9,7 @@ import { type Frame, middleOf, textWidth } from '../../../src/layout/diagram/sha
 
 const frame = { left: 0, width: 600, fromX: 0, toX: 600, rows: 2, rowHeight: 60 } as Frame;
 const diagram = { axis: 'logical', toX: 600, violations: [], names: [{ hue: 0 }] } as unknown as Diagram;
-const empty = { density: null, dots: [], bands: [], partitions: [], breaks: [], folds: [] };
+const empty = { density: null, dots: [], links: [], bands: [], partitions: [], breaks: [], folds: [] };
 const lost = { fromX: 100, toX: 120, fromRow: 0, toRow: 1, name: 0, send: 0, receive: -1, isLost: true };
 
 it.each([

@@ -35,7 +35,7 @@ export interface ViewTools {
   lookCloser(): void;
   toggleMessages(): void;
   /** Returns false if the timeline is shown. */
-  showKeysOfMessages(): boolean;
+  runInMessages(command: 'help' | 'legend'): boolean;
 }
 
 export interface CommandDependencies extends TimelineContext {
@@ -95,13 +95,13 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     table: dependencies.toggleTable,
     ownLanes: () => showOwnLanes(dependencies),
     messages: () => tools().toggleMessages(),
-    legend: dependencies.openLegend,
+    legend: () => tools().runInMessages('legend') || dependencies.openLegend(),
     theme: () => chooseNextTheme(dependencies),
     measure: () => tools().measure(),
     note: () => tools().addNote(),
     share: () => tools().share(),
     compare: () => tools().compare(),
-    help: () => tools().showKeysOfMessages() || dependencies.openHelp(),
+    help: () => tools().runInMessages('help') || dependencies.openHelp(),
     search: dependencies.openSearch,
   };
   return (id) => actions[id]();

@@ -1,13 +1,28 @@
-// Finds the child processes that their parents have ended on purpose.
+// Finds the child processes and workers that their parents have ended on purpose.
 
 import { eventCode } from '../../model/codes.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { byThread, observationsOf } from '../observations.ts';
+import { inOrderOfCreation } from '../threadNames.ts';
 
-/** Their main threads. The parent has called `kill` before it saw their exit. O(observations + events of the parents). */
-export function findKilledChildren(trace: Trace): ReadonlySet<ThreadIndex> {
+/** Includes the workers that have ended with such a thread. O(observations + events of the parents). */
+export function findEndedByParents(trace: Trace): ReadonlySet<ThreadIndex> {
+  const { threads, tasks } = trace;
+  // A child can outlive a signal, and fail later with a code of its own. Codes above 128 stand for signals.
+  const ended = new Set([...findKilledChildren(trace)].filter((child) => (threads[child].exitCode ?? 129) > 128));
+  const terminated = new Set(observationsOf(trace, 'workerTerminated').map(({ task, threadId }) => `${tasks.thread[task]} ${threadId}`));
+  for (const worker of inOrderOfCreation(trace)) {
+    const { creator, threadId, exitCode } = threads[worker];
+    const isTerminated = exitCode === 1 && terminated.has(`${creator} ${threadId}`);
+    if (threadId !== 0 && (isTerminated || (exitCode === null && ended.has(creator)))) ended.add(worker);
+  }
+  return ended;
+}
+
+/** Their main threads. The parent has called `kill` before it saw their exit. */
+function findKilledChildren(trace: Trace): ReadonlySet<ThreadIndex> {
   const { threads, events } = trace;
   const killed = new Set<ThreadIndex>();
   if (threads.length < 2) return killed;

@@ -1,0 +1,133 @@
+// What each sign of a diagram means.
+
+import { translatable } from '../../text/translate.ts';
+import { arrow, band, dot, event, link, middle, pause, right, type Scene, violation } from './legendScenes.ts';
+import type { Sign } from './shapes.ts';
+
+type Section = 'nodes' | 'events' | 'arrows' | 'order';
+
+export const legendHeadings: Readonly<Record<Section, string>> = {
+  nodes: translatable('Nodes'),
+  events: translatable('Events'),
+  arrows: translatable('Arrows'),
+  order: translatable('Selection and invariants'),
+};
+
+interface LegendEntry {
+  readonly section: Section;
+  readonly name: string;
+  /** An export has only the name. */
+  readonly detail?: string;
+  readonly scene: Scene;
+}
+
+export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
+  line: {
+    section: 'nodes',
+    name: translatable('node'),
+    detail: translatable('A process, thread or instance. Time runs to the right.'),
+    scene: { bands: [band] },
+  },
+  band: {
+    section: 'nodes',
+    name: translatable('state of a node'),
+    detail: translatable('The usual value is gray. Colors only tell values apart.'),
+    scene: { bands: [{ ...band, hue: 1 }] },
+  },
+  downBand: { section: 'nodes', name: translatable('down'), scene: { bands: [{ ...band, isDown: true }] } },
+  pause: {
+    section: 'nodes',
+    name: translatable('paused by the simulation'),
+    scene: { bands: [band], diagram: { simulation: { faults: [pause], nodes: [] } } },
+  },
+  partition: {
+    section: 'nodes',
+    name: translatable('cut off from the other nodes'),
+    scene: { partitions: [{ ...right, rows: [0], text: '' }] },
+  },
+  healed: { section: 'nodes', name: translatable('network healed'), scene: { partitions: [{ ...right, rows: [], text: '' }] } },
+  silence: {
+    section: 'nodes',
+    name: translatable('time in which nothing happened'),
+    scene: { bands: [{ ...band, text: ' ' }], breaks: [{ x: middle, ns: 0 }] },
+  },
+  fold: {
+    section: 'nodes',
+    name: translatable('routine messages'),
+    detail: translatable('Click to unfold them. Clocks count their events.'),
+    scene: { folds: [{ ...right, atNs: 0, ns: 0, count: 0, lost: 0, text: '' }] },
+  },
+  density: { section: 'nodes', name: translatable('too many messages to draw'), scene: { density: [[0, 1, 9, 4, 0, 9, 1]] } },
+  event: {
+    section: 'events',
+    name: translatable('event'),
+    detail: translatable('A node sends, receives, creates a thread or learns of its end.'),
+    scene: dot('send'),
+  },
+  lineEnd: {
+    section: 'events',
+    name: translatable('start or ordinary end'),
+    detail: translatable('This includes an end that the parent has asked for.'),
+    scene: dot('end'),
+  },
+  state: { section: 'events', name: translatable('change of state'), scene: dot('state') },
+  mark: { section: 'events', name: translatable('mark'), detail: translatable('With Output, also each printed line.'), scene: dot('mark') },
+  down: {
+    section: 'events',
+    name: translatable('crash'),
+    detail: translatable('The node has failed, or has ended while it was needed.'),
+    scene: dot('down'),
+  },
+  up: { section: 'events', name: translatable('restarted'), scene: dot('up') },
+  clock: {
+    section: 'events',
+    name: translatable('vector clock, in the order of the rows'),
+    detail: translatable(
+      'For each node, take the maximum of the previous event and of those whose arrows end here. Then add 1 to the bold entry.',
+    ),
+    scene: { dots: [{ ...event, clock: [2, 1] }], frame: { hasClocks: true, rows: 2, rowHeight: 0 }, belowLine: 24 },
+  },
+  message: { section: 'arrows', name: translatable('message'), detail: translatable('Each name has a color.'), scene: arrow({}) },
+  reply: {
+    section: 'arrows',
+    name: translatable('reply'),
+    detail: translatable('It has the color of its request.'),
+    scene: arrow({ name: 1 }),
+  },
+  lost: { section: 'arrows', name: translatable('not delivered'), scene: arrow({ isLost: true }) },
+  inDoubt: { section: 'arrows', name: translatable('arrival not recorded'), scene: arrow({ isInDoubt: true }) },
+  pending: { section: 'arrows', name: translatable('waits to be delivered'), scene: arrow({ isPending: true }) },
+  life: {
+    section: 'arrows',
+    name: translatable('start or end of a thread'),
+    detail: translatable('It orders events as a message does.'),
+    scene: link('start'),
+  },
+  indirect: {
+    section: 'arrows',
+    name: translatable('order through something that is not shown'),
+    detail: translatable('For example, a hidden message. It appears while a clock is shown.'),
+    scene: { ...link('indirect'), order: {} },
+  },
+  selected: {
+    section: 'order',
+    name: translatable('selected event'),
+    detail: translatable('The events that happened before it are filled.'),
+    scene: { dots: [event], order: { point: 1, past: [1] } },
+  },
+  after: { section: 'order', name: translatable('happened after it'), scene: { dots: [event], order: { future: [1] } } },
+  concurrent: { section: 'order', name: translatable('concurrent with it'), scene: { dots: [event], order: { future: [2] } } },
+  cut: {
+    section: 'order',
+    name: translatable('consistent cut'),
+    detail: translatable('The border of the past of the selected event. Whatever has arrived before it was also sent before it.'),
+    scene: { order: { cutX: [middle - 11] } },
+  },
+  violation: {
+    section: 'order',
+    name: translatable('cut of the violation'),
+    detail: translatable('An invariant is false here. The frame marks the change that did it.'),
+    scene: violation(false),
+  },
+  possibleViolation: { section: 'order', name: translatable('violation in another order of the events'), scene: violation(true) },
+};

@@ -1,0 +1,64 @@
+// The ends of workers and children in the Messages view: ordinary if the parent has asked for them, and otherwise faults.
+
+import { expect, it } from 'vitest';
+import { arrangeTrace } from '../../../src/layout/diagram/arrange.ts';
+import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
+import { describePoint } from '../../../src/viewmodel/diagram/describePoint.ts';
+import { pictureOf } from '../../support/pencilClocks.ts';
+import { traceOfRun } from '../../support/storedRuns.ts';
+
+/** A second worker sends a message after the first child has ended. `answer`: the child's code. `end`: the parent's. */
+async function endOf(create: string, answer: string, end: string) {
+  const files = {
+    'app.mjs': `import { fork } from 'node:child_process';
+      import { once } from 'node:events';
+      import { Worker } from 'node:worker_threads';
+      const child = ${create}('./child.cjs').on('error', () => {});
+      await new Promise((resolve) => child.on('exit', resolve).on('message', () => { ${end} }));
+      await once(new Worker('./last.cjs'), 'message');`,
+    'child.cjs': `const { parentPort } = require('node:worker_threads');
+      parentPort ? parentPort.postMessage({ type: 'done' }) : process.send({ type: 'done' });
+      ${answer}`,
+    'last.cjs': "require('node:worker_threads').parentPort.postMessage({ type: 'bye' });",
+  };
+  const trace = await traceOfRun({ files, args: ['--level=full', 'app.mjs'] });
+  const arrangement = arrangeTrace(trace, defaultDiagramOptions);
+  const { dots, bands } = pictureOf(arrangement).slice;
+  const describeRow = (row: number) => dots.filter((dot) => dot.row === row).map(({ point }) => describePoint(trace, arrangement, [point]));
+  const { nodes, faults } = arrangement.diagram;
+  const own = nodes.indexOf('child.cjs');
+  return { parent: describeRow(0), child: describeRow(own), faults, line: bands.filter(({ row }) => row === own) };
+}
+
+const idle = 'setInterval(() => {}, 1000);';
+const survivor = `${idle} process.on('uncaughtException', () => setImmediate(() => parentPort.postMessage(1))); throw new Error('caught');`;
+
+it('a terminated worker has an ordinary end, and its start and end count in the clocks', async () => {
+  const { parent, child, faults, line } = await endOf('new Worker', idle, 'child.terminate()');
+  expect([...parent.slice(0, 3), ...child].map(({ title, clock }) => `${clock} ${title}`)).toEqual([
+    '1,0,0 app.mjs created child.cjs',
+    '2,2,0 app.mjs received done from child.cjs',
+    '3,3,0 app.mjs learned that child.cjs had ended',
+    '1,1,0 child.cjs started',
+    '1,2,0 child.cjs sent done to app.mjs',
+    '1,3,0 child.cjs ended: terminated',
+  ]);
+  expect([faults, parent[2].states.rows[1]]).toEqual([[], 'ended']);
+  expect(line).toMatchObject([{ fromX: child[0].x, toX: child[2].x, isDown: false }]);
+});
+
+it.each([
+  ['ended: killed by its parent', 'fork', idle, "child.kill('SIGKILL')"],
+  ['went down: killed', 'fork', "process.on('message', () => process.kill(process.pid, 'SIGKILL'));", "child.send({ type: 'job' })"],
+  ['went down: exit code 1', 'new Worker', 'process.exitCode = 1;', ''],
+  ['ended: terminated', 'new Worker', survivor, "child.on('message', () => child.terminate())"],
+  [
+    'went down: exit code 1',
+    'new Worker',
+    "process.exit = () => { for (;;); }; throw new Error('broken');",
+    "child.on('error', () => child.terminate())",
+  ],
+])('"%s" is the end of %s with %s', async (title, create, answer, end) => {
+  const { child, faults } = await endOf(create, answer, end);
+  expect([child.at(-1)!.title, faults.length]).toEqual([`child.cjs ${title}`, title.startsWith('went down') ? 1 : 0]);
+});
