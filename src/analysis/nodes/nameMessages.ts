@@ -38,6 +38,8 @@ export function createNames(trace: Trace, draft: GraphDraft): (row: MessageIndex
   return (row) => {
     const [name, transport, status] = [messages.name[row], messages.transport[row], messages.status[row]];
     if (isOfLoader(trace, row)) return draft.asideOf('loader');
+    if (transport === transportCode.atomics && isUserSource(trace, trace.events.source[messages.send[row]] ?? 0))
+      return draft.nameOf('Atomics.notify', false);
     if (internalTransports.has(transport) || (!hasOwnName(trace, row) && isBackground(row))) return draft.asideOf('background');
     if (bodies.has(row) || isOfWrapper(trace, row)) return draft.asideOf('background');
     if (!hasOwnName(trace, row) && commands.has(row)) {

@@ -1,4 +1,4 @@
-// The ends of workers and children in the Messages view: ordinary if the parent has asked for them, and otherwise faults.
+// The starts, wake-ups and ends of threads in the Messages view. An end is ordinary if the parent has asked for it.
 
 import { expect, it } from 'vitest';
 import { arrangeTrace } from '../../../src/layout/diagram/arrange.ts';
@@ -61,4 +61,24 @@ it.each([
 ])('"%s" is the end of %s with %s', async (title, create, answer, end) => {
   const { child, faults } = await endOf(create, answer, end);
   expect([child.at(-1)!.title, faults.length]).toEqual([`child.cjs ${title}`, title.startsWith('went down') ? 1 : 0]);
+});
+
+it("a wake-up by the user's Atomics.notify is a message, so it needs no indirect arrow", async () => {
+  const app = `import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
+    if (isMainThread) {
+      const shared = new Int32Array(new SharedArrayBuffer(4));
+      new Worker(import.meta.filename, { workerData: shared }).once('message', () => {
+        const timer = setInterval(() => Atomics.notify(shared, 0) && clearInterval(timer), 200);
+      });
+    } else {
+      parentPort.postMessage({ type: 'ready' });
+      Atomics.wait(workerData, 0, 0);
+    }`;
+  const arrangement = arrangeTrace(
+    await traceOfRun({ files: { 'app.mjs': app }, args: ['--level=full', 'app.mjs'] }),
+    defaultDiagramOptions,
+  );
+  const { arrows, links } = pictureOf(arrangement).slice;
+  expect(arrows.map(({ name }) => arrangement.diagram.names[name].text).sort()).toEqual(['Atomics.notify', 'ready']);
+  expect(links.map(({ kind }) => kind)).toEqual(['start', 'end']);
 });
