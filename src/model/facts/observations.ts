@@ -383,6 +383,8 @@ const rows = {
   valueLeftOut: {},
   /** This thread has called `terminate` on a worker that had not ended. */
   workerTerminated: { threadId: 'number' },
+  /** The worker starts with an ES module. Node.js runs its own first ticks before that, so they don't end the top-level code. */
+  moduleEntry: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

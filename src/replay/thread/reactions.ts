@@ -53,6 +53,7 @@ export class Reactions {
     const thread = this.#thread;
     if (!thread.promises.has(promise)) return;
     this.#settling.forget();
+    thread.awaitsEntry = false;
     if (this.#isLoading(promise)) {
       thread.nowNs = time;
       this.#settling.reaction = promise;

@@ -46,6 +46,8 @@ export class ThreadTasks {
   #occupiedBeforeNs = 0;
   /** The task of the top-level code; −1 before the thread's header. */
   root = -1;
+  /** From the observation `moduleEntry` until the first reaction, with which the loader goes on. */
+  awaitsEntry = false;
 
   constructor(rows: RunRows) {
     this.texts = rows.texts;

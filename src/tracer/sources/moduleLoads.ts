@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isMainThread } from 'node:worker_threads';
 import { attempt } from '../../model/attempt.ts';
 import { packageNameOf } from '../../model/packageName.ts';
 import { guarded } from '../base/guard.ts';
@@ -73,6 +74,8 @@ class Loads {
   #linked: { readonly owner: Owner; readonly startNs: number; endNs: number } | undefined;
   /** The top-level code of this package is the program itself, as that of a compiler is. */
   #mainPackage: string | undefined;
+  /** Only in a worker, until it has loaded its first file. */
+  #awaitsEntry = !isMainThread;
 
   constructor(recorder: Recorder, bundles: string) {
     this.#recorder = recorder;
@@ -81,6 +84,7 @@ class Loads {
 
   enter(module: object): void {
     const path = dataProperty(module, 'id');
+    if (path === '.') this.#awaitsEntry = false;
     if (path === '.') this.#mainPackage ??= packageNameOf(`${dataProperty(module, 'path')}/`);
     if (typeof path !== 'string' || getOwnPropertyDescriptor(module, 'loaded')?.value !== false || !isCached(module)) return;
     const owner = ownerOf(path);
@@ -104,6 +108,8 @@ class Loads {
    */
   link(url: string): void {
     if (!url.startsWith('file:') || this.#current() !== undefined) return;
+    if (this.#awaitsEntry) this.#recorder.observe('moduleEntry', 0, {});
+    this.#awaitsEntry = false;
     const owner = ownerOf(attempt(() => fileURLToPath(url)) ?? url);
     const nowNs = this.#recorder.now();
     const linked = this.#linked;
