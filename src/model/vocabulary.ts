@@ -111,7 +111,6 @@ export const counterKinds = [
   'eventLoopDelay', // longest time in nanoseconds that a callback in the sample's interval was ready before its thread ran it
   'poolBusy', // pending requests in the libuv thread pool, up to its number of threads
   'poolQueued', // pending requests beyond the number of threads
-  'stopped', // 1 for an interval at both ends of which a process was stopped. Readers turn it into spans
 ] as const;
 /** What a counter measures. Samples of `running`, `runnable` and `eventLoop` are means over their interval. */
 export type CounterKind = (typeof counterKinds)[number];

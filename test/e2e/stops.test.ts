@@ -1,11 +1,13 @@
-// A process that is stopped in a callback, or while it waits for a timer.
+// A process that is stopped in a callback.
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { expect, it } from 'vitest';
 import { timeByState } from '../../src/analysis/account/threadStates.ts';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { spanCode } from '../../src/model/codes.ts';
+import { factsIn } from './support/factsIn.ts';
 import { waitUntil } from './support/flightServer.ts';
 import { recordSource } from './support/record.ts';
 
@@ -17,8 +19,10 @@ setTimeout(() => {
   setTimeout(() => clearInterval(heartbeat), 150);
 }, 20);`;
 
+const untilStopped = (pid: number) => waitUntil(() => readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') T '));
+
 async function continueLater(pid: number): Promise<void> {
-  await waitUntil(() => readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') T '));
+  await untilStopped(pid);
   setTimeout(() => process.kill(pid, 'SIGCONT'), stopMs);
 }
 
@@ -31,3 +35,18 @@ it.runIf(process.platform === 'linux').each(['full', 'watch'])(
     expect(timeByState(trace, 0, 0, Infinity).stopped).toBeGreaterThan(0);
   },
 );
+
+it.runIf(process.platform === 'linux')('the launcher sees a stop that the tracer does not, because the program handles SIGCONT', async () => {
+  const program = `process.once('SIGCONT', () => clearInterval(timer)); const timer = setInterval(() => {}, 1000);
+console.log(process.pid); process.kill(process.pid, 'SIGSTOP');`;
+  const { promise, resolve } = Promise.withResolvers<string>();
+  const ending = recordSource('app.cjs', program, [], { onOutput: resolve });
+  const pid = Number(await promise);
+  await untilStopped(pid);
+  const files = readdirSync(`/proc/${pid}/fd`).map((file) => readlinkSync(`/proc/${pid}/fd/${file}`));
+  const folder = dirname(files.find((file) => file.endsWith('.segment'))!);
+  // A live trace ends with the last record of the program, so this asks the records of the launcher.
+  await waitUntil(() => factsIn(folder).has('processStopped'));
+  process.kill(pid, 'SIGCONT');
+  expect(loadTrace((await ending).trace).trace.spans.kind).toContain(spanCode.stopped);
+});

@@ -29,9 +29,6 @@ export class SampledProcess {
   /** Series ids of the process; null before the first sample. */
   #series: ProcessSeries | null = null;
   #passes = 0;
-  #wasStopped = false;
-  /** The id of the series `stopped`; 0 unless the process has been stopped since the last sample. */
-  #stop = 0;
 
   /**
    * @param proc - `/proc`
@@ -45,13 +42,17 @@ export class SampledProcess {
     this.#findThreads();
   }
 
+  /** At the last sample. */
+  get isStopped(): boolean {
+    return this.#threads.get(this.#pid)?.isStopped === true;
+  }
+
   /** Records that the process was idle since the last sample. Only valid if {@link isUnchanged} has said so. */
   sampleIdle(): void {
     for (const thread of this.#threads.values()) thread.sampleIdle();
     if (this.#series === null) return;
     this.#log.set(this.#series.running, 0);
     this.#log.set(this.#series.runnable, 0);
-    this.#noteStop(this.#wasStopped);
   }
 
   /** Whether all threads were idle in the last sample, and still are. Much cheaper than a sample. */
@@ -86,20 +87,7 @@ export class SampledProcess {
     this.#log.set(this.#series.running, toRecordedShare(running));
     this.#log.set(this.#series.runnable, toRecordedShare(runnable));
     if (this.#passes++ % memoryInterval === 0) this.#sampleMemory(this.#series.memory);
-    this.#noteStop(this.#threads.get(this.#pid)?.isStopped === true);
     return true;
-  }
-
-  /** A stop has a series from the first sample that finds it to the last one. */
-  #noteStop(isStopped: boolean): void {
-    if (isStopped && this.#wasStopped) {
-      this.#stop ||= this.#log.define('stopped', this.#pid, 0, '');
-      this.#log.set(this.#stop, 1);
-    } else if (this.#stop !== 0) {
-      this.#log.end(this.#stop);
-      this.#stop = 0;
-    }
-    this.#wasStopped = isStopped;
   }
 
   #define(): ProcessSeries {
@@ -143,7 +131,6 @@ export class SampledProcess {
     for (const thread of this.#threads.values()) thread.close();
     this.#threads.clear();
     this.#status.close();
-    this.#noteStop(false);
     for (const id of Object.values(this.#series ?? {})) this.#log.end(id);
   }
 }

@@ -1,5 +1,6 @@
 // Samples the CPU usage and memory of the processes of a run from the launcher, and writes them to a segment.
 
+import { observationTypes } from '../../model/facts/observations.ts';
 import { join } from 'node:path';
 import { samplerPid, segmentFileName } from '../../model/contract/launch.ts';
 import { maxIdleMs, type Pace } from '../launch/pace.ts';
@@ -51,6 +52,7 @@ class Sampler {
   readonly #processes = new Map<number, SampledProcess>();
   /** Processes that have ended or can't be read. */
   readonly #ignoredPids = new Set<number>();
+  #stoppedPids: readonly number[] = [];
   #timer: NodeJS.Timeout;
   readonly #pace: Pace | null;
   #lastNs: number;
@@ -121,8 +123,7 @@ class Sampler {
     // The mean of the machine includes the short time since then.
     this.#machine.sample();
     for (const process of this.#processes.values()) process.sampleIdle();
-    this.#log.commit(this.#idleUntilNs);
-    this.#lastNs = this.#idleUntilNs;
+    this.#commit(this.#idleUntilNs);
   }
 
   #sample(nowNs: number): void {
@@ -136,8 +137,18 @@ class Sampler {
       this.#unsampledThreads += process.refused.size;
     }
     this.#findProcesses();
-    this.#log.commit(nowNs);
-    this.#lastNs = nowNs;
+    this.#commit(nowNs);
+  }
+
+  /** A process was stopped since the last sample if both have found it so. */
+  #commit(atNs: number): void {
+    this.#log.commit(atNs);
+    const { code, fields } = observationTypes.processStopped;
+    const stopped = [...this.#processes].flatMap(([pid, { isStopped }]) => (isStopped ? [pid] : []));
+    for (const pid of stopped)
+      if (this.#stoppedPids.includes(pid)) this.#log.observe(code, fields.encode({ pid, ns: atNs - this.#lastNs, agoNs: 0 }));
+    this.#stoppedPids = stopped;
+    this.#lastNs = atNs;
   }
 
   /** Every traced process creates a segment in the folder when it starts. */

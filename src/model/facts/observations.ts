@@ -385,6 +385,8 @@ const rows = {
   workerTerminated: { threadId: 'number' },
   /** The worker starts with an ES module. Node.js runs its own first ticks before that, so they don't end the top-level code. */
   moduleEntry: {},
+  /** A process was stopped for `ns`, until `agoNs` before now. The launcher gives its `pid`; a thread means its own, and writes 0. */
+  processStopped: { pid: 'number', ns: 'number', agoNs: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

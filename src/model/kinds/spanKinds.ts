@@ -40,8 +40,8 @@ const rows = {
   callback: { label: 'long callback', shape: 'box', group: 'long callbacks' },
   /** Long work of the tracer itself, from the observation `tracerWork`. */
   tracer: { label: 'work of the tracer', shape: 'cover', isDerived: true },
-  /** The process was stopped, for example by Ctrl+Z or SIGSTOP. The thread records it, or the launcher samples it. */
-  stopped: { label: 'process stopped', shape: 'shade' },
+  /** The process was stopped, for example by Ctrl+Z or SIGSTOP. From the observation `processStopped`. */
+  stopped: { label: 'process stopped', shape: 'shade', isDerived: true },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

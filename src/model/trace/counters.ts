@@ -43,7 +43,7 @@ export const counterScale = {
   whole: 1,
 } as const;
 
-const rates: ReadonlySet<CounterKind> = new Set(['running', 'runnable', 'eventLoop', 'stopped']);
+const rates: ReadonlySet<CounterKind> = new Set(['running', 'runnable', 'eventLoop']);
 
 /** Whether a sample is the mean since the previous sample, instead of the value at its time. */
 export function isRate(kind: CounterKind): boolean {

@@ -15,7 +15,7 @@ import { countEvents } from '../rows/eventRows.ts';
 import { tooManyRows } from '../rows/rowBudget.ts';
 import { finalStall, withoutIdleStalls, withoutUnsampledStalls } from '../stalls/busyStalls.ts';
 import { endsInCallback, findSilentEnd, type SilentEnd, spanOfSilence, withSilentStall } from '../stalls/silentEnds.ts';
-import { withStops } from '../stalls/stops.ts';
+import { spansOfStops } from '../stalls/stops.ts';
 import { combineLevels } from '../thread/levels.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
@@ -207,7 +207,8 @@ function describeParts({
   return known.map(({ replay, header }, thread) => {
     const own = sampled.of(known[thread]);
     const lastNs = Math.min(ends[thread] || durationNs, durationNs);
-    const recorded = withStops(replay.spans, sampled.stopsOf(header.pid), { fromNs: header.startNs, toNs: lastNs });
+    const stops = spansOfStops([...replay.stops, ...sampled.stopsOf(header.pid)], { fromNs: header.startNs, toNs: lastNs });
+    const recorded = stops.length === 0 ? replay.spans : replay.spans.concat(stops);
     const spans = withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(recorded, own) : recorded, own);
     const stall = finalStall(known[thread], stalls.get(header.pid), lastNs);
     const open = [...replay.pauses.openUntil(lastNs), ...stall.spans, ...spanOfSilence(replay, silentEnds[thread])];

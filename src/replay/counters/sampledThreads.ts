@@ -1,5 +1,6 @@
 // Finds what the launcher sampled about the OS threads of JavaScript threads.
 
+import type { Stop } from '../stalls/stops.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -21,17 +22,16 @@ export class SampledThreads {
   /** By pid and OS thread, ordered by end. There are several if the ids were reused. */
   readonly #threads = new Map<string, SampledThread[]>();
   /** By pid. */
-  readonly #stops = new Map<number, TimeRange[]>();
+  readonly #stops: ReadonlyMap<number, readonly Stop[]>;
 
   /** O(samples). */
   constructor(samplers: readonly ThreadReplay[]) {
     this.isEmpty = samplers.length === 0;
+    this.#stops = Map.groupBy(samplers.flatMap(({ stops }) => stops), ({ pid }) => pid);
     const running = new Map<string, SampledSeries>();
     for (const { counters, state } of samplers) {
       for (const series of settleShares(counters.series)) {
         const endNs = Number.isNaN(series.endNs) ? state.nowNs : series.endNs;
-        if (series.kind === 'stopped' && series.fromNs.length > 0)
-          entryOf(this.#stops, series.pid, () => []).push({ fromNs: series.fromNs[0], toNs: endNs });
         const key = `${series.pid} ${series.osThread}`;
         if (series.osThread === 0) continue;
         if (series.kind === 'running') running.set(key, series);
@@ -44,7 +44,7 @@ export class SampledThreads {
   }
 
   /** The times in which a process with this pid was seen to be stopped. */
-  stopsOf(pid: number): readonly TimeRange[] {
+  stopsOf(pid: number): readonly Stop[] {
     return this.#stops.get(pid) ?? [];
   }
 

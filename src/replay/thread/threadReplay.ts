@@ -1,5 +1,6 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
+import { readStop, type Stop } from '../stalls/stops.ts';
 import { eventCode, markCode, outcomeCode, ownerCodes, spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import { interruptedExitCode, type RunManifest, unsettledExitCode } from '../../model/contract/launch.ts';
 import { sampledName, throttledName } from '../../model/contract/levels.ts';
@@ -77,6 +78,7 @@ export interface ChildExit {
 const nameCode = observationTypes.messageName.code;
 const aheadCode = observationTypes.messageAhead.code;
 const hintsCode = observationTypes.sourceHints.code;
+const stopCode = observationTypes.processStopped.code;
 const leftOutCode = observationTypes.valueLeftOut.code;
 const valueCode = observationTypes.value.code;
 const annotationCode = observationTypes.annotation.code;
@@ -121,6 +123,7 @@ export class ThreadReplay implements Records {
   readonly spawns: Spawn[] = [];
   readonly childExits: ChildExit[] = [];
   readonly spans: ReplayedSpan[] = [];
+  readonly stops: Stop[] = [];
   readonly activities: Activities = new Activities();
   /** Unique notes from the tracer about what it could not record. */
   readonly notes: Set<string> = new Set();
@@ -716,6 +719,7 @@ export class ThreadReplay implements Records {
     if (kind === annotationCode) return this.node.annotate(values, this.#observedIds.site(site), this.messages.length);
     // The segment of the launcher has no task, which the others need.
     if (kind === hintsCode) return this.node.readHints(values);
+    if (kind === stopCode) return void this.stops.push(readStop(time, values));
     const observation = decodeObservation(this.state, this.#observedIds, kind, site, values);
     // It is written when the next turn starts. Code whose end has no record, such as top-level code, has not run until then.
     if (observation?.kind === 'busyTurn') this.state.nowNs = lastActiveNs;

@@ -5,6 +5,9 @@ import { spanCode } from '../../model/codes.ts';
 import type { ThreadTimes } from '../recording/mapping.ts';
 import type { Recorder } from '../recording/recorder.ts';
 
+// Captured at startup, because the program may replace it.
+const { round } = Math;
+
 /** Without the addon, no time is known to be lost. */
 export class LostTime {
   readonly #recorder: Recorder;
@@ -43,7 +46,7 @@ export class LostTime {
     const endNs = readNs - agoNs < timeNs ? readNs - agoNs : timeNs;
     const ns = endNs - dueNs < asleepNs ? endNs - dueNs : asleepNs;
     if (ns <= 0) return 0;
-    recorder.begin().span(timeNs, spanCode.stopped, timeNs - endNs + ns, ns, '');
+    recorder.observe('processStopped', 0, { pid: 0, ns: round(ns), agoNs: round(timeNs - endNs) }, true);
     return ns;
   }
 }

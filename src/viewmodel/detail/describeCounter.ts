@@ -23,7 +23,6 @@ const layerLabels: Readonly<Record<CounterKind, string>> = {
   eventLoopDelay: translatable('longest delay'),
   poolBusy: translatable('active'),
   poolQueued: translatable('queued'),
-  stopped: translatable('stopped'),
 };
 
 export function describeCounter(index: TraceIndex, lane: LaneIndex, atNs: Nanoseconds): Description {

@@ -23,7 +23,7 @@ import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 import { stateProblems } from '../../support/timeLaws.ts';
 
 const ms = 1e6;
-const { busyTurn, timerOverdue } = observationTypes;
+const { busyTurn, processStopped, timerOverdue } = observationTypes;
 /** Pairs of a length in milliseconds and a share. */
 type Shares = readonly (readonly [ms: number, share: number])[];
 const perMs = (shares: Shares) => shares.flatMap(([length, share]) => Array(length).fill(share * 1e4));
@@ -34,11 +34,10 @@ interface Run {
   /** Further threads of the process with the same samples. */
   readonly others?: number;
   readonly machine?: object;
-  readonly seenStopped?: Shares;
 }
 
 /** A run of 2 s. Its top-level code starts the timers 2 and 3. */
-function runOf(write: (records: RecordWriter) => void, { running, runnable = [[2000, 0]], others = 0, machine, seenStopped }: Run = {}) {
+function runOf(write: (records: RecordWriter) => void, { running, runnable = [[2000, 0]], others = 0, machine }: Run = {}) {
   const thread = segmentOf({ osThread: 1 }, (records) => {
     records.string('Timeout');
     records.sourceFile('/app/app.ts', [site('call', 'setTimeout', 1)]);
@@ -53,7 +52,6 @@ function runOf(write: (records: RecordWriter) => void, { running, runnable = [[2
   const samples = [
     ...series.map((each) => ({ ...each, osThread: 0, values: each.values.map((value) => value * (others + 1)) })),
     ...Array.from({ length: others + 1 }, (_, at) => series.map((each) => ({ ...each, osThread: at + 1 }))).flat(),
-    ...(seenStopped ? [{ kind: 'stopped', pid: 1, osThread: 0, values: perMs(seenStopped) }] : []),
   ];
   const manifest = {
     ...testManifest,
@@ -175,9 +173,11 @@ describe('a run that has waited for a CPU', () => {
 });
 
 describe('a stop of the process', () => {
+  const stop = (records: RecordWriter, endMs: number, lengthMs: number) =>
+    records.observation(endMs * ms, processStopped.code, 0, processStopped.fields.encode({ pid: 0, ns: lengthMs * ms, agoNs: 0 }));
   const stalled = (stoppedMs: number) => (records: RecordWriter) => {
     callback(records, 0, 1000);
-    if (stoppedMs > 0) records.span(1000 * ms, spanCode.stopped, stoppedMs * ms, stoppedMs * ms, '');
+    if (stoppedMs > 0) stop(records, 1000, stoppedMs);
     records.span(1000 * ms, spanCode.stall, 1000 * ms, 1000 * ms, '');
   };
 
@@ -192,9 +192,11 @@ describe('a stop of the process', () => {
     expect(spansOf(runOf(stalled(600)), spanCode.stall)).toEqual([[0, 400]]);
   });
 
-  it('is one span if both the thread and the launcher have seen it', () => {
-    const trace = runOf(stalled(500), { running: [[2000, 0]], seenStopped: [[700, 1]] });
-    expect(spansOf(trace, spanCode.stopped)).toEqual([[0, 1000]]);
+  it('is one span if it was seen several times', () => {
+    const trace = runOf((records) => {
+      for (const endMs of [300, 500, 600, 900]) stop(records, endMs, 200);
+    });
+    expect(spansOf(trace, spanCode.stopped)).toEqual([[100, 600], [700, 900]]);
   });
 });
 

@@ -29,7 +29,8 @@ function stallWith({ waitedMs = 0, asleepMs = 0, continuedMs = undefined as numb
   const effects: string[] = [];
   const span = (time, kind, ago, ns) => effects.push(`${spanKinds[kind]} ${(time - ago) / 1e6} +${ns / 1e6}`);
   const triggers = { onStall: (_start, _ns, ownNs) => effects.push(`own ${ownNs / 1e6}`) };
-  const recorder = { clock, begin: () => ({ span }), triggers, lookCloser: () => effects.push('look') } as never;
+  const observe = (_kind, _site, { ns, agoNs }) => span(2e9, spanKinds.indexOf('stopped'), agoNs + ns, ns);
+  const recorder = { clock, observe, begin: () => ({ span }), triggers, lookCloser: () => effects.push('look') } as never;
   const addon = {
     watchContinues() {},
     takeTimes: (buffer) => new Float64Array(buffer).set([waitedMs * 1e6, asleepMs * 1e6]),

@@ -82,18 +82,17 @@ describe('SampledProcess', () => {
     expect(new Set(ends.map(String))).toEqual(new Set(['short,2', 'main,3', ',3']));
   });
 
-  it('records a stop from the first to the last sample that finds it', () => {
-    const { proc, log, counters } = setUp();
+  it('knows whether it was stopped at the last sample, also if its times no longer change', () => {
+    const { proc, log } = setUp();
     proc.memory(7, 1);
     proc.thread(7, 7, 'main', 0, 0);
     const process = new SampledProcess(proc.folder, 7, log);
-    for (const [at, state] of [...'STTTSTS'].entries()) {
-      proc.thread(7, 7, 'main', at === 2 || at === 3 ? 1 : at, 0, state);
+    const states = [...'STTTS'].map((state, at) => {
+      proc.thread(7, 7, 'main', Math.min(at, 1), 0, state);
       process.sample(passNs);
-      log.commit(passNs * (at + 1));
-    }
-    const stops = counters().filter(({ kind }) => kind === 'stopped');
-    expect(stops.map(({ pid, fromNs, endNs }) => [pid, fromNs[0] / passNs, endNs / passNs])).toEqual([[7, 2, 4]]);
+      return process.isStopped;
+    });
+    expect(states).toEqual([false, true, true, true, false]);
   });
 
   it('SampledMachine counts the busy CPUs from the busy share of all ticks', () => {
