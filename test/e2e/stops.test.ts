@@ -36,17 +36,20 @@ it.runIf(process.platform === 'linux').each(['full', 'watch'])(
   },
 );
 
-it.runIf(process.platform === 'linux')('the launcher sees a stop that the tracer does not, because the program handles SIGCONT', async () => {
-  const program = `process.once('SIGCONT', () => clearInterval(timer)); const timer = setInterval(() => {}, 1000);
+it.runIf(process.platform === 'linux')(
+  'the launcher sees a stop that the tracer does not, because the program handles SIGCONT',
+  async () => {
+    const program = `process.once('SIGCONT', () => clearInterval(timer)); const timer = setInterval(() => {}, 1000);
 console.log(process.pid); process.kill(process.pid, 'SIGSTOP');`;
-  const { promise, resolve } = Promise.withResolvers<string>();
-  const ending = recordSource('app.cjs', program, [], { onOutput: resolve });
-  const pid = Number(await promise);
-  await untilStopped(pid);
-  const files = readdirSync(`/proc/${pid}/fd`).map((file) => readlinkSync(`/proc/${pid}/fd/${file}`));
-  const folder = dirname(files.find((file) => file.endsWith('.segment'))!);
-  // A live trace ends with the last record of the program, so this asks the records of the launcher.
-  await waitUntil(() => factsIn(folder).has('processStopped'));
-  process.kill(pid, 'SIGCONT');
-  expect(loadTrace((await ending).trace).trace.spans.kind).toContain(spanCode.stopped);
-});
+    const { promise, resolve } = Promise.withResolvers<string>();
+    const ending = recordSource('app.cjs', program, [], { onOutput: resolve });
+    const pid = Number(await promise);
+    await untilStopped(pid);
+    const files = readdirSync(`/proc/${pid}/fd`).map((file) => readlinkSync(`/proc/${pid}/fd/${file}`));
+    const folder = dirname(files.find((file) => file.endsWith('.segment'))!);
+    // A live trace ends with the last record of the program, so this asks the records of the launcher.
+    await waitUntil(() => factsIn(folder).has('processStopped'));
+    process.kill(pid, 'SIGCONT');
+    expect(loadTrace((await ending).trace).trace.spans.kind).toContain(spanCode.stopped);
+  },
+);

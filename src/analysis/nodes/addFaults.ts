@@ -81,7 +81,7 @@ export class FaultDraft {
       const name = names[messages.name[first]].text || translatableText('a message');
       const receivers = [...new Set(fault.messages.map((message) => nodes[messages.to[message]]?.name ?? '?'))].join(', ');
       const sends = translatableText('{0} sends {1} to {2}', nodes[points.node[point]].name, name, receivers);
-      return { ...fault, point, end, sentence: translatableText('At {0}, {1}, and {2}.', { ns }, sends, effect) };
+      return { ...fault, point, end, sentence: translatableText('At {0}, {1}, and {2}.', { ns: points.timeNs[point] }, sends, effect) };
     });
     // The trace does not say which sockets for datagrams listen.
     const hasDatagrams = new Set<number>();

@@ -1,8 +1,8 @@
 // Samples the CPU usage and memory of the processes of a run from the launcher, and writes them to a segment.
 
-import { observationTypes } from '../../model/facts/observations.ts';
 import { join } from 'node:path';
 import { samplerPid, segmentFileName } from '../../model/contract/launch.ts';
+import { observationTypes } from '../../model/facts/observations.ts';
 import { maxIdleMs, type Pace } from '../launch/pace.ts';
 import { listSegments } from '../runFolder/runFolder.ts';
 import { SampledMachine } from './sampledMachine.ts';

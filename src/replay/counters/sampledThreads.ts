@@ -1,10 +1,9 @@
 // Finds what the launcher sampled about the OS threads of JavaScript threads.
 
-import type { Stop } from '../stalls/stops.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { KnownThread } from '../processes/processes.ts';
+import type { Stop } from '../stalls/stops.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
 import type { SampledSeries } from './sampledSeries.ts';
 import { settleShares } from './settleShares.ts';
@@ -27,7 +26,10 @@ export class SampledThreads {
   /** O(samples). */
   constructor(samplers: readonly ThreadReplay[]) {
     this.isEmpty = samplers.length === 0;
-    this.#stops = Map.groupBy(samplers.flatMap(({ stops }) => stops), ({ pid }) => pid);
+    this.#stops = Map.groupBy(
+      samplers.flatMap(({ stops }) => stops),
+      ({ pid }) => pid,
+    );
     const running = new Map<string, SampledSeries>();
     for (const { counters, state } of samplers) {
       for (const series of settleShares(counters.series)) {

@@ -1,6 +1,5 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
-import { readStop, type Stop } from '../stalls/stops.ts';
 import { eventCode, markCode, outcomeCode, ownerCodes, spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import { interruptedExitCode, type RunManifest, unsettledExitCode } from '../../model/contract/launch.ts';
 import { sampledName, throttledName } from '../../model/contract/levels.ts';
@@ -29,6 +28,7 @@ import { costOfRows, type RowBudget } from '../rows/rowBudget.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import type { RunRows } from '../rows/runRows.ts';
 import { Stalls } from '../stalls/stalls.ts';
+import { readStop, type Stop } from '../stalls/stops.ts';
 import { SharedMemory } from '../synchronization/sharedMemory.ts';
 import type { ThreadSharing } from '../synchronization/threadSharing.ts';
 import { Aborts } from './aborts.ts';

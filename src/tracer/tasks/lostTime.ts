@@ -1,7 +1,6 @@
 // Finds the time that a thread has lost to the operating system, and records the stops of its process.
 
 import { isMainThread } from 'node:worker_threads';
-import { spanCode } from '../../model/codes.ts';
 import type { ThreadTimes } from '../recording/mapping.ts';
 import type { Recorder } from '../recording/recorder.ts';
 

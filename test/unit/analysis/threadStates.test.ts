@@ -196,7 +196,10 @@ describe('a stop of the process', () => {
     const trace = runOf((records) => {
       for (const endMs of [300, 500, 600, 900]) stop(records, endMs, 200);
     });
-    expect(spansOf(trace, spanCode.stopped)).toEqual([[100, 600], [700, 900]]);
+    expect(spansOf(trace, spanCode.stopped)).toEqual([
+      [100, 600],
+      [700, 900],
+    ]);
   });
 });
 
