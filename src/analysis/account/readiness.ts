@@ -1,6 +1,6 @@
 // Divides the time in which a call does not run: it waits for something, and then it is ready while its thread can't run it.
 
-import { functionCodes, reasonCode } from '../../model/codes.ts';
+import { functionCodes, reasonCode, timerCodes } from '../../model/codes.ts';
 import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -29,10 +29,12 @@ export function heldFrom(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds):
  * of a timer or a send, and otherwise from when the thread could no longer look for it.
  */
 export function readyFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
-  const { waits, events } = trace;
+  const { waits, events, tasks, slices } = trace;
   const [startNs, recordedNs, endNs] = [waits.startNs.at(wait), waits.readyNs.at(wait), waits.endNs.at(wait)];
   const block = waits.awaited[wait] >= 0 || Number.isNaN(endNs) || recordedNs <= startNs ? -1 : callbackBehind(trace, wait);
   if (block < 0) return recordedNs;
+  // A timer that was nearly on time has no record of when it was due.
+  if (timerCodes.has(tasks.kind[slices.task[block]]) && dueTimeOf(trace, block) === undefined) return recordedNs;
   const sent = arrivalsIn(trace, block).map((arrival) => events.timeNs.at(events.cause[arrival]) || 0);
   const readyNs = Math.max(heldFrom(trace, block, startNs), dueTimeOf(trace, block) ?? 0, sent[0] ?? 0);
   return readyNs < (recordedNs || endNs) ? readyNs : recordedNs;

@@ -226,6 +226,14 @@ describe('a timer that is late', () => {
     ]);
   });
 
+  it('is not called ready if it is unknown when it was due', () => {
+    const trace = runOf((records) => {
+      callback(records, 10, 1900);
+      callback(records, 1900, 1901, 3);
+    });
+    expect(explain(trace).at(-1)).toBeUndefined();
+  });
+
   it('has waited for a CPU, if its idle thread did', () => {
     const trace = runOf((records) => callback(records, 1900, 1901, 3, 900), {
       running: [[2000, 0]],
