@@ -11,8 +11,13 @@ export function boundOf({ timeBounds }: Pick<Trace, 'timeBounds'>, event: EventI
   return timeBounds?.get(event);
 }
 
+/** A ShiViz log has only an order, so the times of its trace are not even bounds. */
+export function hasRealTimes({ header }: Pick<Trace, 'header'>): boolean {
+  return header.imported?.format !== 'shiviz';
+}
+
 /** Whether both ends of the message are known and were measured. Only then the time between them is its latency. */
-export function hasLatency(trace: Pick<Trace, 'timeBounds' | 'messages'>, message: MessageIndex): boolean {
+export function hasLatency(trace: Trace, message: MessageIndex): boolean {
   const [send, receive] = [trace.messages.send[message]!, trace.messages.receive[message]!];
-  return send >= 0 && receive >= 0 && boundOf(trace, send) === undefined && boundOf(trace, receive) === undefined;
+  return hasRealTimes(trace) && send >= 0 && receive >= 0 && boundOf(trace, send) === undefined && boundOf(trace, receive) === undefined;
 }

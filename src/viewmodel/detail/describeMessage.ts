@@ -7,7 +7,7 @@ import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { labelOfMessage, valuesOfMessage } from '../../model/trace/messageLabels.ts';
 import { uncertaintyOfEvents } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
-import { boundOf, hasLatency } from '../../model/trace/timeBounds.ts';
+import { boundOf, hasLatency, hasRealTimes } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
@@ -66,7 +66,7 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   return [
     { name: t('sent'), value: endpointPhrases(index, messages.send[message], latency) },
     { name: t('received'), value: endpointPhrases(index, messages.receive[message], latency) },
-    ...(Number.isNaN(latency) ? [] : [fact(t('latency'), latencyText(index.trace, message, latency))]),
+    ...(Number.isNaN(latency) || !hasRealTimes(index.trace) ? [] : [fact(t('latency'), latencyText(index.trace, message, latency))]),
     ...(messages.bytes[message] >= 0 ? [fact(t('size'), formatBytes(messages.bytes[message]))] : []),
     ...(peer === '' ? [] : [fact(t('peer'), peer)]),
     ...(messageBases[messages.basis[message]] === 'key' ? [fact(t('basis'), t('the same key on both sides of the untraced peer'))] : []),

@@ -9,7 +9,7 @@ import { edgesOf } from '../../layout/diagram/drawnClocks.ts';
 import { orderOf } from '../../layout/diagram/orderOf.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
-import { boundOf } from '../../model/trace/timeBounds.ts';
+import { boundOf, hasRealTimes } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { DiagramFocus, DiagramNotes } from '../../protocol/diagramFocus.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
@@ -172,6 +172,7 @@ function describeFates(trace: Trace, graph: NodeGraph, point: number): readonly 
   if (points.kind[point] === pointCode.receive) {
     const send = points.cause[point];
     if (send < 0) return [t('Its send was not recorded.')];
+    if (!hasRealTimes(trace)) return [];
     const ago = formatDuration(points.timeNs[point] - points.timeNs[send]);
     return [boundOf(trace, points.event[send]) ? t('It was sent at most {0} earlier.', ago) : t('It was sent {0} earlier.', ago)];
   }

@@ -87,6 +87,13 @@ describe('other times', () => {
     expect(boundsOf(traceFromText('A: spawn(B)           join(B)\nB:          b  exit'))).toEqual([]);
   });
 
+  it('a message of a ShiViz log has no latency', async () => {
+    const timed = lastReply('timed');
+    const trace: Trace = { ...timed, header: { ...timed.header, imported: { format: 'shiviz', file: 'a.log', notes: [] } } };
+    expect(await factsOfMessage(trace)).not.toHaveProperty('latency');
+    expect((await sourceOfTrace(trace).statistics(null)).messageLatency.count).toBe(0);
+  });
+
   it('the send of a refused connection is a bound', () => {
     const client = segmentOf({}, (records) => {
       records.endpoint(transportCode.tcp, '>127.0.0.1:80');

@@ -78,3 +78,9 @@ it('a line leads from the creation of a thread to its start, and from its end to
   const [spawn, join] = [eventCode.spawn, eventCode.join].map((code) => timeNs.at([...kind].slice(0, count).indexOf(code)));
   expect([[...fromRow], [...toRow], from[0], to[1]]).toEqual([[a, b], [b, a], spawn, join]);
 });
+
+it('a message whose send was not measured is drawn, but not labelled as slow', () => {
+  const trace = traceFromText('A: spawn(B) send(m)\nB:                                     recv(m)');
+  const { labels, message } = linesOf(new TraceIndex({ ...trace, timeBounds: new Map([[trace.messages.send[0], 'earliest']]) }), 0, 1e6);
+  expect([message.length, labels]).toEqual([1, []]);
+});
