@@ -97,10 +97,11 @@ function align(trace: Trace, plan: Plan, log: Log, actor: number): Alignment {
   const pairs = steps
     .slice(0, found.length)
     .map((step, at) => ({ ...step, of: actor, name: `${step.kind} ${step.clock[actor]} of actor ${actor}`, event: found[at].event }));
-  const isCut = steps.slice(found.length).some(({ toNs }) => toNs < Infinity);
   const name = `${threadId === 0 ? 'The main thread' : `Thread ${threadId}`} of process ${pid} `;
   const isEqual = found.every(({ kind }, at) => (at < steps.length ? kind === steps[at].kind : arrivals.includes(kind)));
   const isSaid = plan.writeMode === 'buffered' && trace.header.gaps.some((gap) => gap.startsWith(name));
+  // A step that was interrupted may not have happened, or may have lost its record.
+  const isCut = steps.slice(found.length).some(({ toNs }) => toNs < Infinity || isSaid);
   const first = [...steps, undefined].findIndex((step, at) => step?.kind !== found[at]?.kind);
   const [logged, recorded] = [steps, found].map((list) => list.slice(first, first + 5).map(({ kind }) => kind));
   const problems =
