@@ -217,7 +217,9 @@ function explainDuration(trace: Trace, lead: string, durationNs: number, parts: 
 }
 
 /** Adds the line if the function spent time in the same way elsewhere. */
-function costOf({ action }: ActionTotal, parts: readonly ActionTotal[]): string {
+function costOf({ action, ns, cpuWaitNs = 0, blockedNs = 0 }: ActionTotal, parts: readonly ActionTotal[]): string {
+  // "Running" would contradict the part that follows.
+  const cost = action.state === 'running' && cpuWaitNs + blockedNs > ns / 2 ? action.shortLabel : action.cost;
   const isAmbiguous = parts.some((part) => part.action.id !== action.id && part.action.cost === action.cost);
-  return isAmbiguous && action.source !== null ? `${action.cost} (${shortLocation(action.source)})` : action.cost;
+  return isAmbiguous && action.source !== null ? `${cost} (${shortLocation(action.source)})` : cost;
 }

@@ -125,7 +125,7 @@ function describePart({ what, name, location, ns, detail, beside }: PathPart): s
     case 'waited':
       return detail === undefined ? `${subject} waited for ${duration}` : `${subject} waited ${duration} ${detail}`;
     case 'ready':
-      return `${subject} was ready for ${duration}, but was not resumed`;
+      return `${subject} was ready for ${duration}, but was not resumed${detail === undefined ? '' : `, ${detail}`}`;
     case 'started':
       return `starting ${subject} took ${duration}`;
     case 'message':

@@ -3,7 +3,7 @@
 import { timeByState } from '../analysis/account/threadStates.ts';
 import { exactNameOf } from '../analysis/activities/exactName.ts';
 import { busyTime } from '../analysis/blocks/blocks.ts';
-import { type BusyCode, busiestCode } from '../analysis/path/busyCode.ts';
+import { type BusyCode, busiestCode, sleepingCode } from '../analysis/path/busyCode.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -29,8 +29,9 @@ export function describeDelay(trace: Trace, thread: ThreadIndex, fromNs: Nanosec
   const ns = toNs - fromNs;
   if (stopped > ns / 2) return t('was stopped');
   if (tracer > ns / 2) return t('worked for the tracer');
-  const code = busyTime(trace, thread, fromNs, toNs) > ns / 2 ? describeBusyCode(trace, thread, fromNs, toNs) : null;
-  if (code !== null) return withOffCpu(t('was busy with {0}', code), { ns, cpuWaitNs: cpuWait, blockedNs: blocked });
+  const isBusy = busyTime(trace, thread, fromNs, toNs) > ns / 2;
+  const code = isBusy ? describeBusyCode(trace, thread, fromNs, toNs) : sleepingCode(trace, thread, fromNs, toNs)?.name;
+  if (code) return withOffCpu(t('was busy with {0}', code), { ns, cpuWaitNs: cpuWait, blockedNs: blocked });
   if (cpuWait > ns / 2) return t('waited for a CPU');
   if (blocked > ns / 2) return t('was blocked in a call');
   return running > ns / 2 ? t('was busy') : null;

@@ -65,7 +65,7 @@ function swatchesOf(ctx: CanvasRenderingContext2D, legend: Row['legend'], hue: n
     ];
   return [
     [fill, t('running')],
-    [calling, t('in a call')],
+    [calling, t('calling')],
     [waiting, t('waiting')],
     [hatchOf(ctx, theme, hue), t('ready')],
     [theme.hues[grayHue].fill, t('Node and libraries')],

@@ -7,8 +7,9 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { callsOf } from '../attribution/commandCalls.ts';
 import { endedAt, threadOf, unreadFrom } from '../attribution/commandFacts.ts';
 import { arrivalsIn } from '../blocks/arrivals.ts';
-import { blockOf, maxBreakNs, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
+import { blockOf, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { dueTimeOf, unpolledFrom } from '../blocks/busyTurns.ts';
+import { detailOf } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
 const maxSkippedBlocks = 64;
@@ -21,6 +22,8 @@ const maxTurnBreakNs = 2e6;
  * nothing after it. At least `sinceNs`, and infinite if the thread has not delayed the block.
  */
 export function heldFrom(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
+  // The caller of `Atomics.wait` holds the thread itself.
+  if (trace.waits.reason[waitBefore(trace, block)] === reasonCode['Atomics.wait']) return Number.POSITIVE_INFINITY;
   return Math.max(sinceNs, Math.min(busyBefore(trace, block, sinceNs), sleepBefore(trace, block, sinceNs), unreadBefore(trace, block)));
 }
 
@@ -37,7 +40,9 @@ export function readyFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
   if (timerCodes.has(tasks.kind[slices.task[block]]) && dueTimeOf(trace, block) === undefined) return recordedNs;
   const sent = arrivalsIn(trace, block).map((arrival) => events.timeNs.at(events.cause[arrival]) || 0);
   const readyNs = Math.max(heldFrom(trace, block, startNs), dueTimeOf(trace, block) ?? 0, sent[0] ?? 0);
-  return readyNs < (recordedNs || endNs) ? readyNs : recordedNs;
+  // If the callback has taken longer than its delay, the task has waited for the code of the callback.
+  const calledNs = slices.startNs.at(block);
+  return calledNs - readyNs > endNs - calledNs ? readyNs : recordedNs;
 }
 
 /** The block with which the event loop has ended a wait, directly or through promises; −1 if other code has. */
@@ -48,9 +53,7 @@ function callbackBehind(trace: Trace, wait: WaitIndex): SliceIndex {
   for (let hops = 0; hops < maxSkippedBlocks; hops++) {
     const waker = pointOfEvent(trace, waits.wokenBy[waitBefore(trace, block)] ?? -1);
     if (waker === null || threadOfSlice(trace, waker.block) !== threadOfSlice(trace, block)) return block;
-    const task = slices.task[waker.block];
-    const isOwnWork = functionCodes.has(tasks.kind[task]) || waker.atNs - slices.startNs.at(waker.block) > maxBreakNs;
-    if (isOwnWork || waker.block >= block) break;
+    if (functionCodes.has(tasks.kind[slices.task[waker.block]]) || waker.block >= block) break;
     block = waker.block;
   }
   return -1;
@@ -63,9 +66,10 @@ function callbackBehind(trace: Trace, wait: WaitIndex): SliceIndex {
 export function busyBefore(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
   const { startNs, endNs } = trace.slices;
   const recordedNs = unpolledFrom(trace, block);
-  if (recordedNs !== undefined) return recordedNs;
+  // The first turn of a closer look knows nothing about the time before it.
+  if (recordedNs !== undefined && detailOf(trace, threadOfSlice(trace, block), sinceNs, recordedNs) === 'full') return recordedNs;
   const stall = heldBy(trace, block, sinceNs, (other) => endNs.at(other) - startNs.at(other));
-  return stall < 0 ? Number.POSITIVE_INFINITY : startNs.at(stall);
+  return Math.min(recordedNs ?? Infinity, stall < 0 ? Infinity : startNs.at(stall));
 }
 
 /** The start of a long `Atomics.wait` that a callback followed without a break. Infinite if there is none. */

@@ -6,12 +6,13 @@ import type { SliceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../model/
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { sleeperIn } from '../account/atomicsTime.ts';
 import { remoteOwnerAt } from '../attribution/remoteOwners.ts';
 import { blockOf, nextInBlock, pointOfThread } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { blockingFunction } from '../stalls/blockingFunction.ts';
 import { busiestFunctionIn } from '../time/computedFunctions.ts';
-import { longCallbackIn } from '../time/longCallbacks.ts';
+import { type LongCallback, longCallbackIn } from '../time/longCallbacks.ts';
 
 /**
  * By task: itself if it has a source, or else the task of the user that has started it; −1 if there is none. The chain ends at a callback
@@ -94,4 +95,11 @@ export function codeOfSlice(trace: Trace, slice: SliceIndex, fromNs: Nanoseconds
     location: inner?.location ?? sourceLocation(trace, tasks.source[task]),
     span: remoteOwnerAt(trace, slices.task[slice], (fromNs + toNs) / 2)?.span ?? -1,
   };
+}
+
+/** The function whose call of `Atomics.wait` has taken most of a time, with the line of that call. */
+export function sleepingCode(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): LongCallback | undefined {
+  const { waits, tasks, strings } = trace;
+  const wait = sleeperIn(trace, thread, fromNs, toNs);
+  return wait < 0 ? undefined : { name: strings[tasks.name[waits.task[wait]]], location: sourceLocation(trace, waits.source[wait]) };
 }

@@ -8,13 +8,17 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { blockingFunction } from '../stalls/blockingFunction.ts';
 import { threadName } from '../threadNames.ts';
 import { longCallbackIn } from '../time/longCallbacks.ts';
-import { busiestCode } from './busyCode.ts';
+import { busiestCode, sleepingCode } from './busyCode.ts';
 import type { PathStep } from './pathSteps.ts';
 import { isTick } from './periodicWork.ts';
 
 /** The synchronous function or the package that has kept the thread of a step busy. They have no tasks, so the step has another name. */
 export function synchronousCodeOf(trace: Trace, { thread, startNs, endNs }: PathStep): ReturnType<typeof blockingFunction> {
-  return blockingFunction(trace, thread, startNs, endNs) ?? longCallbackIn(trace, thread, startNs, endNs);
+  return (
+    blockingFunction(trace, thread, startNs, endNs) ??
+    longCallbackIn(trace, thread, startNs, endNs) ??
+    sleepingCode(trace, thread, startNs, endNs)
+  );
 }
 
 /**

@@ -48,7 +48,7 @@ interface BlockGraph {
 export function canPredict(trace: Trace, of: ThreadIndex = threadOfLastRun(trace)): boolean {
   const { spans } = trace;
   for (let span = 0; span < spans.count; span++)
-    if (spanKinds[spans.kind[span]] === 'paused' && mayBeInContact(trace, spans.thread[span], of)) return false;
+    if (['paused', 'stopped'].includes(spanKinds[spans.kind[span]]) && mayBeInContact(trace, spans.thread[span], of)) return false;
   // A shell can exit although its program was killed, as by `timeout`. Shorter waits would not have ended that one earlier.
   const last = lastPointOfRun(trace, of);
   if (last !== null && trace.threads[threadOfSlice(trace, last.block)].exitCode === null) return false;

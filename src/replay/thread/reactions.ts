@@ -53,12 +53,13 @@ export class Reactions {
     const thread = this.#thread;
     if (!thread.promises.has(promise)) return;
     this.#settling.forget();
-    thread.awaitsEntry = false;
     if (this.#isLoading(promise)) {
+      thread.entry &&= 'running';
       thread.nowNs = time;
       this.#settling.reaction = promise;
       return;
     }
+    thread.entry = undefined;
     thread.beginOnEmptyStack(time, false);
     this.#settling.reaction = promise;
     const task = this.#taskOf(promise);
@@ -107,6 +108,7 @@ export class Reactions {
     const thread = this.#thread;
     thread.nowNs = time;
     if (this.#settling.reaction === promise) this.#settling.reaction = 0;
+    if (thread.entry === 'running') thread.entry = 'paused';
     if (!thread.promises.has(promise)) return;
     const task = thread.promises.owner[promise];
     const at = task < 0 || thread.tasks.kind[task] !== taskCode.promise ? -1 : thread.stack.find(task);

@@ -152,7 +152,8 @@ export class Resources {
     const resource = this.#find(asyncId) ?? this.#unknown(time, asyncId);
     const { type } = resource;
     const idleNs = time - thread.nowNs;
-    if (type.nests || (thread.awaitsEntry && type.kind === 'tick' && thread.stack.task === thread.root)) thread.nowNs = time;
+    const isBeforeEntry = thread.entry === 'ahead' && type.kind === 'tick' && thread.stack.task === thread.root;
+    if (isBeforeEntry || (type.nests && !thread.hasLeftEntry)) thread.nowNs = time;
     else thread.beginOnEmptyStack(time, type.life !== 'queued' || type.kind === 'immediate');
     if (resource.task >= 0 && thread.stack.find(resource.task) >= 0) {
       resource.reentryCount++;

@@ -536,6 +536,7 @@ export class ThreadReplay implements Records {
     const { state } = this;
     state.suspendIterations();
     this.addAnnouncedSend();
+    if (state.hasLeftEntry) state.unwindTo(0);
     state.nowNs = time;
     if (this.header?.omitsEnds === true && this.#isInCall()) this.#calledExit = true;
     this.#runningAtEnd += state.stack.depth;
@@ -730,7 +731,7 @@ export class ThreadReplay implements Records {
     if (observation?.kind === 'loopWaits') return this.#reactions.loopWaits();
     if (observation?.kind === 'tracerWork' && time - observation.startNs >= minTracerSpanNs)
       this.spans.push(createSpan(spanCode.tracer, observation.startNs, time, this.state.texts.intern('Trace Concurrency'), -1));
-    if (observation?.kind === 'moduleEntry') this.state.awaitsEntry = true;
+    if (observation?.kind === 'moduleEntry') this.state.entry = 'ahead';
     if (observation?.kind === 'heapSnapshot') this.hasHeapSnapshot = true;
     if (observation?.kind === 'tlsSession') return this.messages.setSession(observation.endpoint, observation.session);
     if (observation !== null && this.node.inner.take(observation, this.#recordedText)) return;

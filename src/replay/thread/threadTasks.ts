@@ -46,8 +46,8 @@ export class ThreadTasks {
   #occupiedBeforeNs = 0;
   /** The task of the top-level code; −1 before the thread's header. */
   root = -1;
-  /** From the observation `moduleEntry` until the first reaction, with which the loader goes on. */
-  awaitsEntry = false;
+  /** After the observation `moduleEntry`: whether the reactions of the loader, in which the module runs, are ahead, running or paused. */
+  entry: 'ahead' | 'running' | 'paused' | undefined;
 
   constructor(rows: RunRows) {
     this.texts = rows.texts;
@@ -317,6 +317,11 @@ export class ThreadTasks {
       if (task === this.root) this.finish(task, outcomeCode.unknown);
       else this.block(task, reasonCode.await, 0, 0);
     }
+  }
+
+  /** Whether the top-level code is on the stack only because its end has no record. */
+  get hasLeftEntry(): boolean {
+    return this.entry === 'paused' && this.stack.task === this.root;
   }
 
   /**

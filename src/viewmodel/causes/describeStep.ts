@@ -77,10 +77,11 @@ function wordingOf(index: TraceIndex, step: ChainStep): Wording {
 }
 
 function runText(index: TraceIndex, slice: SliceIndex, { from, to }: ChainStep): string {
-  const { cpuWait, blocked, stopped } = timeByState(index.trace, to.thread, from.atNs, to.atNs);
+  const { cpuWait, blocked, stopped, tracer } = timeByState(index.trace, to.thread, from.atNs, to.atNs);
   const [name, ns] = [codeName(index, slice), unheldTime(index.trace, to.thread, from.atNs, to.atNs)];
   // The time of a debugger is no part of the step.
   if (stopped - (to.atNs - from.atNs - ns) > ns / 2) return t('{0} was held up by a stop of its process', name);
+  if (tracer > (ns - cpuWait) / 2) return t('{0} was held up by work of the tracer itself', name);
   return withOffCpu(t('{0} ran', name), { ns, cpuWaitNs: cpuWait, blockedNs: blocked });
 }
 

@@ -45,6 +45,7 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
       ...levelFacts(index, span),
       ...packageFacts(index, span),
       fact(t('duration'), t('{0}, starting at {1}', formatDuration(unheldTime(index.trace, thread, fromNs, toNs)), formatInstant(fromNs))),
+      ...(spanKinds[spans.kind[span]] === 'stopped' ? [fact(t('start'), t('the first time at which the stop was noticed'))] : []),
       ...callFacts(index, span, fromNs, toNs),
       ...stateFacts(index.trace, thread, fromNs, toNs),
       { name: t('thread'), value: [threadPhrase(index.trace, thread)] },

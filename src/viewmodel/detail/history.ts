@@ -66,7 +66,9 @@ function waitPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] {
 export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
   const { waits, tasks } = index.trace;
   const isPause = isDebuggerWait(index, wait);
-  const duration = isPause ? '' : formatDuration(waitLength(index.trace, wait));
+  const readyNs = readyFrom(index.trace, wait);
+  const ready = readyLength(index.trace, wait, readyNs);
+  const duration = isPause ? '' : formatDuration(waitLength(index.trace, wait) - ready);
   const open = Number.isNaN(waits.endNs.at(wait));
   const lines: Line[] = [
     {
@@ -79,8 +81,6 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
       ],
     },
   ];
-  const readyNs = readyFrom(index.trace, wait);
-  const ready = readyLength(index.trace, wait, readyNs);
   let thread = tasks.thread[waits.task[wait]];
   if (ready > 0) {
     const delay = describeDelay(index.trace, thread, readyNs, readyNs + ready);
@@ -92,7 +92,7 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
   for (const hop of hops) {
     const time =
       hop.kind === 'wait'
-        ? formatDuration(waitLength(index.trace, hop.wait))
+        ? formatDuration(waitLength(index.trace, hop.wait) - readyLength(index.trace, hop.wait, readyFrom(index.trace, hop.wait)))
         : hop.otherThread
           ? t('{0} earlier', formatDuration(end - hop.timeNs))
           : '';

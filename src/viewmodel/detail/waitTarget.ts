@@ -1,9 +1,11 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
+import { readyFrom } from '../../analysis/account/readiness.ts';
 import { isForCalls } from '../../analysis/attribution/libraryWaits.ts';
 import { findWaitCauses, wakerOf } from '../../analysis/blocks/waitCauses.ts';
 import { callOfWait, describeCallWait, describeParts } from '../../analysis/calls/callParts.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
+import { minStepNs } from '../../analysis/causes/stepCollector.ts';
 import { describeServiceWait, serviceWaitOf } from '../../analysis/services/serviceWaits.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -15,6 +17,7 @@ import { type AggregateMode, aggregateModes, codeOf, eventKinds, taskKinds, wait
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translatable, translateText } from '../../text/translate.ts';
+import { describeDelay } from '../busyText.ts';
 import { isInternalJob, sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { messagePhrase, receivedMessage } from './messageLabel.ts';
@@ -41,9 +44,14 @@ export function describeWaitTarget(index: TraceIndex, wait: WaitIndex): Phrase[]
 export function waitSentence(index: TraceIndex, wait: WaitIndex): Phrase[] {
   if (isDebuggerWait(index, wait)) return [{ text: t('The debugger paused it here.') }];
   const target = waitTargetPhrases(index, wait);
-  return Number.isNaN(index.trace.waits.endNs.at(wait))
-    ? translatePhrases('It is waiting {0}.', target)
-    : translatePhrases('It waited {0}.', target);
+  const { trace } = index;
+  const [endNs, readyNs] = [trace.waits.endNs.at(wait), readyFrom(trace, wait)];
+  if (Number.isNaN(endNs)) return translatePhrases('It is waiting {0}.', target);
+  const isMostlyReady = endNs - readyNs > Math.max(minStepNs, readyNs - trace.waits.startNs.at(wait));
+  const delay = isMostlyReady ? describeDelay(trace, trace.tasks.thread[trace.waits.task[wait]], readyNs, endNs) : null;
+  return delay === null
+    ? translatePhrases('It waited {0}.', target)
+    : translatePhrases('It waited {0}, but mostly for its thread, which {1}.', target, delay);
 }
 
 /** Names the message, task or timer that ended the wait; if it is unknown, the kind of wait. */

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { threadStates, timeByState } from '../../../src/analysis/account/threadStates.ts';
 import { pointOfTask } from '../../../src/analysis/blocks/blocks.ts';
 import { findCauses } from '../../../src/analysis/causes/findCauses.ts';
+import { canPredict } from '../../../src/analysis/path/whatIf.ts';
 import { withoutPauses } from '../../../src/analysis/pausable.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { defaultRowOptions, layoutRows } from '../../../src/layout/rows.ts';
@@ -186,6 +187,10 @@ describe('a stop of the process', () => {
     expect([spansOf(trace, spanCode.stall), statesOf(trace, 0, 1000)]).toEqual([[], { running: 10, stopped: 990 }]);
     expect(createCheckReport(trace, null).outcome).toMatch(/of which the process of .+ was stopped for 990 ms\.$/);
     expect(headlineOf(trace)).toMatch(/990 ms went into a stop of the process/);
+  });
+
+  it('rules out predictions, which would count it as a part of a wait', () => {
+    expect([0, 990].map((stoppedMs) => canPredict(runOf(stalled(stoppedMs))))).toEqual([true, false]);
   });
 
   it('leaves the rest of a real stall', () => {

@@ -1,6 +1,7 @@
 // Where the time of real programs went: to the code that ran, and to a wait only while the thread could have taken up its result.
 
 import { expect, it } from 'vitest';
+import { readyFrom } from '../../../src/analysis/account/readiness.ts';
 import { partsOfCall } from '../../../src/analysis/calls/callParts.ts';
 import { outgoingCallsOf } from '../../../src/analysis/calls/outgoingCalls.ts';
 import { observationsOf } from '../../../src/analysis/observations.ts';
@@ -10,9 +11,12 @@ import { canPredict, savingIfHalved, waitsAtLine } from '../../../src/analysis/p
 import { withoutPauses } from '../../../src/analysis/pausable.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { describeDelay } from '../../../src/viewmodel/busyText.ts';
+import { waitSentence } from '../../../src/viewmodel/detail/waitTarget.ts';
+import { plainText } from '../../../src/viewmodel/labels.ts';
 import { criticalSteps } from '../../../src/viewmodel/run/criticalSteps.ts';
 import { routesOf } from '../../../src/viewmodel/run/routes.ts';
 import { noStalls } from '../../support/anySpeed.ts';
@@ -212,4 +216,21 @@ it('the record of a slow turn does not make top-level code run until the next ca
   const halfwayNs = (timeOfMark(trace, 'last line') + timeOfMark(trace, 'due')) / 2;
   // The first slice is that of the top-level code.
   expect(trace.slices.endNs.at(0)).toBeLessThan(halfwayNs);
+});
+
+it('the caller of Atomics.wait holds its thread, and is named as the cause of the timer that it has delayed', async () => {
+  const { trace } = await traceOf(`
+import { setTimeout as sleep } from 'node:timers/promises';
+async function victim() { await sleep(60); }
+async function lock() { await sleep(1); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 900); }
+await Promise.all([victim(), lock()]);`);
+  const { waits, tasks, strings } = trace;
+  const lastWaitOf = (name: string) => tasks.lastWait[[...tasks.name].indexOf(strings.indexOf(name))];
+  expect(readyFrom(trace, lastWaitOf('lock'))).toBe(waits.endNs.at(lastWaitOf('lock')));
+  expect(plainText(waitSentence(new TraceIndex(trace), lastWaitOf('victim')))).toMatch(
+    /mostly for its thread, which was busy with lock \(/,
+  );
+  expect(createCheckReport(trace, null).criticalPath).toContainEqual(
+    expect.objectContaining({ detail: 'because its thread was busy with lock' }),
+  );
 });
