@@ -1,7 +1,7 @@
 // All events of a trace in order of time, each with its vector clock as text.
 
 import { visitClocks } from '../analysis/clocks/allClocks.ts';
-import { type CrossThreadEdges, findCrossThreadEdges } from '../analysis/clocks/crossThreadEdges.ts';
+import { type CrossThreadEdges, causeInOrder, findCrossThreadEdges } from '../analysis/clocks/crossThreadEdges.ts';
 import type { EventIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { adjacentEvent, eventAt, sequenceOfEvent, threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -55,7 +55,7 @@ function mergedClocks(trace: Trace, { into, first }: CrossThreadEdges): Uint32Ar
   const entriesOf = threads.map(() => 1);
   let entries = 0;
   visitClocks(trace, (event, clock, thread) => {
-    const cause = events.cause[event];
+    const cause = causeInOrder(trace, event);
     if (cause >= 0 && threadOfEvent(trace, cause) !== thread) {
       merged.set(clock, nextEdge[thread]++ * threads.length);
       entriesOf[thread] = countEntries(clock);

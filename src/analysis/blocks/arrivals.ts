@@ -2,12 +2,14 @@
 
 import { eventCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, SliceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { boundOf } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { endingCallsOf } from '../endedByParents.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { type Point, pointOfEvent, threadOfSlice } from './blocks.ts';
+import { type Point, pointOfEvent, pointOfTask, threadOfSlice } from './blocks.ts';
 
 /** A block can receive any number of messages, and a path can visit it many times. */
 const maxArrivals = 16;
@@ -17,10 +19,22 @@ export function isAccept({ events }: Trace, event: EventIndex): boolean {
   return events.kind[event] === eventCode.wake && events.detail[event] !== 0;
 }
 
+/** The `terminate()` or `kill()` that has ended a thread. Its end then does not depend on its own last work. */
+export function pointOfEndingCall(trace: Trace, thread: ThreadIndex): Point | null {
+  const call = endingCallsOf(trace).get(thread);
+  return call === undefined ? null : pointOfTask(trace, call.task, call.timeNs);
+}
+
+/** Like {@link pointOfEndingCall}, for the thread of a join. Null for other arrivals. */
+export function endingCallBefore(trace: Trace, arrival: EventIndex): Point | null {
+  const { kind, cause } = trace.events;
+  return kind[arrival] === eventCode.join && cause[arrival] >= 0 ? pointOfEndingCall(trace, threadOfEvent(trace, cause[arrival])) : null;
+}
+
 /** Where an arrival comes from. If the send was not measured, the time until the arrival stays with the sender's code. */
 export function originOf(trace: Trace, arrival: EventIndex): Point | null {
   const cause = trace.events.cause[arrival];
-  const point = pointOfEvent(trace, cause);
+  const point = endingCallBefore(trace, arrival) ?? pointOfEvent(trace, cause);
   return point !== null && boundOf(trace, cause) === 'earliest' ? { ...point, atNs: trace.events.timeNs.at(arrival) } : point;
 }
 

@@ -3,7 +3,7 @@
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { adjacentEvent, eventAt, sequenceOfEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { findCrossThreadEdges } from './crossThreadEdges.ts';
+import { causeInOrder, findCrossThreadEdges } from './crossThreadEdges.ts';
 
 /**
  * Calls `visit` once per event, causes before effects, with the event's vector clock: for each thread index, the number of
@@ -53,7 +53,7 @@ class ClockWalk {
     const clock = this.#clocks.get(thread) ?? this.#startClock(thread);
     const start = event;
     for (; event >= 0; event = adjacentEvent(trace, event, 1)) {
-      const cause = trace.events.cause[event];
+      const cause = causeInOrder(trace, event);
       const crosses = cause >= 0 && threadOfEvent(trace, cause) !== thread;
       if (crosses && !this.#merge(clock, cause, event)) break;
       clock[thread] = sequenceOfEvent(trace, event);

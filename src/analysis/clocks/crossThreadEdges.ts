@@ -1,9 +1,11 @@
 // Happens-before edges between threads, grouped by the thread of the effect.
 
+import { eventCode } from '../../model/codes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { endingCallsOf } from '../endedByParents.ts';
 
 /** The edges into thread t have the indexes [first[t], first[t + 1]), in the order of `into`. */
 export interface CrossThreadEdges {
@@ -16,15 +18,21 @@ export interface CrossThreadEdges {
   readonly fromThread: Uint16Array;
 }
 
+/** The recorded cause, or −1. The exit of a terminated thread follows the last event before the call that has ended it. */
+export function causeInOrder(trace: Trace, event: EventIndex): EventIndex {
+  const call = trace.events.kind[event] === eventCode.exit ? endingCallsOf(trace).get(threadOfEvent(trace, event)) : undefined;
+  return call?.after ?? trace.events.cause[event];
+}
+
 /** Collects the events whose cause is in another thread, such as receives, starts and joins. O(events). */
 export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
-  const { events, threads } = trace;
+  const { threads } = trace;
   const effects = new IntegerColumn();
   const first = new Uint32Array(threads.length + 1);
   for (let t = 0; t < threads.length; t++) {
     for (const range of threads[t].eventRanges) {
       for (let event = range.first; event < range.end; event++) {
-        const cause = events.cause[event];
+        const cause = causeInOrder(trace, event);
         if (cause < 0 || (cause >= range.first && cause < range.end) || threadOfEvent(trace, cause) === t) continue;
         effects.push(event);
       }
@@ -32,7 +40,7 @@ export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
     first[t + 1] = effects.length;
   }
   const into = effects.drain();
-  const from = into.map((event) => events.cause[event]);
+  const from = into.map((event) => causeInOrder(trace, event));
   return { first, into, from, fromThread: new Uint16Array(from.length).map((_, edge) => threadOfEvent(trace, from[edge])) };
 }
 

@@ -1,19 +1,16 @@
 // Adds the ends of threads to the graph of nodes, and decides which of them are faults.
 
-import { eventCode, markCode } from '../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { findEndedByParents } from './endedByParents.ts';
+import { findEndedByParents, hasCrashed } from '../endedByParents.ts';
 import type { GraphDraft } from './graphDraft.ts';
 import { pointCode } from './nodeGraph.ts';
 
 /** A thread that is stopped so shortly before the last one with a state, or else the run, ends with it. */
 const shutdownNs = 100e6;
-/** Listeners of `exit` can still print. */
-const maxEventsAfterError = 100;
 
 export interface LastActs {
   readonly annotationNs: number;
@@ -28,12 +25,14 @@ export interface LastActs {
  * A child that its parent has killed or terminated is down only if it is called afterwards, or restarted. After the last annotation, an orderly end
  * changes no state. In a gap, its state is unknown.
  * `crashes`: the points at which the faults of a simulation have ended threads.
+ * `calls`: by thread, the point of the call that has ended it.
  * Returns the last point of each thread, which follows the ends of all its nodes.
  */
 export function addEnds(
   trace: Trace,
   draft: GraphDraft,
   { annotationNs, lastNs, missedNs }: LastActs,
+  calls: ReadonlyMap<ThreadIndex, number>,
   crashes?: ReadonlyMap<ThreadIndex, number>,
 ): Int32Array {
   const restarted = new Set(trace.threads.map(({ node }) => node?.predecessor));
@@ -58,7 +57,7 @@ export function addEnds(
       };
       // In a rolling restart, the node lives on in another thread.
       if (thread.node?.name === name && threads.slice(at + 1, at + 3).some(isAlive)) continue;
-      const isCrash = exitCode !== 0 && exitCode !== null && hasEndedItself(trace, index);
+      const isCrash = hasCrashed(trace, index);
       // The end of a killed process is only known to the last look at it.
       const wasStopped = endNs >= (runOf(trace, index).stoppedNs ?? Number.POSITIVE_INFINITY) - shutdownNs;
       const hasFailed = isCrash || (exitCode !== 0 && !wasStopped && (endNs < lastNs || endNs < shutdownEndNs - shutdownNs));
@@ -70,7 +69,8 @@ export function addEnds(
       const kind = isDown ? pointCode.down : hasFailed || endNs < annotationNs ? pointCode.end : pointCode.exit;
       // One of the nodes is the thread itself.
       const text = describeEnd(thread, isMeant, nodeCounts[index] > 2);
-      ends[index] = draft.addPoint(node, kind, eventAt(thread, eventCount), endNs, draft.texts.push(text) - 1, ends[index]);
+      const cause = ends[index] < 0 ? calls.get(index) : ends[index];
+      ends[index] = draft.addPoint(node, kind, eventAt(thread, eventCount), endNs, draft.texts.push(text) - 1, cause);
     }
   }
   return ends;
@@ -82,22 +82,4 @@ function describeEnd({ exitCode, threadId }: Trace['threads'][number], isMeant: 
   const reason = isMeant ? meant : exitCode === null ? translatableText('killed') : translatableText('exit code {0}', String(exitCode));
   if (!isShared) return reason;
   return threadId === 0 ? translatableText('process ended · {0}', reason) : translatableText('thread ended · {0}', reason);
-}
-
-/**
- * After an uncaught error, a worker runs nothing more and calls `process.exit`, unless its parent terminates it first.
- * A process that calls it may only obey a signal.
- */
-function hasEndedItself({ threads, events }: Trace, thread: ThreadIndex): boolean {
-  const { eventCount, threadId } = threads[thread];
-  const errors: readonly number[] = [markCode.uncaughtException, markCode.unhandledRejection];
-  let hasGoneOn = false;
-  for (let seq = eventCount; seq > Math.max(0, eventCount - maxEventsAfterError); seq--) {
-    const event = eventAt(threads[thread], seq);
-    hasGoneOn ||= threadId !== 0 && events.kind[event] === eventCode.wake;
-    if (events.kind[event] !== eventCode.mark) continue;
-    if (errors.includes(events.detail[event]) ? !hasGoneOn : threadId !== 0 && events.detail[event] === markCode['process.exit'])
-      return true;
-  }
-  return false;
 }

@@ -12,6 +12,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { unmatchedReasons } from '../../model/vocabulary.ts';
 import { findCrossThreadEdges } from '../clocks/crossThreadEdges.ts';
 import { openingOf } from '../declared.ts';
+import { endingCallsOf } from '../endedByParents.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { inOrderOfCreation, livesOf, nodeName } from '../threadNames.ts';
 import { type ActingNodes, findActingNodes } from './actingNodes.ts';
@@ -53,7 +54,8 @@ function buildGraph(trace: Trace, hasOutput: boolean): NodeGraph {
   const deliveryNs = addDeliveries(trace, draft, nodeOf, instances);
   const annotationNs = addAnnotations(trace, draft, nodeOf, instances, (thread) => !declares[thread] && !hasOwnTime);
   const faults = isSimulated(trace.header) ? new FaultDraft(trace, draft, nodeOf, instances) : null;
-  const ends = addEnds(trace, draft, { annotationNs, missedNs, lastNs: Math.max(messageNs, deliveryNs, annotationNs) }, faults?.crashes);
+  const lastActs = { annotationNs, missedNs, lastNs: Math.max(messageNs, deliveryNs, annotationNs) };
+  const ends = addEnds(trace, draft, lastActs, hasOwnTime ? new Map() : addEndingCalls(trace, draft, nodeOf), faults?.crashes);
   for (const join of joins) {
     const cause = ends[threadOfEvent(trace, trace.events.cause[join])];
     draft.addPoint(nodeOf[threadOfEvent(trace, join)], pointCode.join, join, trace.events.timeNs.at(join), -1, cause);
@@ -142,6 +144,14 @@ function addMarks(
   }
 }
 
+/** Returns their points, by the thread that each has ended. */
+function addEndingCalls(trace: Trace, draft: GraphDraft, nodeOf: Int32Array): ReadonlyMap<ThreadIndex, number> {
+  const points = new Map<ThreadIndex, number>();
+  for (const [thread, { task, after, timeNs }] of endingCallsOf(trace))
+    points.set(thread, draft.addPoint(nodeOf[trace.tasks.thread[task]], pointCode.terminate, after, timeNs, thread));
+  return points;
+}
+
 /**
  * The edges between threads that are no messages, so that the order of the points is that of the vector clocks. Returns the joins, whose
  * causes are ends. The messages of a thread that declares others are among them.
@@ -153,6 +163,7 @@ function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares:
   for (const [edge, event] of into.entries()) {
     const [source, target] = [fromThread[edge], threadOfEvent(trace, event)];
     if (kind[event] === eventCode.join) joins.push(event);
+    else if (kind[event] === eventCode.exit) continue;
     else if (kind[event] === eventCode.start) {
       const spawn = draft.addPoint(nodeOf[source], pointCode.spawn, from[edge], timeNs.at(from[edge]), nodeOf[target]);
       draft.addPoint(nodeOf[target], pointCode.start, event, timeNs.at(event), -1, spawn);

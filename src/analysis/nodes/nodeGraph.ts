@@ -20,10 +20,12 @@ export const pointCode = {
   exit: 8,
   /** A thread learns of the end of one that it has created. */
   join: 9,
-  spawn: 10,
-  start: 11,
+  /** A thread terminates a worker, or kills a child process. */
+  terminate: 10,
+  spawn: 11,
+  start: 12,
   /** An end of any other edge that is no message, such as the creation of an instance. */
-  link: 12,
+  link: 13,
 } as const;
 export type PointKind = keyof typeof pointCode;
 export const pointKinds = Object.keys(pointCode) as readonly PointKind[];
@@ -54,7 +56,7 @@ export interface Points {
   readonly event: Int32Array;
   /** The send of a receive, or the other end of a link; otherwise −1. */
   readonly cause: Int32Array;
-  /** The index of its first message, its state (−1 if it has become unknown), its text, its partition, or the node that it spawns. */
+  /** The index of its first message, its state (−1 if it has become unknown), its text, its partition, the node that it spawns, or the thread that it terminates. */
   readonly detail: Int32Array;
 }
 

@@ -9,7 +9,7 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
-import { arrivalsIn } from '../blocks/arrivals.ts';
+import { arrivalsIn, endingCallBefore, pointOfEndingCall } from '../blocks/arrivals.ts';
 import {
   blockOf,
   blocksOf,
@@ -61,6 +61,7 @@ function causesOfHandle(trace: Trace, block: SliceIndex): readonly (PresumedCaus
   const { slices, waits, events, threads } = trace;
   const thread = threadOfSlice(trace, block);
   const startNs = slices.startNs.at(block);
+  if (arrivalsIn(trace, block).some((arrival) => endingCallBefore(trace, arrival) !== null)) return [];
   const answered = waitEndedBy(trace, block);
   const asked = answered < 0 ? null : pointOfTask(trace, waits.task[answered], waits.startNs.at(answered));
   if (arrivalsIn(trace, block).some((arrival) => eventKinds[events.kind[arrival]] === 'receive')) return [laterCall(trace, block, asked)];
@@ -95,11 +96,17 @@ const childrenOf = oncePerTrace(({ threads }) =>
   ),
 );
 
-/** The last code of the child that ended last before a time. */
+/** See {@link causeOfEnd}, for the child that ended last before a time. */
 function endOfLastChild(trace: Trace, creator: ThreadIndex, atNs: Nanoseconds): Point | null {
   const children = childrenOf(trace).get(creator) ?? [];
   const child = children[countBefore(children.length, (at) => trace.threads[children[at]].endNs <= atNs) - 1];
-  return child === undefined ? null : pointOfThread(trace, child, atNs);
+  return child === undefined ? null : causeOfEnd(trace, child, atNs);
+}
+
+/** The call that has ended a child by `atNs`, or else its own last code. */
+function causeOfEnd(trace: Trace, child: ThreadIndex, atNs: Nanoseconds): Point | null {
+  const call = pointOfEndingCall(trace, child);
+  return call !== null && call.atNs <= atNs ? call : pointOfThread(trace, child, atNs);
 }
 
 /** `parentPort.close()` reaches the creator before the worker has ended. Returns the last code of the workers that only have to shut down. */
@@ -119,7 +126,7 @@ function endingWorkers(trace: Trace, creator: ThreadIndex, atNs: Nanoseconds): r
   return children
     .slice(first, first + maxEndingWorkers)
     .filter(isEnding)
-    .map((child) => pointOfThread(trace, child, atNs));
+    .map((child) => causeOfEnd(trace, child, atNs));
 }
 
 /** The first wait that began before a callback and ended in the microtasks after it; −1 if there is none. */

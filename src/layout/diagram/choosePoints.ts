@@ -90,8 +90,9 @@ function markPoints({ points, messages, nodes }: NodeGraph, names: readonly Diag
 function showLives({ points: { count, node, kind, cause }, hasOwnTime }: NodeGraph, rowOf: Int32Array, shown: Uint8Array): void {
   const hasRow = (point: number): boolean => point >= 0 && rowOf[node[point]] >= 0;
   for (let point = count - 1; point >= 0; point--) {
-    if (!isOfLife(kind[point]) || !hasRow(point)) continue;
-    const hasArrow = (kind[point] === pointCode.start || kind[point] === pointCode.join) && hasRow(cause[point]);
+    const isTerminated = kind[cause[point]] === pointCode.terminate;
+    if (!(isOfLife(kind[point]) || isTerminated) || !hasRow(point)) continue;
+    const hasArrow = (kind[point] === pointCode.start || kind[point] === pointCode.join || isTerminated) && hasRow(cause[point]);
     if (hasArrow || (kind[point] === pointCode.end && !hasOwnTime)) shown[point] ||= shownCode.drawn;
     // The nodes of a thread end together, each as the cause of the next.
     if (shown[point] > 0 && hasRow(cause[point])) shown[cause[point]] ||= shownCode.drawn;

@@ -200,7 +200,7 @@ export interface DiagramSlice extends Extent {
   readonly links: readonly Link[];
   readonly bands: readonly Band[];
   readonly folds: readonly Fold[];
-  /** The times in which nothing happened. */
+  /** The long times between two events. Nodes may have computed in them. */
   readonly breaks: readonly { readonly x: number; readonly ns: Nanoseconds }[];
   readonly partitions: readonly Partition[];
   /** If there are too many messages to draw them: for each row, the ends of arrows in equal parts of the range. */

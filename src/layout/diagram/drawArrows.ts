@@ -83,6 +83,7 @@ const looks: Readonly<Record<PointKind, Look>> = {
   end: bar,
   exit: bar,
   join: circle,
+  terminate: circle,
   spawn: circle,
   start: bar,
   link: circle,

@@ -64,5 +64,7 @@ function columnShapes(clock: readonly number[], own: number, x: number, top: num
       isBold: row === own,
     }),
   );
-  return [...numbers, ...brackets];
+  // Arrows and cuts pass behind the column.
+  const backing: Shape = { kind: 'box', x: x - half, y: top, width: 2 * half, height: bottom - top, ink: 'background', style: 'filled' };
+  return [backing, ...numbers, ...brackets];
 }

@@ -48,7 +48,7 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   healed: { section: 'nodes', name: translatable('network healed'), scene: { partitions: [{ ...right, rows: [], text: '' }] } },
   silence: {
     section: 'nodes',
-    name: translatable('time in which nothing happened'),
+    name: translatable('time without an event; nodes may compute'),
     scene: { bands: [{ ...band, text: ' ' }], breaks: [{ x: middle, ns: 0 }] },
   },
   fold: {
@@ -61,7 +61,7 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   event: {
     section: 'events',
     name: translatable('event'),
-    detail: translatable('A node sends, receives, creates a thread or learns of its end.'),
+    detail: translatable('A node sends, receives, creates or terminates a thread, or learns of its end.'),
     scene: dot('send'),
   },
   lineEnd: {
@@ -91,7 +91,7 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   reply: {
     section: 'arrows',
     name: translatable('reply'),
-    detail: translatable('It has the color of its request.'),
+    detail: translatable('If it is named after its request, it has the same color.'),
     scene: arrow({ name: 1 }),
   },
   lost: { section: 'arrows', name: translatable('not delivered'), scene: arrow({ isLost: true }) },

@@ -1,6 +1,7 @@
 // Describes a point of a diagram: what happened, what became of it, and the states at its cut.
 
 import { nearestUserCode } from '../../analysis/blocks/nearestUserCode.ts';
+import { endingCallsOf } from '../../analysis/endedByParents.ts';
 import { pastOf, type Status, statusesAt } from '../../analysis/nodes/cuts.ts';
 import { fateCode, type NodeGraph, pointCode, pointKinds } from '../../analysis/nodes/nodeGraph.ts';
 import { type Arrangement, describePartition, textOfPoint } from '../../layout/diagram/arrange.ts';
@@ -34,7 +35,9 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
       : statuses[node[point]];
   const event = events[point];
   const isOfThread = ['down', 'up', 'start', 'end', 'exit'].includes(pointKinds[kind[point]]);
-  const near = isOfThread ? null : nearestUserCode(trace, trace.events.task[event], trace.events.timeNs.at(event)).location;
+  const call = kind[point] === pointCode.terminate ? endingCallsOf(trace).get(graph.points.detail[point]) : undefined;
+  const moment = call ?? { task: trace.events.task[event], timeNs: trace.events.timeNs.at(event) };
+  const near = isOfThread ? null : nearestUserCode(trace, moment.task, moment.timeNs).location;
   const { folded, ...order } = orderOf(arrangement, point, cut);
   return {
     ...order,
@@ -53,7 +56,7 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
       ...describeBasis(trace, graph, point),
       ...describeChanges(before, after),
     ],
-    source: sourceLocation(trace, trace.events.source[event]) ?? near,
+    source: call === undefined ? (sourceLocation(trace, trace.events.source[event]) ?? near) : near,
     isWiderCut: points.length > 1,
     states: tableOf(arrangement.nodes.map((each) => (kind[cut[each]] === pointCode.end ? 'ended' : statuses[each]))),
     ...(graph.simulation && {
@@ -132,6 +135,8 @@ function titleOf({ graph, labels, diagram: { names } }: Arrangement, point: numb
       return t('{0} came back', who);
     case 'spawn':
       return t('{0} created {1}', who, nodes[detail].name);
+    case 'terminate':
+      return t('{0} terminated {1}', who, listNodes(graph, [nodes.findIndex(({ threads }) => threads.includes(detail))]));
     case 'start':
       return t('{0} started', who);
     case 'end':

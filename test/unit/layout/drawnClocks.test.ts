@@ -99,6 +99,12 @@ describe('a long run', () => {
   });
 });
 
+it('a clock covers the arrows behind it', () => {
+  const { shapes } = pictureOf(arranged(traceOfAnnotations(exchange('a', 'b', '1'))));
+  const above = shapes.slice(shapes.findLastIndex(({ sign }) => sign === 'message'));
+  expect(above.filter(({ sign, kind }) => sign === 'clock' && kind === 'box')).toMatchObject(Array(2).fill({ ink: 'background' }));
+});
+
 it('an export refuses to write the clocks of too many nodes', () => {
   const trace = traceOfAnnotations(Array.from({ length: maxClockRows }, (_, id) => exchange('a', `b${id}`, '1')).flat());
   expect(() => exportDiagram(trace, 'svg', allTime, { showsClocks: true })).toThrow('expected at most 16 nodes, found 17');

@@ -1,8 +1,13 @@
 // The starts, wake-ups and ends of threads in the Messages view. An end is ordinary if the parent has asked for it.
 
 import { expect, it } from 'vitest';
+import { arrivalsIn } from '../../../src/analysis/blocks/arrivals.ts';
+import { blocksOf, threadOfSlice } from '../../../src/analysis/blocks/blocks.ts';
+import { happensBefore, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
+import { dependenciesOf } from '../../../src/analysis/path/dependencies.ts';
 import { arrangeTrace } from '../../../src/layout/diagram/arrange.ts';
 import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
+import { eventCode } from '../../../src/model/codes.ts';
 import { describePoint } from '../../../src/viewmodel/diagram/describePoint.ts';
 import { pictureOf } from '../../support/pencilClocks.ts';
 import { traceOfRun } from '../../support/storedRuns.ts';
@@ -27,7 +32,7 @@ async function endOf(create: string, answer: string, end: string) {
   const describeRow = (row: number) => dots.filter((dot) => dot.row === row).map(({ point }) => describePoint(trace, arrangement, [point]));
   const { nodes, faults } = arrangement.diagram;
   const own = nodes.indexOf('child.cjs');
-  return { parent: describeRow(0), child: describeRow(own), faults, line: bands.filter(({ row }) => row === own) };
+  return { trace, parent: describeRow(0), child: describeRow(own), faults, line: bands.filter(({ row }) => row === own) };
 }
 
 const idle = 'setInterval(() => {}, 1000);';
@@ -35,16 +40,29 @@ const survivor = `${idle} process.on('uncaughtException', () => setImmediate(() 
 
 it('a terminated worker has an ordinary end, and its start and end count in the clocks', async () => {
   const { parent, child, faults, line } = await endOf('new Worker', idle, 'child.terminate()');
-  expect([...parent.slice(0, 3), ...child].map(({ title, clock }) => `${clock} ${title}`)).toEqual([
+  expect([...parent.slice(0, 4), ...child].map(({ title, clock }) => `${clock} ${title}`)).toEqual([
     '1,0,0 app.mjs created child.cjs',
     '2,2,0 app.mjs received done from child.cjs',
-    '3,3,0 app.mjs learned that child.cjs had ended',
+    '3,2,0 app.mjs terminated child.cjs',
+    '4,3,0 app.mjs learned that child.cjs had ended',
     '1,1,0 child.cjs started',
     '1,2,0 child.cjs sent done to app.mjs',
-    '1,3,0 child.cjs ended: terminated',
+    '3,3,0 child.cjs ended: terminated',
   ]);
-  expect([faults, parent[2].states.rows[1]]).toEqual([[], 'ended']);
+  expect([faults, parent[3].states.rows[1]]).toEqual([[], 'ended']);
   expect(line).toMatchObject([{ fromX: child[0].x, toX: child[2].x, isDown: false }]);
+});
+
+it.each([
+  ['new Worker', 'child.terminate()'],
+  ['fork', "child.kill('SIGKILL')"],
+])('the end of %s depends on %s, and not on its own last work', async (create, end) => {
+  const { trace, parent } = await endOf(create, idle, end);
+  const joinIn = (block: number) => arrivalsIn(trace, block).find((event) => trace.events.kind[event] === eventCode.join);
+  const block = [...blocksOf(trace)[0]].find((each) => joinIn(each) !== undefined)!;
+  const [latest] = dependenciesOf(trace, block);
+  expect([threadOfSlice(trace, latest.block), latest.atNs, latest.event]).toEqual([0, parent[2].timeNs, joinIn(block)]);
+  expect(happensBefore(indexClocks(trace), parent[1].event, trace.events.cause[joinIn(block)!])).toBe(true);
 });
 
 it.each([
@@ -59,8 +77,17 @@ it.each([
     "child.on('error', () => child.terminate())",
   ],
 ])('"%s" is the end of %s with %s', async (title, create, answer, end) => {
-  const { child, faults } = await endOf(create, answer, end);
+  const { parent, child, faults } = await endOf(create, answer, end);
+  const calls = parent.filter((each) => each.title === 'app.mjs terminated child.cjs');
+  expect(calls.map(({ clock }) => clock[0])).toEqual(title.startsWith('ended') ? [child.at(-1)!.clock[0]] : []);
   expect([child.at(-1)!.title, faults.length]).toEqual([`child.cjs ${title}`, title.startsWith('went down') ? 1 : 0]);
+});
+
+it('a call after the end of a worker has not terminated it', async () => {
+  const sleep = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3000);';
+  const { parent, child } = await endOf('new Worker', 'process.exitCode = 1;', `${sleep} child.terminate();`);
+  expect([parent[2].title, child.at(-1)!.clock[0]]).toEqual(['app.mjs learned that child.cjs had ended', 1]);
+  expect(child.at(-1)!.title).toBe('child.cjs went down: exit code 1');
 });
 
 it("a wake-up by the user's Atomics.notify is a message, so it needs no indirect arrow", async () => {
