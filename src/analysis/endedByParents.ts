@@ -47,9 +47,9 @@ const requestsOf = oncePerTrace((trace): ReadonlyMap<ThreadIndex, Call> => {
   // A child can outlive a signal, and fail later with a code of its own. Codes above 128 stand for signals.
   const calls = new Map([...findKills(trace)].filter(([child]) => (threads[child].exitCode ?? 129) > 128));
   const terminations = Map.groupBy(observationsOf(trace, 'workerTerminated'), ({ task, threadId }) => `${tasks.thread[task]} ${threadId}`);
-  for (const [worker, { creator, threadId, exitCode, isFinished }] of threads.entries()) {
+  for (const [worker, { creator, threadId, exitCode, endNs }] of threads.entries()) {
     const first = terminations.get(`${creator} ${threadId}`)?.[0];
-    if (first !== undefined && exitCode === 1 && !isFinished) calls.set(worker, first);
+    if (first !== undefined && exitCode === 1 && first.timeNs <= endNs) calls.set(worker, first);
   }
   return calls;
 });
