@@ -14,6 +14,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { eventKinds, outcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { endingCallBefore } from '../blocks/arrivals.ts';
 import { blockOf, blocksOf, type Point, pointOfTask, threadOfSlice } from '../blocks/blocks.ts';
 import { unpolledFrom } from '../blocks/busyTurns.ts';
 import { traceHas } from '../coverage.ts';
@@ -159,7 +160,7 @@ const blockGraphOf: (trace: Trace) => BlockGraph = oncePerTrace((trace) => {
     let idleFromNs: Nanoseconds = 0;
     for (const block of own) {
       const direct = dependenciesOf(trace, block);
-      const joins = direct.filter(({ event }) => eventKinds[events.kind[event]] === 'join');
+      const joins = direct.filter(({ event }) => eventKinds[events.kind[event]] === 'join' && endingCallBefore(trace, event) === null);
       const joined = joins.flatMap(({ event }) => required[threadOfEvent(trace, events.cause[event])].splice(0));
       dependencies[block] = [...direct, ...joined.filter(({ atNs }) => atNs < slices.startNs.at(block))];
       for (const { block: earlier } of dependencies[block]) {
