@@ -70,7 +70,7 @@ function nameOfTarget(target: Node): string {
 }
 
 /** Also for `require('a').b`, and for what compilers and Vitest make of an import. */
-function requiredModule(value: Node | undefined): string | undefined {
+export function requiredModule(value: Node | undefined): string | undefined {
   if (is(value, 'MemberExpression')) return requiredModule(value.object);
   if (is(value, 'AwaitExpression')) return requiredModule(value.argument);
   if (!is(value, 'CallExpression')) return undefined;

@@ -116,6 +116,8 @@ export const spotFields = {
   toColumn: 'number',
   /** Of an argument: the last name of what is called, or `constructor`. */
   callee: 'text',
+  /** The installed package from which the root of the expression is imported, as `axios` is for `axios.get(…)`. */
+  packageName: 'text',
 } as const;
 
 export type SpotFacts = Values<typeof spotFields>;

@@ -1,10 +1,14 @@
 // The files whose values `--variables` records, and the spots of their functions, which are read only when a function runs.
 
-import { matchesGlob, sep } from 'node:path';
+import { isBuiltin } from 'node:module';
+import { dirname, join, matchesGlob, sep } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import { contentKey } from '../../model/contentKey.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import type { PlannedSpot } from '../../model/facts/spots.ts';
+import { isInPackageFolder } from '../../model/userCode.ts';
+import { existsSync, realpathSync } from '../base/originalFs.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import { readRegularFile, type SourceMapLookup } from './sourceMap.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
@@ -26,6 +30,13 @@ function isChosenBy(glob: string, file: string): boolean {
   return file === glob || file.startsWith(glob + sep) || matchesGlob(file, glob);
 }
 
+/** A path alias and a package of the workspace are imported like a package, but they are the user's code. */
+function isInstalled(name: string, folder: string): boolean {
+  const path = join(folder, 'node_modules', name);
+  if (existsSync(path)) return isInPackageFolder(realpathSync(path));
+  return dirname(folder) !== folder && isInstalled(name, dirname(folder));
+}
+
 export class VariableFiles {
   /** Called with the id after that of the last site. */
   onSites: (end: number) => void = () => {};
@@ -33,6 +44,8 @@ export class VariableFiles {
   readonly #recorder: Recorder;
   /** By site: the JSON of its spots. */
   readonly #functions: { readonly file: SourceFile; readonly json: string }[] = [];
+  /** By the name of a package and a folder: whether it is installed there. */
+  readonly #installed = new Map<string, boolean>();
 
   constructor(globs: readonly string[], recorder: Recorder) {
     this.#globs = globs;
@@ -51,7 +64,17 @@ export class VariableFiles {
     const text = attempt(() => readRegularFile(path, maxSourceBytes));
     const file = { path: this.#recorder.recordedPath(path), key: text === undefined ? '' : contentKey(text), checkpoints: -1 };
     sites.forEach(({ spots }, at) => {
-      if (spots !== undefined) this.#functions[firstSite + at] = { file, json: map ? this.#mapped(spots, path, map) : spots };
+      if (spots === undefined) return;
+      const json = this.#withInstalledPackages(spots, dirname(path));
+      this.#functions[firstSite + at] = { file, json: map ? this.#mapped(json, path, map) : json };
+    });
+  }
+
+  /** The transformer knows only the text of an import, and its result is cached. */
+  #withInstalledPackages(json: string, folder: string): string {
+    return json.replaceAll(/,"packageName":"([^"]+)"/g, (field, name: string) => {
+      const check = (): boolean => !isBuiltin(name) && attempt(() => isInstalled(name, folder)) === true;
+      return entryOf(this.#installed, `${name} ${folder}`, check) ? field : '';
     });
   }
 

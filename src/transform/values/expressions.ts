@@ -11,6 +11,7 @@ import { hiddenCallee, takesName } from '../probePlaces.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { isDerived, literalKey, nameOfExpression } from './describe.ts';
+import { packageAt } from './imports.ts';
 import { planCall } from './planCall.ts';
 import { type Anchor, anchorAt, conditional, type Found, type Planner } from './planner.ts';
 import { planAssignment, planUpdate } from './planWrite.ts';
@@ -29,7 +30,7 @@ function wrapped(outer: IndexedPath, context: Context, facts: Facts = {}): Draft
   const open = (): string => `(${joined(anchor.probes)},`;
   if (anchor.probes.length > 0) region.surround(outer.node, open, () => ')');
   if (found === undefined && (facts.use === undefined || facts.use === 'dropped')) return undefined;
-  const spot = addSpot(path.node, found ?? { role: isConstant(path.node) ? 'literal' : 'computed' }, { first, ...facts }, context);
+  const spot = addSpot(path, found ?? { role: isConstant(path.node) ? 'literal' : 'computed' }, { first, ...facts }, context);
   // A call has its result even if it returns from a pass without records.
   region.record(outer.node, spot, facts.use === 'returned' ? region.id : context.id, found?.scope);
   return spot;
@@ -43,19 +44,22 @@ function quoted(outer: IndexedPath, context: Context, anchor: Anchor, facts: Fac
   const found = describe(path, context, anchor, true) ?? (facts.use === 'key' ? constant : undefined);
   if (found?.same !== undefined) return found.same;
   if (found === undefined || (operand === undefined && found.role !== 'await')) return undefined;
-  const spot = addSpot(path.node, found, { first, ...facts }, context);
+  const spot = addSpot(path, found, { first, ...facts }, context);
   if (operand !== undefined) anchor.probes.push(peek(spot, id, operand, found.scope));
   else region.recordByCall(path.node, spot, id, '', (name) => hiddenCallee(probe(name), facts.use === 'iterated'));
   return spot;
 }
 
-function addSpot(node: Node, { role, facts: own }: Found, facts: Facts, { region, isSecret }: Context): Draft {
+function addSpot(path: IndexedPath, { role, facts: own }: Found, facts: Facts, { region, isSecret, walk }: Context): Draft {
+  const { node } = path;
+  const packageName = packageAt(path, walk.tree);
   const name = nameOfExpression(node);
   const at = is(node, 'CallExpression') ? node.callee : node;
   const hasSecret = isSecret || own?.isSecret === true || namesSecretValue(own?.key ?? '');
   // In a chain of calls, each has a line of its own.
   return region.add(role, is(at, 'MemberExpression') && at.loc.end.line > at.loc.start.line ? at.property : node, {
     ...(name && { name }),
+    ...(packageName && { packageName }),
     ...own,
     ...facts,
     isSecret: hasSecret,

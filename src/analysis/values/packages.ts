@@ -1,0 +1,33 @@
+// Finds the installed package from which a called function or an object has come.
+
+import type { ValueIndex } from '../../model/trace/values.ts';
+import type { ValueLog } from './valueLog.ts';
+
+const maxHops = 32;
+
+/**
+ * The name of the package from which the callee of a call, or the object of any other row, has come. Empty if that is unknown or is
+ * Node.js itself. An object comes from the expression of its first row, so `cache.get(key)` leads to the import in `new Lru()`.
+ */
+export function packageOf(log: ValueLog, row: ValueIndex): string {
+  let at = row >= 0 && log.spotOf(row).role === 'call' ? row : firstRowOf(log, row);
+  for (let hops = 0; at >= 0 && hops < maxHops; hops++) {
+    const { packageName } = log.spotOf(at);
+    if (packageName !== '') return packageName;
+    at = sourceOf(log, at);
+  }
+  return '';
+}
+
+function firstRowOf(log: ValueLog, row: ValueIndex): ValueIndex {
+  return log.objectOf(row) === 0 ? -1 : log.rowsOfObject(log.objectOf(row))[0];
+}
+
+/** The promise of an `await`, or the first row of the object whose field or method a row uses; −1 if there is none. */
+function sourceOf(log: ValueLog, row: ValueIndex): ValueIndex {
+  const { role, holder } = log.spotOf(row);
+  if (role === 'await') return firstRowOf(log, log.operandsOf(row).at(-1) ?? -1);
+  const object = log.operandAt(row, holder);
+  // The methods of an array are those of JavaScript, whoever has made it.
+  return object < 0 || (role === 'call' && log.shapeOf(object) === 'array') ? -1 : firstRowOf(log, object);
+}
