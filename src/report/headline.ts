@@ -19,7 +19,7 @@ import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
 import type { ActionTotal } from '../protocol/runStory.ts';
-import { withOffCpu } from '../text/describeOffCpu.ts';
+import { isMostlyOffCpu, withOffCpu } from '../text/describeOffCpu.ts';
 import { describeTrigger } from '../text/describeTrigger.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
@@ -217,9 +217,9 @@ function explainDuration(trace: Trace, lead: string, durationNs: number, parts: 
 }
 
 /** Adds the line if the function spent time in the same way elsewhere. */
-function costOf({ action, ns, cpuWaitNs = 0, blockedNs = 0 }: ActionTotal, parts: readonly ActionTotal[]): string {
-  // "Running" would contradict the part that follows.
-  const cost = action.state === 'running' && cpuWaitNs + blockedNs > ns / 2 ? action.shortLabel : action.cost;
+function costOf(part: ActionTotal, parts: readonly ActionTotal[]): string {
+  const { action } = part;
+  const cost = action.state === 'running' && isMostlyOffCpu(part) ? action.shortLabel : action.cost;
   const isAmbiguous = parts.some((part) => part.action.id !== action.id && part.action.cost === action.cost);
   return isAmbiguous && action.source !== null ? `${cost} (${shortLocation(action.source)})` : cost;
 }

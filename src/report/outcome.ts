@@ -9,7 +9,7 @@ import { baseName, shortLocation } from '../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace, TraceHeader } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
-import { withOffCpu } from '../text/describeOffCpu.ts';
+import { isMostlyOffCpu, withOffCpu } from '../text/describeOffCpu.ts';
 import { describeTrigger } from '../text/describeTrigger.ts';
 import { formatDuration } from '../text/format.ts';
 import { t } from '../text/translate.ts';
@@ -114,22 +114,24 @@ export function uncaughtError(trace: Trace): string | null {
   return last < 0 ? null : strings[events.name[last]];
 }
 
-function describePart({ what, name, location, ns, detail, beside }: PathPart): string {
+function describePart(part: PathPart): string {
+  const { what, name, location, ns, detail, beside } = part;
   const subject = location === null ? name : `${name} (${shortLocation(location)})`;
   const duration = formatDuration(ns);
   if (beside !== undefined)
     return `${duration} went into running ${beside} or waiting for a repeating timer${location === null ? '' : ` in ${subject}`}. The timer might just be polling shared memory, so it is unknown which of them decided`;
+  const because = detail === undefined ? '' : `, ${detail}`;
   switch (what) {
     case 'ran':
-      return `${subject} ran for ${duration}`;
+      return `${subject} ${isMostlyOffCpu(part) ? 'took' : 'ran for'} ${duration}`;
     case 'waited':
       return detail === undefined ? `${subject} waited for ${duration}` : `${subject} waited ${duration} ${detail}`;
     case 'ready':
-      return `${subject} was ready for ${duration}, but was not resumed${detail === undefined ? '' : `, ${detail}`}`;
+      return `${subject} was ready for ${duration}, but was not resumed${because}`;
     case 'started':
       return `starting ${subject} took ${duration}`;
     case 'message':
-      return `the message ${subject} took ${duration}`;
+      return `the message ${subject} took ${duration}${because}`;
     case 'loaded':
       return `loading ${subject} took ${duration}`;
     case 'stopped':

@@ -17,3 +17,8 @@ export function withOffCpu(text: string, { ns, cpuWaitNs = 0, blockedNs = 0 }: T
     ? t('{0} ({1} waiting for a CPU)', text, formatPercent(share))
     : t('{0} ({1} blocked in a call)', text, formatPercent(share));
 }
+
+/** Such a time is not called running. */
+export function isMostlyOffCpu({ ns, cpuWaitNs = 0, blockedNs = 0 }: Timed): boolean {
+  return ns >= minSampledNs && Math.max(cpuWaitNs, blockedNs) > ns / 2;
+}

@@ -1,6 +1,6 @@
 // Divides the time in which a call does not run: it waits for something, and then it is ready while its thread can't run it.
 
-import { functionCodes, reasonCode, timerCodes } from '../../model/codes.ts';
+import { functionCodes, reasonCode } from '../../model/codes.ts';
 import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -18,28 +18,29 @@ const minStallNs = 10e6;
 const maxTurnBreakNs = 2e6;
 
 /**
- * From when the thread, and no longer a timer or an operation, has decided when a block starts: a faster operation would have gained
- * nothing after it. At least `sinceNs`, and infinite if the thread has not delayed the block.
+ * From when only its thread has kept a block from starting: since its timer was due, or since the thread could no longer look for a result.
+ * At least `sinceNs`, and infinite if the thread has not delayed the block.
  */
 export function heldFrom(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
   // The caller of `Atomics.wait` holds the thread itself.
   if (trace.waits.reason[waitBefore(trace, block)] === reasonCode['Atomics.wait']) return Number.POSITIVE_INFINITY;
-  return Math.max(sinceNs, Math.min(busyBefore(trace, block, sinceNs), sleepBefore(trace, block, sinceNs), unreadBefore(trace, block)));
+  const heldNs =
+    dueTimeOf(trace, block) ?? Math.min(busyBefore(trace, block, sinceNs), sleepBefore(trace, block, sinceNs), unreadBefore(trace, block));
+  return Math.max(sinceNs, heldNs);
 }
 
 /**
- * From when the task of a wait was ready; NaN if unknown. A result that only the event loop had to pass on counts as there: from the time
- * of a timer or a send, and otherwise from when the thread could no longer look for it.
+ * From when the task of a wait was ready; NaN if unknown. A result that only the event loop had to pass on counts as there. At level `watch`,
+ * it is unknown what a task has waited for.
  */
 export function readyFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
   const { waits, events, tasks, slices } = trace;
   const [startNs, recordedNs, endNs] = [waits.startNs.at(wait), waits.readyNs.at(wait), waits.endNs.at(wait)];
-  const block = waits.awaited[wait] >= 0 || Number.isNaN(endNs) || recordedNs <= startNs ? -1 : callbackBehind(trace, wait);
+  if (waits.awaited[wait] >= 0 || Number.isNaN(endNs) || recordedNs <= startNs) return recordedNs;
+  const block = detailOf(trace, tasks.thread[waits.task[wait]], startNs, endNs) === 'full' ? callbackBehind(trace, wait) : -1;
   if (block < 0) return recordedNs;
-  // A timer that was nearly on time has no record of when it was due.
-  if (timerCodes.has(tasks.kind[slices.task[block]]) && dueTimeOf(trace, block) === undefined) return recordedNs;
-  const sent = arrivalsIn(trace, block).map((arrival) => events.timeNs.at(events.cause[arrival]) || 0);
-  const readyNs = Math.max(heldFrom(trace, block, startNs), dueTimeOf(trace, block) ?? 0, sent[0] ?? 0);
+  const [sentNs = 0] = arrivalsIn(trace, block).map((arrival) => events.timeNs.at(events.cause[arrival]) || 0);
+  const readyNs = Math.max(heldFrom(trace, block, startNs), sentNs);
   // If the callback has taken longer than its delay, the task has waited for the code of the callback.
   const calledNs = slices.startNs.at(block);
   return calledNs - readyNs > endNs - calledNs ? readyNs : recordedNs;

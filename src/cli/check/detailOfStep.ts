@@ -24,8 +24,9 @@ function purposeOfWait(trace: Trace, step: PathStep): Partial<PathPart> | null {
 function detailOfCode(trace: Trace, step: PathStep): Partial<PathPart> {
   const beside = codeBesideTick(trace, step);
   if (beside !== null) return { beside, detail: `for a repeating timer, or for ${beside} in another thread` };
-  const code = step.what === 'ran' || step.what === 'ready' ? synchronousCodeOf(trace, step) : undefined;
-  if (code !== undefined && step.what === 'ready') return { detail: `because its thread was busy with ${code.name}` };
+  const isDelay = step.what === 'ready' || step.what === 'message';
+  const code = step.what === 'ran' || isDelay ? synchronousCodeOf(trace, step) : undefined;
+  if (code !== undefined && isDelay) return { detail: `because its thread was busy with ${code.name}` };
   if (code?.isPackage) return { detail: `in ${code.name}` };
   return code === undefined ? {} : { name: code.name, location: code.location };
 }

@@ -112,7 +112,9 @@ function predictOption(trace: Trace, option: string): Prediction {
   const [, name, line] = /^(.+?):(\d+)(?::\d+)?$/.exec(option) ?? [];
   if (name === undefined) throw new UsageError(`--what-if expects FILE:LINE, such as app.ts:12, found ${JSON.stringify(option)}`);
   if (!canPredict(trace))
-    throw new UsageError('--what-if needs the whole trace of a program that exited, at level full, without gaps or pauses in a debugger');
+    throw new UsageError(
+      '--what-if needs the whole trace of a program that exited, at level full, without gaps, stops or pauses in a debugger',
+    );
   const [file, ...more] = filesNamed(trace, name);
   if (more.length > 0) throw new UsageError(printable(`--what-if: ${name} can be ${file} or ${more[0]}; use a longer path`));
   if (file === undefined || waitsAtLine(trace, { file, line: Number(line) }).length === 0)

@@ -335,7 +335,7 @@ const rows = {
   externalMemory: { bytes: 'number' },
   /** A test runner runs the file with this name in the thread. */
   testFile: { name: 'text' },
-  /** The timer whose callback has just started was due at `dueNs`: at least a tick ago, or earlier than its `busyTurn` says. */
+  /** The timer whose callback has just started was due at `dueNs`: at least a tick ago, or at another time than its `busyTurn` says. */
   timerOverdue: { dueNs: 'time' },
   /** The running code closes a socket or a pipe, or ends its writing. */
   handleEnded: {},

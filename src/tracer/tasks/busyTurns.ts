@@ -3,7 +3,7 @@
 //     poll [a][b]      poll [c][   d   ] poll [e][f]
 //             idle ────┘ The results of c and d came with this poll. Those of e and f came during c and d, or could not be taken up earlier.
 //
-// A timer has a time at which it is due, so one that is late gets its own record.
+// A timer has a time at which it is due. It gets a record of that, if the turn would tell a time that is off by more than a tick.
 
 import { performance } from 'node:perf_hooks';
 import { tickNs } from '../../model/contract/levels.ts';
@@ -69,8 +69,10 @@ export class BusyTurns {
     const dueNs = this.#timerOriginNs + startNs + timerNs(resource, '_idleTimeout');
     const lateNs = dueNs + minDelayNs;
     const isLate = dueNs + tickNs <= this.#recorder.clock.time;
+    const isAfterPoll = this.#unpolledNs + tickNs <= dueNs;
     // Node.js can let the loop idle for a millisecond although a timer is overdue, so its turn may not show a shorter delay.
-    if (isLate || (lateNs <= this.#busyUntilNs && lateNs <= this.#unpolledNs)) this.#recorder.observe('timerOverdue', 0, { dueNs }, true);
+    const isBeforePoll = lateNs <= this.#busyUntilNs && lateNs <= this.#unpolledNs;
+    if (isLate || isAfterPoll || isBeforePoll) this.#recorder.observe('timerOverdue', 0, { dueNs }, true);
     if (isLate && this.#hasWaited) this.#lostTime.recordStop(dueNs > this.#idleSinceNs ? dueNs : this.#idleSinceNs);
   }
 

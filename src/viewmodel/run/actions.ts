@@ -26,6 +26,7 @@ export type ActionKind =
   | 'timerOrCode'
   | 'backOff'
   | 'io'
+  | 'sleep'
   | 'unknown'
   | 'child'
   | 'command'
@@ -80,6 +81,7 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     short: translatable('I/O in {0}'),
     cost: translatable('waiting for I/O in {0}'),
   },
+  sleep: { state: 'waiting', label: translatable('{0} was blocked in Atomics.wait'), cost: translatable('Atomics.wait in {0}') },
   unknown: {
     state: 'waiting',
     label: translatable('{0} waited for an unknown cause'),

@@ -10,6 +10,7 @@ import type { Pausable } from '../../analysis/pausable.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { isLoadingRecorded } from '../../analysis/time/threadWork.ts';
 import { grayHue, hueOfThread } from '../../layout/hue.ts';
+import { reasonCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { LaneIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -129,6 +130,7 @@ function actionOfStep(trace: Trace, step: PathStep, actionOf: ActionOf, shared: 
     case 'waited':
       if (row === null) return actionOf('wait', subject, location);
       if (row.kind === 'event') return actionOf('exit', threadName(trace, threadOfEvent(trace, events.cause[row.index])), null);
+      if (waits.reason[row.index] === reasonCode['Atomics.wait']) return actionOf('sleep', subject, location);
       return actionOf(isGuess ? 'unknown' : kindOfWait(trace, waits.task[row.index]), subject, location);
   }
 }

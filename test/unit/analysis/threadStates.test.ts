@@ -218,25 +218,17 @@ describe('a timer that is late', () => {
     return [...steps.map(({ text, time }) => `${text.replace(/^.*? waited/, 'waited')} · ${time}`), ready?.value[0].text];
   }
 
-  it('has waited for the code that kept its thread busy, and was ready from its due time', () => {
+  it('has waited for the code that kept its thread busy, from the time at which it was due', () => {
     const trace = runOf((records) => {
       callback(records, 10, 1900);
       callback(records, 1900, 1901, 3, 400);
       records.observation(1901 * ms, busyTurn.code, 0, busyTurn.fields.encode({ startNs: 1900 * ms, unpolledNs: 10 * ms }));
     });
     expect(explain(trace)).toEqual([
-      expect.stringMatching(/^waited for its thread, which was busy with .+ · 1.89 s$/),
-      expect.stringMatching(/ · 10.0 ms$/),
+      expect.stringMatching(/^waited for its thread, which was busy with .+ · 1.50 s$/),
+      expect.stringMatching(/ · 400 ms$/),
       '1.50 s',
     ]);
-  });
-
-  it('is not called ready if it is unknown when it was due', () => {
-    const trace = runOf((records) => {
-      callback(records, 10, 1900);
-      callback(records, 1900, 1901, 3);
-    });
-    expect(explain(trace).at(-1)).toBeUndefined();
   });
 
   it('has waited for a CPU, if its idle thread did', () => {

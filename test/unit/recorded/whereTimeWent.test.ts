@@ -234,3 +234,13 @@ await Promise.all([victim(), lock()]);`);
     expect.objectContaining({ detail: 'because its thread was busy with lock' }),
   );
 });
+
+it('a timer is waited for until it is due, although its thread was busy for most of that time', async () => {
+  const { trace } = await traceOf(`
+const dueMs = performance.now() + 400;
+setTimeout(() => hold(dueMs + 3 - performance.now()), 1);
+setTimeout(() => performance.mark('due'), 400);
+`);
+  const halfNs = timeOfMark(trace, 'due') - 200e6;
+  expect([...criticalPath(trace)].find(({ endNs }) => endNs > halfNs)).toMatchObject({ what: 'waited' });
+});

@@ -2,7 +2,7 @@
 
 import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { Route, Routes } from '../../../src/protocol/runStory.ts';
-import { withOffCpu } from '../../../src/text/describeOffCpu.ts';
+import { isMostlyOffCpu, withOffCpu } from '../../../src/text/describeOffCpu.ts';
 import { formatCount, formatDuration, formatPercent } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
@@ -29,7 +29,7 @@ function rowsOf({ name, count, failed, medianNs, slowestNs, slowest, largest }: 
   const [source, culprit] = [largest?.action.source, largest?.culprit];
   const remarks: Child[] = [
     failed === 0 ? null : `${t('{0} failed', formatCount(failed))}${largest === null ? '' : ' · '}`,
-    largest && `${formatPercent(largest.share)} ${withOffCpu(largest.action.cost, largest.time)} `,
+    largest && `${formatPercent(largest.share)} ${describeCost(largest)} `,
     source ? sourceLink(source, links.reveal, shortLocation(source)) : null,
     ...(culprit === undefined
       ? []
@@ -44,6 +44,10 @@ function rowsOf({ name, count, failed, medianNs, slowestNs, slowest, largest }: 
   ];
   const second = failed === 0 && largest === null ? null : element('tr', {}, element('td', { class: 'dim', colspan: 4 }, ...remarks));
   return element('tbody', {}, element('tr', {}, element('th', { scope: 'row' }, title), ...cells), second);
+}
+
+function describeCost({ action, time }: NonNullable<Route['largest']>): string {
+  return withOffCpu(action.state === 'running' && isMostlyOffCpu(time) ? t('in {0}', action.shortLabel) : action.cost, time);
 }
 
 /** A long path wraps before a slash, and not within a word. */
