@@ -1,18 +1,63 @@
-// The budget of one function or loop under `--variables`. It counts records and not time, so that a replay keeps the same values.
+// The budget of `--variables`. It counts records and not time, so that a replay keeps the same values.
+//
+// Each function and each loop has an account, from which it pays for a recorded call or pass. The cost rises once the thread has more
+// values than it may, but later for a sharer, which is a function that uses a shared place (see sharing.ts). Something new, such as a
+// line that runs for the first time, starts a burst: a stretch of values at the usual cost, in which the requests in progress are whole.
 
-/** It starts with this credit, and never has more. */
+/** An account starts with this credit, and never has more. */
 const maxCredit = 1000;
 /** What it earns for each other record of the thread. So the values grow with the rest of the trace, and each request gets some. */
 const earnedPerRecord = 4;
 /** A call or a pass costs 1 until the thread has this many values, and `usualCost` from then on. */
-const cheapValues = 200_000;
+export const cheapValues = 200_000;
 const usualCost = 20;
 /** The values that a thread may have at the usual cost: so many, and some for each other record. */
-const allowedValues = 500_000;
+const allowedValues = 400_000;
 const allowedPerRecord = 1;
 /** Beyond that, the cost doubles with each such number of values. The hottest code then loses its records first. */
-const valuesPerDoubling = 40_000;
+const valuesPerDoubling = 15_000;
 const maxCost = 200_000;
+/** The cost of a sharer starts to rise only when other code has almost lost its records. */
+const sharerMargin = 10 * valuesPerDoubling;
+/** Sharers have so many values in any case, because async functions and missed writes don't pay, and can take all that is allowed. */
+const sharerReserve = 300_000;
+/** About 20 requests of a web framework. */
+const valuesPerBurst = 25_000;
+/** The values of all bursts: so many, and some for each other record. */
+const burstReserve = 100_000;
+const burstValuesPerRecord = 0.1;
+
+export class ValueBudget {
+  /** The values for which sharers have paid. */
+  sharerValues = 0;
+  bursts = 0;
+  #burstValues = 0;
+  #burstEnd = 0;
+
+  /** Both methods take the numbers of the thread's records of values, and of its others. */
+  costOf(isSharer: boolean, values: number, others: number): number {
+    if (values < cheapValues) return 1;
+    const ofThread = excessOf(values, others);
+    const ofSharers = this.sharerValues - sharerReserve;
+    const excess = !isSharer ? ofThread : ofSharers < ofThread - sharerMargin ? ofSharers : ofThread - sharerMargin;
+    if (excess <= 0 || values < this.#burstEnd) return usualCost;
+    const cost = usualCost * 2 ** (excess / valuesPerDoubling);
+    return cost > maxCost ? maxCost : cost | 0;
+  }
+
+  /** Prolongs a burst that is in progress. */
+  startBurst(values: number, others: number): void {
+    if (excessOf(values, others) <= 0 || this.#burstValues >= burstReserve + burstValuesPerRecord * others) return;
+    const left = values < this.#burstEnd ? this.#burstEnd - values : 0;
+    if (left === 0) this.bursts++;
+    this.#burstValues += valuesPerBurst - left;
+    this.#burstEnd = values + valuesPerBurst;
+  }
+}
+
+function excessOf(values: number, others: number): number {
+  return values - allowedValues - allowedPerRecord * others;
+}
 
 export class Account {
   /** `Recorder.records` at its last refusal. Nothing changes until there is another record. */
@@ -23,15 +68,17 @@ export class Account {
   lastId = 0;
   #credit = maxCredit;
   #earnedAt = 0;
+  #discounts = 0;
 
-  /** Takes the numbers of the thread's records of values, and of its others. @returns whether the next call or pass is recorded */
-  pay(values: number, others: number): boolean {
-    const credit = this.#credit + earnedPerRecord * (others - this.#earnedAt);
+  /** @returns whether the next call or pass is recorded */
+  pay(budget: ValueBudget, isSharer: boolean, values: number, others: number): boolean {
+    // The credit is reset when a burst starts or the function becomes a sharer, because a debt from the higher cost would outlast that.
+    const discounts = budget.bursts + (isSharer ? 1 : 0);
+    const credit = discounts === this.#discounts ? this.#credit + earnedPerRecord * (others - this.#earnedAt) : maxCredit;
     if (credit <= 0) return false;
-    const excess = values - allowedValues - allowedPerRecord * others;
-    const cost = values < cheapValues ? 1 : excess <= 0 ? usualCost : usualCost * 2 ** (excess / valuesPerDoubling);
+    this.#discounts = discounts;
     this.#earnedAt = others;
-    this.#credit = (credit > maxCredit ? maxCredit : credit) - (cost > maxCost ? maxCost : cost | 0);
+    this.#credit = (credit > maxCredit ? maxCredit : credit) - budget.costOf(isSharer, values, others);
     return true;
   }
 }

@@ -17,6 +17,8 @@ export interface KnownObject {
   readonly shape: number;
   /** The name of its class; empty for a plain object. */
   readonly name: string;
+  /** The keys of its shared places. See sharing.ts. */
+  sharedKeys: Record<string, true | undefined> | undefined;
 }
 
 const { keyFor } = Symbol;
@@ -26,7 +28,7 @@ const { isWeakMap, isWeakSet, isMap, isSet, isPromise, isNativeError, isDate, is
 const plainPrototype = Object.prototype;
 const { env } = process;
 
-const anyArray: KnownObject = { id: 0, kind: 'array', shape: 0, name: '' };
+const anyArray: KnownObject = { id: 0, kind: 'array', shape: 0, name: '', sharedKeys: undefined };
 const anyObject: KnownObject = { ...anyArray, kind: 'object' };
 
 export class KnownObjects {
@@ -60,6 +62,7 @@ export class KnownObjects {
         kind,
         shape: codeIn(valueShapes, kind) || codeIn(valueShapes, kind === 'weak' ? 'map' : 'object'),
         name: name === 'Object' ? '' : name,
+        sharedKeys: undefined,
       };
       this.#known.set(object, known);
     }

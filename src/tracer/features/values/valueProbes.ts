@@ -75,7 +75,7 @@ function createValueProbes(recorder: Recorder, files: VariableFiles): object {
   const admits = (site: number, spot: number, payer: number): boolean => {
     const account = accounts[payer]!;
     if (isWriting || recorder.isBusy) return false;
-    if (account.pay(values.records, recorder.records - values.records)) return true;
+    if (account.pay(values.budget, values.isSharer(site), values.records, recorder.records - values.records)) return true;
     miss(site, spot);
     account.refusedAt = recorder.records;
     return false;

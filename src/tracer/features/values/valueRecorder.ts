@@ -6,10 +6,12 @@ import { isBrief, type PlannedSpot, type SpotFacts, type ValueShape, valueShapes
 import { isObject } from '../../base/properties.ts';
 import type { VariableFiles } from '../../loading/variableFiles.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import { cheapValues, ValueBudget } from './account.ts';
 import { type KnownObject, KnownObjects } from './objectKinds.ts';
 import { Previews, previewLength } from './previews.ts';
 import { createRealm } from './realm.ts';
 import { SecretValues } from './secretValues.ts';
+import { type Access, accessOf, Sharing } from './sharing.ts';
 import { TextPreviews } from './textPreviews.ts';
 
 /** What each record needs of a spot. All have the same hidden class, unlike the planned ones. */
@@ -26,19 +28,29 @@ interface RunningSpot {
   readonly namedBy: number;
   /** Whether its last value was the name of a secret. */
   namesSecret: boolean;
+  hasRun: boolean;
 }
 
 interface RunningFunction {
   readonly spots: readonly RunningSpot[];
+  readonly accesses: readonly Access[];
   /** `Recorder.checkpoints` when its spots were recorded. */
-  readonly checkpoints: number;
+  checkpoints: number;
+  /** Whether it has used a shared place. */
+  isSharer: boolean;
+  /** The first spot whose records are paid for. An async function pays only for its loops. */
+  readonly firstPaid: number;
 }
+
+/** Before that, the objects of the first requests would count as old. */
+const valuesBeforeSharing = cheapValues / 2;
 
 const valueCode = observationTypes.value.code;
 const shapes = Object.fromEntries(valueShapes.map((name) => [name, codeIn(valueShapes, name)])) as Readonly<Record<ValueShape, number>>;
 
 export class ValueRecorder {
   readonly objects: KnownObjects = new KnownObjects();
+  readonly budget: ValueBudget = new ValueBudget();
   /** The number of its records, and of those among them that are neither spots nor missed. */
   records = 0;
   values = 1;
@@ -50,6 +62,7 @@ export class ValueRecorder {
   readonly #texts: TextPreviews;
   readonly #previews: Previews;
   readonly #functions: RunningFunction[] = [];
+  readonly #sharing = new Sharing(this.objects, () => this.#startBurst());
   #lastObject: KnownObject | undefined;
   #lastPreview = '';
   #lastAt = 0;
@@ -63,6 +76,10 @@ export class ValueRecorder {
     this.#secrets = new SecretValues(realm, process.env);
     this.#texts = new TextPreviews(this.#secrets, realm);
     this.#previews = new Previews(this.objects, this.#texts, this.#secrets, realm);
+  }
+
+  isSharer(site: number): boolean {
+    return this.#functions[site]?.isSharer === true;
   }
 
   /** For a spot without a value. */
@@ -82,6 +99,7 @@ export class ValueRecorder {
     const spots = this.spotsAt(site);
     const spot = spots[index]!;
     const isSecret = spot.isSecret || spots[spot.namedBy]!.namesSecret;
+    const outerScope = scope === id ? 0 : scope;
     if (spot.isKey) spot.namesSecret = typeof value === 'string' && this.#secrets.isName(value);
     if (isObject(value)) {
       const known = this.objects.of(value);
@@ -91,13 +109,30 @@ export class ValueRecorder {
       this.#lastObject = spot.isBrief ? undefined : known;
       this.#lastPreview = preview;
       this.#lastAt = this.values;
+      this.#observeSharing(site, index, outerScope, preview, known);
     } else if (typeof value === 'string') {
       const preview = this.#texts.of(value, previewLength, isSecret);
       this.#write(site, index, id, this.#texts.isMasked ? shapes.masked : shapes.primitive, scope, this.#texts.identity, preview);
+      this.#observeSharing(site, index, outerScope, preview);
     } else {
       const identity = typeof value === 'symbol' ? this.objects.idOfSymbol(value) : 0;
-      this.#write(site, index, id, shapes.primitive, scope, identity, this.#previews.ofPrimitive(stepped(value, spot.step)));
+      const preview = this.#previews.ofPrimitive(stepped(value, spot.step));
+      this.#write(site, index, id, shapes.primitive, scope, identity, preview);
+      this.#observeSharing(site, index, outerScope, preview);
     }
+  }
+
+  #observeSharing(site: number, index: number, scope: number, preview: string, object?: KnownObject): void {
+    if (this.records < valuesBeforeSharing) return;
+    const running = this.#functions[site]!;
+    const access = running.accesses[index]!;
+    access.object = object;
+    access.preview = preview;
+    if (this.#sharing.observe(access, running.accesses, scope)) running.isSharer = true;
+  }
+
+  #startBurst(): void {
+    this.budget.startBurst(this.records, this.#recorder.records - this.records);
   }
 
   /** Records them first if a reader may lack them. */
@@ -107,14 +142,12 @@ export class ValueRecorder {
     if (known?.checkpoints === recorder.checkpoints) return known.spots;
     const { checkpoints } = recorder;
     const planned: readonly PlannedSpot[] = this.#parse(this.#files.spotsAt(site));
-    const spots: RunningSpot[] = [];
-    for (let at = 0; at < planned.length; at++) {
-      recorder.observe('spot', site, planned[at] as SpotFacts, true);
-      spots[at] = toRunning(planned[at]!);
-    }
+    for (let at = 0; at < planned.length; at++) recorder.observe('spot', site, planned[at] as SpotFacts, true);
     this.records += planned.length;
-    this.#functions[site] = { spots, checkpoints };
-    return spots;
+    const running = known ?? toRunningFunction(planned);
+    this.#functions[site] = running;
+    running.checkpoints = checkpoints;
+    return running.spots;
   }
 
   #write(site: number, spot: number, id: number, shape: number, scope: number, identity: number, preview: string): void {
@@ -130,20 +163,27 @@ export class ValueRecorder {
     writer.observation(recorder.clock.time, valueCode, site, fields, preview === '' ? 4 : 6);
     this.records++;
     this.values++;
+    const { spots, isSharer, firstPaid } = this.#functions[site]!;
+    if (isSharer && spot >= firstPaid) this.budget.sharerValues++;
+    if (!spots[spot]!.hasRun) this.#startBurst();
+    spots[spot]!.hasRun = true;
   }
 }
 
-function toRunning({
-  role,
-  use,
-  isSecret = false,
-  step = 0,
-  keySpot = 0,
-  methodKey = 0,
-  method,
-  position,
-  memberKey,
-}: PlannedSpot): RunningSpot {
+function toRunningFunction(planned: readonly PlannedSpot[]): RunningFunction {
+  const spots: RunningSpot[] = [];
+  const accesses: Access[] = [];
+  for (let at = 0; at < planned.length; at++) {
+    spots[at] = toRunning(planned[at]!);
+    accesses[at] = accessOf(planned[at]!);
+  }
+  let firstPaid = 0;
+  if (planned[0]!.isAsync) while (firstPaid < planned.length && planned[firstPaid]!.role !== 'pass') firstPaid++;
+  return { spots, accesses, checkpoints: -1, isSharer: false, firstPaid };
+}
+
+function toRunning(planned: PlannedSpot): RunningSpot {
+  const { role, use, isSecret = false, step = 0, keySpot = 0, methodKey = 0, method, position, memberKey } = planned;
   return {
     isSecret,
     isBrief: isBrief({ role, use }),
@@ -153,6 +193,7 @@ function toRunning({
     step,
     namedBy: keySpot || (position === 2 ? methodKey : 0),
     namesSecret: false,
+    hasRun: false,
   };
 }
 

@@ -1,0 +1,42 @@
+// The budget of `--variables` keeps a race that happens once, long after the budget is used up.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { valueLogOf } from '../../../src/analysis/values/valueLog.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { record } from '../support/record.ts';
+import { makeFolder } from '../support/runs.ts';
+
+/** `render` is async, so it is always recorded. `settings` is older than the requests. */
+const program = `const settings = new Map();
+const choose = (key, language) => settings.set(key, language);
+const chosen = (key) => settings.get(key);
+const greet = (language) => language;
+const render = async (size) => [${'size, '.repeat(600)}];
+async function serve(key, language) {
+  render(1);
+  choose(key, language);
+  await null;
+  greet(chosen(key));
+}
+async function serveFrom(id) {
+  await serve(id, 'language ' + id);
+  if (id < 1199) await serveFrom(id + 1);
+  else await Promise.all([serve('twice', 'es'), serve('twice', 'pt')]);
+}
+await serveFrom(0);`;
+
+it('records each use of a shared place, and all code once two uses come in a new order', async () => {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'main.mjs'), program);
+  const { trace } = await record(['--variables', 'main.mjs'], { cwd, node: process.execPath });
+  const log = valueLogOf(loadTrace(trace).trace);
+  const callsOf = (name) =>
+    Array.from(log.rowsOfSpot(log.recorded.spots.findIndex((spot) => spot.role === 'enter' && spot.name === name)))
+      .filter((row) => log.isStep(row))
+      .map((row) => log.previewOf(log.parametersOf(log.rows.frame[row])[0]));
+  expect([callsOf('choose').length, callsOf('chosen').length]).toEqual([1202, 1202]);
+  expect(callsOf('greet')).not.toContain("'language 1199'");
+  expect(callsOf('greet').slice(-2)).toEqual(["'pt'", "'pt'"]);
+});
