@@ -5,14 +5,15 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { EventIndex, SpanIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
-import { activityOf, rowBehind } from '../values/flows.ts';
+import { activityOf } from '../values/callTree.ts';
+import { rowBehind } from '../values/flows.ts';
 import type { ValueLog } from '../values/valueLog.ts';
 import { defaultSteps, findOrigins } from './findOrigins.ts';
 import { chooseRun, firstRowsWith, matcherOf, runsOfLine } from './findRows.ts';
-import { inputsOf } from './operands.ts';
 import type { Answer, Origin } from './origin.ts';
-import { conditionOf } from './reads.ts';
-import { at, callAt, listValues, was } from './words.ts';
+import { inputsOf } from './slice/operands.ts';
+import { conditionOf } from './slice/reads.ts';
+import { at, callAt, listValues, was } from './wording/words.ts';
 
 export type Question =
   /** `nth` counts the recorded runs of the line from 1. With `text`, only the runs that have this value count. */
@@ -125,7 +126,7 @@ const maxLaterPlaces = 5;
 function askValue(log: ValueLog, text: string, maxSteps: number): Answer | null {
   const [first, ...later] = firstRowsWith(log, text);
   if (first === undefined) return null;
-  const { origins, hasMore } = findOrigins(log, [first], maxSteps - 1);
+  const { origins, ...rest } = findOrigins(log, [first], maxSteps - 1);
   const appeared: Origin = {
     kind: 'appeared',
     message: translatableText(
@@ -139,5 +140,5 @@ function askValue(log: ValueLog, text: string, maxSteps: number): Answer | null 
       return { message: translatableText('Later: {0}', listValues(log, [row])), location: log.locationOf(row), row };
     }),
   };
-  return { title: translatableText('Where {0} first appeared', text), subjects: [first], origins: [appeared, ...origins], hasMore };
+  return { title: translatableText('Where {0} first appeared', text), subjects: [first], origins: [appeared, ...origins], ...rest };
 }

@@ -3,11 +3,11 @@
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import { exactNameOf } from '../activities/exactName.ts';
-import { activityOf } from '../values/flows.ts';
+import { activityOf } from '../values/callTree.ts';
 import type { ValueLog } from '../values/valueLog.ts';
 import { writersOf } from '../values/writers.ts';
 import type { RelatedRow } from './origin.ts';
-import { callAt, changeText, nameAt, related, valueAt } from './words.ts';
+import { callAt, changeText, nameAt, related, valueAt } from './wording/words.ts';
 
 export interface ObjectHistory {
   readonly title: TranslatableText;

@@ -1,41 +1,13 @@
-// The steps of an answer to the question where a value has come from.
+// The answer to the question where a value has come from.
 
-import type { TranslatableText } from '../../model/texts/translatableText.ts';
+import type { TextValue, TranslatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
+import type { StepKind } from './slice/slicer.ts';
 
-/** By kind: the lower, the more telling. Those below `ordinaryRank` come first in an answer. */
-export const originRanks = {
-  /** Another request or call has replaced what this one had written. */
-  overwritten: 0,
-  /** Another one has written while this one waited. */
-  interleaved: 1,
-  /** A call that was in progress has written only after the read. */
-  late: 1,
-  /** Two calls have written in another order than they had started. */
-  overtaken: 1,
-  /** Another request or call had left the value there. */
-  shared: 2,
-  // The value has crossed from other code, which the source does not show.
-  write: 3,
-  change: 3,
-  wake: 3,
-  message: 3,
-  command: 3,
-  presumed: 3,
-  appeared: 3,
-  outside: 3,
-  unknown: 3,
-  // The source shows the way, but not the values.
-  computed: 3.5,
-  result: 4,
-  argument: 5,
-  /** A literal, or the variable of a loop. */
-  constant: 5,
-} as const;
-export type OriginKind = keyof typeof originRanks;
-export const ordinaryRank = 3;
+/** The first five are the kinds of anomalies. docs/reference/variables.md explains each. */
+export type OriginKind = 'overwritten' | 'interleaved' | 'late' | 'overtaken' | 'shared' | 'appeared' | StepKind;
 
 export interface RelatedRow {
   readonly message: TranslatableText;
@@ -54,6 +26,24 @@ export interface Origin {
   readonly related: readonly RelatedRow[];
   /** Of a `command`. */
   readonly span?: SpanIndex;
+  /** Only of an anomaly. */
+  readonly story?: Story;
+}
+
+/** What two calls have done, in order of time. */
+export interface Story {
+  readonly title: TranslatableText;
+  readonly calls: readonly [TextValue, TextValue];
+  /** `call`: a position in `calls`. */
+  readonly lines: readonly (RelatedRow & { readonly call: 0 | 1 })[];
+}
+
+/** The place at which a further run can go on: with the package as the user's code, or with the whole budget for the file. */
+export interface Limit {
+  readonly kind: 'package' | 'budget';
+  /** The name of the package, or the path of the file. */
+  readonly name: string;
+  readonly message: TranslatableText;
 }
 
 export interface Answer {
@@ -61,37 +51,10 @@ export interface Answer {
   readonly title: TranslatableText;
   /** The values that were followed. Empty if the line has none. */
   readonly subjects: readonly ValueIndex[];
-  /** The most telling first, and then from the question backward. */
+  /** The anomalies first, and then the steps from the question backward. */
   readonly origins: readonly Origin[];
   /** Whether further steps were left out. */
   readonly hasMore: boolean;
-}
-
-/** A value whose origin is still to be found. */
-export interface Lead {
-  readonly row: ValueIndex;
-  /** The use of the same value that the next step is about. Copies between the two get no steps, and are listed in `via`. */
-  readonly subject: ValueIndex;
-  readonly via: readonly RelatedRow[];
-  /** The members of an object count as they were at this row. With −1, only the object itself matters. */
-  readonly asOf: ValueIndex;
-  /** A field that was read from this object, or from a copy of it, and has no recorded write. */
-  readonly sought: { readonly key: string; readonly row: ValueIndex } | null;
-}
-
-/** Takes what was found out about one lead. */
-export interface Findings {
-  /** `isMinor`: the step tells less than others of its kind. */
-  tell(
-    kind: OriginKind,
-    message: TranslatableText,
-    from: ValueIndex,
-    more?: Partial<Pick<Origin, 'to' | 'related' | 'span'> & { readonly isMinor: boolean }>,
-  ): void;
-  /** The same value was at this row before. */
-  copy(row: ValueIndex, note?: TranslatableText): void;
-  /** As `copy`, where nothing but their equality connects the two. Numbers and texts can be equal by chance, so a step says so. */
-  presume(row: ValueIndex, note: TranslatableText): void;
-  /** Another value has gone into this one. A greater `distance` makes its steps less likely to be shown. */
-  input(row: ValueIndex, distance: number, lead?: Partial<Lead>): void;
+  /** Absent if the trace proves an anomaly, or the slice does not end at a package or at the budget. */
+  readonly limit?: Limit;
 }

@@ -3,12 +3,12 @@
 import type { Spot, ValueIndex } from '../../model/trace/values.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import type { Place } from '../values/places.ts';
+import { scopeIndexOf } from '../values/scopeIndex.ts';
 import type { ValueLog } from '../values/valueLog.ts';
 import { variableWrites } from '../values/writers.ts';
 import { isInBlock } from './blocks.ts';
 import { lossBetween, type Moment, type NamedValue } from './moment.ts';
 import { countUpTo, lastUpTo } from './positions.ts';
-import { scopeIndexOf } from './scopeIndex.ts';
 
 export interface Scope {
   /** `outside`: the imports and globals that the call has read. */

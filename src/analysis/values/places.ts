@@ -108,3 +108,9 @@ function changeByMethod(log: ValueLog, row: ValueIndex, { method, receiver, meth
   const hasLength = position === 1 && after >= 0 && log.spotOf(after).index === index + 1 && log.spotOf(after).key === 'push';
   return { row, kind, value: use === 'holder' ? -1 : row, key: hasLength ? `.${Number(log.previewOf(after)) - 1}` : 'end' };
 }
+
+/** The first value of a variable or a member replaces nothing. */
+export function isFirstValue(log: ValueLog, { row, kind }: Change): boolean {
+  const { role, method } = log.spotOf(row);
+  return kind === 'member' || (kind !== 'other' && method === '' && !role.startsWith('set') && role !== 'deleteField');
+}

@@ -5,10 +5,13 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { askWhy, type Question } from '../../analysis/origins/askWhy.ts';
 import { isOutput, runsOfLine } from '../../analysis/origins/findRows.ts';
-import type { OriginKind } from '../../analysis/origins/origin.ts';
-import { nameAt } from '../../analysis/origins/words.ts';
+import type { Limit, OriginKind, Story } from '../../analysis/origins/origin.ts';
+import { findingOfStory } from '../../analysis/origins/wording/wordAnomaly.ts';
+import { nameAt } from '../../analysis/origins/wording/words.ts';
+import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
 import { attempt } from '../../model/attempt.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { translateText } from '../../text/translate.ts';
@@ -23,7 +26,17 @@ export interface WhyReport {
   readonly title: string;
   /** The values that were followed. `name` is empty for an expression that has none. */
   readonly values: readonly { readonly id: string; readonly name: string; readonly value: string }[];
-  /** The most telling first. */
+  /** Only if the chain ends at a package or at the budget. `option`: of `run`, with which it goes further. */
+  readonly limit?: { readonly message: string; readonly option: string };
+  /** Only if the first step is an anomaly: what its two calls have done, in order of time. `call` is a position in `calls`. */
+  readonly story?: {
+    readonly title: string;
+    readonly calls: readonly string[];
+    readonly lines: readonly { readonly call: number; readonly message: string; readonly place: SourceLocation; readonly id: string }[];
+    /** The message of a finding at one of these lines. */
+    readonly finding?: string;
+  };
+  /** The anomalies first. */
   readonly origins: readonly {
     readonly id: string;
     readonly kind: OriginKind;
@@ -57,10 +70,13 @@ export function reportWhy(trace: Trace, request: WhyRequest): WhyReport {
   const question = questionOf(log, request);
   const answer = askWhy(log, question, request.steps);
   if (answer === null) throw new UsageError(printable(describeMiss(log, question)));
+  const story = answer.origins.find((origin) => origin.story)?.story;
   return {
     version: 1,
     title: translateText(answer.title),
     values: answer.subjects.map((row) => ({ id: `@${row}`, name: nameAt(log, row), value: log.previewOf(row) })),
+    ...(answer.limit && { limit: { message: translateText(answer.limit.message), option: optionFor(answer.limit) } }),
+    ...(story && { story: reportStory(log, story) }),
     origins: answer.origins.map(({ kind, message, from, related }) => ({
       id: `@${from}`,
       kind,
@@ -74,6 +90,25 @@ export function reportWhy(trace: Trace, request: WhyRequest): WhyReport {
       })),
     })),
     hasMore: answer.hasMore,
+  };
+}
+
+function optionFor({ kind, name }: Limit): string {
+  return kind === 'package' ? `--include node_modules/${name}` : `--variables-in ${showPath(name)}`;
+}
+
+function reportStory(log: ValueLog, story: Story): NonNullable<WhyReport['story']> {
+  const finding = findingOfStory(log, story, collectFindings(log.trace));
+  return {
+    title: translateText(story.title),
+    calls: story.calls.map((call) => translateText(translatableText('{0}', call))),
+    lines: story.lines.map(({ call, message, location, row }) => ({
+      call,
+      message: translateText(message),
+      place: location,
+      id: `@${row}`,
+    })),
+    ...(finding && { finding: translateText(finding.message) }),
   };
 }
 

@@ -4,6 +4,7 @@ import { defaultSteps } from '../../analysis/origins/findOrigins.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
+import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import { isProcessId, runArgument } from '../arguments/runArgument.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
@@ -30,6 +31,8 @@ printed, or else the last one.
   --json         Print one JSON object
 `;
 
+const maxColumnWidth = 56;
+
 export const whySubcommand: Subcommand = {
   help,
   options: { value: 'value', output: 'value', nth: 'value', steps: 'value', json: 'flag' },
@@ -53,21 +56,41 @@ function readCount(option: string, text: string | undefined): number | undefined
   throw new UsageError(`--${option}: expected a whole number from 1, found ${JSON.stringify(text)}`);
 }
 
-export function whyText({ title, values, origins, hasMore }: WhyReport, style: TextStyle): string {
+export function whyText({ title, limit, story, values, origins, hasMore }: WhyReport, style: TextStyle): string {
   const { colors, width } = style;
+  const storyStep = story === undefined ? -1 : origins.findIndex(({ kind }) => kind !== 'appeared');
   const steps = origins.map(({ id, message, place, related }, at) => [
     `${String(at + 1).padStart(2)}. ${wrap(printable(message), width - 4).join('\n    ')}`,
     colors.dim(`    ${formatLocation(place, style)} ${id}`),
-    ...related.map((each) =>
+    ...(at === storyStep ? ['', ...storyLines(story!, style), ''] : []),
+    ...(at === storyStep ? [] : related).map((each) =>
       colors.dim(`      ${formatLocation(each.place, style)}${each.id ? ` ${each.id}` : ''}: ${printable(each.message)}`),
     ),
   ]);
   const choices = values.map(({ id, name, value }) => `${id} for ${printable(name || value)}`).join(', ');
   return [
     colors.heading(printable(title)),
+    ...(limit === undefined ? [] : wrap(printable(`${limit.message} To go further, run again with --variables ${limit.option}`), width)),
     ...(steps.length === 0 ? ['No earlier step is recorded.'] : ['', ...steps.flat()]),
     ...(hasMore || values.length > 1 ? [''] : []),
     ...(values.length > 1 ? [`To follow one value, ask for its id: ${choices}.`] : []),
     ...(hasMore ? ['There are more steps. Ask for the id of one, or raise --steps.'] : []),
   ].join('\n');
+}
+
+/** Two columns, with one row for each thing that either call has done. */
+function storyLines({ calls, lines, finding }: NonNullable<WhyReport['story']>, { colors, width }: TextStyle): readonly string[] {
+  const columnWidth = Math.min(maxColumnWidth, Math.floor((width - 6) / 2));
+  const rowsOf = (call: number, text: string): readonly string[] =>
+    wrap(printable(text), columnWidth).map((part) => `    ${' '.repeat(call * (columnWidth + 2))}${part}`);
+  const [left, right] = calls.map((call) => wrap(printable(call), columnWidth));
+  const heads = Array.from(
+    { length: Math.max(left!.length, right!.length) },
+    (_, at) => `    ${(left![at] ?? '').padEnd(columnWidth)}  ${right![at] ?? ''}`,
+  );
+  return [
+    ...heads.map(colors.heading),
+    ...lines.flatMap(({ call, message, place }) => rowsOf(call, `${message} at ${shortLocation(place)}`)),
+    ...(finding === undefined ? [] : wrap(printable(`Also a finding: ${finding}`), width - 4).map((part) => `    ${part}`)),
+  ];
 }

@@ -12,10 +12,12 @@ const maxTokens = { steps: 4000, values: 500, text: 280 };
 export function whyMarkdown(trace: Trace, request: WhyRequest): string {
   if (!trace.header.hasVariables) throw new UsageError('the trace has no values; call record with "variables": true');
   if ((request.target ?? request.value ?? request.output) === undefined) throw new UsageError('expected target, value or output');
-  const { title, values, origins, hasMore } = reportWhy(trace, request);
+  const { title, limit, story, values, origins, hasMore } = reportWhy(trace, request);
   const choices = fitList(values, maxTokens.values, ({ id, name, value }) => `- ${markdownText(name || value, maxTokens.text)} (${id})`);
   return joinBlocks(
     markdownText(title, maxTokens.text),
+    limit === undefined ? '' : markdownText(`${limit.message} To go further, record again with ${limit.option}`, maxTokens.text),
+    story?.finding === undefined ? '' : markdownText(`A finding is on the way: ${story.finding}`, maxTokens.text),
     fitList(origins, maxTokens.steps, (step) => [step, ...step.related].map(itemOf).join('\n  ')) || 'No earlier step is recorded.',
     values.length > 1 ? markdownSection('Values to follow', choices) : '',
     hasMore ? 'There are more steps. Pass the id of one as target.' : '',

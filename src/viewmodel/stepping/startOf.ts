@@ -1,7 +1,7 @@
 // Finds the position in the recorded values for an item of the timeline.
 
 import { tasksOfActivity } from '../../analysis/attribution/owners.ts';
-import { senderOf } from '../../analysis/origins/messages.ts';
+import { senderOf } from '../../analysis/origins/slice/messages.ts';
 import { isStop, outermostStop, stopInCall, stopInThread } from '../../analysis/stepping/positions.ts';
 import type { ValueLog } from '../../analysis/values/valueLog.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';

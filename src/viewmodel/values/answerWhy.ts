@@ -2,7 +2,7 @@
 
 import { askWhy, type Question } from '../../analysis/origins/askWhy.ts';
 import { historyOfObject } from '../../analysis/origins/objectHistory.ts';
-import { type Origin, ordinaryRank, originRanks } from '../../analysis/origins/origin.ts';
+import type { Origin } from '../../analysis/origins/origin.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
@@ -79,7 +79,7 @@ function historyOf(log: ValueLog, object: ValueIndex): Content {
   return { title: translateText(history.title), subjects: [], steps, note: null };
 }
 
-function stepOf(log: ValueLog, { kind, message, from, to, related, span }: Origin): WhyStep {
+function stepOf(log: ValueLog, { message, from, to, related, span, story }: Origin): WhyStep {
   const { holder, receiver } = log.spotOf(from);
   const task = log.rows.task[from];
   return {
@@ -88,7 +88,7 @@ function stepOf(log: ValueLog, { kind, message, from, to, related, span }: Origi
     from: pointOf(log, from),
     to: pointOf(log, to),
     select: span !== undefined ? { kind: 'span', index: span } : task < 0 ? null : { kind: 'task', index: task },
-    isConcurrent: originRanks[kind] < ordinaryRank,
+    isConcurrent: story !== undefined,
     objectRow:
       [log.operandAt(from, log.spotOf(from).role === 'setField' ? holder : receiver), from].find((row) => hasHistory(log, row)) ?? -1,
     related: related.map((each) => ({ text: translateText(each.message), source: each.location, row: each.row })),

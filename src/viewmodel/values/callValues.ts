@@ -1,6 +1,6 @@
 // Lists the arguments, values and result of a call, line by line.
 
-import { nameAt } from '../../analysis/origins/words.ts';
+import { nameAt } from '../../analysis/origins/wording/words.ts';
 import { callLabelWithResult, shortPreview } from '../../analysis/values/callLabels.ts';
 import { rowBehind } from '../../analysis/values/flows.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';

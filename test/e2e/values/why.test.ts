@@ -15,5 +15,5 @@ it('a fresh recording leads from each value to its origin', async () => {
   ];
   for (const [title, name, expected] of steps) expect.soft((await askWhy(trace, at(name))).origins, title).toContainEqual(expected);
   expect((await askWhy(trace, at('half'))).title).toContain('expected = 44 (recorded run 2 of 3)');
-  expect((await askWhy(trace, '--output', 'wrong sum')).origins[0].message).toContain(`GET /7 set it to 7 at ${at('factor')}`);
+  expect((await askWhy(trace, '--output', 'wrong sum')).origins[0].message).toContain(`GET /7 ran rate.factor = 7 at ${at('factor')}`);
 });

@@ -1,26 +1,25 @@
 // Follows the result of an `await`, or the argument of a callback, along the recorded wakers and messages.
 
-import { eventCode, taskCode } from '../../model/codes.ts';
-import { translatableText } from '../../model/texts/translatableText.ts';
-import type { EventIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
-import type { ValueIndex } from '../../model/trace/values.ts';
-import { aggregateModes } from '../../model/vocabulary.ts';
-import { exchangeOf } from '../activities/httpExchanges.ts';
-import { bySettle, commandOfWait } from '../attribution/commandCalls.ts';
-import { endedAt } from '../attribution/commandFacts.ts';
-import { endOfWait } from '../attribution/libraryWaits.ts';
-import { sendBehind } from '../attribution/remoteOwners.ts';
-import { arrivalsIn } from '../blocks/arrivals.ts';
-import { pointOfEvent, waitBefore } from '../blocks/blocks.ts';
-import { actorOf, findWaitCauses } from '../blocks/waitCauses.ts';
-import { activityOf, rowDuring } from '../values/flows.ts';
-import type { ValueLog } from '../values/valueLog.ts';
+import { eventCode, taskCode } from '../../../model/codes.ts';
+import type { EventIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { aggregateOfWait } from '../../../model/trace/taskHistory.ts';
+import type { ValueIndex } from '../../../model/trace/values.ts';
+import { aggregateModes } from '../../../model/vocabulary.ts';
+import { exchangeOf } from '../../activities/httpExchanges.ts';
+import { bySettle, commandOfWait } from '../../attribution/commandCalls.ts';
+import { endedAt } from '../../attribution/commandFacts.ts';
+import { endOfWait } from '../../attribution/libraryWaits.ts';
+import { sendBehind } from '../../attribution/remoteOwners.ts';
+import { arrivalsIn } from '../../blocks/arrivals.ts';
+import { pointOfEvent, waitBefore } from '../../blocks/blocks.ts';
+import { actorOf, findWaitCauses } from '../../blocks/waitCauses.ts';
+import { activityOf } from '../../values/callTree.ts';
+import { rowDuring } from '../../values/flows.ts';
+import type { ValueLog } from '../../values/valueLog.ts';
 import { followCommand } from './commands.ts';
 import { followMessage } from './messages.ts';
 import { pendingAt } from './operands.ts';
-import type { Findings, Lead } from './origin.ts';
-import { at, callAt, valueAt, was } from './words.ts';
+import type { Criterion, Slicer } from './slicer.ts';
 
 /** A client passes a response through many promises and streams of its own. */
 const maxHops = 500;
@@ -42,25 +41,25 @@ function membersOf(log: ValueLog, row: ValueIndex): readonly EventIndex[] {
 }
 
 /** The index of the one member of a `Promise.all` that was read; otherwise −1. */
-export function soughtMember(log: ValueLog, { row, sought }: Lead): number {
+export function soughtMember(log: ValueLog, { row, sought }: Criterion): number {
   const index = /^\.\d+$/.test(sought?.key ?? '') ? Number(sought!.key.slice(1)) : -1;
   return index >= 0 && index < membersOf(log, row).length ? index : -1;
 }
 
 /** As {@link followAwait}, for a member of the result at the row `all`. */
-export function followMemberOf(log: ValueLog, all: ValueIndex, index: number, lead: Lead, findings: Findings): boolean {
-  return followCauses(log, lead, hopsOf(log, waitOf(log, all), membersOf(log, all)[index]), findings);
+export function followMemberOf(log: ValueLog, all: ValueIndex, index: number, criterion: Criterion, slicer: Slicer): boolean {
+  return followCauses(log, criterion, hopsOf(log, waitOf(log, all), membersOf(log, all)[index]), slicer);
 }
 
 /** @returns whether anything is known */
-export function followAwait(log: ValueLog, lead: Lead, findings: Findings): boolean {
-  const [wait, settles] = [waitOf(log, lead.row), membersOf(log, lead.row)];
-  if (settles.length === 0) return wait >= 0 && followWait(log, lead, wait, findings);
+export function followAwait(log: ValueLog, criterion: Criterion, slicer: Slicer): boolean {
+  const [wait, settles] = [waitOf(log, criterion.row), membersOf(log, criterion.row)];
+  if (settles.length === 0) return wait >= 0 && followWait(log, criterion, wait, slicer);
   const members = settles.slice(0, maxMembers).map((settle) => {
     const results = causesOf(log, settle).map((event) => (returnedAt(log, event) >= 0 ? returnedAt(log, event) : rowDuring(log, event)));
     return results.find((row) => row >= 0 && log.shapeOf(row) !== 'promise') ?? results.findLast((row) => row >= 0) ?? -1;
   });
-  for (const [index, row] of members.entries()) findings.input(row, 1 + index / 8, { asOf: lead.asOf });
+  for (const [rank, row] of members.entries()) slicer.depend(row, 'data', { asOf: criterion.asOf, rank });
   return members.some((row) => row >= 0);
 }
 
@@ -85,29 +84,29 @@ function returnedAt(log: ValueLog, event: EventIndex): ValueIndex {
   return frame < 0 ? -1 : log.resultOf(frame) >= 0 ? log.resultOf(frame) : log.frames.last[frame];
 }
 
-function followCauses(log: ValueLog, lead: Lead, hops: readonly EventIndex[], findings: Findings): boolean {
+function followCauses(log: ValueLog, criterion: Criterion, hops: readonly EventIndex[], slicer: Slicer): boolean {
   const { trace } = log;
   for (const event of [...hops, ...causesOf(log, hops.at(-1) ?? -1).slice(1)]) {
     const [returned, command] = [returnedAt(log, event), bySettle(trace).get(event)];
-    if (returned >= 0 && log.shapeOf(returned) !== 'promise') return followReturn(log, lead, returned, findings);
-    if (returned >= 0) findings.input(returned, 1, { asOf: -1 });
-    if (command !== undefined) return followCommand(log, lead, command, true, findings);
-    if (trace.events.kind[event] === eventCode.send) return followMessage(log, lead, event, findings);
+    if (returned >= 0 && log.shapeOf(returned) !== 'promise') return followReturn(log, criterion, returned, slicer);
+    if (returned >= 0) slicer.depend(returned, 'data', { asOf: -1 });
+    if (command !== undefined) return followCommand(log, criterion, command, true, slicer);
+    if (trace.events.kind[event] === eventCode.send) return followMessage(log, criterion, event, slicer);
     const running = returned < 0 && trace.events.kind[event] === eventCode.settle ? rowDuring(log, event) : -1;
-    if (running >= 0 && followSettle(log, lead, running, findings)) return true;
+    if (running >= 0 && followSettle(log, criterion, running, slicer)) return true;
   }
   const send = sendAround(log, hops.at(-1) ?? -1);
-  return send >= 0 && followMessage(log, lead, send, findings);
+  return send >= 0 && followMessage(log, criterion, send, slicer);
 }
 
-function followWait(log: ValueLog, lead: Lead, wait: WaitIndex, findings: Findings): boolean {
+function followWait(log: ValueLog, criterion: Criterion, wait: WaitIndex, slicer: Slicer): boolean {
   const { trace } = log;
-  if (followCauses(log, lead, hopsOf(log, wait, trace.waits.wokenBy[wait]), findings)) return true;
+  if (followCauses(log, criterion, hopsOf(log, wait, trace.waits.wokenBy[wait]), slicer)) return true;
   const link = commandOfWait(trace, wait);
   // The wakers end at a thenable of a package, such as the query of an ORM.
   const command =
     link?.command ?? trace.commands?.findLast((each) => each.answered?.wait === wait && endedAt(trace, each) <= endOfWait(trace, wait));
-  return command !== undefined && followCommand(log, lead, command, link?.basis === 'recorded', findings);
+  return command !== undefined && followCommand(log, criterion, command, link?.basis === 'recorded', slicer);
 }
 
 /** The parser of HTTP has a task of its own, which runs within the callback of the socket that has received the message. */
@@ -117,46 +116,37 @@ function sendAround({ trace }: ValueLog, event: EventIndex): EventIndex {
   return trace.events.kind[arrival] === eventCode.receive ? trace.events.cause[arrival] : -1;
 }
 
-function followReturn(log: ValueLog, { row, subject }: Lead, returned: ValueIndex, findings: Findings): true {
-  const [start, call] = [was(log, subject), callAt(log, returned)];
-  if (log.isSame(returned, row)) findings.copy(returned, translatableText('{0} returns it here.', call));
-  else if (!log.hasValue(returned))
-    findings.tell('wake', translatableText('{0} It came when {1} ended without a result.', start, call), returned);
+function followReturn(log: ValueLog, { row }: Criterion, returned: ValueIndex, slicer: Slicer): true {
+  if (log.isSame(returned, row)) slicer.copy(returned, 'returned');
   else {
-    const text = translatableText('{0} It came after {1} had returned {2} at {3}.', start, call, valueAt(log, returned), at(log, returned));
-    findings.tell('wake', text, returned);
-    findings.input(returned, 1);
+    slicer.step({ type: log.hasValue(returned) ? 'returned' : 'ended', kind: 'wake', from: returned });
+    slicer.depend(returned, 'data');
   }
   return true;
 }
 
 /** For `resolve(value)`. */
-function followSettle(log: ValueLog, { row, subject }: Lead, running: ValueIndex, findings: Findings): boolean {
+function followSettle(log: ValueLog, { row }: Criterion, running: ValueIndex, slicer: Slicer): boolean {
   const pending = pendingAt(log, running);
   const same = pending.findLast((each) => log.isSame(each, row));
   if (same === undefined && log.statementOf(running) === log.statementOf(row)) return false;
-  if (same !== undefined) findings.copy(same, translatableText('{0} resolves the promise with it here.', callAt(log, same)));
-  else
-    findings.tell(
-      'wake',
-      translatableText('{0} The wait for it was ended by {1} at {2}.', was(log, subject), callAt(log, running), at(log, running)),
-      running,
-    );
+  if (same !== undefined) slicer.copy(same, 'resolved');
+  else slicer.step({ type: 'woken', kind: 'wake', from: running });
   // The holder of `resolve` decides who gets the value.
-  for (const each of pending) if (each !== same) findings.input(each, 2);
+  for (const each of pending) if (each !== same) slicer.depend(each, 'address');
   return true;
 }
 
 /** For a parameter of a call that no recorded code has made. @returns whether anything is known */
-export function followCallback(log: ValueLog, lead: Lead, findings: Findings): boolean {
+export function followCallback(log: ValueLog, criterion: Criterion, slicer: Slicer): boolean {
   const { trace, rows } = log;
-  const { row } = lead;
+  const { row } = criterion;
   const send = sendBehind(trace, rows.task[row], rows.timeNs.at(row));
   const isReaction = trace.tasks.kind[rows.task[row]] === taskCode.promise;
-  if (isReaction && followAwait(log, lead, findings)) return true;
-  if (send >= 0) return followMessage(log, lead, send, findings);
+  if (isReaction && followAwait(log, criterion, slicer)) return true;
+  if (send >= 0) return followMessage(log, criterion, send, slicer);
   const request = activityOf(log, row);
   const message = request < 0 ? -1 : (exchangeOf(trace, request)?.request ?? -1);
   const isRequest = message >= 0 && log.previewOf(row).includes(' url: ');
-  return isRequest && trace.messages.send[message] >= 0 && followMessage(log, lead, trace.messages.send[message], findings);
+  return isRequest && trace.messages.send[message] >= 0 && followMessage(log, criterion, trace.messages.send[message], slicer);
 }

@@ -4,9 +4,9 @@ import { shapeCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { FrameIndex, ValueIndex } from '../../model/trace/values.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { placeOfVariable } from '../values/places.ts';
-import { RowGroups } from '../values/rowGroups.ts';
-import type { ValueLog } from '../values/valueLog.ts';
+import { placeOfVariable } from './places.ts';
+import { RowGroups } from './rowGroups.ts';
+import type { ValueLog } from './valueLog.ts';
 
 interface CallRows {
   /** For each loop, in the order of the source: the starts of its passes. */

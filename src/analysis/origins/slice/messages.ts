@@ -1,47 +1,44 @@
 // Follows a value to the statement that has sent its message.
 
-import { taskCode, transportCode } from '../../model/codes.ts';
-import { countBefore } from '../../model/columns/binarySearch.ts';
-import { entryOf } from '../../model/entryOf.ts';
-import { translatableText } from '../../model/texts/translatableText.ts';
-import type { EventIndex, SpanIndex } from '../../model/trace/indexes.ts';
-import { countEventsBefore, eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
-import type { Trace } from '../../model/trace/trace.ts';
-import type { ValueIndex } from '../../model/trace/values.ts';
-import { exactNameOf } from '../activities/exactName.ts';
-import { exchangeOf } from '../activities/httpExchanges.ts';
-import { ownerAt } from '../attribution/owners.ts';
-import { actorOf } from '../blocks/waitCauses.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
-import { spansByThread } from '../spansByThread.ts';
-import { threadName } from '../threadNames.ts';
-import { activityOf, rowBehind, rowDuring, rowOfTaskAt, rowThatScheduled } from '../values/flows.ts';
-import type { ValueLog } from '../values/valueLog.ts';
+import { taskCode, transportCode } from '../../../model/codes.ts';
+import { countBefore } from '../../../model/columns/binarySearch.ts';
+import { entryOf } from '../../../model/entryOf.ts';
+import type { EventIndex, SpanIndex } from '../../../model/trace/indexes.ts';
+import { countEventsBefore, eventAt, threadOfEvent } from '../../../model/trace/threadEvents.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { ValueIndex } from '../../../model/trace/values.ts';
+import { exchangeOf } from '../../activities/httpExchanges.ts';
+import { ownerAt } from '../../attribution/owners.ts';
+import { actorOf } from '../../blocks/waitCauses.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
+import { spansByThread } from '../../spansByThread.ts';
+import { activityOf } from '../../values/callTree.ts';
+import { rowBehind, rowDuring, rowOfTaskAt, rowThatScheduled } from '../../values/flows.ts';
+import type { ValueLog } from '../../values/valueLog.ts';
 import { argumentsAmong, pendingAt } from './operands.ts';
-import type { Findings, Lead } from './origin.ts';
 import { equalBefore } from './outside.ts';
-import { at, listValues, was } from './words.ts';
+import type { Criterion, Slicer } from './slicer.ts';
 
 const maxScannedRows = 5000;
 
-export function followMessage(log: ValueLog, lead: Lead, send: EventIndex, findings: Findings): true {
+export function followMessage(log: ValueLog, criterion: Criterion, send: EventIndex, slicer: Slicer): true {
   const isEmpty = (part: EventIndex): boolean =>
     senderOf(log, part) < 0 || argumentsAmong(log, pendingAt(log, senderOf(log, part))).length === 0;
   const filled = [send, ...laterPartsOf(log.trace, send)].filter((part) => !isEmpty(part));
-  for (const part of filled.length > 0 ? filled : [send]) followSend(log, lead, part, findings);
+  for (const part of filled.length > 0 ? filled : [send]) followSend(log, criterion, part, slicer);
   return true;
 }
 
 /** For the promise of a call that has made one outgoing HTTP call. @returns whether a traced server has answered that */
-export function followResponse(log: ValueLog, lead: Lead, call: ValueIndex, findings: Findings): boolean {
+export function followResponse(log: ValueLog, criterion: Criterion, call: ValueIndex, slicer: Slicer): boolean {
   const { trace, rows } = log;
   const all = outgoingOf(trace)[log.threadOf(call)];
-  const [from, to] = [log.statementOf(call), lead.row].map((row) =>
+  const [from, to] = [log.statementOf(call), criterion.row].map((row) =>
     countBefore(all.length, (each) => trace.spans.startNs.at(all[each]) < rows.timeNs.at(row)),
   );
   const own = all.slice(from, Math.min(to, from + maxParts)).filter((span) => rowAtStartOf(log, span) === rows.previous[call]);
   const send = own.length === 1 ? (trace.messages.send[exchangeOf(trace, own[0])?.response ?? -1] ?? -1) : -1;
-  return send >= 0 && followMessage(log, lead, send, findings);
+  return send >= 0 && followMessage(log, criterion, send, slicer);
 }
 
 const outgoingOf = spansByThread('outgoing');
@@ -72,26 +69,18 @@ function laterPartsOf(trace: Trace, head: EventIndex): readonly EventIndex[] {
   return partsByHead(trace).get(head)?.slice(0, maxParts) ?? [];
 }
 
-function followSend(log: ValueLog, lead: Lead, send: EventIndex, findings: Findings): void {
-  const { trace } = log;
+function followSend(log: ValueLog, criterion: Criterion, send: EventIndex, slicer: Slicer): void {
   const known = senderOf(log, send);
-  const activity = known >= 0 ? activityOf(log, known) : (ownerAt(trace, actorOf(trace, send), trace.events.timeNs.at(send))?.span ?? -1);
-  const start = [was(log, lead.subject), activity >= 0 ? exactNameOf(trace, activity) : threadName(trace, threadOfEvent(trace, send))];
-  const sender = known >= 0 ? known : presumedSenderOf(log, lead, send, activity);
+  const sender = known >= 0 ? known : presumedSenderOf(log, criterion, send, ownerOfSend(log, send));
   const sent = known >= 0 ? argumentsAmong(log, pendingAt(log, known)) : [sender];
-  if (sender < 0)
-    findings.tell('message', translatableText('{0} It came with a message from {1}, whose line is unknown.', ...start), lead.row);
-  else {
-    const values = [...start, at(log, sender), listValues(log, sent, 80) || '…'];
-    const text =
-      known >= 0
-        ? translatableText('{0} It came with a message that {1} sent at {2}: {3}.', ...values)
-        : translatableText('{0} It came with a message that a package sent for {1}, presumably with the value at {2}: {3}.', ...values);
-    const reader = firstRowAfter(log, lead.subject, sender);
-    const ofPart = translatableText('{0} Its body came later, with a message that {1} sent at {2}: {3}.', ...values);
-    findings.tell('message', known >= 0 && reader !== lead.subject ? ofPart : text, sender, { to: reader });
-  }
-  for (const each of sent) findings.input(each, 1);
+  const to = sender < 0 ? criterion.subject : firstRowAfter(log, criterion.subject, sender);
+  slicer.step({ type: 'message', kind: 'message', from: sender < 0 ? criterion.row : sender, to, send, sender, isKnown: known >= 0, sent });
+  for (const each of sent) slicer.depend(each, 'data');
+}
+
+/** The request or test for which a package has sent; −1 if unknown. */
+export function ownerOfSend({ trace }: ValueLog, send: EventIndex): SpanIndex {
+  return ownerAt(trace, actorOf(trace, send), trace.events.timeNs.at(send))?.span ?? -1;
 }
 
 /** A response is there before its body is sent. Returns the first row of its call that is not before the sender, or else the sender. */
@@ -110,7 +99,7 @@ export function senderOf(log: ValueLog, send: EventIndex): ValueIndex {
 }
 
 /** An equal value of the sender, or else the last one that its request has returned or assigned, or the call that it still awaits. */
-function presumedSenderOf(log: ValueLog, { row, sought }: Lead, send: EventIndex, activity: SpanIndex): ValueIndex {
+function presumedSenderOf(log: ValueLog, { row, sought }: Criterion, send: EventIndex, activity: SpanIndex): ValueIndex {
   const last = log.rowBefore(send);
   const isOwn = (each: ValueIndex): boolean =>
     each <= last && log.threadOf(each) === log.threadOf(last) && (activity < 0 || activityOf(log, each) === activity);

@@ -1,15 +1,14 @@
 // The names of values, places and calls in the steps of an answer.
 
-import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
-import { shortLocation } from '../../model/trace/sourceLocation.ts';
-import type { FrameIndex, ValueIndex } from '../../model/trace/values.ts';
-import { topLevelName } from '../../model/userCode.ts';
-import { exactNameOf } from '../activities/exactName.ts';
-import { callLabel, shortPreview } from '../values/callLabels.ts';
-import { activityOf, type Branch } from '../values/flows.ts';
-import type { Change } from '../values/places.ts';
-import type { ValueLog } from '../values/valueLog.ts';
-import type { RelatedRow } from './origin.ts';
+import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { shortLocation } from '../../../model/trace/sourceLocation.ts';
+import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
+import { topLevelName } from '../../../model/userCode.ts';
+import { callLabel, shortPreview } from '../../values/callLabels.ts';
+import type { Change } from '../../values/places.ts';
+import type { ValueLog } from '../../values/valueLog.ts';
+import type { RelatedRow } from '../origin.ts';
+import { argumentsAmong, inputsOf } from '../slice/operands.ts';
 
 const maxListed = 4;
 
@@ -43,7 +42,7 @@ export function listValues(log: ValueLog, rows: readonly ValueIndex[], room = 40
   return [...texts.slice(0, maxListed), ...(texts.length > maxListed ? ['…'] : [])].join(', ');
 }
 
-function nameOfFrame(log: ValueLog, frame: FrameIndex): TextValue {
+export function nameOfFrame(log: ValueLog, frame: FrameIndex): TextValue {
   return log.functionOf(frame).name === topLevelName ? translatableText('top-level code') : callLabel(log, frame);
 }
 
@@ -51,20 +50,21 @@ export function callAt(log: ValueLog, row: ValueIndex): TextValue {
   return nameOfFrame(log, log.rows.frame[row]);
 }
 
-/** What tells the code of `row` from that of `other`: its request or test, or else the outermost named call of its branch. */
-export function actorAt(log: ValueLog, row: ValueIndex, other: ValueIndex, { frames }: Branch): TextValue {
-  const activity = activityOf(log, row);
-  const [own, others] = [activity, activityOf(log, other)].map((span) => (span < 0 ? '' : exactNameOf(log.trace, span)));
-  if (activity >= 0 && activity !== activityOf(log, other)) return own === others ? translatableText('another {0}', own) : own;
-  const hasInputs = (frame: FrameIndex): boolean => log.parametersOf(frame).length > 0;
-  const named = frames.findLast((frame) => hasInputs(frame) && /[\w$]$/.test(log.functionOf(frame).name));
-  return nameOfFrame(log, named ?? frames.find(hasInputs) ?? log.rows.frame[row]);
+/** `cache.set('a', 1)`. A text that stands in the source has no record, and is left out. */
+export function callText(log: ValueLog, call: ValueIndex): string {
+  const args = argumentsAmong(log, inputsOf(log, call));
+  const texts = args.flatMap((row, index) => {
+    const isAfterGap = log.spotOf(row).position > (index === 0 ? 0 : log.spotOf(args[index - 1]).position) + 1;
+    return [...(isAfterGap ? ['…'] : []), valueAt(log, row, 50)];
+  });
+  return log.spotOf(call).name.replace(/\(…\)$/, (all) => (texts.length === 0 ? all : `(${texts.join(', ')})`));
 }
 
 /** A change as code: `order.total = 5`, `items.push('a')`. */
 export function changeText(log: ValueLog, { row, kind }: Change): string {
   const { method, receiver, callFirst, use, memberKey } = log.spotOf(row);
   if (kind === 'member') return use === 'member' ? `${memberKey}: ${valueAt(log, row)}` : `...${nameAt(log, row) || valueAt(log, row)}`;
+  if (method === '' && kind === 'other') return callText(log, row);
   if (method === '') return kind === 'delete' ? `delete ${nameAt(log, row)}` : `${nameAt(log, row)} = ${valueAt(log, row)}`;
   const holder = log.operandAt(row, receiver);
   const parts = use === 'argument' ? log.outermost([...log.operandsOf(row, callFirst), row]) : [row];

@@ -1,10 +1,10 @@
 // The values that go into an expression or a call.
 
-import { shapeCode } from '../../model/codes.ts';
-import { lastName } from '../../model/facts/sites.ts';
-import type { FrameIndex, ValueIndex } from '../../model/trace/values.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
-import type { ValueLog } from '../values/valueLog.ts';
+import { shapeCode } from '../../../model/codes.ts';
+import { lastName } from '../../../model/facts/sites.ts';
+import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
+import type { ValueLog } from '../../values/valueLog.ts';
 
 /** The operands that are data. */
 export function inputsOf(log: ValueLog, row: ValueIndex): readonly ValueIndex[] {
@@ -40,11 +40,11 @@ export function callsDirectly(log: ValueLog, name: string, frame: FrameIndex): b
   return name !== '' && name === lastName(log.functionOf(frame).name) && !handedOutOf(log).has(`ƒ ${name}`);
 }
 
-/** The previews of the functions that were an argument or the receiver of a method. O(values). */
-const handedOutOf = oncePerTrace((log: ValueLog): ReadonlySet<string> => {
-  const previews = new Set<string>();
+/** By the preview of a function: the last row at which it was an argument or the receiver of a method. O(values). */
+export const handedOutOf: (log: ValueLog) => ReadonlyMap<string, ValueIndex> = oncePerTrace((log: ValueLog) => {
+  const previews = new Map<string, ValueIndex>();
   for (let row = 0; row < log.rows.count; row++)
     if (log.rows.shape[row] === shapeCode.function && ['argument', 'holder'].includes(log.spotOf(row).use))
-      previews.add(log.previewOf(row));
+      previews.set(log.previewOf(row), row);
   return previews;
 });

@@ -1,0 +1,54 @@
+// Finds the anomalies in a slice, and ranks them by what the trace proves.
+
+import type { ValueLog } from '../../values/valueLog.ts';
+import type { Slice } from '../slice/backwardSlice.ts';
+import type { Anomaly } from './anomaly.ts';
+import {
+  type Found,
+  findForeignValue,
+  findForeignWrite,
+  findLaterWrite,
+  findLostUpdate,
+  findOvertaken,
+  isAtomicUpdate,
+} from './orderings.ts';
+
+/** Far enough from any value, a large program has calls that share something. So an order that can be intended counts only nearby. */
+const maxIntendedDistance = 8;
+/** The reads at one spot are alike, so only the first ones are checked for more than a lost update. */
+const maxChecksPerSpot = 200;
+
+/** The best first, and one for each line that has written. */
+export function findAnomalies(log: ValueLog, { reads, handovers }: Slice): readonly Anomaly[] {
+  const anomalies: Anomaly[] = [];
+  const checks = new Map<number, number>();
+  const mayCheck = (row: number): boolean =>
+    checks.set(log.rows.spot[row], (checks.get(log.rows.spot[row]) ?? 0) + 1).get(log.rows.spot[row])! <= maxChecksPerSpot;
+  const add = (found: Found, { node, read, isRecorded }: Pick<Anomaly, 'node' | 'read' | 'isRecorded'>): void => {
+    if (found !== undefined && (found.rank < 2 || node.distance <= maxIntendedDistance))
+      anomalies.push({ ...found, node, read, isRecorded });
+  };
+  for (const read of reads) {
+    if (read.changes.length === 0 || isAtomicUpdate(log, read)) continue;
+    const place = { node: read.node, read, isRecorded: read.of === 'place' || read.of === 'object' };
+    add(findLostUpdate(log, read), place);
+    if (mayCheck(read.row)) for (const find of [findForeignWrite, findOvertaken, findLaterWrite]) add(find(log, read), place);
+  }
+  for (const handover of handovers)
+    if (mayCheck(handover.use))
+      add(findForeignValue(log, handover), {
+        node: handover.node,
+        read: { row: handover.use, of: 'package' },
+        isRecorded: log.objectOf(handover.origin) !== 0,
+      });
+  const byLine = Map.groupBy(anomalies.sort(byProof), ({ other }) => `${log.spotOf(other.row).line} ${log.spotOf(other.row).file}`);
+  const best = Array.from(byLine.values(), ([first]) => first);
+  // Beside a proven anomaly, an order that can be intended would only distract.
+  return best.filter(({ rank }) => rank <= best[0].rank + 1);
+}
+
+/** An anomaly in the value itself proves more than one in what has only chosen a place or a branch. */
+function byProof(a: Anomaly, b: Anomaly): number {
+  const scoreOf = ({ rank, node, isRecorded }: Anomaly): number => 2 * rank + Math.min(node.indirections, 2) + (isRecorded ? 0 : 0.5);
+  return scoreOf(a) - scoreOf(b) || a.node.distance - b.node.distance;
+}

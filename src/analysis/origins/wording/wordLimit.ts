@@ -1,0 +1,45 @@
+// Says where a slice ends at a package or at the budget of values.
+
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import type { ValueIndex } from '../../../model/trace/values.ts';
+import { packageOf } from '../../values/packages.ts';
+import type { ValueLog } from '../../values/valueLog.ts';
+import type { Anomaly } from '../anomalies/anomaly.ts';
+import type { Limit } from '../origin.ts';
+import type { SliceStep } from '../slice/backwardSlice.ts';
+import { handedOutOf } from '../slice/operands.ts';
+import { at } from './words.ts';
+
+/** The package that has the state of the anomaly, or else the nearest end on which the value itself depends. */
+export function wordLimit(log: ValueLog, steps: readonly SliceStep[], anomaly: Anomaly | undefined): Limit | undefined {
+  const ofAnomaly = anomaly?.read.of === 'package' ? packageLimit(log, anomaly.other.row) : undefined;
+  if (ofAnomaly !== undefined) return ofAnomaly;
+  const direct = steps.filter(({ node }) => node.indirections === 0).sort((a, b) => a.node.distance - b.node.distance);
+  for (const step of direct) {
+    const limit = limitOf(log, step);
+    if (limit !== undefined) return limit;
+  }
+  return undefined;
+}
+
+function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
+  if ((step.type === 'hot' || step.type === 'doubt') && step.doubt >= 0 && log.shapeOf(step.doubt) === 'missed') {
+    const message = translatableText('The chain ends at {0}, where code ran too often to have its values recorded.', at(log, step.doubt));
+    return { kind: 'budget', name: log.spotOf(step.doubt).file, message };
+  }
+  if (step.type === 'result' || step.type === 'effects') return packageLimit(log, step.from);
+  if (step.type !== 'argument') return undefined;
+  // A callback gets its arguments from the call to which it was handed.
+  const handed = handedOutOf(log).get(`ƒ ${log.functionOf(log.rows.frame[step.node.row]).name}`) ?? step.from;
+  const call = log
+    .rowsOfStatement(handed)
+    .find((row) => log.spotOf(row).role === 'call' && log.spotOf(row).first <= log.spotOf(handed).index);
+  return call === undefined ? undefined : packageLimit(log, call);
+}
+
+function packageLimit(log: ValueLog, call: ValueIndex): Limit | undefined {
+  const name = packageOf(log, call);
+  return name === ''
+    ? undefined
+    : { kind: 'package', name, message: translatableText('The chain ends in the package {0}, at {1}.', name, at(log, call)) };
+}
