@@ -71,7 +71,7 @@ export interface CheckReport extends ComputedReport {
   readonly criticalPath: readonly ReportedStep[];
   /** How much earlier the run would end if the waits at a line were half as long. */
   readonly whatIf: readonly Prediction[];
-  /** One sentence, if memory outside the heap has kept growing. It has no effect on the exit code. */
+  /** Only if the heap, or memory outside of it, has kept growing. It has no effect on the exit code. */
   readonly memoryGrowth?: string;
   /** Only with `--invariants`. */
   readonly invariants?: readonly (Pick<InvariantResult, 'name' | 'result' | 'cuts'> & { readonly message: string })[];
@@ -128,10 +128,12 @@ export function stepName(step: ReportedStep): string {
 const maxEvidence = 100;
 
 /** For a report without findings. A trace with missing parts does not prove that there are no problems. */
-export function withoutFindings({ missing, waiting, failedRequests, invariants, imported, handledStop }: CheckReport): string {
+export function withoutFindings(report: CheckReport): string {
+  const { missing, waiting, failedRequests, invariants, imported, handledStop, memoryGrowth } = report;
   if (imported) return 'Not checked for problems';
   if (failedRequests.length > 0) return 'No findings that explain the failed requests';
   if (missing.length > 0 || invariants?.some(({ result }) => result === 'unknown')) return 'No findings in the checked part';
+  if (memoryGrowth !== undefined) return 'No findings that explain the growth of memory';
   if (handledStop !== undefined) return 'No findings, but the program was stopped';
   return waiting === undefined ? 'No findings' : 'No findings so far';
 }

@@ -57,7 +57,7 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
     report.uninstrumented ? report.headline : '',
     markdownText(report.outcome, limits.outcome),
     report.valuesNote ?? '',
-    markdownText(report.memoryGrowth ?? '', limits.name),
+    markdownText(report.memoryGrowth ?? '', limits.outcome),
   );
   const missing = joinBlocks(...noteLists(report), missingList(report.missing));
   const spaceAfter = (text: string): number => page.maxTokens - estimateTokens(text) - limits.minPath;

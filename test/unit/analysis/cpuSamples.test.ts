@@ -1,15 +1,16 @@
-// What readers derive from CPU samples, from the tracer's own time, from loading and from the memory outside the heap.
+// What readers derive from CPU samples, from the tracer's own time, from loading and from the growth of memory.
 
 import { describe, expect, it } from 'vitest';
 import { needsProfile } from '../../../src/analysis/path/needsProfile.ts';
 import { busiestFunctionIn, inAllThreads, samplesIn } from '../../../src/analysis/time/computedFunctions.ts';
 import { exportCpuProfile } from '../../../src/analysis/time/cpuProfile.ts';
 import { splitByWork } from '../../../src/analysis/time/threadWork.ts';
-import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
+import { createCheckReport, withoutFindings } from '../../../src/cli/check/checkReport.ts';
 import { checkMarkdown } from '../../../src/cli/check/markdown.ts';
 import { spanCode } from '../../../src/model/codes.ts';
 import { type FieldsOf, type ObservationKind, observationTypes } from '../../../src/model/facts/observations.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
+import { codeOf, counterKinds } from '../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import type { ProfileSubject } from '../../../src/protocol/profile.ts';
 import { replay } from '../../../src/replay/replay.ts';
@@ -154,4 +155,24 @@ it.each([
     sizes.forEach((size, at) => void observe(500 * (at + 1), 'externalMemory', { bytes: size * 1e6 })),
   );
   expect(createCheckReport(trace, null).memoryGrowth).toEqual(text && expect.stringContaining(text));
+});
+
+/** A size is in MB, and a negative one follows a major collection. */
+it.each([
+  ['keeps growing', [20, 50, -70, 110, 140, 170, -180, 210, 230], 'the heap kept growing: from 20.0 MB to 230 MB in 4.00 s. To see which'],
+  ['stays after a load', [20, 90, -160, 200, 201, 202, -203, 204, 205], undefined],
+  ['fills with garbage after a load', [20, -100, 130, 160, 190, 220, 250, 280, 310], undefined],
+  ['loses its garbage', [20, 50, 80, 110, 140, 170, 200, 230, -25], undefined],
+  ['warms up', [10, 15, -20, 25, 30, 35, -40, 45, 50], undefined],
+])('the report mentions the heap only if it keeps growing: it %s', (_, sizes, text) => {
+  const trace = traceOf(4000, (_observe, records) => {
+    records.series(0, codeOf(counterKinds, 'heap'), 0, 0, '');
+    sizes.forEach((size, at) => {
+      if (size < 0) records.span(400 * (at + 1) * ms, spanCode.gc, 2 * ms, ms, 'major');
+      records.sample(400 * (at + 1) * ms, 1, Math.abs(size) * 1e6);
+    });
+  });
+  const report = createCheckReport(trace, null);
+  expect(report.memoryGrowth).toEqual(text && expect.stringContaining(text));
+  expect(withoutFindings({ ...report, missing: [] })).toBe(text ? 'No findings that explain the growth of memory' : 'No findings');
 });
