@@ -28,7 +28,7 @@ export interface SteppingSource {
   cursorAt(at: ValueIndex): Promise<RecordingCursor>;
 }
 
-const isLineBreakpoint = shape<LineBreakpoint>({ file: text(), line: isIndex, condition: text(10_000) });
+const isLineBreakpoint = shape<LineBreakpoint>({ file: text(), line: isIndex, column: isIndex, condition: text(10_000) });
 const isPlace = shape<Place>({ owner: isIndex, key: text() });
 
 export const steppingMethods: ParameterChecks<SteppingSource> = {
@@ -62,6 +62,7 @@ export interface RecordedStop {
 
 export interface CheckedBreakpoint {
   readonly line: number;
+  readonly column: number;
   /** Why it is never hit; null if it has records. */
   readonly problem: string | null;
 }

@@ -9,7 +9,7 @@ import { activityOf } from '../values/callTree.ts';
 import { rowBehind } from '../values/flows.ts';
 import type { ValueLog } from '../values/valueLog.ts';
 import { defaultSteps, findOrigins } from './findOrigins.ts';
-import { chooseRun, firstRowsWith, matcherOf, runsOfLine } from './findRows.ts';
+import { chooseRun, firstRowsWith, hasUsed, isOutput, isSymptom, matcherOf, missedStartsBefore, runsOfLine } from './findRows.ts';
 import type { Answer, Origin } from './origin.ts';
 import { inputsOf } from './slice/operands.ts';
 import { conditionOf } from './slice/reads.ts';
@@ -44,11 +44,8 @@ export function askWhy(log: ValueLog, question: Question, maxSteps: number = def
       if (!(rows.frame[row] >= 0) || log.shapeOf(row) === 'missed') return null;
       return answer(log, row, log.hasValue(row) ? valuesAt(log, row) : subjectsOf(log, row), maxSteps);
     }
-    case 'event': {
-      const [row, place] = [rowBehind(log, question.event), sourceLocation(trace, trace.events.source[question.event])];
-      if (row >= 0) return answer(log, row, subjectsOf(log, log.statementOf(row)), maxSteps);
-      return place && askLine(log, place, maxSteps, (run) => rows.timeNs.at(run) <= trace.events.timeNs.at(question.event));
-    }
+    case 'event':
+      return askEvent(log, question.event, maxSteps);
     case 'span': {
       const place = sourceLocation(trace, trace.spans.source[question.span]);
       return place && askLine(log, place, maxSteps, (run) => [question.span, -1].includes(activityOf(log, run)));
@@ -56,6 +53,31 @@ export function askWhy(log: ValueLog, question: Question, maxSteps: number = def
     default:
       return assertUnreachable(question);
   }
+}
+
+/** Another pass or call of hot code has other values, so it never stands in for the one that has caused the event. */
+function askEvent(log: ValueLog, event: EventIndex, maxSteps: number): Answer | null {
+  const { trace, rows } = log;
+  const [row, place] = [rowBehind(log, event), sourceLocation(trace, trace.events.source[event])];
+  const missed = missedStartsBefore(log, event, row >= 0 ? row : log.rowBefore(event));
+  const isAroundRow = (start: ValueIndex): boolean =>
+    log.spotOf(start).role === 'pass' && rows.frame[start] === rows.frame[row] && log.spotOf(start).siblings === log.spotOf(row).siblings;
+  const missedPass = row >= 0 ? missed.find(isAroundRow) : undefined;
+  if (row >= 0 && missedPass === undefined) {
+    const found = answer(log, row, subjectsOf(log, log.statementOf(row)), maxSteps);
+    if (missed.length === 0) return found;
+    return { ...found, title: translatableText('{0}. That line has called hot code, which has no records here.', found.title) };
+  }
+  const lastRun = place === null ? undefined : chooseRun(log, runsOfLine(log, place.file, place.line));
+  // An error is reported after its statement has ended, so a recorded run that has thrown can be its cause.
+  const isHot = lastRun !== undefined && log.isMissed(log.spotOf(lastRun)) && (isOutput(trace, event) || !isSymptom(log, lastRun));
+  const hot = missedPass ?? (isHot ? lastRun : isOutput(trace, event) ? missed[0] : undefined);
+  if (hot === undefined) return place && askLine(log, place, maxSteps, (run) => rows.timeNs.at(run) <= trace.events.timeNs.at(event));
+  const title = translatableText(
+    'This pass or call of the hot code at {0} has no records. Move the statement into a function of its own, which has its own budget.',
+    at(log, hot),
+  );
+  return { ...answer(log, hot, [], maxSteps), title };
 }
 
 type LineQuestion = Omit<Extract<Question, { kind: 'line' }>, 'kind'>;
@@ -69,12 +91,12 @@ function askLine(
   const all = runsOfLine(log, file, line);
   const matches = text === undefined ? undefined : matcherOf(text);
   const hasText = (row: ValueIndex): boolean => matches!(log.previewOf(row));
-  const chosen = chooseRun(
-    log,
-    all.filter((run) => (accepts?.(run) ?? true) && (!matches || log.rowsOfStatement(run).some(hasText))),
-  );
-  const runs = all.filter((each) => log.spotOf(each).column === log.spotOf(chosen ?? each).column);
-  const run = nth === undefined ? chosen : runs[nth - 1];
+  const accepted = all.filter((run) => accepts?.(run) ?? true);
+  const wanted = text === undefined ? accepted : accepted.filter(hasUsed(log, text));
+  const chosen = chooseRun(log, wanted);
+  const isSameStatement = (each: ValueIndex): boolean => log.spotOf(each).column === log.spotOf(chosen ?? each).column;
+  const runs = all.filter(isSameStatement);
+  const run = nth === undefined ? chosen : wanted.filter(isSameStatement)[nth - 1];
   if (run === undefined) return null;
   const onLine = log.rowsOfStatement(run).filter((row) => log.spotOf(row).line === line);
   const subjects = log.spotOf(run).line === line || onLine.length === 0 ? subjectsOf(log, run) : log.outermost(onLine);

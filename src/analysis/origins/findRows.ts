@@ -1,10 +1,13 @@
 // Finds the rows that a question is about: the runs of a line, and the first ones with a value.
 
 import { eventCode, markCode } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { escapeAsPreview } from '../../model/texts/previewEscapes.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
+import { actorOf } from '../blocks/waitCauses.ts';
 import type { ValueLog } from '../values/valueLog.ts';
 
 /** Of the runs of a line, so many of the last are searched for one that has failed or printed. */
@@ -26,6 +29,12 @@ export function runsOfLine(log: ValueLog, file: string, line: number): readonly 
   return (statements.length > 0 ? statements : [...new Set(others())]).sort(byTime(log));
 }
 
+/** Whether a statement has used a value that contains the text. */
+export function hasUsed(log: ValueLog, text: string): (run: ValueIndex) => boolean {
+  const matches = matcherOf(text);
+  return (run) => log.rowsOfStatement(run).some((row) => matches(log.previewOf(row)));
+}
+
 /** The last run that has thrown, or else printed, or else the last one. A statement comes before a callback within it. */
 export function chooseRun(log: ValueLog, runs: readonly ValueIndex[]): ValueIndex | undefined {
   const compared = runs.slice(-maxComparedRuns);
@@ -36,6 +45,11 @@ export function chooseRun(log: ValueLog, runs: readonly ValueIndex[]): ValueInde
     compared.findLast((run) => !isInline(run)) ??
     runs.at(-1)
   );
+}
+
+/** Whether a run has thrown or printed. */
+export function isSymptom(log: ValueLog, run: ValueIndex): boolean {
+  return hasThrown(log, run) || hasPrinted(log, run);
 }
 
 /** A call that has its arguments and no result has not returned. */
@@ -57,11 +71,28 @@ export function isOutput({ events }: Trace, event: EventIndex): boolean {
   return events.kind[event] === eventCode.mark && (kind === markCode.stdout || kind === markCode.stderr || kind === markCode.console);
 }
 
-/** Whether a preview has the text as a whole word or number: `15` is neither in `1500` nor in `0.15`. */
+/** The starts of the calls and passes without records that the task of an event has made before it, and after the row `last`. */
+export function missedStartsBefore(log: ValueLog, event: EventIndex, last: ValueIndex): readonly ValueIndex[] {
+  const { rows, trace } = log;
+  const own = log.rowsOfThread(threadOfEvent(trace, event));
+  const start = countBefore(own.length, (at) => own[at] <= last);
+  const end = countBefore(own.length, (at) => rows.nextEvent[own[at]] <= event);
+  const actor = actorOf(trace, event);
+  const isStart = (row: ValueIndex): boolean => log.spotOf(row).role === 'enter' || log.spotOf(row).role === 'pass';
+  return Array.from(own.subarray(start, end)).filter((row) => !log.isStep(row) && isStart(row) && rows.task[row] === actor);
+}
+
+/** Whether a preview has the text, as the program had it or as a preview spells it. */
 export function matcherOf(text: string): (preview: string) => boolean {
+  const matchers = [...new Set([text, escapeAsPreview(text)])].map(wordMatcherOf);
+  return (preview) => matchers.some((matches) => matches(preview));
+}
+
+/** Matches only a whole word or number: `15` is neither in `1500` nor in `0.15`. The letter of an escape is no part of a word. */
+function wordMatcherOf(text: string): (preview: string) => boolean {
   const escaped = text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   const pattern = new RegExp(
-    `${/^\w/.test(text) ? String.raw`(?<!\w|\d\.|\w\(|… |\*)` : ''}${escaped}${/\w$/.test(text) ? String.raw`(?!\w|\.\d)` : ''}`,
+    `${/^\w/.test(text) ? String.raw`(?<!(?<!\\)\w|(?<=\\\\)\w|\d\.|\w\(|… |\*)` : ''}${escaped}${/\w$/.test(text) ? String.raw`(?!\w|\.\d)` : ''}`,
   );
   return (preview) => preview.includes(text) && pattern.test(preview);
 }

@@ -13,6 +13,8 @@ export interface LineBreakpoint {
   /** As the trace names it. */
   readonly file: string;
   readonly line: number;
+  /** Of an inline breakpoint; otherwise 0. */
+  readonly column: number;
   /** Empty if it has none. */
   readonly condition: string;
 }
@@ -39,15 +41,17 @@ export const spotsByFile: (log: ValueLog) => ReadonlyMap<string, readonly number
 
 /**
  * The spots with records at which a breakpoint stops: in each function the first statement of the line. On the head of a function or
- * within a statement, it moves to the start of the statement.
+ * within a statement, it moves to the start of the statement. An inline breakpoint stops only at the last statement that starts up to its
+ * column, if there is one.
  */
-export function spotsOfBreakpoint(log: ValueLog, { file, line }: LineBreakpoint): readonly number[] {
+export function spotsOfBreakpoint(log: ValueLog, { file, line, column }: LineBreakpoint): readonly number[] {
   const [{ spots }, inFile] = [log.recorded, spotsByFile(log).get(file) ?? []];
   const onLine = inFile.map((position) => spots[position]).filter((spot) => spot.line === line);
   const direct = onLine.filter(
     (spot) => spot.role === 'pass' || spot === spot.siblings.find((each) => isStatement(each) && each.line === line),
   );
-  const chosen = new Set(direct.length > 0 ? direct : onLine.map(nearestStop));
+  const inline = onLine.filter((spot) => isStatement(spot) && spot.column <= column).sort((a, b) => b.column - a.column)[0];
+  const chosen = new Set(inline ? [inline] : direct.length > 0 ? direct : onLine.map(nearestStop));
   return inFile.filter((position) => chosen.has(spots[position]) && log.rowsOfSpot(position).some((row) => log.isStep(row)));
 }
 

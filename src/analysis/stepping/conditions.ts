@@ -1,5 +1,6 @@
 // The conditions of breakpoints: comparisons of paths and literals, joined by `&&` and `||`, which are decided from previews.
 
+import { escapeAsPreview, unescapePreview } from '../../model/texts/previewEscapes.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import { isUnknown, type Moment, textOf } from './moment.ts';
 import { isExact, isPrimitive } from './parsePreview.ts';
@@ -38,7 +39,7 @@ function isLooselyEqual(a: Primitive, b: Primitive): boolean {
 /** Null if it has another form. */
 export function parseCondition(text: string): Condition | null {
   const groups: string[][][] = [[[]]];
-  for (const [token] of text.matchAll(/&&|\|\||[=!]==?|[<>]=?|(?:'[^']*'|"[^"]*"|[^\s&|=!<>'"])+|\S/g))
+  for (const [token] of text.matchAll(/&&|\|\||[=!]==?|[<>]=?|(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|[^\s&|=!<>'"])+|\S/g))
     if (token === '||') groups.push([[]]);
     else if (token === '&&') groups.at(-1)!.push([]);
     else groups.at(-1)!.at(-1)!.push(token);
@@ -50,7 +51,7 @@ function parseComparison(tokens: readonly string[]): Comparison | null {
   const isNegation = tokens.length === 2 && tokens[0] === '!';
   const holds = tokens.length === 3 ? operators.get(tokens[1]) : tokens.length === 1 ? Boolean : isNegation ? (a: number) => !a : undefined;
   const operands = (tokens.length === 3 ? [tokens[0], tokens[2]] : tokens.slice(-1)).map((token) => {
-    const preview = token.replace(/^"(.*)"$/, "'$1'");
+    const preview = token.replace(/^(['"])((?:(?!\1)[^\\]|\\.)*)\1$/, (_, _quote, text) => `'${escapeAsPreview(unescapePreview(text))}'`);
     return isExact(preview) ? preview : parsePath(token);
   });
   return holds === undefined || operands.includes(null) ? null : { holds, operands: operands as Operand[] };
@@ -79,6 +80,6 @@ function compare(moment: Moment, row: ValueIndex, { operands, holds }: Compariso
 }
 
 function primitiveOf(preview: string): Primitive {
-  if (preview.startsWith("'")) return preview.slice(1, -1);
+  if (preview.startsWith("'")) return unescapePreview(preview.slice(1, -1));
   return Object.hasOwn(words, preview) ? words[preview] : /^-?\d+n$/.test(preview) ? BigInt(preview.slice(0, -1)) : Number(preview);
 }

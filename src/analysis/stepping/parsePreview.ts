@@ -18,9 +18,16 @@ const tokens = new RegExp(String.raw`${quoted}|[[\]{}()]|, | => |: `, 'g');
 /** The tracer writes none that is nearly as long. */
 const maxLength = 2000;
 
-/** Whether two values with this preview are equal: it is a primitive that is neither shortened, escaped nor masked. */
+/** Whether two values with this preview are equal: it is a primitive that is neither shortened nor masked. */
 export function isExact(preview: string): boolean {
-  return /^(?:-?\d[\d.]*(?:e[+-]\d+|n)?|-?Infinity|NaN|true|false|null|undefined|'[^\\…]*')$/.test(preview) && !preview.includes(mask);
+  return (
+    /^(?:-?\d[\d.]*(?:e[+-]\d+|n)?|-?Infinity|NaN|true|false|null|undefined|'(?:[^\\…]|\\.)*')$/.test(preview) && !preview.includes(mask)
+  );
+}
+
+/** Whether it names a place. The place of an escaped key also has the identity of that text. */
+export function isPlainKey(preview: string): boolean {
+  return isExact(preview) && !preview.includes('\\');
 }
 
 export function isPrimitive(preview: string): boolean {
@@ -42,7 +49,7 @@ export function parsePreview(preview: string): ParsedPreview | null {
 
 function keyOf(kind: ParsedPreview['kind'], key: string, position: number): string {
   if (kind === 'object' && !key.startsWith("'")) return `.${key}`;
-  return !isExact(key) ? `?${key} ${position}` : kind === 'object' ? `.${key.slice(1, -1)}` : `=${key} 0`;
+  return !isPlainKey(key) ? `?${key} ${position}` : kind === 'object' ? `.${key.slice(1, -1)}` : `=${key} 0`;
 }
 
 function parseArray(parts: readonly string[]): ParsedPreview {

@@ -1,9 +1,10 @@
 // Looks up names and paths such as `order.items[0].price` in the records. No code runs.
 
+import { unescapePreview } from '../../model/texts/previewEscapes.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import { membersOf, stateOf } from './currentPreview.ts';
 import { type Moment, type NamedValue, textOf } from './moment.ts';
-import { isExact } from './parsePreview.ts';
+import { isExact, isPlainKey } from './parsePreview.ts';
 import { scopesAt } from './scopes.ts';
 
 export interface Path {
@@ -41,10 +42,13 @@ export function lookUp(moment: Moment, row: ValueIndex, path: Path): NamedValue 
 }
 
 function keyOf({ log }: Moment, value: NamedValue | null): string | null {
-  return value?.doubt === null && isExact(textOf(log, value)) ? textOf(log, value).replace(/^'(.*)'$/, '$1') : null;
+  return value?.doubt === null && isPlainKey(textOf(log, value)) ? textOf(log, value).replace(/^'(.*)'$/, '$1') : null;
 }
 
 function fieldOf(moment: Moment, holder: NamedValue, key: string): NamedValue | null {
+  const text = textOf(moment.log, holder);
+  if (key === 'length' && text.startsWith("'") && isExact(text))
+    return { ...holder, name: key, place: null, part: String(unescapePreview(text.slice(1, -1)).length) };
   const state = stateOf(moment, holder);
   if (state === null) return null;
   const [{ parsed, seen }, found] = [state, state.member(`.${key}`)];

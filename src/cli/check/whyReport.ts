@@ -112,7 +112,7 @@ function reportStory(log: ValueLog, story: Story): NonNullable<WhyReport['story'
   };
 }
 
-function questionOf(log: ValueLog, { target, value, output, nth }: WhyRequest): Question {
+export function questionOf(log: ValueLog, { target, value, output, nth }: WhyRequest): Question {
   const place = target === undefined ? null : parseLine(target);
   if (value === '' || output === '') throw new UsageError('expected a text to search for, found an empty one');
   if (place !== null && output === undefined)
@@ -160,7 +160,7 @@ function describeMiss(log: ValueLog, question: Question): string {
   if (runsOfLine(log, file, line).length > 0)
     return nth === undefined
       ? `no statement that starts at ${place} has used the value ${JSON.stringify(text)}`
-      : `${place} has fewer than ${nth} recorded runs`;
+      : `${place} has fewer than ${nth} recorded runs${text === undefined ? '' : ` with the value ${JSON.stringify(text)}`}`;
   const lines = log.recorded.spots.flatMap((spot, at) =>
     spot.file === file && spot.role === 'statement' && log.rowsOfSpot(at).length > 0 ? [spot.line] : [],
   );

@@ -3,16 +3,19 @@
 import { defaultSteps } from '../../analysis/origins/findOrigins.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
-import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
+import { maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { formatDuration } from '../../text/format.ts';
 import { isProcessId, runArgument } from '../arguments/runArgument.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
-import { reportWhy, type WhyReport } from '../check/whyReport.ts';
+import { reportWhyInRun } from '../check/whyInRun.ts';
+import type { WhyReport } from '../check/whyReport.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
 import { formatLocation, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
-import { printNotice, warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
+import { printNotice, warnOfDamage } from '../terminal/warnings.ts';
 
 const help = `Usage: trace-concurrency why TRACE|PID [FILE:LINE|@ID] [options]
 
@@ -42,14 +45,18 @@ export const whySubcommand: Subcommand = {
     const named = traceArgument(positionals.slice(0, 1));
     const path = isProcessId(named) ? runArgument([named]).folder : named;
     const run = readRunUntilNow(path);
-    const trace = replayRun(path, endOfRun(run, maxLoadedRecords));
     warnOfDamage(path, run.damage);
-    warnOfExcerpt(path, trace.header);
-    if (trace.header.lost + trace.header.dropped > 0) printNotice('the trace lacks records, so values can be missing; "info" says which');
-    const report = reportWhy(trace, { target: positionals[1], value: values.get('value'), output: values.get('output'), nth, steps });
+    const request = { target: positionals[1], value: values.get('value'), output: values.get('output'), nth, steps };
+    const report = reportWhyInRun(run, request, maxLoadedRecords, (part) => replayRun(path, part), warnOfMissingValues);
     process.stdout.write(`${flags.has('json') ? printableJson(report) : whyText(report, styleFor(process.stdout))}\n`);
   },
 };
+
+function warnOfMissingValues({ header: { excerpt, lost, dropped } }: Trace): void {
+  if (excerpt !== null)
+    printNotice(`the run is long, so only the part from ${formatDuration(excerpt.fromNs)} to ${formatDuration(excerpt.toNs)} is loaded`);
+  if (lost + dropped > 0) printNotice('the trace lacks records, so values can be missing; "info" says which');
+}
 
 function readCount(option: string, text: string | undefined): number | undefined {
   if (text === undefined || /^[1-9]\d{0,8}$/.test(text)) return text === undefined ? undefined : Number(text);

@@ -5,6 +5,7 @@ import { ProtocolServer } from '@vscode/debugadapter/lib/protocol.js';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { motions, type RecordedStop, type Recording, type RecordingCursor, type SteppingSource } from '../../protocol/steppingSource.ts';
 import { t } from '../../text/translate.ts';
+import { ClientFormat } from './clientFormat.ts';
 import { RecordedSources, type SourceAccess } from './recordedSources.ts';
 import { RecordingSession } from './recordingSession.ts';
 
@@ -47,7 +48,7 @@ export class RecordingAdapter extends ProtocolServer {
 
   protected override dispatchRequest(request: DebugProtocol.Request): void {
     const response: DebugProtocol.Response = new Response(request);
-    const fail = ({ message }: Error): void => this.sendResponse({ ...response, success: false, message });
+    const fail = ({ message }: Error): void => this.sendResponse({ ...response, success: false, message, body: {} });
     if (request.command === 'disconnect') this.sendResponse(response);
     else this.#queue = this.#queue.then(() => this.#handle(request, response)).catch(fail);
   }
@@ -70,7 +71,10 @@ export class RecordingAdapter extends ProtocolServer {
   #answer({ command, arguments: args }: DebugProtocol.Request): unknown {
     const session = this.#session;
     const answers: Readonly<Record<string, () => unknown>> = {
-      initialize: () => capabilities,
+      initialize: () => {
+        session.format = new ClientFormat(args);
+        return capabilities;
+      },
       launch: () => undefined,
       pause: () => undefined,
       setExceptionBreakpoints: () => undefined,

@@ -7,6 +7,7 @@ import { baseName } from '../../model/trace/sourceLocation.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import type { Motion, RecordedStop, Recording, SteppingSource } from '../../protocol/steppingSource.ts';
 import { t } from '../../text/translate.ts';
+import { ClientFormat } from './clientFormat.ts';
 import type { RecordedSources } from './recordedSources.ts';
 import { StopHandles } from './stopHandles.ts';
 import { VariableRequests } from './variableRequests.ts';
@@ -14,6 +15,7 @@ import { VariableRequests } from './variableRequests.ts';
 /** The id of a thread is its index + 1. */
 export class RecordingSession {
   stop: RecordedStop;
+  format: ClientFormat = new ClientFormat();
   readonly variables: VariableRequests;
   readonly #source: SteppingSource;
   readonly #sources: RecordedSources;
@@ -72,9 +74,8 @@ export class RecordingSession {
         return {
           id,
           name: local.isChanged ? t('{0} (source changed)', name) : name,
-          line,
-          column,
-          source: { name: baseName(local.path), path: local.path },
+          ...this.format.positionToClient({ line, column }),
+          source: { name: baseName(local.path), path: this.format.pathToClient(local.path) },
         };
       });
     return { stackFrames, totalFrames: frames.length };
@@ -84,24 +85,25 @@ export class RecordingSession {
     source: { path = '' },
     breakpoints = [],
   }: DebugProtocol.SetBreakpointsArguments): Promise<DebugProtocol.SetBreakpointsResponse['body']> {
-    const [files, active] = [this.#sources.recordedAs(path), [] as LineBreakpoint[]];
+    const [files, active] = [this.#sources.recordedAs(this.format.pathFromClient(path)), [] as LineBreakpoint[]];
     const add = async ({
       line,
+      column = 0,
       condition = '',
       hitCondition,
       logMessage,
     }: DebugProtocol.SourceBreakpoint): Promise<DebugProtocol.Breakpoint> => {
       if (hitCondition || logMessage) return { verified: false, message: t('A recording has no logpoints or hit counts.') };
-      const wanted = files.map((file) => ({ file, line, condition: condition.trim() }));
+      const wanted = files.map((file) => ({ file, line, column, condition: condition.trim() }));
       const checked = await Promise.all(wanted.map((each) => this.#source.checkBreakpoint(each)));
       const found = checked.find(({ problem }) => problem === null);
       active.push(...wanted);
       return found
-        ? { verified: true, line: found.line }
+        ? this.format.positionToClient({ verified: true, line: found.line, ...(column > 0 && { column: found.column }) })
         : { verified: false, message: checked[0]?.problem ?? t('The recording has no values of this file.') };
     };
     this.#lines.set(path, active);
-    return { breakpoints: await Promise.all(breakpoints.map(add)) };
+    return { breakpoints: await Promise.all(breakpoints.map((each) => add(this.format.positionFromClient(each)))) };
   }
 
   /** VS Code also sends those of other sessions. */

@@ -1,6 +1,8 @@
 // Short names for expressions. They leave out texts and arguments, which can be secrets.
 
+import { innermostPackageOf } from '../../model/packageName.ts';
 import { maskUrls } from '../../model/texts/secrets.ts';
+import type { Bindings } from '../bindings.ts';
 import { withoutReceiver } from '../names.ts';
 import { keyOf } from '../state/writes.ts';
 import { is, type Node, unwrap } from '../syntax.ts';
@@ -29,6 +31,18 @@ export function nameOfExpression(expression: Node, depth = 0): string {
   if (computed) return `${inner(object)}[${inner(property).replace(/^\((.*)\)$/, '$1')}]`;
   const isImport = is(object, 'Identifier') && moduleVariable.test(object.name) && keyOf(property) !== 'default';
   return isImport ? keyOf(property) : `${inner(object)}.${keyOf(property)}`;
+}
+
+/** Vite has replaced the names of imports. `__vite_ssr_import_0__.default(…)` becomes `import('p-map').default(…)`. */
+export function withoutViteNames(name: string, { imports }: Bindings): string {
+  const describeModule = (variable: string): string => {
+    const module = imports.get(variable)?.module;
+    return module === undefined ? 'import(…)' : `import('${innermostPackageOf(module) ?? module.replace(/^.*\/|\?.*/g, '')}')`;
+  };
+  return name
+    .replaceAll(/__vi(?:te_ssr)?_import_\d+__/g, describeModule)
+    .replaceAll(/__vite_ssr_(?:dynamic_)?import__/g, 'import')
+    .replaceAll('__vite_ssr_import_meta__', 'import.meta');
 }
 
 /** The key of a field or a property; undefined if only the run can tell it. */

@@ -9,6 +9,7 @@ import type { Code } from '../sharedState/statementProbes.ts';
 import type { Node } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
 import { type Walk, wrapOutside } from '../walk.ts';
+import { withoutViteNames } from './describe.ts';
 
 export type Draft = { -readonly [Field in keyof PlannedSpot]: PlannedSpot[Field] };
 export type Facts = Partial<Draft>;
@@ -59,6 +60,7 @@ export class Region {
 
   add(role: SpotRole, { loc: { start } }: Node, facts: Facts = {}): Draft {
     const spot: Draft = { index: this.next, role, use: 'operand', line: start.line, column: start.column + 1, first: this.next, ...facts };
+    if (spot.name?.includes('__vi')) spot.name = withoutViteNames(spot.name, this.#walk.bindings);
     this.spots.push(spot);
     return spot;
   }

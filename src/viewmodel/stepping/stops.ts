@@ -45,9 +45,9 @@ function run(log: ValueLog, at: ValueIndex, direction: Direction, breakpoints: B
 }
 
 export function checkBreakpoint(log: ValueLog, breakpoint: LineBreakpoint): CheckedBreakpoint {
-  const [{ line, condition }, [spot]] = [breakpoint, spotsOfBreakpoint(log, breakpoint)];
-  if (spot === undefined) return { line, problem: t('The recording has no statement on this line.') };
+  const [{ line, column, condition }, [spot]] = [breakpoint, spotsOfBreakpoint(log, breakpoint)];
+  if (spot === undefined) return { line, column, problem: t('The recording has no statement on this line.') };
   if (condition !== '' && parseCondition(condition) === null)
-    return { line, problem: t('In a recording, a condition can only compare names, paths and literals, as in order.id === 12.') };
-  return { line: log.recorded.spots[spot].line, problem: null };
+    return { line, column, problem: t('In a recording, a condition can only compare names, paths and literals, as in order.id === 12.') };
+  return { line: log.recorded.spots[spot].line, column: log.recorded.spots[spot].column, problem: null };
 }

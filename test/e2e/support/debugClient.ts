@@ -53,7 +53,9 @@ export class DebugClient {
 
   request(command: string, args: object = {}): Promise<DebugProtocol.Response['body']> {
     return new Promise((resolve, reject) => {
-      const seq = this.#pending.push(({ success, body, message }) => (success ? resolve(body) : reject(new Error(message))));
+      const seq = this.#pending.push(({ success, body, message }) =>
+        success ? resolve(body) : reject(new Error(body ? message : 'The error has no body')),
+      );
       this.#adapter.handleMessage({ type: 'request', seq, command, arguments: { threadId: this.stopped?.threadId, ...args } });
     });
   }

@@ -6,17 +6,19 @@ import { getPrototypeOf, hasOwn, isProxy, SafeWeakMap } from '../../base/intrins
 import { util } from '../../base/nodeUtil.ts';
 import { classNameOf } from '../../base/properties.ts';
 
-/** `closed`: its fields are not shown, because they are too many, or reading them could run code. */
+/** `closed`: its fields are not shown, because reading them could run code, or shows the whole environment. */
 type ObjectKind = Extract<ValueShape, 'object' | 'array' | 'map' | 'set' | 'promise' | 'function'> | Special;
 type Special = 'proxy' | 'error' | 'date' | 'bytes' | 'stream' | 'weak' | 'closed';
 
 export interface KnownObject {
   readonly id: number;
-  kind: ObjectKind;
+  readonly kind: ObjectKind;
   /** The code of its `ValueShape` in records. */
   readonly shape: number;
   /** The name of its class; empty for a plain object. */
   readonly name: string;
+  /** Counts down to the next preview that lists its keys, if it has many. */
+  skippedPreviews: number;
   /** The keys of its shared places. See sharing.ts. */
   sharedKeys: Record<string, true | undefined> | undefined;
 }
@@ -28,7 +30,7 @@ const { isWeakMap, isWeakSet, isMap, isSet, isPromise, isNativeError, isDate, is
 const plainPrototype = Object.prototype;
 const { env } = process;
 
-const anyArray: KnownObject = { id: 0, kind: 'array', shape: 0, name: '', sharedKeys: undefined };
+const anyArray: KnownObject = { id: 0, kind: 'array', shape: 0, name: '', skippedPreviews: 0, sharedKeys: undefined };
 const anyObject: KnownObject = { ...anyArray, kind: 'object' };
 
 export class KnownObjects {
@@ -62,6 +64,7 @@ export class KnownObjects {
         kind,
         shape: codeIn(valueShapes, kind) || codeIn(valueShapes, kind === 'weak' ? 'map' : 'object'),
         name: name === 'Object' ? '' : name,
+        skippedPreviews: 0,
         sharedKeys: undefined,
       };
       this.#known.set(object, known);

@@ -11,7 +11,7 @@ import type { TextPreviews } from './textPreviews.ts';
 export const previewLength = 100;
 const maxInnerText = 40;
 const maxDepth = 2;
-/** Listing the keys takes time for each, so a larger object is listed only once. */
+/** Listing the keys takes time for each, so a larger object skips one preview for each further key. */
 const maxKeys = 200;
 /** The other fields of a request or a response are the state of its stream. */
 const streamFields = ['method', 'url', 'statusCode'];
@@ -56,9 +56,10 @@ export class Previews {
     if (kind === 'bytes') return `${name}(${lengthOfBytes(object)})`;
     if (kind === 'date') return new this.#realm.Date(timeOf(object)).toJSON() ?? 'Invalid Date';
     if (kind === 'error') return `${name}(${this.#ofMember(dataProperty(object, 'message') ?? '', 0, false, depth, previewLength)})`;
+    if (known.skippedPreviews > 0 && --known.skippedPreviews > 0) return name || '{…}';
     if (!isOpen || (kind !== 'object' && kind !== 'stream')) return name || '{…}';
     const keys = kind === 'stream' ? streamFields : keysOf(object);
-    if (keys.length > maxKeys) this.#objects.of(object).kind = 'closed';
+    if (keys.length > maxKeys) this.#objects.of(object).skippedPreviews = keys.length - maxKeys + 1;
     const fields = this.#ofFields(object, keys, name !== '', room, isSecret, depth);
     return fields === '' ? name || '{}' : `${name && `${name} `}{ ${fields} }`;
   }

@@ -11,6 +11,9 @@ const maxReadLength = 400;
 const maxJoinedLength = 100_000;
 const minCachedLength = 14;
 const cacheSlots = 16;
+/** Hashing a longer text takes microseconds, so the hashes of the last ones are kept. */
+const minLongLength = 2048;
+const longSlots = 8;
 const { imul } = Math;
 
 interface Cached extends Pick<TextPreviews, 'identity' | 'isMasked'> {
@@ -27,6 +30,7 @@ export class TextPreviews {
   readonly #secrets: SecretValues;
   readonly #realm: Realm;
   readonly #cache: (Cached | undefined)[] = new Array(cacheSlots).fill(undefined);
+  readonly #longTexts: ({ readonly text: string; readonly hash: number } | undefined)[] = new Array(longSlots).fill(undefined);
 
   constructor(secrets: SecretValues, realm: Realm) {
     this.#secrets = secrets;
@@ -60,8 +64,15 @@ export class TextPreviews {
     const shown = masked.length > maxLength ? `${slice(masked, 0, maxLength)}…` : masked;
     const escaped = isPlain(shown) ? shown : this.#escape(shown);
     // A hash of a secret would allow guessing it.
-    this.identity = this.isMasked ? secret || this.#secrets.distinguish(text) : escaped === text ? 0 : hash(text);
+    this.identity = this.isMasked ? secret || this.#secrets.distinguish(text) : escaped === text ? 0 : this.#hash(text);
     return secret === 0 ? `'${escaped}'` : `'${mask}${secret}'`;
+  }
+
+  #hash(text: string): number {
+    if (text.length < minLongLength) return hash(text);
+    const slot = text.length % longSlots;
+    if (this.#longTexts[slot]?.text !== text) this.#longTexts[slot] = { text, hash: hash(text) };
+    return this.#longTexts[slot]!.hash;
   }
 
   #escape(text: string): string {
@@ -78,10 +89,9 @@ function isPlain(text: string): boolean {
   return true;
 }
 
-/** FNV-1a, of at most about 2,000 units at equal distances. */
+/** FNV-1a. */
 function hash(text: string): number {
-  const step = (text.length >> 11) + 1;
   let sum = 0x811c9dc5 ^ text.length;
-  for (let at = 0; at < text.length; at += step) sum = imul(sum ^ unitAt(text, at), 0x01000193);
+  for (let at = 0; at < text.length; at++) sum = imul(sum ^ unitAt(text, at), 0x01000193);
   return (sum >>> 2) + 1;
 }
