@@ -10,6 +10,7 @@ import { findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import { needsTransform } from '../../model/source/needsTransform.ts';
 import { debugSyntax } from '../../model/source/probeSyntax.ts';
 import { isTypeScriptFile } from '../../model/source/typeScript.ts';
+import { isInPackageFolder } from '../../model/userCode.ts';
 import { editBundlerFile, isLibrarySource } from './bundles.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { matchSites } from './matchSites.ts';
@@ -17,7 +18,7 @@ import type { Transform } from './resultCache.ts';
 import { shiftSourceMap } from './shiftSourceMap.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
 import { readSource } from './sourceFiles.ts';
-import { parseSourceMap, readRegularFile, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
+import { onlyExistingSources, parseSourceMap, readRegularFile, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
 import type { NoteUninstrumented } from './uninstrumented.ts';
 import type { VariableFiles } from './variableFiles.ts';
 
@@ -62,7 +63,9 @@ export function instrument(request: InstrumentRequest, dependencies: InstrumentD
   if (previous !== undefined) return previous.code;
   const map = createLazyMap(request);
   const transformed = findEdits(request, dependencies, map);
-  const usedMap = transformed?.sites.length ? (map() ?? matchOriginal(request, transformed.sites, dependencies)) : undefined;
+  const wholeMap = transformed?.sites.length ? (map() ?? matchOriginal(request, transformed.sites, dependencies)) : undefined;
+  // A package is often published with its maps but without its sources, and its values are shown beside the code.
+  const usedMap = wholeMap && dependencies.variables && isInPackageFolder(path) ? onlyExistingSources(wholeMap) : wholeMap;
   if (usedMap === undefined) recordIgnoredRules(path, source, defineSourceFile);
   // A top-level `await` in CommonJS is a syntax error, which must show the original line.
   if (transformed === undefined || (format === 'commonjs' && hasTopLevelAwait(transformed.edits))) return undefined;

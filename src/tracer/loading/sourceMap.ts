@@ -4,9 +4,10 @@ import { constants } from 'node:fs';
 import { SourceMap } from 'node:module';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { attempt } from '../../model/attempt.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { fstatUnobserved } from '../base/fstatUnobserved.ts';
-import { closeSync, openSync, readFileSync } from '../base/originalFs.ts';
+import { closeSync, existsSync, openSync, readFileSync } from '../base/originalFs.ts';
 
 export interface SourceMapLookup {
   /** Of its JSON. */
@@ -45,6 +46,18 @@ export function parseSourceMap(json: string, folder: string): SourceMapLookup {
   const paths = new Map<string, string>();
   const pathOf = (source: unknown): string => entryOf(paths, String(source), () => toAbsolute(String(source), folder));
   return { length: json.length, files: () => sources.map(pathOf), find: (line, column) => findEntry(map, pathOf, line, column) };
+}
+
+/** A map that does not cover the code of sources which are not on the disk. */
+export function onlyExistingSources(map: SourceMapLookup): SourceMapLookup {
+  const existing = new Map<string, boolean>();
+  const exists = (file: string): boolean => entryOf(existing, file, () => attempt(() => existsSync(file)) === true);
+  return {
+    find(line, column) {
+      const found = map.find(line, column);
+      return found !== undefined && exists(found.file) ? found : undefined;
+    },
+  };
 }
 
 function readMap(url: string, path: string, maxLength: number): { readonly json: string; readonly folder: string } {

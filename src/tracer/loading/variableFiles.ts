@@ -30,10 +30,6 @@ function isChosenBy(glob: string, file: string): boolean {
   return file === glob || file.startsWith(glob + sep) || matchesGlob(file, glob);
 }
 
-function isOnDisk(path: string): boolean {
-  return attempt(() => existsSync(path)) === true;
-}
-
 /** A path alias and a package of the workspace are imported like a package, but they are the user's code. */
 function isInstalled(name: string, folder: string): boolean {
   const path = join(folder, 'node_modules', name);
@@ -50,7 +46,6 @@ export class VariableFiles {
   readonly #functions: { readonly file: SourceFile; readonly json: string }[] = [];
   /** By the name of a package and a folder: whether it is installed there. */
   readonly #installed = new Map<string, boolean>();
-  readonly #existing = new Map<string, boolean>();
 
   constructor(globs: readonly string[], recorder: Recorder) {
     this.#globs = globs;
@@ -95,11 +90,7 @@ export class VariableFiles {
   /** It can't wait until the function runs, because it uses regular expressions, whose last match the program can read. */
   #mapped(json: string, path: string, map: SourceMapLookup): string {
     const spots = (parse(json) as readonly PlannedSpot[]).map((spot) => {
-      const found = map.find(spot.line, spot.column);
-      // A package is often published with its maps, but without its sources.
-      if (found !== undefined && isInPackageFolder(path) && !entryOf(this.#existing, found.file, () => isOnDisk(found.file)))
-        return { ...spot, file: this.#recorder.recordedPath(path) };
-      const { file = path, line, column } = found ?? spot;
+      const { file = path, line, column } = map.find(spot.line, spot.column) ?? spot;
       const [from, to] = spot.toLine ? [map.find(spot.fromLine!, spot.fromColumn!), map.find(spot.toLine, spot.toColumn!)] : [];
       const extent = from && to && { fromLine: from.line, fromColumn: from.column, toLine: to.line, toColumn: to.column };
       return { ...spot, ...extent, line, column, ...(file !== path && { file: this.#recorder.recordedPath(file) }) };
