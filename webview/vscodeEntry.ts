@@ -101,6 +101,7 @@ function createEditorHost(live: LiveSource | null, { notes: savedNotes, canStop 
       canStop,
       exportFormats: () => post({ kind: 'exportFormats' }),
       run: (kind) => post({ kind }),
+      runWithVariables: (further) => post({ kind: 'runWithVariables', further }),
       showValues: (values) => post({ kind: 'showValues', values }),
       runWithProfile: () => post({ kind: 'runWithProfile' }),
       actOnNode: (action, start) => post({ kind: 'actOnNode', action, start }),

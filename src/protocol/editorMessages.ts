@@ -4,14 +4,14 @@ import { type NodeAction, nodeActions } from '../model/contract/cluster.ts';
 import type { StepState } from '../model/schedule/steps.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Bookmark } from './bookmark.ts';
-import { type Check, integer, isIndex, isLocation, isRecord, listOf, nullOr, oneOf, shape, text } from './checks.ts';
+import { type Check, integer, isIndex, isLocation, isRecord, listOf, nullOr, oneOf, optional, shape, text } from './checks.ts';
 import { type BreakpointOffer, type DebugState, isBreakpointOffer, type StepAction, stepActions } from './debugMessages.ts';
 import { isNoteChange, type NoteChange, type RunNotes } from './notes.ts';
 import { isRecordingStart, type RecordingStart } from './recordingStart.ts';
 import { isStepRequest, isVariation, type StepRequest, type Variation } from './simulatedRuns.ts';
 import type { RecordingCursor } from './steppingSource.ts';
 import type { SourceRange } from './timelineSource.ts';
-import { type CallValues, isCallValues, type WhyQuestion } from './values.ts';
+import { type CallValues, type FurtherValues, isCallValues, isFurtherValues, type WhyQuestion } from './values.ts';
 
 /** From the webview. */
 export type ViewMessage =
@@ -58,7 +58,7 @@ export type ViewMessage =
   | { readonly kind: 'findHolders'; readonly pids: readonly number[] }
   | { readonly kind: 'stop' }
   | { readonly kind: 'runAgain' }
-  | { readonly kind: 'runWithVariables' }
+  | { readonly kind: 'runWithVariables'; readonly further?: FurtherValues | undefined }
   /** Shows these values beside their source lines; null removes them. */
   | { readonly kind: 'showValues'; readonly values: CallValues | null }
   /** Lets the user export the trace in the format of another tool. */
@@ -137,7 +137,7 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   findHolders: shape({ pids: listOf(isIndex) }),
   stop: isRecord,
   runAgain: isRecord,
-  runWithVariables: isRecord,
+  runWithVariables: shape({ further: optional(isFurtherValues) }),
   showValues: shape({ values: nullOr(isCallValues) }),
   exportFormats: isRecord,
   used: isRecord,

@@ -8,7 +8,7 @@ import type { Finding } from '../analysis/findings/finding.ts';
 import type { Histories } from '../analysis/left/history.ts';
 import type { Diagram, DiagramOptions, DiagramSlice, Extent } from '../layout/diagram/diagram.ts';
 import type { Row, RowItem, Tile, TileRequest } from '../layout/geometry.ts';
-import { maxPinnedRows, type RowOptions } from '../layout/rows/rowLayout.ts';
+import { maxPinnedRows, type RowOptions, type RowSubject } from '../layout/rows/rowLayout.ts';
 import type { DebugPosition, TaskAddress } from '../model/contract/debugging.ts';
 import type { RunExcerpt } from '../model/contract/launch.ts';
 import type { TraceLevel } from '../model/contract/levels.ts';
@@ -142,6 +142,8 @@ const directions = ['next', 'previous'] as const;
 
 const isLimit = integer(0, 100_000);
 const isRowItem = shape({ kind: oneOf(['task', 'span'] as const), index: isIndex }) as Check<RowItem>;
+const hasCalls = shape({ calls: optional(listOf(shape({ name: text(), tasks: listOf(isIndex, 100) }), 2)) });
+const isRowSubject = (value: unknown): value is RowSubject => isRowItem(value) && hasCalls(value);
 const isRowOptions: Check<RowOptions> = shape({
   toggled: listOf(isIndex),
   oneTaskPerRow: listOf(isIndex),
@@ -149,7 +151,7 @@ const isRowOptions: Check<RowOptions> = shape({
   hideIdle: isBoolean,
   filter: text(10_000),
   hideUnmatched: isBoolean,
-  subject: optional(isRowItem),
+  subject: optional(isRowSubject),
 });
 
 export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()), subject: optional(isBookmark) });

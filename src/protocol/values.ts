@@ -74,12 +74,28 @@ export interface WhyStep {
   readonly to: ValuePoint;
   /** The call at `from`, or the command that has returned the value. */
   readonly select: Selection | null;
-  /** Whether another request or call is involved. */
-  readonly isConcurrent: boolean;
+  /** Null unless the step is an anomaly. */
+  readonly story: WhyStory | null;
   /** The object at `from`, or the one whose field is written there; −1 if there is none. */
   readonly objectRow: ValueIndex;
   /** `row` is −1 if the place has no value. */
   readonly related: readonly { readonly text: string; readonly source: SourceLocation; readonly row: ValueIndex }[];
+}
+
+/** What the two calls of an anomaly have done, in order of time. */
+export interface WhyStory {
+  readonly title: string;
+  readonly calls: readonly string[];
+  /** `call`: a position in `calls`. */
+  readonly lines: readonly { readonly call: number; readonly text: string; readonly source: SourceLocation; readonly at: ValuePoint }[];
+  /** The message of a finding at one of these lines. */
+  readonly finding: string | null;
+}
+
+/** What a further run records so that a chain goes on: a package by its name, or only the file with this path. */
+export interface FurtherValues {
+  readonly kind: 'package' | 'budget';
+  readonly name: string;
 }
 
 export interface WhyAnswer {
@@ -87,6 +103,8 @@ export interface WhyAnswer {
   readonly title: string;
   readonly subjects: readonly ShownValue[];
   readonly steps: readonly WhyStep[];
+  /** Where the chain ends at a package or at the budget. */
+  readonly limit?: FurtherValues & { readonly text: string };
   /** Why there are no steps, or no further ones; null if there is nothing to add. */
   readonly note: string | null;
 }
@@ -112,6 +130,8 @@ const otherQuestions = [
 export const isValueSubject: Check<ValueSubject> = (value): value is ValueSubject => isRow(value) || isItem(value);
 export const isWhyQuestion: Check<WhyQuestion> = (value): value is WhyQuestion =>
   isValueSubject(value) || otherQuestions.some((check) => check(value));
+
+export const isFurtherValues: Check<FurtherValues> = shape({ kind: oneOf(['package', 'budget'] as const), name: text(10_000) });
 
 const isShownValue = shape<ShownValue>({ row: isIndex, name: text(), text: text(), shortText: text(), isObject: isBoolean });
 const isLineValues = shape<LineValues>({ file: text(), line: integer(0), statement: isIndex, values: listOf(isShownValue) });

@@ -113,7 +113,7 @@ export function createTimelineSource(
     leftAt: async (atNs) => leftListOf(current().index.trace, atNs),
     histories: async (file, line) => historiesAtLine(current().index.trace, (at) => at.line === line && at.file === file),
     callValues: async (subject) => callValuesOf(current(), subject),
-    why: async (question) => answerWhy(current(), question),
+    why: async (question) => answerWhy(current(), question, analyst.known()?.list() ?? []),
     symptoms: async () => symptomsOf(current().index),
     findBySource: async (range, limit) => findBySource(current().index.trace, range, limit),
     latestStep: async (selection) => latestStepOf(current().index.trace, checked(selection)),

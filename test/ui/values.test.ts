@@ -52,6 +52,12 @@ describe('the source of a trace with values', () => {
     expect(tile.waitLabels?.flatMap(({ texts }) => texts)).toContain('placeOrder({ id: 12, … }) → 1500');
   });
 
+  it('has only the rows of the two calls for a race', async () => {
+    const calls = await Promise.all(['Lima', 'HALF'].map(async (name) => ({ name, tasks: [(await find(name)).index] })));
+    const { rows } = await source.rows({ ...defaultRowOptions, subject: { kind: 'task', index: calls[0].tasks[0], calls } });
+    expect(rows.map((row) => row.label)).toEqual(['sharedTerms.mjs', expect.stringContaining('id: 12'), expect.stringContaining('id: 13')]);
+  });
+
   it('gives notes a title without values', async () => {
     expect(await source.detail(await find('Lima'))).toMatchObject({ titleWithoutValues: 'placeOrder #1' });
   });
@@ -147,8 +153,18 @@ describe('the page of a trace with values', () => {
     expect(await page.evaluate(`axe.run('.panel', { preload: false }).then(({ violations }) => violations)`)).toEqual([]);
   });
 
-  it('replaces the chart of the two calls by their tracks', async () => {
-    await page.getByRole('button', { name: 'Show placeOrder on tracks', pressed: true }).waitFor();
+  it('tells the race in two columns, and shows only its two calls', async () => {
+    const cells = await current()
+      .locator('.race tr')
+      .evaluateAll((rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent)));
+    expect(cells[0]).toEqual([expect.stringContaining('id: 12'), expect.stringContaining('id: 13')]);
+    expect(cells.slice(1)).toEqual([
+      ['runs terms.discount = 0 sharedTerms.mjs:4', ''],
+      ['waits for new Promise(…) sharedTerms.mjs:8', ''],
+      ['', 'runs terms.discount = 0.5 sharedTerms.mjs:4'],
+      ['reads terms.discount → 0.5 sharedTerms.mjs:9', ''],
+    ]);
+    await page.getByRole('button', { name: 'All lanes' }).waitFor();
   });
 
   it('shows no numbers of findings among those of the steps', async () => {

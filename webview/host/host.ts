@@ -6,7 +6,7 @@ import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import type { NoteChange, RunNotes } from '../../src/protocol/notes.ts';
 import type { RecordingStart } from '../../src/protocol/recordingStart.ts';
-import type { CallValues } from '../../src/protocol/values.ts';
+import type { CallValues, FurtherValues } from '../../src/protocol/values.ts';
 import type { KeyBindings } from '../input/commands.ts';
 import type { SavedView } from './savedView.ts';
 import type { SimulationHost } from './simulationHost.ts';
@@ -56,7 +56,8 @@ export interface ViewHost {
   /** Null in an exported page. `canStop`: whether the editor's window controls the run. */
   readonly editor: {
     readonly canStop: boolean;
-    run(command: HostCommand | 'runWithVariables'): void;
+    run(command: HostCommand): void;
+    runWithVariables(further?: FurtherValues): void;
     /** Shows values beside their source lines; null removes them. */
     showValues(values: CallValues | null): void;
     /** Lets the user export the trace in the format of another tool. */

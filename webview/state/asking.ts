@@ -1,8 +1,8 @@
 // Asks where a value came from, keeps the answers as a way back, and brings their steps into view.
 
-import { fitInterval, type TimeWindow } from '../../src/layout/timeWindow.ts';
+import { fitInterval } from '../../src/layout/timeWindow.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
-import type { ValuePoint, WhyQuestion, WhyStep } from '../../src/protocol/values.ts';
+import type { ValuePoint, WhyQuestion, WhyStep, WhyStory } from '../../src/protocol/values.ts';
 import { t } from '../../src/text/translate.ts';
 import { stripOf } from './causeTrail.ts';
 import type { Navigation } from './navigation.ts';
@@ -56,13 +56,7 @@ export function createAsking(dependencies: Dependencies): Asking {
         if (latest !== question || store.get().selection !== selection) return;
         const answers = [...store.get().answers, { question, answer, step: 0, askedFrom: { selection, window } }];
         store.update({ ...nothingSelected, range: null, highlightedAction: null, answers });
-        // A constant from the start of the run would shrink the steps that matter to a few pixels.
-        const fromNs = Math.min(...answer.steps.filter(({ isConcurrent }) => isConcurrent).map(({ from }) => from.atNs));
-        await revealSteps(
-          dependencies,
-          answer.steps.filter(({ from }) => fromNs === Infinity || from.atNs >= fromNs),
-          prepareRows,
-        );
+        await revealSteps(dependencies, answer.steps, prepareRows);
       });
     },
     back() {
@@ -71,6 +65,7 @@ export function createAsking(dependencies: Dependencies): Asking {
       latest = null;
       store.update({ answers: answers.slice(0, -1) });
       navigation.goTo(window);
+      if (store.get().rowOptions.subject?.calls) run(() => dependencies.rowControl.setSubject(null));
       if (selection !== null) run(() => selecting.select(selection, { reveal: 'no' }));
     },
     showStep(step, reveal) {
@@ -99,13 +94,26 @@ async function locateSteps({ store, source }: Dependencies): Promise<void> {
   if (store.get().answers === answers && store.get().rows === rows) store.update({ answerRows: new Map(found) });
 }
 
+/** Shows only the two calls. */
+async function revealStory(dependencies: Dependencies, { calls: names, lines }: WhyStory): Promise<void> {
+  const points = lines.map(({ at }) => at);
+  const calls = names.map((name, call) => ({
+    name,
+    tasks: [...new Set(lines.filter((line) => line.call === call && line.at.task >= 0).map(({ at }) => at.task))],
+  }));
+  const [index] = calls.flatMap(({ tasks }) => tasks);
+  zoomTo(dependencies, points);
+  await dependencies.rowControl.setSubject(index === undefined ? null : { kind: 'task', index, calls });
+}
+
 async function revealSteps(dependencies: Dependencies, steps: readonly WhyStep[], prepare?: PrepareRows): Promise<void> {
-  const { store, source, navigation, rowControl } = dependencies;
+  const { store, source, rowControl } = dependencies;
   if (steps.length === 0) return;
-  // The source of a live trace can be ahead of the view.
-  const lastNs = Math.max(...steps.flatMap(({ from, to }) => [from.atNs, to.atNs]));
-  if (lastNs > navigation.bounds.toNs) navigation.setDuration(lastNs, null);
-  navigation.goTo(fitInterval(timeOf(steps), navigation.bounds));
+  if (steps[0].story !== null) return revealStory(dependencies, steps[0].story);
+  zoomTo(
+    dependencies,
+    steps.flatMap(({ from, to }) => [from, to]),
+  );
   const { answers, rowOptions } = store.get();
   if (rowOptions.subject) await rowControl.setSubject(null);
   if (rowOptions.hideUnmatched) await rowControl.setFilter({ hideUnmatched: false }, prepare);
@@ -115,18 +123,8 @@ async function revealSteps(dependencies: Dependencies, steps: readonly WhyStep[]
   const collapsed = new Set(positions.flatMap(({ lanes }) => lanes));
   if (collapsed.size > 0) await rowControl.expand([...collapsed], prepare);
   await locateSteps(dependencies);
-  if (store.get().answers === answers) await separateCalls(dependencies, steps[0], prepare);
   // A panel below the lanes grows for an answer, and the lanes learn their new height only after this frame.
   requestAnimationFrame(() => requestAnimationFrame(() => store.get().answers === answers && scrollToSteps(dependencies, steps)));
-}
-
-/** In a chart, an arrow between two calls of one function would not show which they are. */
-async function separateCalls(dependencies: Dependencies, { from, to }: WhyStep, prepare?: PrepareRows): Promise<void> {
-  const state = dependencies.store.get();
-  const row = rowOfPoint(state, from);
-  if (from.task === to.task || row !== rowOfPoint(state, to) || state.rows[row]?.crowded !== 'chart') return;
-  await dependencies.rowControl.expandCalls(state.rows[row], prepare);
-  await locateSteps(dependencies);
 }
 
 function scrollToSteps({ store, navigation }: Dependencies, steps: readonly WhyStep[]): void {
@@ -135,9 +133,11 @@ function scrollToSteps({ store, navigation }: Dependencies, steps: readonly WhyS
   for (const row of rows.reverse()) if (row >= 0) navigation.scrollToRow(row);
 }
 
-function timeOf(steps: readonly WhyStep[]): TimeWindow {
-  const times = steps.flatMap(({ from, to }) => [from.atNs, to.atNs]);
+function zoomTo({ navigation }: Dependencies, points: readonly ValuePoint[]): void {
+  const times = points.map(({ atNs }) => atNs);
   const [fromNs, toNs] = [Math.min(...times), Math.max(...times)];
   const marginNs = Math.max(0, minSpanNs - (toNs - fromNs)) / 2;
-  return { fromNs: fromNs - marginNs, toNs: toNs + marginNs };
+  // The source of a live trace can be ahead of the view.
+  if (toNs > navigation.bounds.toNs) navigation.setDuration(toNs, null);
+  navigation.goTo(fitInterval({ fromNs: fromNs - marginNs, toNs: toNs + marginNs }, navigation.bounds));
 }

@@ -1,8 +1,8 @@
 // Collapses, expands, pins and hides lanes, and fetches the resulting rows.
 
-import type { Row, RowItem } from '../../src/layout/geometry.ts';
+import type { Row } from '../../src/layout/geometry.ts';
 import { isItemKey, rowKey } from '../../src/layout/rows/rowKey.ts';
-import { maxPinnedRows, type RowOptions, type ViewHeight } from '../../src/layout/rows/rowLayout.ts';
+import { maxPinnedRows, type RowOptions, type RowSubject, type ViewHeight } from '../../src/layout/rows/rowLayout.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { type Store, selectedRowOf, type ViewState } from './viewState.ts';
 
@@ -19,7 +19,7 @@ export interface RowControl {
   setViewHeight(height: ViewHeight): Promise<void>;
   setFilter(change: Partial<Pick<RowOptions, 'filter' | 'hideUnmatched'>>, prepare?: PrepareRows): Promise<void>;
   /** Shows the own lanes of an item, from their top. Null shows all rows again, as far down as they were. */
-  setSubject(subject: RowItem | null): Promise<void>;
+  setSubject(subject: RowSubject | null): Promise<void>;
   /** Expands collapsed lanes, given from the outermost to the innermost. */
   expand(lanes: readonly number[], prepare?: PrepareRows): Promise<void>;
   /** True while new rows are being fetched, when the row indexes of the source and the view may differ. */
@@ -72,7 +72,7 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
   };
 }
 
-function withSubject({ subject: _, ...options }: RowOptions, subject: RowItem | null): RowOptions {
+function withSubject({ subject: _, ...options }: RowOptions, subject: RowSubject | null): RowOptions {
   return { ...options, pinned: options.pinned.filter((key) => !isItemKey(key)), ...(subject && { subject }) };
 }
 

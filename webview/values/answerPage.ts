@@ -1,7 +1,7 @@
 // The page of an answer: the numbered steps by which a value came about, or the history of an object.
 
 import { type SourceLocation, shortLocation } from '../../src/model/trace/sourceLocation.ts';
-import type { WhyStep } from '../../src/protocol/values.ts';
+import type { WhyAnswer, WhyStep, WhyStory } from '../../src/protocol/values.ts';
 import { t } from '../../src/text/translate.ts';
 import { disclosure } from '../dom/disclosure.ts';
 import { button, type Child, element } from '../dom/element.ts';
@@ -17,7 +17,7 @@ export interface AnswerContext extends ViewContext {
   showInSource(row: number): void;
 }
 
-export function answerPage({ question, answer: { title, subjects, steps, note } }: AskedQuestion, context: AnswerContext): Child[] {
+export function answerPage({ question, answer: { title, subjects, steps, limit, note } }: AskedQuestion, context: AnswerContext): Child[] {
   const isTitled = title !== '' && (question.kind === 'history' || question.kind === 'value');
   const heading = isTitled ? pageHeading(title) : pageHeading(t('Where did this value come from?'), title || null);
   if (subjects.length > 1)
@@ -25,13 +25,40 @@ export function answerPage({ question, answer: { title, subjects, steps, note } 
   else if (subjects[0]?.isObject) heading.append(askLink('history', subjects[0].row, null, context));
   return [
     heading,
+    limit === undefined ? null : limitNote(limit, context),
     steps.length === 0 ? null : element('ol', { class: 'origins' }, ...steps.map((step, at) => stepItem(step, at, context))),
     note === null ? null : element('p', { class: 'dim' }, note),
   ];
 }
 
+function limitNote({ text, kind, name }: NonNullable<WhyAnswer['limit']>, { host: { editor } }: AnswerContext): HTMLElement {
+  const label = kind === 'package' ? t('Run Again with the Values of {0}', name) : t('Run Again with Only the Values of This File');
+  const action =
+    editor === null
+      ? element('code', {}, kind === 'package' ? `--include node_modules/${name}` : `--variables-in ${name}`)
+      : button({ class: 'outlined' }, () => editor.runWithVariables({ kind, name }), label);
+  return element('p', { class: 'chain-limit' }, text, ' ', action);
+}
+
+/** One column for each call, and one row for each of their deeds. */
+function storyTable(
+  { title, calls, lines, finding }: WhyStory,
+  placeLink: (location: SourceLocation, row: number) => HTMLElement,
+): HTMLElement {
+  const rows = lines.map(({ call, text, source, at }) =>
+    element('tr', {}, ...calls.map((_, column) => element('td', {}, ...(column === call ? [text, ' ', placeLink(source, at.row)] : [])))),
+  );
+  const head = element('thead', {}, element('tr', {}, ...calls.map((name) => element('th', { scope: 'col' }, name))));
+  return element(
+    'div',
+    {},
+    element('table', { class: 'race', 'aria-label': title }, head, element('tbody', {}, ...rows)),
+    finding === null ? null : element('p', { class: 'dim' }, t('A finding is on the way: {0}', finding)),
+  );
+}
+
 function stepItem(step: WhyStep, at: number, context: AnswerContext): HTMLElement {
-  const { text, source, from, select, objectRow, isConcurrent } = step;
+  const { text, source, from, select, objectRow, story } = step;
   const { asking, links, host } = context;
   const id = `origin-${at}`;
   const action = (label: string, run: () => void): HTMLElement => button({ class: 'link', 'aria-describedby': id }, run, label);
@@ -47,12 +74,14 @@ function stepItem(step: WhyStep, at: number, context: AnswerContext): HTMLElemen
     const why = each.row < 0 ? null : askLink('row', each.row, `${id}-${position}`, context);
     return element('li', {}, element('span', { id: `${id}-${position}` }, each.text), ' ', placeLink(each.source, each.row), ' ', why);
   });
-  const related = items.length === 0 ? null : element('ul', { class: 'related-rows' }, ...items);
+  const list = items.length === 0 ? null : element('ul', { class: 'related-rows' }, ...items);
+  const related = story === null ? list : storyTable(story, placeLink);
   return element(
     'li',
-    { class: isConcurrent ? 'concurrent' : null },
+    {},
     element('span', { class: 'origin-number', 'aria-hidden': 'true' }, String(at + 1)),
     button({ class: 'link text', id, title: t('Show this step on the timeline') }, () => asking.showStep(at, 'zoom'), text),
+    story && at === 0 ? related : null,
     element(
       'div',
       { class: 'origin-actions' },
@@ -62,7 +91,7 @@ function stepItem(step: WhyStep, at: number, context: AnswerContext): HTMLElemen
       objectRow < 0 ? null : askLink('history', objectRow, id, context),
       host.editor && action(t('Debug from here'), () => host.editor?.debugRecording({ row: from.row, atNs: from.atNs })),
     ),
-    related === null || at === 0 ? related : disclosure(id, t('Related lines'), related),
+    at === 0 ? (story ? null : related) : related && disclosure(id, t('Related lines'), related),
   );
 }
 

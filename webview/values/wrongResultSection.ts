@@ -18,7 +18,7 @@ export function recordingOffer({ values, isImported, isSimulated }: Overview, { 
   const action =
     editor === null
       ? element('code', {}, t('trace-concurrency run --variables PROGRAM'))
-      : button({ class: 'outlined', title }, () => editor.run('runWithVariables'), t('Run Again with Variables'));
+      : button({ class: 'outlined', title }, () => editor.runWithVariables(), t('Run Again with Variables'));
   return section(t('Wrong result?'), null, element('p', {}, text), element('p', {}, action));
 }
 

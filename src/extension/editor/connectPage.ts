@@ -131,7 +131,7 @@ export function connectPage(
       case 'runAgain':
         return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri);
       case 'runWithVariables':
-        return void vscode.commands.executeCommand('traceConcurrency.runWithVariables', trace.uri);
+        return void vscode.commands.executeCommand('traceConcurrency.runWithVariables', trace.uri, message.further);
       case 'showValues':
         return values.show(timeline, message.values);
       case 'used':

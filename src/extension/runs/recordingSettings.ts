@@ -5,6 +5,7 @@ import { type ChosenFields, canChoose } from '../../model/contract/chosenFields.
 import { defaultLimits } from '../../model/contract/launch.ts';
 import { defaultLevel } from '../../model/contract/levels.ts';
 import { parseCount, parseDuration, parseSize } from '../../model/texts/quantities.ts';
+import type { FurtherValues } from '../../protocol/values.ts';
 import type { Settings } from '../parseSettings.ts';
 
 type RecordingSettings = Pick<
@@ -102,6 +103,8 @@ export function settingAgainstVariables({ level, recordNames, recordOutput }: Re
   return recordNames ? (recordOutput ? null : 'recordOutput') : 'recordNames';
 }
 
-export function variableArguments({ variablesIn }: Pick<Settings, 'variablesIn'>): readonly string[] {
-  return ['--variables', ...variablesIn.flatMap((glob) => ['--variables-in', glob])];
+export function variableArguments({ variablesIn }: Pick<Settings, 'variablesIn'>, further?: FurtherValues): readonly string[] {
+  const globs = further?.kind === 'budget' ? [further.name] : variablesIn;
+  const included = further?.kind === 'package' ? ['--include', `node_modules/${further.name}`] : [];
+  return ['--variables', ...globs.flatMap((glob) => ['--variables-in', glob]), ...included];
 }

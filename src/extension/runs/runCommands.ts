@@ -6,6 +6,7 @@ import { describeSystemError } from '../../host/errors.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
 import { isOwn, removeOwn } from '../../ownFiles/ownFiles.ts';
+import { type FurtherValues, isFurtherValues } from '../../protocol/values.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { lookCloserAt } from '../editor/lookCloserAt.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
@@ -49,12 +50,12 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
     }),
     runAgainFromTrace: async (trace, option) =>
       trace instanceof vscode.Uri ? runAgainFromTrace(trace, dependencies, option === '--profile' ? 'profile' : undefined) : undefined,
-    async runWithVariables(target) {
+    async runWithVariables(target, further) {
       const node = target as RunNode | undefined;
       const chosen = target instanceof vscode.Uri ? target : node?.kind === 'run' ? vscode.Uri.file(node.run.file) : null;
       const trace = chosen ?? activeTrace() ?? newestTrace(activeRuns, view);
       if (trace === null) void vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'));
-      else await runAgainFromTrace(trace, dependencies, 'variables');
+      else await runAgainFromTrace(trace, dependencies, 'variables', isFurtherValues(further) ? further : undefined);
     },
     stopRunOfTrace: async (trace) => (trace instanceof vscode.Uri ? stopRunOfTrace(trace, activeRuns) : undefined),
     renameRun: thenRefresh(({ run }) => renameRun(run)),
@@ -91,7 +92,12 @@ async function replayIfSimulated(run: ListedRun | null, extra?: ExtraRecording):
 }
 
 /** Stops the program first if it still runs, because two instances may need the same port or files. */
-async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDependencies, extra?: ExtraRecording): Promise<void> {
+async function runAgainFromTrace(
+  trace: vscode.Uri,
+  dependencies: RunDependencies,
+  extra?: ExtraRecording,
+  further?: FurtherValues,
+): Promise<void> {
   const activeRun = dependencies.activeRuns.find(pathOf(trace));
   const withVariables = extra === 'variables';
   if (withVariables && activeRun?.program.kind === 'process') return showNoVariables('attached');
@@ -107,7 +113,7 @@ async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDependencie
   if (withVariables && isAdopted && vscode.debug.activeDebugSession !== undefined) showNoVariables('debugged');
   activeRun?.stop();
   await activeRun?.ended;
-  await startRun(program, dependencies, extra);
+  await startRun(program, dependencies, extra, further);
 }
 
 /** The active run of `node`; without a node, the only candidate, or the one that the user picks. */

@@ -10,6 +10,7 @@ import { hasGeneratedName, makeTracesFolder, traceNameOf } from '../../host/trac
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import type { FurtherValues } from '../../protocol/values.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import type { Problems } from '../findings/problems.ts';
 import type { Settings } from '../parseSettings.ts';
@@ -43,7 +44,12 @@ export interface RunDependencies {
 export type ExtraRecording = 'profile' | 'variables';
 
 /** Resolves when the program has started, or after showing an error. */
-export async function startRun(program: Program, dependencies: RunDependencies, extra?: ExtraRecording): Promise<void> {
+export async function startRun(
+  program: Program,
+  dependencies: RunDependencies,
+  extra?: ExtraRecording,
+  further?: FurtherValues,
+): Promise<void> {
   const { context, log, output } = dependencies;
   const settings = readSettings(program.folder?.uri);
   const node = await findNodeToRun(settings.node, program.cwd);
@@ -51,7 +57,7 @@ export async function startRun(program: Program, dependencies: RunDependencies, 
   const file = tracePathInWorkspace(program, context);
   const dist = join(context.extensionPath, 'dist');
   const usual = recordingOf({ ...settings, profile: settings.profile || extra === 'profile' });
-  const recording = extra === 'variables' ? { ...usual, args: [...usual.args, ...variableArguments(settings)] } : usual;
+  const recording = extra === 'variables' ? { ...usual, args: [...usual.args, ...variableArguments(settings, further)] } : usual;
   for (const name of recording.invalid) void showInvalidSetting(name, { ...settings.limits, ...settings.fields }[name]);
   const activeRun = new LaunchedRun({ program, node, file, environment: settings.environment, recording, dist, output });
   log().info(`${program.name}: Node ${node.version} (${node.path}), trace ${file}`);

@@ -27,8 +27,13 @@ export interface RowOptions {
   /** In a low view, all rows have their smallest height. In a tall one, threads, tracks and charts are higher. */
   readonly viewHeight?: ViewHeight;
   /** Replaces all rows by the own lanes of an item: the waterfall of an activity, or the calls around a task in which a debugger has stopped. */
-  readonly subject?: RowItem | undefined;
+  readonly subject?: RowSubject | undefined;
 }
+
+/** With `calls`, the own lanes are those of a race: the name and the tasks of each of its calls. */
+export type RowSubject = RowItem & {
+  readonly calls?: readonly { readonly name: string; readonly tasks: readonly number[] }[] | undefined;
+};
 
 /** What a row shows of its lane. A grouping: one of the rows of a task group. */
 export type RowContent = 'nothing' | 'counter' | 'userCode' | 'runtime' | 'oneTask' | Grouping;

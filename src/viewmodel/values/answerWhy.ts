@@ -1,12 +1,15 @@
 // Answers a view's question about a value, with the places of the steps on the timeline.
 
+import type { Finding } from '../../analysis/findings/finding.ts';
 import { askWhy, type Question } from '../../analysis/origins/askWhy.ts';
 import { historyOfObject } from '../../analysis/origins/objectHistory.ts';
-import type { Origin } from '../../analysis/origins/origin.ts';
+import type { Origin, Story } from '../../analysis/origins/origin.ts';
+import { findingOfStory } from '../../analysis/origins/wording/wordAnomaly.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
-import type { ValuePoint, WhyAnswer, WhyQuestion, WhyStep } from '../../protocol/values.ts';
+import type { ValuePoint, WhyAnswer, WhyQuestion, WhyStep, WhyStory } from '../../protocol/values.ts';
 import { t, translateText } from '../../text/translate.ts';
 import { lanePoint } from '../causes/lanePoint.ts';
 import { checkSelection } from '../checkSelection.ts';
@@ -17,11 +20,11 @@ import { findOutput } from './symptoms.ts';
 type Content = Omit<WhyAnswer, 'numbering'>;
 
 /** Where nothing is known, the answer has no steps, and its note says why. */
-export function answerWhy(open: OpenTrace, question: WhyQuestion): WhyAnswer {
-  return { numbering: open.origin.numbering, ...contentOf(open, question) };
+export function answerWhy(open: OpenTrace, question: WhyQuestion, findings: readonly Finding[]): WhyAnswer {
+  return { numbering: open.origin.numbering, ...contentOf(open, question, findings) };
 }
 
-function contentOf(open: OpenTrace, question: WhyQuestion): Content {
+function contentOf(open: OpenTrace, question: WhyQuestion, findings: readonly Finding[]): Content {
   const log = valueLogOf(open.index.trace);
   if (log === null) return unanswered(t('This trace has no values.'));
   if ('row' in question && !isLoaded(open, question)) return unanswered(t('This value is in a part of the run that is no longer loaded.'));
@@ -32,12 +35,29 @@ function contentOf(open: OpenTrace, question: WhyQuestion): Content {
   if (asked === null && question.kind === 'output') return unanswered(t('The trace does not contain this line of output.'));
   const answer = asked && askWhy(log, asked);
   if (answer === null) return unanswered(question.kind === 'value' ? notFound(question.text) : nothingHere());
+  const { limit } = answer;
   const more = answer.hasMore ? t('There are more steps. Ask about one of these to go on.') : null;
   return {
     title: translateText(answer.title),
     subjects: answer.subjects.map((row) => showValue(log, row)),
-    steps: answer.origins.map((origin) => stepOf(log, origin)),
+    steps: answer.origins.map((origin) => stepOf(log, origin, findings)),
+    ...(limit && { limit: { kind: limit.kind, name: limit.name, text: translateText(limit.message) } }),
     note: answer.origins.length === 0 ? t('No earlier step is recorded.') : more,
+  };
+}
+
+function storyOf(log: ValueLog, story: Story, findings: readonly Finding[]): WhyStory {
+  const finding = findingOfStory(log, story, findings);
+  return {
+    title: translateText(story.title),
+    calls: story.calls.map((call) => translateText(translatableText('{0}', call))),
+    lines: story.lines.map(({ call, message, location, row }) => ({
+      call,
+      text: translateText(message),
+      source: location,
+      at: pointOf(log, row),
+    })),
+    finding: finding === undefined ? null : translateText(finding.message),
   };
 }
 
@@ -74,12 +94,12 @@ function historyOf(log: ValueLog, object: ValueIndex): Content {
   if (history === null) return unanswered(nothingHere());
   const steps = history.steps.map(({ message, row }, at) => {
     const to = history.steps[at + 1]?.row ?? row;
-    return { ...stepOf(log, { kind: 'change', message, from: row, to, related: [] }), objectRow: -1 };
+    return { ...stepOf(log, { kind: 'change', message, from: row, to, related: [] }, []), objectRow: -1 };
   });
   return { title: translateText(history.title), subjects: [], steps, note: null };
 }
 
-function stepOf(log: ValueLog, { message, from, to, related, span, story }: Origin): WhyStep {
+function stepOf(log: ValueLog, { message, from, to, related, span, story }: Origin, findings: readonly Finding[]): WhyStep {
   const { holder, receiver } = log.spotOf(from);
   const task = log.rows.task[from];
   return {
@@ -88,7 +108,7 @@ function stepOf(log: ValueLog, { message, from, to, related, span, story }: Orig
     from: pointOf(log, from),
     to: pointOf(log, to),
     select: span !== undefined ? { kind: 'span', index: span } : task < 0 ? null : { kind: 'task', index: task },
-    isConcurrent: story !== undefined,
+    story: story === undefined ? null : storyOf(log, story, findings),
     objectRow:
       [log.operandAt(from, log.spotOf(from).role === 'setField' ? holder : receiver), from].find((row) => hasHistory(log, row)) ?? -1,
     related: related.map((each) => ({ text: translateText(each.message), source: each.location, row: each.row })),

@@ -109,7 +109,8 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
 
 function clear({ store, selecting, asking, ownLanes, clearFilter, onError }: CommandDependencies): void {
   const { selection, range, rowOptions, answers } = store.get();
-  if (rowOptions.subject && range === null) ownLanes.leave().catch(onError);
+  const isOfAnswer = rowOptions.subject?.calls !== undefined && answers.length > 0;
+  if (rowOptions.subject && range === null && !isOfAnswer) ownLanes.leave().catch(onError);
   else if (selection || range) selecting.clear();
   else if (answers.length > 0) asking.back();
   else clearFilter();

@@ -11,12 +11,17 @@ export function originArrows(state: ViewState, scale: Scale): readonly OriginArr
   if (shown === null) return [];
   const place = (point: ValuePoint): Point => ({ x: xOf(scale, point.atNs), y: middleOf(scale, rowOfPoint(state, point)) });
   return shown.answer.steps.flatMap((step, at) => {
-    const row = rowOfPoint(state, step.from);
-    if (row < 0 || rowOfPoint(state, step.to) < 0) return [];
-    const [from, to] = [place(step.from), place(step.to)];
+    // The lanes of a race have no rows for the other steps.
+    if (state.rowOptions.subject?.calls && at !== shown.step) return [];
+    const isBackward = step.story !== null && step.from.atNs > step.to.atNs;
+    // The arrow of a lost update leads from the write that is lost to the one that replaces it.
+    const replaces = isBackward && step.story?.lines.some(({ call, at }) => call === 0 && at.row === step.from.row);
+    const [start, end] = replaces ? [step.to, step.from] : [step.from, step.to];
+    const row = rowOfPoint(state, start);
+    if (row < 0 || rowOfPoint(state, end) < 0) return [];
+    const [from, to] = [place(start), place(end)];
     const edgeY = from.y + (barHeightOf(scale, row) + 1) / 2;
     const isHistory = shown.question.kind === 'history';
-    const isLate = step.isConcurrent && step.from.atNs > step.to.atNs;
-    return [{ from, to, edgeY, isHistory, isLate, name: String(at + 1), isCurrent: at === shown.step }];
+    return [{ from, to, edgeY, isHistory, isLate: isBackward && !replaces, name: String(at + 1), isCurrent: at === shown.step }];
   });
 }

@@ -120,7 +120,8 @@ function namesOf(log: ValueLog, row: ValueIndex, otherRow: ValueIndex): Story['c
     if (span >= 0 && span !== activities[1 - side])
       return {
         name: exactNameOf(log.trace, span),
-        turn: () => spans.name.filter((name, at) => name === spans.name[span] && spans.startNs.at(at) <= spans.startNs.at(span)).length,
+        turn: () =>
+          Array.from(spans.name).filter((name, at) => name === spans.name[span] && spans.startNs.at(at) <= spans.startNs.at(span)).length,
       };
     const named = branches[side].filter((frame) => log.parametersOf(frame).length > 0 && /[\w$]$/.test(log.functionOf(frame).name));
     const frame = named.find((call) => !labels[1 - side].includes(callLabel(log, call))) ?? named[0] ?? log.rows.frame[each];
