@@ -68,17 +68,22 @@ export class Account {
   lastId = 0;
   #credit = maxCredit;
   #earnedAt = 0;
+  /** At its last payment: the number of bursts, plus 1 for a sharer, and what it has paid above the usual cost. */
   #discounts = 0;
+  #surcharge = 0;
 
   /** @returns whether the next call or pass is recorded */
   pay(budget: ValueBudget, isSharer: boolean, values: number, others: number): boolean {
-    // The credit is reset when a burst starts or the function becomes a sharer, because a debt from the higher cost would outlast that.
+    // A debt from a raised cost would outlast a burst, or the rise of the function to a sharer. So the usual cost replaces that cost.
     const discounts = budget.bursts + (isSharer ? 1 : 0);
-    const credit = discounts === this.#discounts ? this.#credit + earnedPerRecord * (others - this.#earnedAt) : maxCredit;
+    const refund = discounts === this.#discounts ? 0 : this.#surcharge;
+    const credit = this.#credit + refund + earnedPerRecord * (others - this.#earnedAt);
     if (credit <= 0) return false;
+    const cost = budget.costOf(isSharer, values, others);
     this.#discounts = discounts;
+    this.#surcharge = cost > usualCost ? cost - usualCost : 0;
     this.#earnedAt = others;
-    this.#credit = (credit > maxCredit ? maxCredit : credit) - budget.costOf(isSharer, values, others);
+    this.#credit = (credit > maxCredit ? maxCredit : credit) - cost;
     return true;
   }
 }
