@@ -65,8 +65,8 @@ function followOperands(log: ValueLog, { row, subject, asOf, sought }: Criterion
   const { role, use, holder, keySpot, isDerived, first } = log.spotOf(row);
   const operands = inputsOf(log, row).filter((each) => log.spotOf(each).index !== holder && log.spotOf(each).index !== keySpot);
   // The value of `count++` is the one before its write.
-  const candidates = operands.flatMap((each) => (log.spotOf(each).role.startsWith('set') ? [...inputsOf(log, each), each] : [each]));
-  const same = isDerived ? undefined : candidates.findLast((each) => log.isSame(each, row));
+  const used = operands.flatMap((each) => (log.spotOf(each).role.startsWith('set') ? inputsOf(log, each) : [each]));
+  const same = isDerived ? undefined : [...used, ...operands].findLast((each) => log.isSame(each, row));
   const isMade = role === 'literal' && log.objectOf(row) !== 0;
   if (same !== undefined) slicer.copy(same);
   else if (isMade || operands.length === 0) {
@@ -76,7 +76,7 @@ function followOperands(log: ValueLog, { row, subject, asOf, sought }: Criterion
     if (!isTold && log.shapeOf(row) !== 'function')
       slicer.step({ type: isMade ? 'created' : 'literal', kind: 'constant', from: row, isMinor });
   } else if (use !== 'tested')
-    slicer.step({ type: 'computed', kind: 'computed', from: row, operands, isMinor: /^(?:true|false)$/.test(log.previewOf(row)) });
+    slicer.step({ type: 'computed', kind: 'computed', from: row, operands: used, isMinor: /^(?:true|false)$/.test(log.previewOf(row)) });
   // The old value of `a.b += 1` has no row if `b` is a getter.
   if (holder >= first) slicer.depend(log.operandAt(row, holder), 'address', { asOf: -1, sought });
   if (isMade && asOf < 0 && sought === null) return;

@@ -1,0 +1,73 @@
+// Races of several kinds, each with a line that prints its wrong result.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate as turn } from 'node:timers/promises';
+import { createSettings, renderLater } from 'settings';
+
+const account = { balance: 0, entries: 0 };
+async function deposit(amount) {
+  account.entries++;
+  const before = account.balance;
+  await turn();
+  account.balance = before + amount;
+}
+await Promise.all([deposit(10), deposit(20)]);
+for (let count = 0; count < 20; count++) await deposit(1);
+console.log(`balance ${account.balance} after ${account.entries} entries`);
+
+let nextTicket = 0;
+async function takeTicket(name) {
+  await turn();
+  return `${name}${nextTicket++}`;
+}
+const tickets = await Promise.all([takeTicket('a'), takeTicket('b')]);
+console.log(`ticket ${tickets[1]}`);
+
+const hall = { seats: 1, guests: [] };
+async function book(guest) {
+  if (hall.seats > 0) {
+    await turn();
+    hall.seats = 0;
+    hall.guests.push(guest);
+  }
+}
+await Promise.all([book('ada'), book('ben')]);
+console.log(`guests ${hall.guests.length}`);
+
+let format;
+const logged = (work) => (...args) => work(...args);
+const price = logged(async (currency) => {
+  format = (amount) => `${amount} ${currency}`;
+  await turn();
+  return format(5);
+});
+const [euros] = await Promise.all([price('EUR'), price.call(null, 'USD')]);
+console.log(`price ${euros}`);
+
+// The package calls all callbacks from one flush.
+const render = (author) => new Promise((resolve) => renderLater(author, (html) => resolve(html)));
+async function publish(author) {
+  const html = await render(author);
+  if (author === 'cy') console.log(`published ${html}`);
+}
+await Promise.all(['ann', 'bob', 'cy'].map((author) => publish(author)));
+
+const folder = mkdtempSync(join(tmpdir(), 'races-'));
+async function build(page) {
+  writeFileSync(join(folder, 'draft'), `page ${page}`);
+  await turn();
+  return readFileSync(join(folder, 'draft'), 'utf8');
+}
+const [home] = await Promise.all([build('home'), build('about')]);
+rmSync(folder, { recursive: true });
+console.log(`built ${home}`);
+
+const settings = createSettings();
+async function greet(language) {
+  settings.choose(language);
+  await turn();
+  return settings.greeting();
+}
+const [english] = await Promise.all([greet('en'), greet('es')]);
+console.log(`greeting ${english}`);

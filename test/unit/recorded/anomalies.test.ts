@@ -1,0 +1,81 @@
+// `why` tells a race first, as the story of two calls, and says where its chain ends.
+
+import { beforeAll, expect, it } from 'vitest';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { runCliHere } from '../../e2e/support/runCliHere.ts';
+import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
+import { programFiles, storedRun } from '../../support/storedRuns.ts';
+import { askWhy, flowsFolder } from '../../support/valueFlows.ts';
+
+const files = {
+  ...programFiles('values', 'races.mjs'),
+  'node_modules/settings/index.js': programFiles('values', 'settings.cjs')['settings.cjs'],
+};
+let trace = '';
+const why = (output) => askWhy(trace, '--output', `${output} `);
+const columns = ({ story }) => story.lines.map(({ call, message }) => `${story.calls[call]} ${message}`);
+
+beforeAll(async () => {
+  trace = await storedRun({ files, args: ['--variables', 'races.mjs'] });
+});
+
+it('puts a lost update before twenty later writes and a counter, and names its finding', async () => {
+  const answer = await why('balance');
+  expect(answer.origins[0]).toMatchObject({
+    kind: 'overwritten',
+    message: expect.stringMatching(/^A lost update: account\.balance was 0/),
+  });
+  expect(columns(answer)).toEqual([
+    'deposit(10) reads account.balance → 0',
+    'deposit(20) reads account.balance → 0',
+    'deposit(20) waits for turn()',
+    'deposit(10) runs account.balance = 10',
+    'deposit(20) runs account.balance = 20',
+  ]);
+  expect(answer.story.finding).toContain('An update of account.balance was lost');
+  expect(answer.limit).toBeUndefined();
+});
+
+it('prints the two calls side by side', async () => {
+  const { stdout } = await runCliHere(flowsFolder, 'why', trace, '--output', 'balance ');
+  expect(stdout).toMatch(/^ {4}deposit\(20\) +deposit\(10\)\n {20,}reads account\.balance → 0 .*\n {4}reads account\.balance → 0/m);
+});
+
+it('sees no race in a counter that is read and written without a wait', async () => {
+  const { story, origins } = await why('ticket');
+  expect(story).toBeUndefined();
+  expect(origins[0].message).toContain("from name = 'b', nextTicket = 1.");
+});
+
+it('tells a check that has run before the write of another call', async () => {
+  expect(columns(await why('guests')).slice(-2)).toEqual(["book('ben') reads hall.seats → 1", "book('ada') runs hall.seats = 0"]);
+});
+
+it('tells the closure of another call, through a wrapper with rest parameters', async () => {
+  expect((await why('price')).origins[0].message).toMatch(/^A foreign value: .*\('EUR'\) has used what .*\('USD'\) made/);
+});
+
+it('gives a callback to the call that has made it, and not to the one that has started the flush', async () => {
+  const text = JSON.stringify(await why('published'));
+  expect(text).toContain("author = 'cy'");
+  expect(text).not.toContain("'ann'");
+});
+
+it('leads from the content of a file to its writer', async () => {
+  expect((await why('built')).origins[0].message).toMatch(/^A foreign value, presumably: .*then build\('about'\) ran writeFileSync/);
+});
+
+it('says which call has used the object of a package during the wait, and how to go further', async () => {
+  const answer = await why('greeting');
+  expect(columns(answer)).toContain("greet('es') runs settings.choose('es')");
+  expect(answer.limit).toEqual({ message: expect.stringContaining('in the package settings'), option: '--include node_modules/settings' });
+  const view = await sourceOfTrace(loadTrace(trace).trace).why({ kind: 'output', text: 'greeting hola' });
+  expect(view.limit).toMatchObject({ kind: 'package', name: 'settings' });
+});
+
+it('proves that race with the option that it has named', async () => {
+  const included = await storedRun({ files, args: ['--variables', '--include', 'node_modules/settings', 'races.mjs'] });
+  const { origins, limit } = await askWhy(included, '--output', 'greeting ');
+  expect(origins[0].message).toMatch(/^A foreign value: chosen was 'es'/);
+  expect(limit).toBeUndefined();
+});
