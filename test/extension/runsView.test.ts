@@ -119,6 +119,16 @@ describe('Run Again', () => {
     expect([args, file.includes('sesame')]).toEqual([['a.js', '--token=open sesame'], false]);
   });
 
+  it.each([
+    ['settings', ['--variables-in', 'src/**', '--include', 'node_modules/settings']],
+    ['', ['--variables-in', '/app/hot.ts']],
+  ])('records the values at which the chain of an answer has ended: package "%s"', async (packageName, options) => {
+    const w = withRun({}, { variablesIn: ['src/**'] });
+    w.remember();
+    await w.execute('runWithVariables', undefined, { file: '/app/hot.ts', packageName });
+    expect((await w.nextRun()).args).toEqual(['--variables', ...options, 'two words.ts']);
+  });
+
   it('records variables, unless a setting rules them out, and links the output to its origin', async () => {
     const w = withRun({}, { recordNames: false, variablesIn: ['src/**'] });
     w.remember();

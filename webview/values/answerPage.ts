@@ -31,12 +31,12 @@ export function answerPage({ question, answer: { title, subjects, steps, limit, 
   ];
 }
 
-function limitNote({ text, kind, name }: NonNullable<WhyAnswer['limit']>, { host: { editor } }: AnswerContext): HTMLElement {
-  const label = kind === 'package' ? t('Run Again with the Values of {0}', name) : t('Run Again with Only the Values of This File');
+function limitNote({ text, file, packageName }: NonNullable<WhyAnswer['limit']>, { host: { editor } }: AnswerContext): HTMLElement {
+  const label = packageName ? t('Run Again with the Values of {0}', packageName) : t('Run Again with Only the Values of This File');
   const action =
     editor === null
-      ? element('code', {}, kind === 'package' ? `--include node_modules/${name}` : `--variables-in ${name}`)
-      : button({ class: 'outlined' }, () => editor.runWithVariables({ kind, name }), label);
+      ? element('code', {}, packageName ? `--include node_modules/${packageName}` : `--variables-in ${file}`)
+      : button({ class: 'outlined' }, () => editor.runWithVariables({ file, packageName }), label);
   return element('p', { class: 'chain-limit' }, text, ' ', action);
 }
 

@@ -40,9 +40,9 @@ export interface Story {
 
 /** The place at which a further run can go on: with the package as the user's code, or with the whole budget for the file. */
 export interface Limit {
-  readonly kind: 'package' | 'budget';
-  /** The name of the package, or the path of the file. */
-  readonly name: string;
+  readonly file: string;
+  /** Empty if the chain ends at the budget. */
+  readonly packageName: string;
   readonly message: TranslatableText;
 }
 

@@ -10,6 +10,8 @@ import { findingOfStory } from '../../analysis/origins/wording/wordAnomaly.ts';
 import { nameAt } from '../../analysis/origins/wording/words.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
+import { furtherOption } from '../../host/launch/furtherOption.ts';
+import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { attempt } from '../../model/attempt.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -93,8 +95,9 @@ export function reportWhy(trace: Trace, request: WhyRequest): WhyReport {
   };
 }
 
-function optionFor({ kind, name }: Limit): string {
-  return kind === 'package' ? `--include node_modules/${name}` : `--variables-in ${showPath(name)}`;
+function optionFor({ file, packageName }: Limit): string {
+  const [option, path] = furtherOption(file, packageName);
+  return `${option} ${quoteForShell(showPath(path))}`;
 }
 
 function reportStory(log: ValueLog, story: Story): NonNullable<WhyReport['story']> {

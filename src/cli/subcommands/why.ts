@@ -77,7 +77,7 @@ export function whyText({ title, limit, story, values, origins, hasMore }: WhyRe
   const choices = values.map(({ id, name, value }) => `${id} for ${printable(name || value)}`).join(', ');
   return [
     colors.heading(printable(title)),
-    ...(limit === undefined ? [] : wrap(printable(`${limit.message} To go further, run again with --variables ${limit.option}`), width)),
+    ...(limit === undefined ? [] : wrap(printable(`${limit.message} To go further, repeat the run and add ${limit.option}`), width)),
     ...(steps.length === 0 ? ['No earlier step is recorded.'] : ['', ...steps.flat()]),
     ...(hasMore || values.length > 1 ? [''] : []),
     ...(values.length > 1 ? [`To follow one value, ask for its id: ${choices}.`] : []),

@@ -1,6 +1,7 @@
 // Converts the settings of a recording to its options, as values and as command line arguments.
 
 import type { AutoRecording } from '../../host/auto/autoRecording.ts';
+import { furtherOption } from '../../host/launch/furtherOption.ts';
 import { type ChosenFields, canChoose } from '../../model/contract/chosenFields.ts';
 import { defaultLimits } from '../../model/contract/launch.ts';
 import { defaultLevel } from '../../model/contract/levels.ts';
@@ -104,7 +105,10 @@ export function settingAgainstVariables({ level, recordNames, recordOutput }: Re
 }
 
 export function variableArguments({ variablesIn }: Pick<Settings, 'variablesIn'>, further?: FurtherValues): readonly string[] {
-  const globs = further?.kind === 'budget' ? [further.name] : variablesIn;
-  const included = further?.kind === 'package' ? ['--include', `node_modules/${further.name}`] : [];
-  return ['--variables', ...globs.flatMap((glob) => ['--variables-in', glob]), ...included];
+  const globs = further?.packageName === '' ? [] : variablesIn;
+  return [
+    '--variables',
+    ...globs.flatMap((glob) => ['--variables-in', glob]),
+    ...(further ? furtherOption(further.file, further.packageName) : []),
+  ];
 }

@@ -1,11 +1,12 @@
 // A call or an object leads to the installed package that it has come from.
 
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { packageOf } from '../../../src/analysis/values/packages.ts';
 import { valueLogOf } from '../../../src/analysis/values/valueLog.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { askWhy } from '../../support/valueFlows.ts';
 import { record } from '../support/record.ts';
 import { makeFolder } from '../support/runs.ts';
 
@@ -40,4 +41,18 @@ it('follows imports and objects, and names no built-in module, workspace package
   const log = valueLogOf(loadTrace(trace).trace);
   const rows = Array.from(log.rows.preview, (_, row) => row).filter((row) => log.spotOf(row).name === 'asked');
   expect(rows.map((row) => packageOf(log, log.rows.previous[row]))).toEqual([...Object.values(packages), '']);
+});
+
+it('proves a race in a package with the option that why has named, also if the package is installed further up', async () => {
+  const top = makeFolder();
+  const cwd = join(top, 'app');
+  cpSync('test/programs/values/settings.cjs', join(top, 'node_modules/settings/index.js'));
+  cpSync('test/programs/values/races.mjs', join(cwd, 'races.mjs'));
+  const ask = async (...options) => {
+    const { trace } = await record(['--variables', ...options, 'races.mjs'], { cwd, node: process.execPath });
+    return askWhy(trace, '--output', 'greeting ');
+  };
+  const { origins, limit } = await ask(...(await ask()).limit.option.split(' '));
+  expect(origins[0].message).toMatch(/^A foreign value: chosen was 'es'/);
+  expect(limit).toBeUndefined();
 });

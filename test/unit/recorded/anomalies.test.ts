@@ -70,12 +70,5 @@ it('says which call has used the object of a package during the wait, and how to
   expect(columns(answer)).toContain("greet('es') runs settings.choose('es')");
   expect(answer.limit).toEqual({ message: expect.stringContaining('in the package settings'), option: '--include node_modules/settings' });
   const view = await sourceOfTrace(loadTrace(trace).trace).why({ kind: 'output', text: 'greeting hola' });
-  expect(view.limit).toMatchObject({ kind: 'package', name: 'settings' });
-});
-
-it('proves that race with the option that it has named', async () => {
-  const included = await storedRun({ files, args: ['--variables', '--include', 'node_modules/settings', 'races.mjs'] });
-  const { origins, limit } = await askWhy(included, '--output', 'greeting ');
-  expect(origins[0].message).toMatch(/^A foreign value: chosen was 'es'/);
-  expect(limit).toBeUndefined();
+  expect(view.limit).toMatchObject({ packageName: 'settings' });
 });

@@ -25,7 +25,7 @@ export function wordLimit(log: ValueLog, steps: readonly SliceStep[], anomaly: A
 function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
   if ((step.type === 'hot' || step.type === 'doubt') && step.doubt >= 0 && log.shapeOf(step.doubt) === 'missed') {
     const message = translatableText('The chain ends at {0}, where code ran too often to have its values recorded.', at(log, step.doubt));
-    return { kind: 'budget', name: log.spotOf(step.doubt).file, message };
+    return { file: log.spotOf(step.doubt).file, packageName: '', message };
   }
   if (step.type === 'result' || step.type === 'effects') return packageLimit(log, step.from);
   if (step.type !== 'argument') return undefined;
@@ -38,8 +38,7 @@ function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
 }
 
 function packageLimit(log: ValueLog, call: ValueIndex): Limit | undefined {
-  const name = packageOf(log, call);
-  return name === ''
-    ? undefined
-    : { kind: 'package', name, message: translatableText('The chain ends in the package {0}, at {1}.', name, at(log, call)) };
+  const packageName = packageOf(log, call);
+  const message = translatableText('The chain ends in the package {0}, at {1}.', packageName, at(log, call));
+  return packageName === '' ? undefined : { file: log.spotOf(call).file, packageName, message };
 }
