@@ -92,9 +92,9 @@ export interface WhyStory {
   readonly finding: string | null;
 }
 
-/** What a further run records so that a chain goes on: a package that the file imports, or only the file if the name is empty. */
+/** What a further run records so that a chain goes on: a package that the file imports, or only these files if the name is empty. */
 export interface FurtherValues {
-  readonly file: string;
+  readonly files: readonly string[];
   readonly packageName: string;
 }
 
@@ -131,7 +131,7 @@ export const isValueSubject: Check<ValueSubject> = (value): value is ValueSubjec
 export const isWhyQuestion: Check<WhyQuestion> = (value): value is WhyQuestion =>
   isValueSubject(value) || otherQuestions.some((check) => check(value));
 
-export const isFurtherValues: Check<FurtherValues> = shape({ file: text(10_000), packageName: text(1000) });
+export const isFurtherValues: Check<FurtherValues> = shape({ files: listOf(text(10_000), 1000), packageName: text(1000) });
 
 const isShownValue = shape<ShownValue>({ row: isIndex, name: text(), text: text(), shortText: text(), isObject: isBoolean });
 const isLineValues = shape<LineValues>({ file: text(), line: integer(0), statement: isIndex, values: listOf(isShownValue) });

@@ -125,7 +125,7 @@ describe('Run Again', () => {
   ])('records the values at which the chain of an answer has ended: package "%s"', async (packageName, options) => {
     const w = withRun({}, { variablesIn: ['src/**'] });
     w.remember();
-    await w.execute('runWithVariables', undefined, { file: '/app/hot.ts', packageName });
+    await w.execute('runWithVariables', undefined, { files: ['/app/hot.ts'], packageName });
     expect((await w.nextRun()).args).toEqual(['--variables', ...options, 'two words.ts']);
   });
 

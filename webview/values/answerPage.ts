@@ -31,13 +31,13 @@ export function answerPage({ question, answer: { title, subjects, steps, limit, 
   ];
 }
 
-function limitNote({ text, file, packageName }: NonNullable<WhyAnswer['limit']>, { host: { editor } }: AnswerContext): HTMLElement {
-  const label = packageName ? t('Run Again with the Values of {0}', packageName) : t('Run Again with Only the Values of This File');
+function limitNote({ text, files, packageName }: NonNullable<WhyAnswer['limit']>, { host: { editor } }: AnswerContext): HTMLElement {
+  const label = packageName ? t('Run Again with the Values of {0}', packageName) : t('Run Again with the Values of Fewer Files');
   const action =
     editor === null
-      ? element('code', {}, packageName ? `--include node_modules/${packageName}` : `--variables-in ${file}`)
-      : button({ class: 'outlined' }, () => editor.runWithVariables({ file, packageName }), label);
-  return element('p', { class: 'chain-limit' }, text, ' ', action);
+      ? element('code', {}, packageName ? `--include node_modules/${packageName}` : files.map((file) => `--variables-in ${file}`).join(' '))
+      : button({ class: 'outlined' }, () => editor.runWithVariables({ files, packageName }), label);
+  return element('p', { class: 'chain-limit' }, text, ' ', files.length === 0 ? t('Run the program with fewer items.') : action);
 }
 
 /** One column for each call, and one row for each of their deeds. */

@@ -38,9 +38,10 @@ export interface Story {
   readonly lines: readonly (RelatedRow & { readonly call: 0 | 1 })[];
 }
 
-/** The place at which a further run can go on: with the package as the user's code, or with the whole budget for the file. */
+/** The place at which a further run can go on: with the package as the user's code, or with the whole budget for fewer files. */
 export interface Limit {
-  readonly file: string;
+  /** The file that uses the package, or all files on the way from the question. Empty if those are all that were recorded. */
+  readonly files: readonly string[];
   /** Empty if the chain ends at the budget. */
   readonly packageName: string;
   readonly message: TranslatableText;

@@ -81,7 +81,9 @@ function callsOfClosure(log: ValueLog, frame: FrameIndex): number {
 
 /** The row of the function's expression after the start of its scope, or else the last row of its creator before the call. */
 function creationOf(log: ValueLog, frame: FrameIndex, scope: ValueIndex): ValueIndex {
-  const isExpression = (row: ValueIndex): boolean => log.shapeOf(row) === 'function' && log.spotOf(row).line === log.functionOf(frame).line;
+  const isRead = (row: ValueIndex): boolean => ['parameter', 'variable', 'field', 'import'].includes(log.spotOf(row).role);
+  const isExpression = (row: ValueIndex): boolean =>
+    log.shapeOf(row) === 'function' && !isRead(row) && log.spotOf(row).line === log.functionOf(frame).line;
   let at = scope;
   for (let count = 0; count < maxScannedRows && !isExpression(at) && log.next[at] >= 0 && log.next[at] < log.frames.first[frame]; count++)
     at = log.next[at];

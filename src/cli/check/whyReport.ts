@@ -10,7 +10,7 @@ import { findingOfStory } from '../../analysis/origins/wording/wordAnomaly.ts';
 import { nameAt } from '../../analysis/origins/wording/words.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
-import { furtherOption } from '../../host/launch/furtherOption.ts';
+import { furtherOptions } from '../../host/launch/furtherOptions.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { attempt } from '../../model/attempt.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
@@ -28,7 +28,7 @@ export interface WhyReport {
   readonly title: string;
   /** The values that were followed. `name` is empty for an expression that has none. */
   readonly values: readonly { readonly id: string; readonly name: string; readonly value: string }[];
-  /** Only if the chain ends at a package or at the budget. `option`: of `run`, with which it goes further. */
+  /** Only if the chain ends at a package or at the budget. `option`: of `run`, with which it goes further; empty if none helps. */
   readonly limit?: { readonly message: string; readonly option: string };
   /** Only if the first step is an anomaly: what its two calls have done, in order of time. `call` is a position in `calls`. */
   readonly story?: {
@@ -95,9 +95,14 @@ export function reportWhy(trace: Trace, request: WhyRequest): WhyReport {
   };
 }
 
-function optionFor({ file, packageName }: Limit): string {
-  const [option, path] = furtherOption(file, packageName);
-  return `${option} ${quoteForShell(showPath(path))}`;
+function optionFor({ files, packageName }: Limit): string {
+  return furtherOptions(files, packageName)
+    .map(([option, path]) => `${option} ${quoteForShell(showPath(path))}`)
+    .join(' ');
+}
+
+export function limitText({ message, option }: NonNullable<WhyReport['limit']>): string {
+  return `${message} To go further, ${option === '' ? 'run the program with fewer items.' : `repeat the run and add ${option}`}`;
 }
 
 function reportStory(log: ValueLog, story: Story): NonNullable<WhyReport['story']> {

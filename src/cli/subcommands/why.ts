@@ -11,7 +11,7 @@ import { isProcessId, runArgument } from '../arguments/runArgument.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
 import { reportWhyInRun } from '../check/whyInRun.ts';
-import type { WhyReport } from '../check/whyReport.ts';
+import { limitText, type WhyReport } from '../check/whyReport.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
 import { formatLocation, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
@@ -77,7 +77,7 @@ export function whyText({ title, limit, story, values, origins, hasMore }: WhyRe
   const choices = values.map(({ id, name, value }) => `${id} for ${printable(name || value)}`).join(', ');
   return [
     colors.heading(printable(title)),
-    ...(limit === undefined ? [] : wrap(printable(`${limit.message} To go further, repeat the run and add ${limit.option}`), width)),
+    ...(limit === undefined ? [] : wrap(printable(limitText(limit)), width)),
     ...(steps.length === 0 ? ['No earlier step is recorded.'] : ['', ...steps.flat()]),
     ...(hasMore || values.length > 1 ? [''] : []),
     ...(values.length > 1 ? [`To follow one value, ask for its id: ${choices}.`] : []),

@@ -2,7 +2,7 @@
 
 import type { Trace } from '../../model/trace/trace.ts';
 import { UsageError } from '../arguments/usageError.ts';
-import { reportWhy, type WhyReport, type WhyRequest } from '../check/whyReport.ts';
+import { limitText, reportWhy, type WhyReport, type WhyRequest } from '../check/whyReport.ts';
 import { joinBlocks, markdownPlace, markdownSection, markdownText } from '../output/markdownText.ts';
 import { fitList } from '../output/tokenBudget.ts';
 
@@ -16,7 +16,7 @@ export function whyMarkdown(trace: Trace, request: WhyRequest): string {
   const choices = fitList(values, maxTokens.values, ({ id, name, value }) => `- ${markdownText(name || value, maxTokens.text)} (${id})`);
   return joinBlocks(
     markdownText(title, maxTokens.text),
-    limit === undefined ? '' : markdownText(`${limit.message} To go further, repeat the run and add ${limit.option}`, maxTokens.text),
+    limit === undefined ? '' : markdownText(limitText(limit), maxTokens.text),
     story?.finding === undefined ? '' : markdownText(`A finding is on the way: ${story.finding}`, maxTokens.text),
     fitList(origins, maxTokens.steps, (step) => [step, ...step.related].map(itemOf).join('\n  ')) || 'No earlier step is recorded.',
     values.length > 1 ? markdownSection('Values to follow', choices) : '',

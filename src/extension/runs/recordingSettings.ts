@@ -1,7 +1,7 @@
 // Converts the settings of a recording to its options, as values and as command line arguments.
 
 import type { AutoRecording } from '../../host/auto/autoRecording.ts';
-import { furtherOption } from '../../host/launch/furtherOption.ts';
+import { furtherOptions } from '../../host/launch/furtherOptions.ts';
 import { type ChosenFields, canChoose } from '../../model/contract/chosenFields.ts';
 import { defaultLimits } from '../../model/contract/launch.ts';
 import { defaultLevel } from '../../model/contract/levels.ts';
@@ -109,6 +109,6 @@ export function variableArguments({ variablesIn }: Pick<Settings, 'variablesIn'>
   return [
     '--variables',
     ...globs.flatMap((glob) => ['--variables-in', glob]),
-    ...(further ? furtherOption(further.file, further.packageName) : []),
+    ...(further ? furtherOptions(further.files, further.packageName).flat() : []),
   ];
 }

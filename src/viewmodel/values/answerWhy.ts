@@ -41,7 +41,7 @@ function contentOf(open: OpenTrace, question: WhyQuestion, findings: readonly Fi
     title: translateText(answer.title),
     subjects: answer.subjects.map((row) => showValue(log, row)),
     steps: answer.origins.map((origin) => stepOf(log, origin, findings)),
-    ...(limit && { limit: { file: limit.file, packageName: limit.packageName, text: translateText(limit.message) } }),
+    ...(limit && { limit: { files: limit.files, packageName: limit.packageName, text: translateText(limit.message) } }),
     note: answer.origins.length === 0 ? t('No earlier step is recorded.') : more,
   };
 }

@@ -1,4 +1,6 @@
 // Races of several kinds, each with a line that prints its wrong result.
+import { once } from 'node:events';
+import { createServer, request } from 'node:http';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -62,6 +64,26 @@ async function build(page) {
 const [home] = await Promise.all([build('home'), build('about')]);
 rmSync(folder, { recursive: true });
 console.log(`built ${home}`);
+
+let user;
+const server = createServer(({ url }, response) => {
+  user = url;
+  arrivals.push(() => response.end(JSON.stringify({ user })));
+  if (arrivals.length === 2) for (const answer of arrivals) answer();
+}).listen(0, '127.0.0.1');
+const arrivals = [];
+await once(server, 'listening');
+function ask(path) {
+  return new Promise((resolve) => {
+    const options = { host: '127.0.0.1', port: server.address().port, path, agent: false };
+    request(options, (response) => response.on('data', (chunk) => resolve(JSON.parse(chunk)))).end();
+  });
+}
+const first = ask('/ada');
+await once(server, 'request');
+const [answer] = await Promise.all([first, ask('/ben')]);
+server.close();
+console.log(`user ${answer.user}`);
 
 const settings = createSettings();
 async function greet(language) {

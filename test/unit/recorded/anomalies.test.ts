@@ -57,8 +57,12 @@ it('tells the closure of another call, through a wrapper with rest parameters', 
 
 it('gives a callback to the call that has made it, and not to the one that has started the flush', async () => {
   const text = JSON.stringify(await why('published'));
-  expect(text).toContain("author = 'cy'");
+  expect(text).toContain("author was 'cy'");
   expect(text).not.toContain("'ann'");
+});
+
+it('leads from the chunk of a response into the server', async () => {
+  expect((await why('user')).origins[0].message).toMatch(/^A foreign value: user was '\/ben'.*First GET \/ada ran/);
 });
 
 it('leads from the content of a file to its writer', async () => {

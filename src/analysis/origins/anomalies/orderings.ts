@@ -92,7 +92,9 @@ export function findLaterWrite(log: ValueLog, read: Read): Found {
   // Each of two calls can use a field for itself, as long as it does not wait.
   if (position > 0 && log.rows.slice[last!.row] === log.rows.slice[row] && pair.areRivals) return undefined;
   const waiting = pair.other.start < row ? waitingAt(log, other.row, row) : -1;
-  if (waiting >= 0) return { type: 'early', rank: pair.areRivals ? 2 : 1, other, waiting };
+  // Nothing says that the reader of a whole object has needed this field.
+  const isNeeded = of !== 'object' || other.kind !== 'set';
+  if (waiting >= 0) return { type: 'early', rank: pair.areRivals || !isNeeded ? 2 : 1, other, waiting };
   return of === 'place' && pair.own.end >= other.row ? { type: 'stale', rank: 2, other, waiting } : undefined;
 }
 

@@ -6,6 +6,7 @@ import { startedAt } from '../../values/callTree.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
 import { followCallback } from './arrivals.ts';
+import { followResponse } from './messages.ts';
 import { argumentsAmong, callsDirectly, inputsOf, isInstance, isService, pendingAt } from './operands.ts';
 import { followEqual } from './outside.ts';
 import { followElement, followPlace } from './reads.ts';
@@ -41,6 +42,8 @@ export function followParameter(log: ValueLog, criterion: Criterion, slicer: Sli
   const asMember: Slicer = { ...slicer, depend: (each, dependence, more) => slicer.depend(each, dependence, { sought, ...more }) };
   if (!isCalled && (followObject(log, row, slicer) || followCallback(log, criterion, asMember))) return;
   const caller = startedAt(log, frame);
+  const isResponse = !isCalled && caller >= 0 && log.previewOf(row).startsWith('IncomingMessage { statusCode');
+  if (isResponse && followResponse(log, criterion, caller, asMember)) return;
   const pending = caller < 0 ? [] : pendingAt(log, caller);
   const passed = pending.filter((each) => log.spotOf(each).use === 'argument');
   const own = passed.find((each) => log.spotOf(each).position === position) ?? -1;
@@ -56,6 +59,8 @@ export function followParameter(log: ValueLog, criterion: Criterion, slicer: Sli
   const isRest = isRestParameter(log, row);
   for (const each of pending)
     if (!isService(log, each)) asMember.depend(each, isRest || each === collection || each === own ? 'data' : 'control');
+    // A listener gets its arguments from its emitter, as the chunks of a response.
+    else if (!isCalled) slicer.depend(each, 'data', { asOf: -1 });
 }
 
 const maxWrappers = 16;

@@ -29,14 +29,22 @@ export function followMessage(log: ValueLog, criterion: Criterion, send: EventIn
   return true;
 }
 
-/** For the promise of a call that has made one outgoing HTTP call. @returns whether a traced server has answered that */
-export function followResponse(log: ValueLog, criterion: Criterion, call: ValueIndex, slicer: Slicer): boolean {
+/**
+ * For the promise or the callback of a call that has made one outgoing HTTP call. `last`: the last row before that call.
+ * @returns whether a traced server has answered
+ */
+export function followResponse(log: ValueLog, criterion: Criterion, last: ValueIndex, slicer: Slicer): boolean {
   const { trace, rows } = log;
-  const all = outgoingOf(trace)[log.threadOf(call)];
-  const [from, to] = [log.statementOf(call), criterion.row].map((row) =>
+  const all = outgoingOf(trace)[log.threadOf(last)];
+  const [from, to] = [last, criterion.row].map((row) =>
     countBefore(all.length, (each) => trace.spans.startNs.at(all[each]) < rows.timeNs.at(row)),
   );
-  const own = all.slice(from, Math.min(to, from + maxParts)).filter((span) => rowAtStartOf(log, span) === rows.previous[call]);
+  const later = all.slice(from, Math.min(to, from + maxParts));
+  // The request of a callback starts only with its `end()`.
+  const own =
+    log.spotOf(criterion.row).role === 'parameter'
+      ? later.filter((span) => rows.frame[rowAtStartOf(log, span)] === rows.frame[last])
+      : later.filter((span) => rowAtStartOf(log, span) === last);
   const send = own.length === 1 ? (trace.messages.send[exchangeOf(trace, own[0])?.response ?? -1] ?? -1) : -1;
   return send >= 0 && followMessage(log, criterion, send, slicer);
 }

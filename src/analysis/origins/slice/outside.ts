@@ -99,15 +99,17 @@ function effectsOn(
   return key === '' ? around(all) : [...around(byKey.get(key)), ...around(byKey.get(''))].sort((a, b) => a.row - b.row);
 }
 
-/** For `readFile(path)` and `get(atom)`: the calls for an effect that had the same first argument, and a further one. */
+/** For `readFile(path)` and `get(atom)`: the calls for an effect that had the same receiver and first argument, and a further one. */
 export function followKey(log: ValueLog, call: ValueIndex, until: ValueIndex, slicer: Slicer): void {
   const key = log.operandAt(call, log.spotOf(call).keySpot);
   if (key < 0 || log.previewOf(key).length < minPreviewLength) return;
-  const state = `key ${log.objectOf(key)} ${keyOf(log, key)}`;
+  const receiverOf = (each: ValueIndex): number => log.objectOf(log.operandAt(each, log.spotOf(each).holder));
+  const state = `key ${receiverOf(call)} ${log.objectOf(key)} ${keyOf(log, key)}`;
   const findCalls = (): readonly ValueIndex[] => {
     const uses = log.objectOf(key) === 0 ? log.rowsOfPreview(log.rows.preview[key]) : log.rowsOfObject(log.objectOf(key));
     const keys = uses.subarray(-maxScannedUses).filter((use) => log.spotOf(use).position === 1 && log.isSame(use, key));
-    return Array.from(keys, (use) => effectOf(log, use)).filter((each) => each >= 0 && argumentsAmong(log, inputsOf(log, each)).length > 1);
+    const calls = Array.from(keys, (use) => effectOf(log, use)).filter((each) => each >= 0 && receiverOf(each) === receiverOf(call));
+    return calls.filter((each) => argumentsAmong(log, inputsOf(log, each)).length > 1);
   };
   followCalls(log, { row: until, state, changes: effectsOn(log, state, findCalls, call, '') }, { given: 'key', to: call }, slicer);
 }

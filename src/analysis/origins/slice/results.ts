@@ -82,6 +82,8 @@ export function followCall(log: ValueLog, { row }: Criterion, slicer: Slicer): v
   followObject(log, row, slicer);
   // The `await` leads into an async function of the user, and from there to those arguments that matter.
   if (isPromise && callees.length === 1 && log.functionOf(callees[0]).isAsync) return;
+  // Nothing uses the result of an executor.
+  if (isPromise && log.spotOf(row).name.startsWith('new ')) return;
   for (const each of inputs)
     slicer.depend(each, 'data', isService(log, each) || (isInstance(log, each) && isInstance(log, row)) ? { asOf: -1 } : {});
   for (const [rank, frame] of callees.entries()) {
@@ -120,7 +122,7 @@ function followPromise(log: ValueLog, criterion: Criterion, promise: ValueIndex,
   // A promise has its first row where it has come out of a package.
   const call = log.rowsOfObject(log.objectOf(promise))[0] ?? promise;
   const { row } = criterion;
-  if (!isKnown && call >= 0 && !followResponse(log, criterion, call, slicer)) {
+  if (!isKnown && call >= 0 && !followResponse(log, criterion, log.rows.previous[call], slicer)) {
     const isFollowed = followObject(log, row, slicer) || followEqual(log, row, slicer);
     const isMinor = isFollowed || log.spotOf(call).name.endsWith('()');
     slicer.step({ type: 'result', kind: 'outside', from: call, isMinor });

@@ -8,6 +8,7 @@ import type { Anomaly } from '../anomalies/anomaly.ts';
 import type { Limit } from '../origin.ts';
 import type { SliceStep } from '../slice/backwardSlice.ts';
 import { handedOutOf } from '../slice/operands.ts';
+import type { SliceNode } from '../slice/slicer.ts';
 import { at } from './words.ts';
 
 /** The package that has the state of the anomaly, or else the nearest end on which the value itself depends. */
@@ -25,7 +26,9 @@ export function wordLimit(log: ValueLog, steps: readonly SliceStep[], anomaly: A
 function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
   if ((step.type === 'hot' || step.type === 'doubt') && step.doubt >= 0 && log.shapeOf(step.doubt) === 'missed') {
     const message = translatableText('The chain ends at {0}, where code ran too often to have its values recorded.', at(log, step.doubt));
-    return { file: log.spotOf(step.doubt).file, packageName: '', message };
+    const files = new Set([log.spotOf(step.doubt).file]);
+    for (let node: SliceNode | undefined = step.node; node; node = node.parent) files.add(log.spotOf(node.row).file);
+    return { files: files.size < log.files.length ? [...files] : [], packageName: '', message };
   }
   if (step.type === 'result' || step.type === 'effects') return packageLimit(log, step.from);
   if (step.type !== 'argument') return undefined;
@@ -40,5 +43,5 @@ function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
 function packageLimit(log: ValueLog, call: ValueIndex): Limit | undefined {
   const packageName = packageOf(log, call);
   const message = translatableText('The chain ends in the package {0}, at {1}.', packageName, at(log, call));
-  return packageName === '' ? undefined : { file: log.spotOf(call).file, packageName, message };
+  return packageName === '' ? undefined : { files: [log.spotOf(call).file], packageName, message };
 }
