@@ -20,7 +20,7 @@ import { printNotice, warnOfDamage } from '../terminal/warnings.ts';
 const help = `Usage: trace-concurrency why TRACE|PID [FILE:LINE|@ID] [options]
 
 Says where the values of a line came from, in a trace that was recorded with
---variables. Writes by other requests or calls come first. Each step has an id
+--variables. A race comes first, as the story of two calls. Each step has an id
 such as @120, from which you can go on.
 
 Of a line that ran several times, it takes the last run that has thrown, or else
