@@ -2,9 +2,9 @@
 
 import { type HostCode, HostError } from '../host/errors.ts';
 import { nodeRange } from '../host/nodes/nodeVersion.ts';
+import { UsageError } from '../host/options/usageError.ts';
 import { TraceFormatError } from '../model/errors.ts';
 import { NotSimulatedError } from '../model/schedule/machine.ts';
-import { UsageError } from './arguments/usageError.ts';
 
 export const exitCodes = {
   foundError: 1,

@@ -17,28 +17,40 @@ export const overview: string = `Usage: trace-concurrency <command> [options]
 Runs a Node.js program, unmodified, and records its processes, threads and
 async tasks with the messages between them.
 
-Commands
+Record a program
   run        Run a program and record it
   attach     Record a process that is already running
-  info       Show what a trace contains
+
+Find out what happened
   check      Report problems, and where the time went
+  info       Show what a trace contains
   why        Say where a value came from, after "run --variables"
   history    Show what happened to the timers, streams or files of a line
-  explain    Explain a kind of finding
   diff       Compare two runs, such as a passing and a failing one
+  explain    Explain a kind of finding
+  find       Find the traces that contain an OpenTelemetry trace id
+
+Make a test or a cluster fail
   explore    Make a flaky test fail, and explain why
   replay     Repeat a failure that "explore" has found
-  export     Convert a trace to another format
-  import     Convert the trace or log of another tool
-  merge      Join the traces of several machines or programs
-  pull       Fetch and merge what several machines have uploaded
+
+Control a running program
   pause      Pause the recording of a running program
   resume     Resume the recording of a running program
   look       Record a running program in full detail for a while
   save       Save a trace of a running program
-  find       Find the traces that contain an OpenTelemetry trace id
+
+Convert and collect traces
+  export     Convert a trace to another format
+  import     Convert the trace or log of another tool
+  merge      Join the traces of several machines or programs
+  pull       Fetch and merge what several machines have uploaded
+
+Start from a template
   templates  List the templates of concurrent and distributed systems
   new        Create a project from a template
+
+Serve coding agents
   mcp        Start an MCP server with tools for coding agents
   tool       Call one of these tools
 

@@ -3,10 +3,10 @@
 
 import { describeSystemError } from '../host/errors.ts';
 import { canBeTraced } from '../host/nodes/nodeVersion.ts';
+import { parseOptions } from '../host/options/parseOptions.ts';
+import { UsageError } from '../host/options/usageError.ts';
 import { currentName, deprecatedNames } from '../model/deprecatedNames.ts';
 import { suggest } from '../model/texts/suggest.ts';
-import { parseOptions } from './arguments/options.ts';
-import { UsageError } from './arguments/usageError.ts';
 import { exitCodes, failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
 import { type Installation, installationIn } from './installation.ts';

@@ -1,6 +1,6 @@
 // What each subcommand of the command line defines.
 
-import type { OptionKinds, ParsedOptions } from './arguments/options.ts';
+import type { OptionKinds, ParsedOptions } from '../host/options/parseOptions.ts';
 import type { Installation } from './installation.ts';
 
 export interface Subcommand {

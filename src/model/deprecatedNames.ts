@@ -23,7 +23,7 @@ interface DeprecatedNames {
 /** Never remove a name: programs use it. */
 export const deprecatedNames: DeprecatedNames = {
   subcommands: { stop: 'pause', start: 'resume' },
-  options: { recording: 'write-mode' },
+  options: { recording: 'write-mode', values: 'message-fields', state: 'node-state', value: 'match' },
   levels: { light: 'watch' },
   summaryFields: {
     '': { run: 'runId', recordings: 'writeModes', leftOut: 'dropped' },

@@ -1,4 +1,4 @@
-// Where a probe may stand, and which names it may read. The probes of races, `--state`, `--variables` and `--instances` all ask here.
+// Where a probe may stand, and which names it may read. The probes of races, `--node-state`, `--variables` and `--instances` all ask here.
 //
 // A probe must not change what the program does, nor what others read from its text: V8 quotes some expressions in its errors and names
 // functions after their place, and Node.js looks for the exports of a CommonJS file.

@@ -88,7 +88,7 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   optional('the file watchers', () => planWatchProbes(walk));
   optional('the stored promises', () => planKeptPromiseProbes(walk));
   optional('the senders of messages', () => planLateSendProbes(walk));
-  optional('the variables of --state', () => planStateProbes(stateFields, walk));
+  optional('the variables of --node-state', () => planStateProbes(stateFields, walk));
   walk.visit(program, program, moduleScope());
   endFrames?.();
   for (const alias of walk.aliases) desugarAlias(alias, walk);

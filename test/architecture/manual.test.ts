@@ -31,7 +31,7 @@ async function loadSubcommands(): Promise<ReadonlyMap<string, Subcommand>> {
 
 it('the page of the commands has the help of each', async () => {
   const subcommands = await loadSubcommands();
-  const [, list = '', rest = ''] = /^Commands\n(.*?)\n\n(.*)/ms.exec(overview) ?? [];
+  const [, list = '', rest = ''] = /^(Record a program\n.*?)\n\n(Options\n.*)/ms.exec(overview) ?? [];
   const listed = Array.from(list.matchAll(/^ {2}(\w+) +(.*)/gm), ([, name = '', purpose]) => ({ name, purpose }));
   expect(listed.map(({ name }) => name).sort()).toEqual([...subcommands.keys()].sort());
   const page = `${notice('the help texts in src/cli')}

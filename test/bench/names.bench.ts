@@ -1,4 +1,4 @@
-// What names after the sender, `--state` and `--instances` add to the CPU time of a run with 10,000 messages a second. Needs Linux.
+// What names after the sender, `--node-state` and `--instances` add to the CPU time of a run with 10,000 messages a second. Needs Linux.
 //
 // For the first two, the program assigns to a followed field for each message, and changes its state 200 times a second.
 
@@ -13,7 +13,7 @@ const seconds = 10;
 /** The options of both runs of a pair, and the target of their ratio. */
 const comparisons = {
   senders: { name: 'names after the sender ÷ --no-names', base: ['--no-names'], own: [], target: 1.05 },
-  state: { name: '--state ÷ without it', base: [], own: ['--state', 'role,term'], target: undefined },
+  state: { name: '--node-state ÷ without it', base: [], own: ['--node-state', 'role,term'], target: undefined },
   instances: { name: '--instances ÷ without it', base: [], own: ['--instances', 'Replica'], target: 1.3 },
 } as const;
 

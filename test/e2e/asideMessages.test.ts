@@ -35,18 +35,29 @@ it('the first body of HTTP/2 is drawn with its header, and a refused connection 
 it('run and check name the chosen fields that nothing had', async () => {
   const app = `let role = 'a'; const { port1, port2 } = new MessageChannel();
     port2.once('message', () => port2.close()); port1.postMessage({ step: 'vote', term: 1, granted: true });`;
-  const { cwd, stderr } = await runFiles({ 'app.js': app }, '--state=role,epoch', '--values=term,grantd', '--name-field=stepp', 'app.js');
+  const { cwd, stderr } = await runFiles(
+    { 'app.js': app },
+    '--node-state=role,epoch',
+    '--message-fields=term,grantd',
+    '--name-field=stepp',
+    'app.js',
+  );
   const { stdout } = await runCliHere(cwd, 'check', 'run.ctrace');
   const hintsIn = (text: string) => text.replaceAll(/\s+/g, ' ').match(/--[\w-]+ \w+ matched nothing|Did you mean \w+/g);
-  const first = ['--name-field stepp matched nothing', 'Did you mean step', '--values grantd matched nothing', 'Did you mean granted'];
-  expect([hintsIn(stderr), hintsIn(stdout)]).toEqual([first, [...first, '--state epoch matched nothing']]);
+  const first = [
+    '--name-field stepp matched nothing',
+    'Did you mean step',
+    '--message-fields grantd matched nothing',
+    'Did you mean granted',
+  ];
+  expect([hintsIn(stderr), hintsIn(stdout)]).toEqual([first, [...first, '--node-state epoch matched nothing']]);
   expect(loadTrace(join(cwd, 'run.ctrace')).trace.header).toMatchObject({ gaps: { length: 3 }, unmatchedOptions: 3 });
 });
 
 it('a state that matched nothing, or that is an object, gets a name that works', async () => {
   const app = "function vote(n) { if (n.job?.step !== 'a' && n.job?.step !== 'b') n.job = { step: 'b' } } vote({})";
-  expect((await runFiles({ 'app.js': app }, '--state=step', 'app.js')).stderr).toMatch(/mean\s+job\.step/);
-  expect((await runFiles({ 'app.js': app }, '--state=job', 'app.js')).stderr).toMatch(/--state\s+job\.step/);
+  expect((await runFiles({ 'app.js': app }, '--node-state=step', 'app.js')).stderr).toMatch(/mean\s+job\.step/);
+  expect((await runFiles({ 'app.js': app }, '--node-state=job', 'app.js')).stderr).toMatch(/--node-state\s+job\.step/);
 });
 
 it('a class is suggested although its ports have rows', async () => {

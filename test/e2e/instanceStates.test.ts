@@ -16,7 +16,7 @@ import { commandLine, makeFolder, programs, run } from './support/runs.ts';
 let trace: Trace;
 
 beforeAll(async () => {
-  const options = ['--level=full', '--state=role', '--instances=Desk,Door,Bell,lamp'];
+  const options = ['--level=full', '--node-state=role', '--instances=Desk,Door,Bell,lamp'];
   const ended = await record([...options, 'instanceStates.ts'], { node: process.execPath, cwd: join(programs, 'nodes') });
   expect(ended).toMatchObject({ code: 0, stderr: '' });
   ({ trace } = loadTrace(ended.trace));
@@ -50,7 +50,7 @@ it('the report has a command that shows the nodes, and that run needs no advice'
   // The command repeats the arguments of its process.
   const first = await run(process.execPath, [commandLine, 'run', '--instances', 'Runer', ...given], { cwd });
   const { command } = JSON.parse(first.stderr).suggestedNodes;
-  expect(command).toMatch(/^trace-concurrency run --instances Runner --state phase --json --out .* runners.cjs$/);
+  expect(command).toMatch(/^trace-concurrency run --instances Runner --node-state phase --json --out .* runners.cjs$/);
   const { suggestedNodes, gaps } = JSON.parse((await launchHere(cwd, [...command.split(' ').slice(1, 6), ...given])).stderr);
   expect([suggestedNodes, gaps]).toEqual([undefined, []]);
 });

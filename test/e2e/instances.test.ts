@@ -62,7 +62,7 @@ describe('calls between instances', () => {
   let [trace, graph] = [];
   const arrowsFrom = (pattern) => arrowsOf(graph).filter((arrow) => pattern.test(arrow));
   beforeAll(async () => {
-    const options = ['--instances', 'Voter,Caller,Store,Actor,Member,Ledger,Absent', '--values', 'term,result'];
+    const options = ['--instances', 'Voter,Caller,Store,Actor,Member,Ledger,Absent', '--message-fields', 'term,result'];
     ({ trace } = await record([...options, 'calls.ts'], { node: process.execPath, cwd }));
     graph = graphOf(loadTrace(trace).trace);
   });
@@ -204,7 +204,7 @@ it('neither a test with the name of the class nor a call without `new` is a node
     function Cell() { if (!(this instanceof Cell)) return new Cell(); }
     Cell.prototype.tell = function (peer, plan) { this.told = true; peer?.tell(); };
     describe('Cell', () => { Cell().tell(Cell(), { unused: { term: 3 } }); });`;
-  const { graph } = await recordSource(source, ['--instances', 'Cell', '--values', 'term']);
+  const { graph } = await recordSource(source, ['--instances', 'Cell', '--message-fields', 'term']);
   expect([...arrowsOf(graph), ...marksOf(graph)]).toEqual(['Cell #1 -> Cell #2: tell', 'Cell #1: tell()']);
   expect(graph.nodes).toHaveLength(3);
 });

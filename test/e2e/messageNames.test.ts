@@ -24,7 +24,7 @@ const namesOf = (transport: string, reason?: string) =>
   messagesOf(transport, reason).map(({ name, label, nameOrigin }) => `${label ?? name}: ${nameOrigin}`);
 
 beforeAll(async () => {
-  const ended = await record(['--level=full', '--values=term,granted', '--state=role,term', 'unnamed.mjs'], {
+  const ended = await record(['--level=full', '--message-fields=term,granted', '--node-state=role,term', 'unnamed.mjs'], {
     node: process.execPath,
     cwd,
   });

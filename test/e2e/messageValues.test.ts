@@ -17,7 +17,7 @@ async function labelsOf(app: string, files: Readonly<Record<string, string>> = {
     mkdirSync(dirname(join(cwd, name)), { recursive: true });
     writeFileSync(join(cwd, name), text);
   }
-  const ended = await record(['--level=full', '--values=term', 'app.cjs'], { node: process.execPath, cwd });
+  const ended = await record(['--level=full', '--message-fields=term', 'app.cjs'], { node: process.execPath, cwd });
   expect(ended).toMatchObject({ code: 0, stderr: '' });
   const lines = Array.from(exportNdjson(loadTrace(ended.trace).trace), (line) => JSON.parse(line));
   return lines.flatMap(({ type, reason, name, label }) => (type === 'message' && reason === 'none' && name ? (label ?? name) : []));

@@ -29,11 +29,11 @@ it.each(nodes)('a generated program is the same with all options, on Node $versi
   expect(await runWith(probeOptions['all options'], program, path)).toEqual(alone);
 });
 
-it('--state follows an exported variable of a namespace', async () => {
+it('--node-state follows an exported variable of a namespace', async () => {
   const cwd = writeFiles({
     'app.mts': "namespace Poll { export let role = 'voter'; export const win = () => { role = 'winner'; }; }\nsetTimeout(Poll.win);",
   });
-  const { trace, code } = await record(['--state', 'role', 'app.mts'], { cwd, node: process.execPath });
+  const { trace, code } = await record(['--node-state', 'role', 'app.mts'], { cwd, node: process.execPath });
   expect(code).toBe(0);
   expect(JSON.stringify(exportLinesOf(trace, 'state'))).toMatch(/voter.*winner/);
 });
@@ -77,8 +77,8 @@ it('--variables-in and why take names with brackets, hidden folders, links and f
 });
 
 it.each([
-  [['--values', 'app.mjs'], '--values needs a name before the program, and has taken app.mjs for that name; to record'],
-  [['--state', 'app.mjs', 'argument'], '--state needs a name before the program'],
+  [['--message-fields', 'app.mjs'], '--message-fields needs a name before the program, and has taken app.mjs for that name; to record'],
+  [['--node-state', 'app.mjs', 'argument'], '--node-state needs a name before the program'],
   [['--variables', 'total', 'app.mjs'], '--variables takes no value, so total would be the program'],
 ])('run %j names the option that has displaced the program', async (args, message) => {
   const ending = await runCliHere(writeFiles({ 'app.mjs': '' }), 'run', ...args);

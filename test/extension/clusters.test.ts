@@ -83,13 +83,13 @@ describe('values, states and instances', () => {
     ]);
     await w.answer('Values: term, granted. States: none.', 'Run Again');
     expect(w.settings[w.folder]).toEqual({ 'traceConcurrency.valueFields': ['term', 'granted'] });
-    expect((await w.nextRun()).args).toEqual(['--values', 'term,granted', 'peer.js']);
+    expect((await w.nextRun()).args).toEqual(['--message-fields', 'term,granted', 'peer.js']);
   });
 
   it('that an empty Messages view suggests are recorded at once', async () => {
     const w = await afterOwnRun({ instances: ['OfAnotherProgram'] });
     w.page.send({ kind: 'showInstances', instances: ['Runner'], state: ['phase'], include: ['/etc'] });
-    expect((await w.nextRun()).args).toEqual(['--state', 'phase', '--instances', 'Runner', 'peer.js']);
+    expect((await w.nextRun()).args).toEqual(['--node-state', 'phase', '--instances', 'Runner', 'peer.js']);
     expect([(await w.prompt('States: phase. Nodes: the instances of Runner.')).buttons, saved(w, 'include')]).toEqual([
       ['Undo'],
       undefined,
@@ -252,7 +252,7 @@ describe('a simulated cluster', () => {
     const done = w.execute('runStepByStep');
     await chooseCluster(w);
     const steps = await w.nextProcess();
-    expect(steps.args.join(' ')).toMatch(/ --step .* --expect at most one role=leader --values term --instances Member --start /);
+    expect(steps.args.join(' ')).toMatch(/ --step .* --expect at most one role=leader --message-fields term --instances Member --start /);
     const trace = steps.args[steps.args.indexOf('--out') + 1].replace('.schedule.json', '.ctrace');
     cpSync(join(storedFolder, 'words.ctrace'), trace);
     steps.stdout.write('{"nowMs":239,"problem":"no such message"}\n');

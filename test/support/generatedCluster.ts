@@ -79,7 +79,7 @@ const styles = {
     const create = (id) => peer(['${name} 0', '${name} 1', '${name} 2', '${name} 3'][id], id);`,
 };
 
-/** Run it with `--instances Peer,peer --values n`. Each line of its output has cluster, sender, receiver, n, and the sender's receives. */
+/** Run it with `--instances Peer,peer --message-fields n`. Each line of its output has cluster, sender, receiver, n, and the sender's receives. */
 export function generateClusters(seed, share = 1) {
   const clusters = Object.entries(transports)
     .flatMap(([transport, code]) =>

@@ -4,10 +4,10 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect } from 'vitest';
-import { parseOptions } from '../../src/cli/arguments/options.ts';
 import { readProgramOrCluster } from '../../src/cli/arguments/readProgram.ts';
-import { readRecordingOptions, recordingOptions } from '../../src/cli/arguments/recordingOptions.ts';
 import { runTraced } from '../../src/host/launch/runTraced.ts';
+import { parseOptions } from '../../src/host/options/parseOptions.ts';
+import { readRecordingOptions, recordingKinds } from '../../src/host/options/readRecording.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { Thresholds } from '../../src/model/contract/launch.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
@@ -63,7 +63,7 @@ async function recordIn(top: string, { folder = 'run', files, args, thresholds, 
   rmSync(cwd, { recursive: true, force: true });
   mkdirSync(cwd);
   for (const [name, text] of Object.entries({ 'package.json': '{}', ...files })) write(join(cwd, name), text);
-  const parsed = parseOptions(args, { ...recordingOptions, start: 'list' }, true);
+  const parsed = parseOptions(args, { ...recordingKinds, start: 'list' }, true);
   const request = requestIn(top, cwd);
   const { failure } = await runTraced({
     ...readProgramOrCluster(parsed),

@@ -191,7 +191,7 @@ it('replays a simulated run with one more fault, and has the buttons of a run th
 it('offers the likely class in an empty Messages view, and runs the program again with it', async () => {
   const w = await openRun('runners');
   await press('Messages');
-  await shown('.node-offer code', /^--instances Runner --state phase$/);
+  await shown('.node-offer code', /^--instances Runner --node-state phase$/);
   await shown('.page:visible', /(?=.*matched nothing).*To take one back, clear it in Choose values…/s);
   await page.locator('.node-offer button').click();
   await w.prompt('States: phase. Nodes: the instances of Runner.');

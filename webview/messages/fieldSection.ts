@@ -25,12 +25,14 @@ export function fieldSection(readFields: () => TraceFields | undefined, editor: 
   const offers =
     editor === null
       ? [
-          values.length === 0 && seen.length > 0 ? hint(t('With --values, the arrows can show these fields: {0}.', seen.join(', '))) : null,
+          values.length === 0 && seen.length > 0
+            ? hint(t('With --message-fields, the arrows can show these fields: {0}.', seen.join(', ')))
+            : null,
           states.length === 0 && changed.length > 0
-            ? hint(t('With --state, the rows can show these fields: {0}.', changed.join(', ')))
+            ? hint(t('With --node-state, the rows can show these fields: {0}.', changed.join(', ')))
             : null,
           states.length === 0 && presumed.length > 0
-            ? hint(t('These fields for --state are presumed from the source: {0}.', presumed.join(', ')))
+            ? hint(t('These fields for --node-state are presumed from the source: {0}.', presumed.join(', ')))
             : null,
         ]
       : [

@@ -1,9 +1,9 @@
 // Reads the option `--invariants`.
 
+import { UsageError } from '../../host/options/usageError.ts';
 import { loadInvariants } from '../../host/traces/loadInvariants.ts';
 import type { Invariant } from '../../model/trace/nodes.ts';
 import { printable } from '../terminal/printable.ts';
-import { UsageError } from './usageError.ts';
 
 /** @throws UsageError if the file can't be loaded */
 export function invariantsOption(file: string | undefined): readonly Invariant[] {

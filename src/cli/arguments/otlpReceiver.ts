@@ -1,8 +1,8 @@
 // The option `--otlp URL`, and the headers that the standard variables of OpenTelemetry add to it.
 
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { attempt } from '../../model/attempt.ts';
-import type { ParsedOptions } from './options.ts';
-import { UsageError } from './usageError.ts';
 
 /** Undefined without the option. A URL without a path gets the standard one. @throws UsageError, which does not repeat the URL */
 export function readOtlpUrl({ values }: ParsedOptions): string | undefined {

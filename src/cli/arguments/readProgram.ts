@@ -4,12 +4,13 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { extname, resolve } from 'node:path';
 import type { RunRequest } from '../../host/launch/runTraced.ts';
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { isCommand, isCommandFile } from '../../host/system/commands.ts';
 import { withVariables } from '../../host/system/environment.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { commandOfCluster } from '../../model/contract/cluster.ts';
-import type { ParsedOptions } from './options.ts';
-import { UsageError } from './usageError.ts';
+import { recordingOptions } from '../../model/contract/runOptions.ts';
 
 /** @throws UsageError if there is none */
 export function readProgram(
@@ -30,9 +31,9 @@ export function readProgram(
 /** For a program that is missing. @throws UsageError if an option has taken its name as a value, or has left a value in its place */
 function rejectMisplacedProgram({ values, flags, positionals: [first, second] }: ParsedOptions): void {
   const isScript = (word: string | undefined): boolean => word !== undefined && /\.[cm]?[jt]sx?$/.test(word) && existsSync(word);
-  const option = ['values', 'state', 'instances', 'name-field'].find((name) => isScript(values.get(name)));
+  const option = Object.keys(recordingOptions).find((name) => recordingOptions[name]!.field && isScript(values.get(name)));
   if (option !== undefined) {
-    const advice = option === 'values' ? '; to record the values of variables, use --variables' : '';
+    const advice = option === 'message-fields' ? '; to record the values of variables, use --variables' : '';
     throw new UsageError(`--${option} needs a name before the program, and has taken ${values.get(option)} for that name${advice}`);
   }
   if (flags.has('variables') && isScript(second))

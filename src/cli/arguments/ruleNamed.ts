@@ -2,8 +2,8 @@
 
 import type { Rule } from '../../analysis/findings/rule.ts';
 import { rules } from '../../analysis/rules/allRules.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { suggest } from '../../model/texts/suggest.ts';
-import { UsageError } from './usageError.ts';
 
 /** @throws UsageError if there is none */
 export function ruleNamed(name: string): Rule {

@@ -2,13 +2,13 @@
 
 import { existsSync } from 'node:fs';
 import { describeSystemError, HostError } from '../../host/errors.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { findRunOfProcess } from '../../host/runFolder/findRun.ts';
 import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
 import { readManifest } from '../../host/traces/readRecordedRun.ts';
 import { completeRunPath } from '../../host/traces/traceOnDisk.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { TraceFormatError } from '../../model/errors.ts';
-import { UsageError } from './usageError.ts';
 
 interface NamedRun {
   readonly folder: string;

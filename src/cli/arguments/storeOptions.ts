@@ -2,11 +2,9 @@
 
 import { resolve } from 'node:path';
 import type { StoreOptions } from '../../host/flight/uploads.ts';
-import type { OptionKinds, ParsedOptions } from './options.ts';
-import { readVariables } from './recordingOptions.ts';
-import { UsageError } from './usageError.ts';
-
-export const storeOptions: OptionKinds = { store: 'value', 'store-all': 'flag', 'store-variables': 'flag' };
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { readVariables } from '../../host/options/readRecording.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 
 /** Undefined without `--store`. @throws UsageError */
 export function readStoreOptions(parsed: ParsedOptions): StoreOptions | undefined {

@@ -1,9 +1,9 @@
 // The options `--from` and `--to`, which choose a part of a run.
 
+import type { OptionKinds, ParsedOptions } from '../../host/options/parseOptions.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { parseDuration } from '../../model/texts/quantities.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { OptionKinds, ParsedOptions } from './options.ts';
-import { UsageError } from './usageError.ts';
 
 export const timeRangeOptions: OptionKinds = { from: 'value', to: 'value' };
 

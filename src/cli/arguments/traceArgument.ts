@@ -1,10 +1,10 @@
 // The arguments that name a trace.
 
 import { existsSync } from 'node:fs';
+import { UsageError } from '../../host/options/usageError.ts';
 import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
 import { completeRunPath } from '../../host/traces/traceOnDisk.ts';
 import { printNotice } from '../terminal/warnings.ts';
-import { UsageError } from './usageError.ts';
 
 /** @throws UsageError unless there is exactly one argument */
 export function traceArgument(positionals: readonly string[]): string {

@@ -8,12 +8,12 @@ import { historyOfObject } from '../../analysis/origins/objectHistory.ts';
 import { commandsByTable } from '../../analysis/services/tables.ts';
 import { valueLogOf } from '../../analysis/values/valueLog.ts';
 import { writersOf } from '../../analysis/values/writers.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import type { ThingKind } from '../../model/kinds/thingKinds.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { translateText } from '../../text/translate.ts';
 import { endsWithPath, parseLine } from '../arguments/lineArgument.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { printable } from '../terminal/printable.ts';
 
 /** Fields may be added, but not removed or changed, without a new version. */

@@ -4,11 +4,11 @@
 
 import { chooseRun, firstRowsWith, hasUsed, isSymptom, runsOfLine } from '../../analysis/origins/findRows.ts';
 import { valueLogOf } from '../../analysis/values/valueLog.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { attempt } from '../../model/attempt.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { divideRun, endOfRun, excerptOf } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { questionOf, reportWhy, type WhyReport, type WhyRequest } from './whyReport.ts';
 
 /** `onLoaded` gets the trace from which the answer comes. @throws UsageError if the run has no values for the request */

@@ -11,6 +11,7 @@ import { nameAt } from '../../analysis/origins/wording/words.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
 import { furtherOptions } from '../../host/launch/furtherOptions.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { attempt } from '../../model/attempt.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
@@ -18,7 +19,6 @@ import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { translateText } from '../../text/translate.ts';
 import { endsWithPath, parseLine } from '../arguments/lineArgument.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { printable } from '../terminal/printable.ts';
 import { showPath } from '../terminal/style.ts';
 
@@ -129,7 +129,7 @@ export function questionOf(log: ValueLog, { target, value, output, nth }: WhyReq
   if (given.length === 1 && value !== undefined) return { kind: 'value', text: value };
   if (given.length === 1 && output !== undefined) return { kind: 'event', event: outputWith(log.trace, output) };
   if (given.length === 1 && /^@\d+$/.test(target ?? '')) return { kind: 'row', row: Number(target!.slice(1)) };
-  throw new UsageError(printable(`expected one of FILE:LINE, @ID, --value TEXT and --output TEXT, found ${given.join(' and ') || 'none'}`));
+  throw new UsageError(printable(`expected one of FILE:LINE, @ID, --match TEXT and --output TEXT, found ${given.join(' and ') || 'none'}`));
 }
 
 const maxListedFiles = 5;

@@ -56,8 +56,9 @@ and each run has other faults. The report has the faults that a failure needs.
                    --faults names lose.
   --include PATH   Treat the files below PATH as your code, so that faults hit
                    the messages that a package delivers between instances
-  --state NAMES    Follow these variables as the state of a node. --values and
-                   --name-field are also as for "run"
+  --node-state NAMES
+                   Follow these variables as the state of a node.
+                   --message-fields and --name-field are also as for "run"
   --fail-on KINDS  Some of invariant, error, exit and hang. Default: all four.
                    Add doubt to fail if something was not checked
   --duration 30s   Simulate a program that never ends for this time

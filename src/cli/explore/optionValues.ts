@@ -1,8 +1,8 @@
 // Reads the options that `explore` and `replay` have in common.
 
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { readQuantity } from '../../host/options/readRecording.ts';
 import { parseCount, parseDuration } from '../../model/texts/quantities.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
-import { readQuantity } from '../arguments/recordingOptions.ts';
 
 /** Timers can't wait longer. */
 const maxMs = 2 ** 31 - 1;

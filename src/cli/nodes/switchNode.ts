@@ -6,9 +6,9 @@ import { lifelineVariable } from '../../host/launch/lifeline.ts';
 import { programSignals, SignalForwarding } from '../../host/launch/signals.ts';
 import { linkNode } from '../../host/nodes/nodeOnPath.ts';
 import { chooseNode, type NodeInUse } from '../../host/nodes/nodeVersion.ts';
+import type { OptionKinds, ParsedOptions } from '../../host/options/parseOptions.ts';
 import { type Ending, exitLike } from '../../host/system/endings.ts';
 import { recorderSignal } from '../../model/contract/triggers.ts';
-import type { OptionKinds, ParsedOptions } from '../arguments/options.ts';
 import type { Installation } from '../installation.ts';
 import { obtainNode } from './obtainNode.ts';
 

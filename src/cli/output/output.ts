@@ -3,8 +3,8 @@
 import { statSync, writeSync } from 'node:fs';
 import { reportAsUnwritable } from '../../host/errors.ts';
 import { openAtomicFile } from '../../host/files/atomicFile.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { attempt } from '../../model/attempt.ts';
-import { UsageError } from '../arguments/usageError.ts';
 
 /** Writes all `parts` to the file `out`, or to standard output for `-`. `mode`, `overwrites`: see {@link openAtomicFile}. @throws HostError OUTPUT_UNWRITABLE; no partial file remains */
 export async function writeOutput(

@@ -1,10 +1,10 @@
 // Leaves the values of `--variables` out of output that is made to be shared, unless that option asks for them again.
 
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
 import { holdsValues, withoutValues } from '../../model/stored/withoutValues.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { valuesLeftOutText } from '../../report/valueTexts.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
 import { printNotice } from '../terminal/warnings.ts';
 
 /** For output that embeds records. */

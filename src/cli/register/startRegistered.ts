@@ -6,17 +6,18 @@ import { describeSystemError, HostError } from '../../host/errors.ts';
 import { handleRecorderSignal } from '../../host/flight/recorderSignal.ts';
 import { startHelper } from '../../host/flight/startHelper.ts';
 import type { StoreOptions } from '../../host/flight/uploads.ts';
+import { kindsOf, parseOptions } from '../../host/options/parseOptions.ts';
+import { readRecordingOptions, recordingKinds } from '../../host/options/readRecording.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { runTimeNs } from '../../host/runFolder/runFolder.ts';
 import { describeHardware } from '../../host/system/machine.ts';
 import { makeTracesFolder } from '../../host/traces/tracesFolder.ts';
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
+import { uploadOptions } from '../../model/contract/runOptions.ts';
 import { recorderSignal } from '../../model/contract/triggers.ts';
-import { parseOptions } from '../arguments/options.ts';
 import { readOtlpUrl } from '../arguments/otlpReceiver.ts';
-import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
-import { readStoreOptions, storeOptions } from '../arguments/storeOptions.ts';
-import { UsageError } from '../arguments/usageError.ts';
+import { readStoreOptions } from '../arguments/storeOptions.ts';
 import { warn } from './warn.ts';
 
 /** @param dist - the folder of the bundles. @throws Error with a message for the user */
@@ -61,7 +62,7 @@ type RegisterOptions = ReturnType<typeof readRecordingOptions> & {
 
 /** @throws UsageError */
 function readRegisterOptions(text: string): RegisterOptions {
-  const parsed = parseOptions(splitWords(text), { ...recordingOptions, ...storeOptions, otlp: 'value', traces: 'value' }, false);
+  const parsed = parseOptions(splitWords(text), { ...recordingKinds, ...kindsOf(uploadOptions), traces: 'value' }, false);
   if (parsed.positionals.length > 0) throw new UsageError(`expected only options, found ${JSON.stringify(parsed.positionals[0])}`);
   const values = new Map([...Object.entries(defaults), ...parsed.values]);
   return {

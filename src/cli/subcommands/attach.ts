@@ -2,9 +2,9 @@
 
 import { attachRun } from '../../host/attach/attachRun.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
-import { readRecordingOptions, readVariables, recordingOptions } from '../arguments/recordingOptions.ts';
-import { UsageError } from '../arguments/usageError.ts';
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { readRecordingOptions, readVariables, recordingKinds } from '../../host/options/readRecording.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { exitCodes } from '../exitCodes.ts';
 import type { Installation } from '../installation.ts';
 import { attachHelp } from '../recordingHelp.ts';
@@ -15,7 +15,7 @@ import { printNotice } from '../terminal/warnings.ts';
 
 export const attachSubcommand: Subcommand = {
   help: attachHelp,
-  options: { out: 'value', 'live-edit': 'flag', ...recordingOptions },
+  options: { out: 'value', 'live-edit': 'flag', ...recordingKinds },
   run: attach,
 };
 

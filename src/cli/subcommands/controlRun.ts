@@ -1,15 +1,15 @@
 // `trace-concurrency pause`, `resume`, `look` and `save`: control the recording of a running program.
 
 import { saveRun } from '../../host/flight/saveRun.ts';
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { lookCloser } from '../../host/runFolder/lookCloser.ts';
 import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
 import { defaultLookNs } from '../../model/contract/levels.ts';
 import { pauseFileOf } from '../../model/olderLayouts/convert.ts';
 import { parseDuration } from '../../model/texts/quantities.ts';
 import { formatDuration } from '../../text/format.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
 import { changeRun, runArgument } from '../arguments/runArgument.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { lookHelp, pauseHelp, resumeHelp, saveHelp } from '../help.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { showPath } from '../terminal/style.ts';

@@ -1,8 +1,8 @@
 // `trace-concurrency diff`: reports how two runs of a program differ.
 
-import type { ParsedOptions } from '../arguments/options.ts';
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { locateTrace } from '../arguments/traceArgument.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { createDiffReport, type DiffReport } from '../diff/diffReport.ts';
 import { diffLines, diffMarkdown } from '../diff/diffText.ts';
 import { exitCodes } from '../exitCodes.ts';

@@ -1,14 +1,14 @@
 // `trace-concurrency explore`: runs a command under many schedules until it fails, and explains the failure.
 
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { readQuantity, readVariables, variablesOptions } from '../../host/options/readRecording.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { defaultRuns, type ExplorationProgress, type ExplorationReport } from '../../model/schedule/report.ts';
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import { formatCount, formatQuantity } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { exitAfterOutput } from '../arguments/invariantsOption.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
 import { readProgramOrCluster } from '../arguments/readProgram.ts';
-import { readQuantity, readVariables, variablesOptions } from '../arguments/recordingOptions.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { explorationMarkdown, explorationText } from '../explore/explorationText.ts';

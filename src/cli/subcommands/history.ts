@@ -1,12 +1,12 @@
 // `trace-concurrency history`: tells what has happened to the timers, streams, files and other things of a line.
 
+import { UsageError } from '../../host/options/usageError.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { isProcessId, runArgument } from '../arguments/runArgument.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { type HistoryReport, reportHistory } from '../check/historyReport.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable, printableJson } from '../terminal/printable.ts';

@@ -1,11 +1,11 @@
 // `trace-concurrency import`: converts the trace or log of another tool.
 
 import { makeRunId } from '../../host/launch/prepareRun.ts';
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { packRun } from '../../host/traces/packRun.ts';
 import { fileFormatLabels, fileFormats } from '../../interchange/importFormats.ts';
 import { formatQuantity } from '../../text/format.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { importHelp } from '../formats/help.ts';
 import { loadFormats } from '../formats/loadFormats.ts';
 import type { Installation } from '../installation.ts';

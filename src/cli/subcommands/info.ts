@@ -2,6 +2,7 @@
 
 import { type Summary, summarize } from '../../analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { loadTotals } from '../../host/traces/loadTrace.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
@@ -10,7 +11,6 @@ import { laneKinds } from '../../model/vocabulary.ts';
 import { missingTexts } from '../../report/missing.ts';
 import { holdsValuesText } from '../../report/valueTexts.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
 import { infoHelp } from '../help.ts';
 import type { Subcommand } from '../subcommand.ts';

@@ -1,12 +1,12 @@
 // `trace-concurrency merge`: joins the traces of several machines, or of programs that were started separately.
 
 import { makeRunId } from '../../host/launch/prepareRun.ts';
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { packRun } from '../../host/traces/packRun.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { MergeError, type MergeInput, type MergeResult, mergeRuns } from '../../replay/machines/mergeRuns.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
 import { locateTrace } from '../arguments/traceArgument.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { mergeHelp } from '../machinesHelp.ts';
 import { refuseToReplace, writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';

@@ -2,13 +2,13 @@
 
 import { basename, resolve } from 'node:path';
 import { chooseNode } from '../../host/nodes/nodeVersion.ts';
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { suggest } from '../../model/texts/suggest.ts';
 import { readCatalog, type Template } from '../../scaffold/catalog.ts';
 import { createProject } from '../../scaffold/createProject.ts';
 import { installDependencies } from '../../scaffold/installDependencies.ts';
 import { type NameProblem, nameProblem, suggestName } from '../../scaffold/projectName.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { newHelp, templatesHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';

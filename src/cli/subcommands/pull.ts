@@ -3,13 +3,13 @@
 import { dirname } from 'node:path';
 import { HostError } from '../../host/errors.ts';
 import { loadBundle } from '../../host/files/loadBundle.ts';
+import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { readQuantity } from '../../host/options/readRecording.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { isTraceId } from '../../model/contract/traceId.ts';
 import { parseDuration } from '../../model/texts/quantities.ts';
 import type { PullListener, PullQuery } from '../../store/findBundles.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
-import { readQuantity } from '../arguments/recordingOptions.ts';
 import { parseStore } from '../arguments/storeOptions.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { exitCodes } from '../exitCodes.ts';
 import type { Installation } from '../installation.ts';
 import { pullHelp } from '../machinesHelp.ts';

@@ -10,18 +10,19 @@ import { withOtlp } from '../../host/flight/otlpUploads.ts';
 import { uploadsTo } from '../../host/flight/uploads.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
+import { kindsOf, type ParsedOptions } from '../../host/options/parseOptions.ts';
+import { readRecordingOptions } from '../../host/options/readRecording.ts';
 import { RecordCount } from '../../host/runFolder/countRecords.ts';
 import type { RunPaths } from '../../host/runFolder/runFolder.ts';
 import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
 import { exitLike } from '../../host/system/endings.ts';
 import { asShortWork } from '../../host/system/shortWork.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { runOptions } from '../../model/contract/runOptions.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
 import { readOtlpUrl } from '../arguments/otlpReceiver.ts';
 import { readProgramWithVariables } from '../arguments/readProgram.ts';
-import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
-import { readStoreOptions, storeOptions, withStoreDefaults } from '../arguments/storeOptions.ts';
+import { readStoreOptions, withStoreDefaults } from '../arguments/storeOptions.ts';
 import { failureOf } from '../exitCodes.ts';
 import type { Installation } from '../installation.ts';
 import { switchedFlag } from '../nodes/switchNode.ts';
@@ -34,18 +35,7 @@ import { printNotice } from '../terminal/warnings.ts';
 
 export const runSubcommand: Subcommand = {
   help: runHelp,
-  options: {
-    out: 'value',
-    html: 'value',
-    json: 'flag',
-    quiet: 'flag',
-    progress: 'flag',
-    node: 'value',
-    start: 'list',
-    ...recordingOptions,
-    ...storeOptions,
-    otlp: 'value',
-  },
+  options: kindsOf(runOptions),
   stopsAtPositional: true,
   run,
 };

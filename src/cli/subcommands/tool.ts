@@ -3,18 +3,18 @@
 import { dirname, resolve } from 'node:path';
 import { callTool } from '../../host/callTool.ts';
 import { loadBundle } from '../../host/files/loadBundle.ts';
+import type { OptionKinds, ParsedOptions } from '../../host/options/parseOptions.ts';
+import { readRecordingOptions, recordingKinds } from '../../host/options/readRecording.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { isToolName, toolNames } from '../../protocol/agentTools.ts';
-import type { OptionKinds, ParsedOptions } from '../arguments/options.ts';
-import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { mcpHelp, toolHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { ToolOptions } from '../tools/recordProgram.ts';
 import { runTool } from '../tools/runTool.ts';
 
-const options: OptionKinds = { traces: 'value', ignore: 'value', ...recordingOptions };
+const options: OptionKinds = { traces: 'value', ignore: 'value', ...recordingKinds };
 
 export const toolSubcommand: Subcommand = { help: toolHelp, options, run: printAnswer };
 export const mcpSubcommand: Subcommand = { help: mcpHelp, options, run: serve };

@@ -1,6 +1,7 @@
 // `trace-concurrency why`: tells where the values of a line have come from.
 
 import { defaultSteps } from '../../analysis/origins/findOrigins.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { maxLoadedRecords } from '../../model/trace/excerpt.ts';
@@ -9,7 +10,6 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { formatDuration } from '../../text/format.ts';
 import { isProcessId, runArgument } from '../arguments/runArgument.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { reportWhyInRun } from '../check/whyInRun.ts';
 import { limitText, type WhyReport } from '../check/whyReport.ts';
 import type { Subcommand } from '../subcommand.ts';
@@ -26,7 +26,7 @@ such as @120, from which you can go on.
 Of a line that ran several times, it takes the last run that has thrown, or else
 printed, or else the last one.
 
-  --value TEXT   Find where this value first appeared. With FILE:LINE, take the
+  --match TEXT   Find where this value first appeared. With FILE:LINE, take the
                  run of the line that has this value
   --output TEXT  Start at the code that has first printed this text
   --nth N        Take this recorded run of the line, counted from 1
@@ -38,7 +38,7 @@ const maxColumnWidth = 56;
 
 export const whySubcommand: Subcommand = {
   help,
-  options: { value: 'value', output: 'value', nth: 'value', steps: 'value', json: 'flag' },
+  options: { match: 'value', output: 'value', nth: 'value', steps: 'value', json: 'flag' },
   run({ positionals, values, flags }) {
     if (positionals.length > 2) throw new UsageError(`expected a trace and FILE:LINE, found ${positionals.join(' ')}`);
     const [nth, steps] = ['nth', 'steps'].map((option) => readCount(option, values.get(option)));
@@ -46,7 +46,7 @@ export const whySubcommand: Subcommand = {
     const path = isProcessId(named) ? runArgument([named]).folder : named;
     const run = readRunUntilNow(path);
     warnOfDamage(path, run.damage);
-    const request = { target: positionals[1], value: values.get('value'), output: values.get('output'), nth, steps };
+    const request = { target: positionals[1], value: values.get('match'), output: values.get('output'), nth, steps };
     const report = reportWhyInRun(run, request, maxLoadedRecords, (part) => replayRun(path, part), warnOfMissingValues);
     process.stdout.write(`${flags.has('json') ? printableJson(report) : whyText(report, styleFor(process.stdout))}\n`);
   },

@@ -1,6 +1,7 @@
 // The command that repeats a run with the suggested `--instances`.
 
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
+import { currentName, deprecatedNames } from '../../model/deprecatedNames.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { optionsOf, type SuggestedNodes } from '../../model/trace/sourceHints.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -19,7 +20,9 @@ export function suggestRun(trace: Trace, given: readonly string[], programWords:
   const own = given.slice(0, given.length - programWords);
   // The end of a long run does not show its instances.
   if (own.some((word) => word.replace('--instances=', '') === nodes.instances.join()) && nodes.include.length === 0) return undefined;
-  const isReplaced = (word = ''): boolean => word === '--instances' || (word === '--state' && nodes.state.length > 0);
+  const isReplaced = (word = ''): boolean =>
+    word === '--instances' ||
+    (word.startsWith('--') && currentName(deprecatedNames.options, word.slice(2)) === 'node-state' && nodes.state.length > 0);
   const kept = own.filter((word, at) => !isReplaced(word.split('=')[0]) && !isReplaced(own[at - 1]));
   const words = ['trace-concurrency', 'run', ...optionsOf(nodes), ...maskCommand([...kept, ...given.slice(own.length)])];
   return { ...nodes, command: words.map((word) => quoteForShell(word)).join(' ') };

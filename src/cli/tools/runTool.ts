@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { UsageError } from '../../host/options/usageError.ts';
 import { loadTrace, replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
@@ -15,7 +16,6 @@ import { defaultExploreSeconds } from '../../protocol/agentTools.ts';
 import { describeEmptyRun, missingFromAnalysis } from '../../report/missing.ts';
 import { formatDuration } from '../../text/format.ts';
 import { locateTrace } from '../arguments/traceArgument.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { withFindings } from '../check/checkReport.ts';
 import { checkRun } from '../check/checkRun.ts';
 import { checkMarkdown, missingList } from '../check/markdown.ts';

@@ -1,10 +1,10 @@
 // Finds the waits or events that a line, a function name or an id refers to.
 
 import { normalize } from 'node:path';
+import { UsageError } from '../../host/options/usageError.ts';
 import type { Column, EventIndex, SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { UsageError } from '../arguments/usageError.ts';
 
 type Table = { readonly count: number; readonly task: Column<number, TaskIndex>; readonly source: Column<number, SourceIndex> };
 type Matcher = (task: TaskIndex, source: SourceIndex) => boolean;

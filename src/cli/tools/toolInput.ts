@@ -1,8 +1,8 @@
 // Checks the input of a tool against its schema, with messages from which a model can correct its call.
 
+import { UsageError } from '../../host/options/usageError.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { agentTools, type Parameter, type ToolInputs, type ToolName } from '../../protocol/agentTools.ts';
-import { UsageError } from '../arguments/usageError.ts';
 
 /** @throws UsageError */
 export function parseToolInput<Name extends ToolName>(name: Name, json: string): ToolInputs[Name] {

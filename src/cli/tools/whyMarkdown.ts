@@ -1,7 +1,7 @@
 // The tool `why`: where a value has come from.
 
+import { UsageError } from '../../host/options/usageError.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { UsageError } from '../arguments/usageError.ts';
 import { limitText, reportWhy, type WhyReport, type WhyRequest } from '../check/whyReport.ts';
 import { joinBlocks, markdownPlace, markdownSection, markdownText } from '../output/markdownText.ts';
 import { fitList } from '../output/tokenBudget.ts';

@@ -11,7 +11,7 @@ import type { ClusterRun } from './simulation.ts';
 interface Checked {
   /** The texts of `--expect`. */
   readonly expectations: readonly string[];
-  /** The file of `--invariants`, which reads the variables of `--state`. */
+  /** The file of `--invariants`, which reads the variables of `--node-state`. */
   readonly invariants: string | null;
   readonly fields: { readonly stateFields?: readonly string[] };
 }

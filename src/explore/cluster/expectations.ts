@@ -7,7 +7,7 @@ export interface Expectation extends Invariant {
   readonly isFinal: boolean;
   /** Whether the user may also mean the nodes that have ended, as with the outcome of a transaction. */
   readonly concernsEnded?: boolean;
-  /** The names of the variables or fields that it reads, as for `--state`. */
+  /** The names of the variables or fields that it reads, as for `--node-state`. */
   readonly fields: readonly string[];
   /** The values that it looks for, each after its field. */
   readonly values: readonly (readonly [field: string, value: string])[];

@@ -45,8 +45,8 @@ export interface Recording {
 
 const fieldOptions: Readonly<Record<keyof ChosenFields, string>> = {
   nameField: '--name-field',
-  valueFields: '--values',
-  stateFields: '--state',
+  valueFields: '--message-fields',
+  stateFields: '--node-state',
   instances: '--instances',
 };
 

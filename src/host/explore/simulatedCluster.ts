@@ -48,7 +48,7 @@ export class SimulatedCluster {
   readonly #request: ClusterRequest;
   readonly #slots: Slots;
   readonly #addresses = findAddresses();
-  /** For the traces that only `--state` and `--instances` need. One is enough, because the history of runs gets an entry for each. */
+  /** For the traces that only `--node-state` and `--instances` need. One is enough, because the history of runs gets an entry for each. */
   #scratch: SimulatedTrace | undefined;
   #runs = 0;
 

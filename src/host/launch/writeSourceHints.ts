@@ -1,4 +1,4 @@
-// Reads the files that a program has loaded, after its end, and adds the hints for `--instances` and `--state` to its run.
+// Reads the files that a program has loaded, after its end, and adds the hints for `--instances` and `--node-state` to its run.
 //
 // Only the launcher of a run does this. A reader never opens the files that a trace names.
 

@@ -113,7 +113,7 @@ const rows = {
    * path of calls. `end`: its end within the write; 0 if that is the write's. `values`: a JSON object.
    */
   messageName: { name: 'number', end: 'number', origin: recordedOrigins as typeof recordedOrigins, values: 'text', endpoint: 'number' },
-  /** See `Annotation`. `isThread`: the thread itself is this node. `ownTime`: 1 more than the microseconds, or 0. `isFollowed`: by `--state`. */
+  /** See `Annotation`. `isThread`: the thread itself is this node. `ownTime`: 1 more than the microseconds, or 0. `isFollowed`: by `--node-state`. */
   annotation: {
     step: annotationSteps as typeof annotationSteps,
     node: 'text',

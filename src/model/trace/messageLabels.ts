@@ -14,7 +14,7 @@ export function parseValues(json: string): NodeState {
   return Object.fromEntries(Object.entries(parsed ?? {}).filter(([, value]) => value === null || typeof value !== 'object'));
 }
 
-/** The fields of `--values` that the message has, in the order of the option. */
+/** The fields of `--message-fields` that the message has, in the order of the option. */
 export function valuesOfMessage({ messages, strings }: Messages, message: MessageIndex): NodeState {
   return parseValues(strings[messages.values[message] ?? 0] ?? '');
 }

@@ -12,7 +12,7 @@ export const maxNamesPerWrite = 64;
 export const maxPathCalls = 8;
 /** The tracer usually reads at least so many stacks for the names of a thread's messages before it slows down. */
 export const stackBurst = 2000;
-/** In `--values` and in `--state`. */
+/** In `--message-fields` and in `--node-state`. */
 export const maxValueFields = 16;
 /** Of the names of fields that one thread has seen in its messages. */
 export const maxSeenFields = 64;
@@ -84,7 +84,7 @@ export interface Delivery {
   readonly name: string;
   readonly way: DeliveryWay;
   readonly isReply: boolean;
-  /** The fields of `--values` as JSON, or empty. */
+  /** The fields of `--message-fields` as JSON, or empty. */
   readonly values: string;
   /** If it is named after the receiving function: the name in its bytes, or its text as far as the source spells it. */
   readonly text?: string;
@@ -147,7 +147,7 @@ export interface Invariant {
   readonly holds: (nodes: Readonly<Record<string, NodeState>>) => unknown;
 }
 
-/** The names of fields. `values`: of messages, by `--values`. `states`: of nodes, followed or published. `seen`: in messages, without values. `changed`: in an instance, during the run. `presumed`: the others of `SourceHints.changed`. */
+/** The names of fields. `values`: of messages, by `--message-fields`. `states`: of nodes, followed or published. `seen`: in messages, without values. `changed`: in an instance, during the run. `presumed`: the others of `SourceHints.changed`. */
 export type TraceFields = Readonly<
   Record<'values' | 'states' | 'seen', readonly string[]> & Partial<Record<'changed' | 'presumed', readonly string[]>>
 >;

@@ -1,4 +1,4 @@
-// What the launcher has read from the source of a program after its run: the names to offer for `--instances` and `--state`.
+// What the launcher has read from the source of a program after its run: the names to offer for `--instances` and `--node-state`.
 
 export interface SourceHints {
   /** The classes and functions that are likely to be nodes. */
@@ -39,13 +39,13 @@ export function optionsOf({ instances, state, include }: SuggestedNodes): readon
   return [
     '--instances',
     instances.join(),
-    ...(state.length === 0 ? [] : ['--state', state.join()]),
+    ...(state.length === 0 ? [] : ['--node-state', state.join()]),
     ...include.flatMap((path) => ['--include', path]),
   ];
 }
 
 /** Replaces `state.FIELD` at the end of the tracer's advice by a name from the source, if there is one. */
 export function completeAdvice(note: string, hints: SourceHints | undefined): string {
-  const name = hints?.changed.find((each) => each.includes('.') && note.endsWith(`--state ${each.split('.')[0]}.FIELD.`));
+  const name = hints?.changed.find((each) => each.includes('.') && note.endsWith(` ${each.split('.')[0]}.FIELD.`));
   return name === undefined ? note : `${note.slice(0, note.lastIndexOf(' '))} ${name}.`;
 }

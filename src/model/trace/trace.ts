@@ -101,13 +101,13 @@ export interface TraceHeader {
   readonly isUninstrumented?: true;
   /** Set if the run was recorded with `--variables`. */
   readonly hasVariables?: true;
-  /** The fields of messages and the variables whose values the trace holds, by `--values` and `--state`. Absent if there are none. */
+  /** The fields of messages and the variables whose values the trace holds, by `--message-fields` and `--node-state`. Absent if there are none. */
   readonly recordedValues?: readonly string[];
   /** Those of {@link recordedValues} that are fields of messages. Absent if there are none. */
   readonly valueFields?: readonly string[];
   /** The fields of the states of nodes, followed or published. Absent if there are none. */
   readonly stateFields?: readonly string[];
-  /** The names of the fields that were seen in messages, from which `--values` can choose. Absent if there are none. */
+  /** The names of the fields that were seen in messages, from which `--message-fields` can choose. Absent if there are none. */
   readonly messageFields?: readonly string[];
   /** The own data fields that were seen to change in the instances of `--instances`. Absent if there are none. */
   readonly changedFields?: readonly string[];
@@ -139,7 +139,7 @@ export interface TraceHeader {
   readonly excerpt: RunExcerpt | null;
   /** Sentences that say what is missing from the trace and why, such as damage, lost records or untraced processes. */
   readonly gaps: readonly string[];
-  /** How many of the gaps only say that an option such as `--state` has matched nothing. */
+  /** How many of the gaps only say that an option such as `--node-state` has matched nothing. */
   readonly unmatchedOptions?: number;
   /** In order of time; absent if there are none. No time or duration of the trace includes them. */
   readonly standstills?: readonly Standstill[];
@@ -362,7 +362,7 @@ export interface MessageTable {
   readonly nameSource: Column<MessageIndex, SourceIndex>;
   /** In HTTP: its name by method, path and status, even if its body or gRPC has given it another one. Otherwise empty. */
   readonly route: Column<MessageIndex, StringIndex>;
-  /** The fields of `--values` as a JSON object; empty if it has none. See `labelOfMessage`. */
+  /** The fields of `--message-fields` as a JSON object; empty if it has none. See `labelOfMessage`. */
   readonly values: Column<MessageIndex, StringIndex>;
   /** Of an HTTP response; otherwise 0. */
   readonly status: Column<MessageIndex>;

@@ -1,4 +1,4 @@
-// Says which names of `--name-field`, `--values`, `--state` and `--instances` have matched nothing in a run.
+// Says which names of `--name-field`, `--message-fields`, `--node-state` and `--instances` have matched nothing in a run.
 
 import type { ChosenFields } from '../../model/contract/chosenFields.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
@@ -41,7 +41,8 @@ export function describeUnmatchedFields(
     ...valueFields
       .filter((name) => !values.has(name))
       .map(
-        (name) => `--values ${name} matched nothing: no number, flag or short text was found in such a field of a message.${hint(name)}`,
+        (name) =>
+          `--message-fields ${name} matched nothing: no number, flag or short text was found in such a field of a message.${hint(name)}`,
       ),
     ...chosen('instances')
       .filter((name) => !replays.some(({ node }) => node.inner.matched.has(name)))
@@ -57,6 +58,8 @@ export function describeUnmatchedFields(
       : []),
     ...stateFields
       .filter((name) => !followed.has(name.slice(name.indexOf('.') + 1)))
-      .map((name) => `--state ${name} matched nothing: no assignment to a variable or field of this name was followed.${stateHint(name)}`),
+      .map(
+        (name) => `--node-state ${name} matched nothing: no assignment to a variable or field of this name was followed.${stateHint(name)}`,
+      ),
   ];
 }

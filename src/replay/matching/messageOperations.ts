@@ -87,7 +87,7 @@ export interface RecordedLink {
   readonly timeNs: number;
   /** The row of a take that has a receive of its own, because an event has only one cause; otherwise −1. */
   readonly ownRow: number;
-  /** Has the fields of `--values`. */
+  /** Has the fields of `--message-fields`. */
   readonly own?: SendName | undefined;
 }
 

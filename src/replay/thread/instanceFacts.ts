@@ -17,7 +17,7 @@ export class InstanceFacts {
   #simulated: Observation<'simulatedDelivery'> | undefined;
   /** The names of `--instances` that have had an instance. */
   readonly matched: Set<string> = new Set();
-  /** The fields of `--values` that a message has had. */
+  /** The fields of `--message-fields` that a message has had. */
   readonly valueFields: Set<string> = new Set();
   /** The fields that have changed in an instance. */
   readonly changedFields: Set<string> = new Set();

@@ -56,7 +56,7 @@ export class NodeFacts {
     stateFields: new Set(),
     instances: new Set(),
   };
-  /** The variables of `--state` that have had a value. */
+  /** The variables of `--node-state` that have had a value. */
   readonly followed: Set<string> = new Set();
   /** The fields of its states, followed or published. */
   readonly stateFields: Set<string> = new Set();

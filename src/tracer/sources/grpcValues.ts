@@ -1,4 +1,4 @@
-// Reads the fields of `--values` from the messages of `@grpc/grpc-js` before they are serialized, because their bytes have no names.
+// Reads the fields of `--message-fields` from the messages of `@grpc/grpc-js` before they are serialized, because their bytes have no names.
 
 import { apply, getPrototypeOf, SafeWeakMap } from '../base/intrinsics.ts';
 import { exportsOf } from '../base/loadedExports.ts';

@@ -1,4 +1,4 @@
-// Finds the names to offer for `--instances` and `--state` in the files of a program. The launcher calls it after a run.
+// Finds the names to offer for `--instances` and `--node-state` in the files of a program. The launcher calls it after a run.
 
 import { attempt } from '../../model/attempt.ts';
 import { canChoose } from '../../model/contract/chosenFields.ts';

@@ -6,7 +6,7 @@ import { keyOf } from '../state/writes.ts';
 import { is, type Node, unwrap } from '../syntax.ts';
 import type { TreeIndex } from '../treeIndex.ts';
 
-/** Names such as `state.type`, for the fields that are compared with several constants. `changed`: what `--state` would follow. */
+/** Names such as `state.type`, for the fields that are compared with several constants. `changed`: what `--node-state` would follow. */
 export function findTaggedStates(trees: readonly TreeIndex[], changed: ReadonlySet<string>): readonly string[] {
   const constants = new Map<string, Set<string>>();
   for (const [field, value] of trees.flatMap(comparisonsIn)) {

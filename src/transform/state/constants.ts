@@ -1,4 +1,4 @@
-// Probes the constants that flow into a field of `--state`, so that `Role.Leader` is shown by its name and not as 2.
+// Probes the constants that flow into a field of `--node-state`, so that `Role.Leader` is shown by its name and not as 2.
 
 import { isRoleName } from '../../model/source/factProbes.ts';
 import { escapeNonAscii } from '../editList.ts';

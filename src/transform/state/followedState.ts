@@ -1,4 +1,4 @@
-// Probes the assignments to the variables and fields that `--state` names: see tracer/features/nodes/followState.ts.
+// Probes the assignments to the variables and fields that `--node-state` names: see tracer/features/nodes/followState.ts.
 //
 // A message or an entry of a log often has a field with the same name. So only what outlives a call counts as the state of a node.
 
@@ -25,7 +25,7 @@ export function planStateProbes(fields: readonly string[], walk: Walk): void {
   for (const [position, field] of fields.entries()) planField(field, position, writes, walk);
 }
 
-/** The assignments after the first value that `--state` would follow. */
+/** The assignments after the first value that `--node-state` would follow. */
 export function findChanges(tree: TreeIndex): readonly Write[] {
   const writes = findWrites({ tree, mayProbe: ({ isErased }) => !isErased });
   const isChange = (write: Write): boolean => !isInConstructor(write) && write.path.owner !== undefined;

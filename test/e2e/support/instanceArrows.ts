@@ -21,7 +21,7 @@ export async function recordSource(source, options, node = process.execPath) {
 
 /** Runs one in `share` of the generated clusters. */
 export async function expectGeneratedArrows(node, share) {
-  const { stdout, graph } = await recordSource(generateClusters(seed, share), ['--instances', 'Peer,peer', '--values', 'n'], node);
+  const { stdout, graph } = await recordSource(generateClusters(seed, share), ['--instances', 'Peer,peer', '--message-fields', 'n'], node);
   const { messages, points, nodes, texts } = graph;
   const got = nodes.map(() => 0);
   const gotBefore = Array.from(points.kind, (kind, at) => {

@@ -2,9 +2,9 @@
 
 import { realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseOptions } from '../../../src/cli/arguments/options.ts';
-import { readRecordingOptions, recordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
 import { type RunRequest, runTraced } from '../../../src/host/launch/runTraced.ts';
+import { parseOptions } from '../../../src/host/options/parseOptions.ts';
+import { readRecordingOptions, recordingKinds } from '../../../src/host/options/readRecording.ts';
 import { makeFolder, programs, rejectTracerFailures, root, type TracedEnding } from './runs.ts';
 
 interface RecordOptions extends Pick<RunRequest, 'thresholds' | 'onOutput'> {
@@ -26,7 +26,7 @@ export async function record(
   args: readonly string[],
   { node, cwd = programs, env = process.env, thresholds, onOutput, takesHeapSnapshot = false }: RecordOptions,
 ): Promise<TracedEnding> {
-  const parsed = parseOptions(args, recordingOptions, true);
+  const parsed = parseOptions(args, recordingKinds, true);
   const [first, ...rest] = parsed.positionals;
   const trace = join(makeFolder(), 'run.ctrace');
   const output = { stdout: '', stderr: '' };

@@ -15,7 +15,7 @@ export async function waitForStock(): Promise<void> {
   await new Promise(() => {});
 }
 
-/** For `--instances` and `--state`. */
+/** For `--instances` and `--node-state`. */
 class Basket {
   price = 0;
 

@@ -39,7 +39,7 @@ async function checkProject(name: string, project: Project, packages: string): P
   const alone = await runSuite(project, cwd, join(folder, 'alone'), []);
   assert.ok(alone.length > 0, 'no test has passed');
   const path = join(folder, 'run.ctrace');
-  const options = ['--level', 'full', '--variables', '--record-arguments', '--state', project.state, '--instances', project.instances];
+  const options = ['--level', 'full', '--variables', '--record-arguments', '--node-state', project.state, '--instances', project.instances];
   const launcher = [process.execPath, commandLine, 'run', '--quiet', '--out', path, ...options, '--'];
   assert.deepEqual(await runSuite(project, cwd, join(folder, 'traced'), launcher), alone);
   assert.deepEqual(hashFiles(cwd), hashes);

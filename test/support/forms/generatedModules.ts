@@ -39,10 +39,10 @@ const names = ['role', 'queue', 'state', 'name'];
 /** The options that add probes. They name the variables and the class of the generated code. */
 export const probeOptions: Readonly<Record<string, readonly string[]>> = {
   'no option': [],
-  '--state': ['--state', 'role,queue,name'],
+  '--node-state': ['--node-state', 'role,queue,name'],
   '--variables': ['--variables'],
   '--instances': ['--instances', 'Member'],
-  'all options': ['--state', 'role,queue,name', '--variables', '--instances', 'Member'],
+  'all options': ['--node-state', 'role,queue,name', '--variables', '--instances', 'Member'],
 };
 
 const main = `const pending = [];
@@ -151,7 +151,7 @@ export interface Observed {
   readonly code: number | null;
   readonly stderr: string;
   readonly lines: readonly string[];
-  /** What the tracer has left without probes. That many variables have the names of `--state` does not count. */
+  /** What the tracer has left without probes. That many variables have the names of `--node-state` does not count. */
   readonly gaps: readonly string[];
 }
 
@@ -163,7 +163,7 @@ export async function runPlain({ plain }: GeneratedProgram, node: string): Promi
 export async function runWith(options: readonly string[], { traced }: GeneratedProgram, node: string): Promise<Observed> {
   const { code, stdout, stderr, trace } = await record(['--level', 'full', ...options, 'main.mjs'], { cwd: traced, node, env });
   const { gaps } = loadTrace(trace).trace.header;
-  return { code, stderr, lines: stdout.split('\n'), gaps: gaps.filter((gap) => !gap.startsWith('--state')) };
+  return { code, stderr, lines: stdout.split('\n'), gaps: gaps.filter((gap) => !gap.startsWith('--node-state')) };
 }
 
 const env = { ...process.env, NODE_NO_WARNINGS: '1' };

@@ -47,7 +47,7 @@ const places = [
   (x: string) => `for await (const each of ${x});`,
 ];
 
-/** The probes of waits and of `--state` must stand around these, and V8 then quotes `(intermediate value)` in place of some other code. */
+/** The probes of waits and of `--node-state` must stand around these, and V8 then quotes `(intermediate value)` in place of some other code. */
 const hasOtherText = /^for await|^for .*await|\brole\]?(?: [+?]*=|\+\+)|role \} =/;
 
 /** A module that logs the error of each combination, or at least whether it names a probe. */

@@ -14,7 +14,7 @@ export interface Setup {
 }
 
 /** All options that add probes. */
-export const allOptions: readonly string[] = ['--variables', '--record-arguments', '--state', 'price', '--instances', 'Basket'];
+export const allOptions: readonly string[] = ['--variables', '--record-arguments', '--node-state', 'price', '--instances', 'Basket'];
 
 const withTimeout = (call: string): string => `const withTimeout = (name: string, body: () => Promise<void>) => ${call};`;
 

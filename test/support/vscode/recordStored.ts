@@ -67,7 +67,7 @@ try {
   storeRun('lucky', ['bank.mjs']);
   storeRun('values', ['--variables', 'terms.mjs']);
   storeRun('runners', ['--instances', 'OfAnotherProgram', 'runners.cjs']);
-  storeRun('instances', ['--instances', 'Runner', '--state', 'phase', 'runners.cjs']);
+  storeRun('instances', ['--instances', 'Runner', '--node-state', 'phase', 'runners.cjs']);
   storeRun('wrong', ['wrong.ts']);
   storeRun('nowhere', ['nowhere.cjs'], 1);
   // Buffered recording writes many frames, which test/ui/live.test.ts delivers in parts.

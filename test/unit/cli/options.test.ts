@@ -1,7 +1,7 @@
 // Parsing of command-line options and suggestions for misspelled ones.
 
 import { describe, expect, it } from 'vitest';
-import { parseOptions } from '../../../src/cli/arguments/options.ts';
+import { parseOptions } from '../../../src/host/options/parseOptions.ts';
 import { suggest } from '../../../src/model/texts/suggest.ts';
 
 const kinds = { out: 'value', html: 'value', json: 'flag' } as const;

@@ -1,10 +1,10 @@
 // The options and command line arguments for the recording settings.
 
 import { describe, expect, it } from 'vitest';
-import { parseOptions } from '../../../src/cli/arguments/options.ts';
-import { readRecordingOptions, recordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
 import { parseSettings, type Settings } from '../../../src/extension/parseSettings.ts';
 import { type Recording, recordingOf, settingAgainstVariables, variableArguments } from '../../../src/extension/runs/recordingSettings.ts';
+import { parseOptions } from '../../../src/host/options/parseOptions.ts';
+import { readRecordingOptions, recordingKinds } from '../../../src/host/options/readRecording.ts';
 
 const recordingFor = (values: Readonly<Record<string, unknown>>): Recording => recordingOf(parseSettings((name) => values[name]));
 const all = { level: 'watch', keep: '1.5m', limit: '500 MB', rate: '200k', startPaused: true, recordOutput: false, recordArguments: true };
@@ -38,9 +38,9 @@ describe('recordingOf', () => {
   });
 
   it('returns the options for chosen fields, except invalid ones', () => {
-    expect(recordingFor(fields).args).toEqual(['--name-field', 'step', '--values', 'term,granted', '--state', 'Node.role']);
+    expect(recordingFor(fields).args).toEqual(['--name-field', 'step', '--message-fields', 'term,granted', '--node-state', 'Node.role']);
     expect(recordingFor({ nameField: 'a,b', valueFields: ['--out'], stateFields: ['role'] })).toMatchObject({
-      args: ['--state', 'role'],
+      args: ['--node-state', 'role'],
       invalid: ['nameField', 'valueFields'],
     });
   });
@@ -55,7 +55,7 @@ describe('recordingOf', () => {
     { keep: '30', limit: '0MB', rate: '5' },
   ])('has the options that the command line reads from its arguments: %j', (values) => {
     const { args, options } = recordingFor(values);
-    expect(readRecordingOptions(parseOptions(args, recordingOptions, false))).toEqual(options);
+    expect(readRecordingOptions(parseOptions(args, recordingKinds, false))).toEqual(options);
   });
 });
 

@@ -68,7 +68,7 @@ it('what a loader tells its parent on a socket is hidden', async () => {
 it('a node has the name of its command, and an invariant also finds it by its recorded name', async () => {
   const files = { 'x.js': "let role = 'a';" };
   const rules = "exports.absent = (nodes) => !nodes['x (2nd)'];";
-  const { trace } = await runFiles(files, '--state=role', '--start', 'PORT=7600 node x.js', '--start', 'PORT=7601 node x.js');
+  const { trace } = await runFiles(files, '--node-state=role', '--start', 'PORT=7600 node x.js', '--start', 'PORT=7601 node x.js');
   expect(graphOf(loadTrace(trace).trace).nodes.map(({ name }) => name)).toEqual(['x 7600', 'x 7601']);
   const { stdout } = await launchHere(makeFolder({ 'rules.cjs': rules }), ['check', trace, '--json', '--invariants=rules.cjs']);
   expect(JSON.parse(stdout).invariants).toMatchObject([{ result: 'violated' }]);

@@ -11,7 +11,7 @@ async function exportOf(file, ...options) {
   return { messages, arrows: messages.map(({ from, to, name, way }) => `${nameOf(from)} -> ${nameOf(to)}: ${name} (${way})`) };
 }
 
-const calls = () => exportOf('calls.ts', '--instances', 'Voter,Caller,Store,Actor,Member,Ledger', '--values', 'term,result');
+const calls = () => exportOf('calls.ts', '--instances', 'Voter,Caller,Store,Actor,Member,Ledger', '--message-fields', 'term,result');
 
 it('each call, reply and queued object is an arrow, with the way that it took', async () => {
   expect((await calls()).arrows).toEqual([

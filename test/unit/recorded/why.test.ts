@@ -59,7 +59,7 @@ it('takes the run of a line that has thrown, and follows a callback of then', as
 });
 
 it('finds where a value has first appeared, and goes on from the id of a step', async () => {
-  const [first] = (await why('--value', '121')).origins;
+  const [first] = (await why('--match', '121')).origins;
   expect(first).toEqual(step('appeared', 'worker'));
   expect(await why(first.id, '--steps', '1')).toMatchObject({ origins: [step('message', 'job')], hasMore: true });
 });
@@ -72,7 +72,7 @@ it('tells the history of an object, with the requests that have changed it', asy
 it.each([
   [['flows.mjs:8'], 'the nearest recorded line is 9'],
   [['other.mjs:1'], `expected a recorded file, such as ${storedCwd}/flows.mjs`],
-  [['--value', 'nowhere'], 'no recorded value has "nowhere"'],
+  [['--match', 'nowhere'], 'no recorded value has "nowhere"'],
   [['@99999999'], 'found no value @99999999'],
   [[], 'expected one of FILE:LINE'],
 ])('refuses the question %j with one error', async (args, text) => {

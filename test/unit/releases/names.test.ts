@@ -3,10 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parseOptions } from '../../../src/cli/arguments/options.ts';
-import { readRecordingOptions, recordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
+import { exploreSubcommand } from '../../../src/cli/subcommands/explore.ts';
+import { runSubcommand } from '../../../src/cli/subcommands/run.ts';
+import { whySubcommand } from '../../../src/cli/subcommands/why.ts';
 import { summaryJson } from '../../../src/cli/summary/summaryJson.ts';
 import { parseSettings } from '../../../src/extension/parseSettings.ts';
+import { parseOptions } from '../../../src/host/options/parseOptions.ts';
+import { readRecordingOptions, recordingKinds } from '../../../src/host/options/readRecording.ts';
 import { deprecatedNames } from '../../../src/model/deprecatedNames.ts';
 import { readJson, releases, releasesFolder } from '../../support/releases.ts';
 
@@ -24,8 +27,16 @@ interface Package {
 
 describe('deprecated names', () => {
   it('work as options', () => {
-    const parsed = parseOptions(['--level', 'light', '--recording=buffered'], recordingOptions, true);
+    const parsed = parseOptions(['--level', 'light', '--recording=buffered'], recordingKinds, true);
     expect(readRecordingOptions(parsed)).toMatchObject({ level: 'watch', writeMode: 'buffered' });
+  });
+
+  it.each([
+    [runSubcommand, '--values a --state=b', { 'message-fields': 'a', 'node-state': 'b' }],
+    [exploreSubcommand, '--values a --state b --node-state c', { 'message-fields': 'a', 'node-state': 'b,c' }],
+    [whySubcommand, '--value 7', { match: '7' }],
+  ])('work for fields, states and the text that is searched: %$', ({ options }, args, values) => {
+    expect(Object.fromEntries(parseOptions(args.split(' '), options, false).values)).toEqual(values);
   });
 
   it('work as a setting', () => {

@@ -1,7 +1,7 @@
-// Which assignments `--state` follows, and the states that the tracer makes of them.
+// Which assignments `--node-state` follows, and the states that the tracer makes of them.
 
 import { expect, it } from 'vitest';
-import { readRecordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
+import { readRecordingOptions } from '../../../src/host/options/readRecording.ts';
 import { runtimeGlobal } from '../../../src/model/contract/launch.ts';
 import { followState } from '../../../src/tracer/features/nodes/followState.ts';
 import { instrument } from './instrument.ts';
@@ -88,7 +88,7 @@ it.each([
   ['add --instances N.', 'class N { role = 1; f() { this.role = 2 } } new N(); new N()'],
   ['add --instances R.', 'class R { constructor() { this.state = { role: 1 } } f(s) { this.state = s } } new R(); new R()'],
   ['add --instances make.', 'const make = () => { let role = 1; return () => role++ }; make(); make()'],
-  ['--state A.role or --state b.role.', 'class A { f() { this.role = 1 } } const b = {}; new A().f(); b.role = 2'],
+  ['--node-state A.role or --node-state b.role.', 'class A { f() { this.role = 1 } } const b = {}; new A().f(); b.role = 2'],
   ['Annotations', 'for (const each of [{}, {}]) ((n) => { n.role = 1 })(each)'],
 ])('advises "%s" for several holders', (advice, source) => {
   expect(statesOf(source, 'role', true)).toContain(advice);
@@ -99,17 +99,17 @@ it('leaves a file alone unless it is asked for', () => {
 });
 
 it.each([
-  ['state', 'a b', [], /--state: expected up to 16 names/],
-  ['values', 'term,', [], /--values: expected/],
+  ['node-state', 'a b', [], /--node-state: expected up to 16 names/],
+  ['message-fields', 'term,', [], /--message-fields: expected/],
   ['name-field', 'a,b', [], /the name of one field/],
-  ['values', 'term', ['no-names'], /can't be used with --no-names/],
+  ['message-fields', 'term', ['no-names'], /can't be used with --no-names/],
 ])('refuses --%s %j with %j', (option, value, flags, error) => {
   expect(() => readRecordingOptions({ values: new Map([[option, value]]), flags: new Set(flags) } as never)).toThrow(error);
 });
 
 it('advises a field of a plain object, and that advice works', () => {
   const source = "let job = { owner: 'x', type: 'a' }; job = { owner: 'x', type: 'b' }";
-  expect(statesOf(source, 'job', true)).toContain('--state job.FIELD.');
+  expect(statesOf(source, 'job', true)).toContain('--node-state job.FIELD.');
   expect(statesOf(source, 'job.type')).toBe('a b');
 });
 
@@ -135,7 +135,7 @@ it.each(copies)('follows %s through a parameter, but no peer or message beside i
   const others = ['promote({ ...defaults })', 'const peer = create(); promote(peer)', '(() => { const m = { ...me }; m.role = 1 })()'];
   for (const other of others) {
     const states = statesOf(`${withCopy(copy)} ${other}; console.assert(me.role)`, 'role', true);
-    expect(states).toMatch(/^--state role is unknown.*--state me\.role.* \?$/);
+    expect(states).toMatch(/^--node-state role is unknown.*--node-state me\.role.* \?$/);
     expect(states).not.toContain('defaults');
   }
 });

@@ -98,7 +98,7 @@ async function checkBaseline(baseline: ClusterRun, session: Session, { failOn }:
   const [unread] = request.checks.expectations.flatMap((text) => unreadFields(parseExpectation(text)!, values));
   if (unread !== undefined) throw new NotSimulatedError(`--expect: ${translateText(unread)}`);
   if (invariants.length > 0 && values.size === 0)
-    throw new NotSimulatedError('--invariants: no node has a state. Name its variables with --state');
+    throw new NotSimulatedError('--invariants: no node has a state. Name its variables with --node-state');
 }
 
 async function keepFailure(

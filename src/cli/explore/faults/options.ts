@@ -3,14 +3,14 @@
 import { relative } from 'node:path';
 import { expectationForms, keyOfField, parseExpectation, parseTypedExpectation } from '../../../explore/cluster/expectations.ts';
 import type { CheckedInvariant } from '../../../explore/cluster/judge.ts';
+import type { OptionKinds, ParsedOptions } from '../../../host/options/parseOptions.ts';
+import { readChosenFields, readIncludedPaths } from '../../../host/options/readRecording.ts';
+import { UsageError } from '../../../host/options/usageError.ts';
 import { type ChosenFields, canChoose } from '../../../model/contract/chosenFields.ts';
 import { type FailureKind, type FaultKind, failureKinds, faultKinds } from '../../../model/kinds/faultKinds.ts';
 import { defaultDurationMs, type RunRules } from '../../../model/schedule/faults.ts';
 import { suggest } from '../../../model/texts/suggest.ts';
 import { invariantsOption } from '../../arguments/invariantsOption.ts';
-import type { OptionKinds, ParsedOptions } from '../../arguments/options.ts';
-import { readChosenFields, readIncludedPaths } from '../../arguments/recordingOptions.ts';
-import { UsageError } from '../../arguments/usageError.ts';
 import { readMs } from '../optionValues.ts';
 
 export const clusterOptions: OptionKinds = {
@@ -19,10 +19,10 @@ export const clusterOptions: OptionKinds = {
   start: 'list',
   invariants: 'value',
   expect: 'list',
-  state: 'values',
+  'node-state': 'values',
   instances: 'values',
   include: 'list',
-  values: 'values',
+  'message-fields': 'values',
   'name-field': 'value',
   duration: 'value',
   'fail-on': 'values',
@@ -76,11 +76,11 @@ export function readChecks(parsed: ParsedOptions): Checks {
   };
   for (const text of checks.expectations) expectationOf(text, parseTypedExpectation);
   const { stateFields = [] } = followingExpected(checks, new Set()).fields;
-  if (!canChoose('stateFields', stateFields)) throw new UsageError('--expect and --state name too many variables');
+  if (!canChoose('stateFields', stateFields)) throw new UsageError('--expect and --node-state name too many variables');
   return checks;
 }
 
-/** Adds the variables of `--expect` to those of `--state`, except for those that the program publishes. @throws UsageError */
+/** Adds the variables of `--expect` to those of `--node-state`, except for those that the program publishes. @throws UsageError */
 export function followingExpected(checks: Checks, published: ReadonlySet<string>): Checks {
   const expected = checks.expectations.flatMap((text) => expectationOf(text).fields).filter((name) => !published.has(name));
   const wanted = [...(checks.fields.stateFields ?? []), ...expected];

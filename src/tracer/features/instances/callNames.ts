@@ -56,7 +56,7 @@ export class CallNames {
     return this.#constants[found] || found;
   }
 
-  /** The fields of `--values` as JSON; empty if there are none. `isFirst`: the keys of the fields are recorded, for the editor to offer. */
+  /** The fields of `--message-fields` as JSON; empty if there are none. `isFirst`: the keys of the fields are recorded, for the editor to offer. */
   valuesOf({ parameters }: FunctionFacts, values: readonly unknown[], isFirst: boolean): string {
     const names = this.#names;
     if (!names.hasChosenFields && !isFirst) return '';

@@ -34,7 +34,7 @@ export class Deliveries {
   callback = 0;
   /** A simulation learns of each instance, and records each delivery itself, because it may hold it. */
   simulation: { onInstance(name: string): void; record(delivery: Delivery, fields: FieldsOf<'delivery'>): void } | undefined;
-  /** Both are for `--state`. A node is active when its code is entered or resumed, and before it passes something on. */
+  /** Both are for `--node-state`. A node is active when its code is entered or resumed, and before it passes something on. */
   onActive: ((node: Instance) => void) | undefined;
   onNamed: ((node: Instance, site: number) => void) | undefined;
   readonly #recorder: Recorder;

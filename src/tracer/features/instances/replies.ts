@@ -8,7 +8,7 @@ import type { Departure, Instance } from './instance.ts';
 
 /** The value of a promise, which the hooks of V8 do not tell. */
 export const unknownValue: unique symbol = Symbol('unknown');
-/** `--values result` shows a result that is no object. */
+/** `--message-fields result` shows a result that is no object. */
 const facts = { traits: 0, name: 'reply', parameters: ['result'] };
 
 export interface Reply {

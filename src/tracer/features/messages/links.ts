@@ -36,7 +36,7 @@ export class Links {
    * @param offset - of a byte of the message; of its last one, if it can take several writes or reads. A put may point back to any earlier
    * write. If one read can have several takes, record them in its callback.
    * @param name - of the linked message, at either end. Default: that of the write
-   * @param values - the fields of `--values` as JSON, or empty
+   * @param values - the fields of `--message-fields` as JSON, or empty
    */
   record(link: LinkKind, role: LinkRole, endpoint: number, offset: number, key: number, name = '', values = ''): void {
     if (key !== 0 && endpoint !== 0 && offset >= 0)

@@ -1,4 +1,4 @@
-// Records which own data fields of the instances change, so that the editor can offer them for `--state`. It records no values.
+// Records which own data fields of the instances change, so that the editor can offer them for `--node-state`. It records no values.
 
 import { isRoleName } from '../../../model/source/factProbes.ts';
 import { maxNameLength, maxSeenFields } from '../../../model/trace/nodes.ts';
@@ -87,7 +87,7 @@ class ChangedFields {
     });
   }
 
-  /** Undefined for no value, and for one that `--state` would show as `?`, such as a timer. The result keeps no object alive. */
+  /** Undefined for no value, and for one that `--node-state` would show as `?`, such as a timer. The result keeps no object alive. */
   #stateOf(value: unknown, key: string): unknown {
     if (typeof value === 'string') return value.length <= maxNameLength ? value : undefined;
     if (typeof value === 'number') return `${value}`;

@@ -1,4 +1,4 @@
-// Turns the assignments that `--state` follows into the states of the thread and its instances: see transform/state/.
+// Turns the assignments that `--node-state` follows into the states of the thread and its instances: see transform/state/.
 
 import { factProbes, type StateClaim } from '../../../model/source/factProbes.ts';
 import { guarded } from '../../base/guard.ts';
@@ -13,7 +13,7 @@ import { InstanceStates, type StateSink } from './instanceStates.ts';
 import { StateFollower } from './stateFollower.ts';
 import { StateValues } from './stateValues.ts';
 
-/** See `Assignment`. `result` is that of the probed expression, and `position` counts the fields of `--state`. */
+/** See `Assignment`. `result` is that of the probed expression, and `position` counts the fields of `--node-state`. */
 type StateOperands = readonly [
   result: unknown,
   position: number,

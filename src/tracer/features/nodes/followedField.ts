@@ -1,4 +1,4 @@
-// What is known about one field of `--state` in one node: the object that holds it, and those that might.
+// What is known about one field of `--node-state` in one node: the object that holds it, and those that might.
 
 import type { StateClaim } from '../../../model/source/factProbes.ts';
 import type { NodeState } from '../../../model/trace/nodes.ts';
@@ -10,7 +10,7 @@ import type { StateValues } from './stateValues.ts';
 
 /** The names by which the user can choose a holder. Each is empty if there is none. */
 export interface Origin {
-  /** For `--state owner.role`. */
+  /** For `--node-state owner.role`. */
   readonly owner: string;
   /** For `--instances maker`. */
   readonly maker: string;
@@ -120,7 +120,7 @@ export function describeSeveral(field: Followed, rival: Origin | undefined, isIn
   const isPresumed = field.rank === ranks.alias;
   const one = (isPresumed ? originOf(field, holderOf(field)) : undefined) ?? origin ?? candidates[0];
   const other = rival ?? (isPresumed ? findRival(field, holderOf(field)) : candidates[origin ? 0 : 1]);
-  const problem = `--state ${values.option} is unknown, because ${isInstance ? 'an instance' : 'a thread'} has several of them.`;
+  const problem = `--node-state ${values.option} is unknown, because ${isInstance ? 'an instance' : 'a thread'} has several of them.`;
   if (!isInstance && one?.maker && one.maker === other?.maker && (one.owner === other.owner || !one.owner || !other.owner))
     return `${problem} If each ${one.maker} is a node, add --instances ${one.maker}.`;
   const owners =
@@ -128,7 +128,7 @@ export function describeSeveral(field: Followed, rival: Origin | undefined, isIn
       ? []
       : [one?.owner, other?.owner].filter((owner) => owner && !isOnlyTemplate(field, owner));
   if (owners.length === 0) return `${problem} Annotations can publish the state of each node.`;
-  return `${problem} Choose one with ${owners.map((owner) => `--state ${owner}.${name}`).join(' or ')}.`;
+  return `${problem} Choose one with ${owners.map((owner) => `--node-state ${owner}.${name}`).join(' or ')}.`;
 }
 
 /** Without a kept copy, a template may be the node, and its copies messages. */

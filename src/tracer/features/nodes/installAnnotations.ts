@@ -22,7 +22,7 @@ interface RecordedState {
   /** Has all fields, so that a gap loses none. */
   readonly json: string;
   readonly site: number;
-  /** Whether `--state` has made its last change. */
+  /** Whether `--node-state` has made its last change. */
   readonly isFollowed: boolean;
   /** See `Recorder.checkpoints`. */
   checkpoints: number;
@@ -31,7 +31,7 @@ interface RecordedState {
 export interface Annotations {
   /** Repeats what a reader may lack. */
   repeat(): void;
-  /** Sets the fields that `--state` follows. They come first in the state of an instance, or of the thread if `node` is empty. */
+  /** Sets the fields that `--node-state` follows. They come first in the state of an instance, or of the thread if `node` is empty. */
   follow(change: StateChange, node: string): void;
 }
 
@@ -64,7 +64,7 @@ function installAnnotations(recorder: Recorder, siteOf: (key: string, depth: num
     record({ step: 'state', node, text: state.json, id: '', to: '' }, state.site, state.isFollowed);
   }
 
-  /** Returns what is wrong with the changes; empty if nothing is. `site` and `names`: only for `--state`. */
+  /** Returns what is wrong with the changes; empty if nothing is. `site` and `names`: only for `--node-state`. */
   function update(node: string, changes: NodeState, site?: number, names?: NodeState): string {
     const before = states.get(node);
     if (before === undefined && !hasRoom(states, maxStates, 'details')) return `up to ${maxStates} nodes of a thread can have a state`;

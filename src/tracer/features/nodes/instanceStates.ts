@@ -1,4 +1,4 @@
-// Gives each instance of `--instances` its own fields of `--state`, and finds the instance that an assignment is about.
+// Gives each instance of `--instances` its own fields of `--node-state`, and finds the instance that an assignment is about.
 
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { findOwner } from '../instances/births.ts';

@@ -1,4 +1,4 @@
-// Decides which object or variable holds each field of `--state` for one node, and reports the changes.
+// Decides which object or variable holds each field of `--node-state` for one node, and reports the changes.
 
 import type { StateClaim } from '../../../model/source/factProbes.ts';
 import type { NodeState } from '../../../model/trace/nodes.ts';

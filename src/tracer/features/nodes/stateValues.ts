@@ -1,4 +1,4 @@
-// Turns what the program keeps in a field of `--state` into a value of a state, and knows the names of its constants.
+// Turns what the program keeps in a field of `--node-state` into a value of a state, and knows the names of its constants.
 
 import { isRoleName } from '../../../model/source/factProbes.ts';
 import type { NodeState } from '../../../model/trace/nodes.ts';
@@ -55,7 +55,7 @@ export class StateValues {
   /** What to follow instead of a plain object; empty for any other value. Its keys may be data, so `completeAdvice` takes one from the source. */
   adviseField(value: unknown): string {
     if (!isObject(value) || isProxy(value) || classNameOf(value) !== 'Object') return '';
-    return `--state ${this.option} is unknown, because it is an object. Choose one of its fields with --state ${this.field}.FIELD.`;
+    return `--node-state ${this.option} is unknown, because it is an object. Choose one of its fields with --node-state ${this.field}.FIELD.`;
   }
 
   /** Two peers or two ballots have the same class, and an invariant must not take them for equal. */

@@ -6,7 +6,7 @@ export interface Project {
   readonly args: (results: string, cache: string) => readonly string[];
   /** Added to the project. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Names in its sources, for `--state` and `--instances`. */
+  /** Names in its sources, for `--node-state` and `--instances`. */
   readonly state: string;
   readonly instances: string;
   /** A source file of which values must be recorded. */

@@ -23,7 +23,7 @@ export interface Field {
   readonly rank: number;
   /** Whether the fields of an object in it count as those of the message. */
   readonly isEnvelope: boolean;
-  /** Its position in `--values`, or −1. */
+  /** Its position in `--message-fields`, or −1. */
   readonly position: number;
   /** Whether its value is needed. */
   readonly isRead: boolean;

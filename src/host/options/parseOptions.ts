@@ -1,11 +1,18 @@
 // Parses command-line arguments into options and positional arguments.
 
+import type { OptionTable } from '../../model/contract/runOptions.ts';
 import { currentName, deprecatedNames } from '../../model/deprecatedNames.ts';
 import { suggest } from '../../model/texts/suggest.ts';
 import { UsageError } from './usageError.ts';
 
 /** A `flag` has no value; a `value` is the next argument or follows `=`. `values` may be repeated, and are joined by commas. Those of a `list` stay apart. */
 export type OptionKinds = Readonly<Record<string, 'flag' | 'value' | 'values' | 'list'>>;
+
+export function kindsOf(table: OptionTable): OptionKinds {
+  return Object.fromEntries(
+    Object.entries(table).map(([name, { value, several }]) => [name, value === undefined ? 'flag' : several === 'list' ? 'list' : 'value']),
+  );
+}
 
 export interface ParsedOptions {
   readonly flags: ReadonlySet<string>;

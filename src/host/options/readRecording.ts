@@ -1,41 +1,23 @@
-// The options of `run` and `attach` for what a recording contains, its limits, and how it is written.
+// Reads the options of `run` and `attach` for what a recording contains, its limits, and how it is written.
 
 import { realpathSync } from 'node:fs';
-import type { RunRequest } from '../../host/launch/runTraced.ts';
 import { attempt } from '../../model/attempt.ts';
 import { type ChosenFields, canChoose } from '../../model/contract/chosenFields.ts';
 import { defaultLimits, type RecordingLimits, type WriteMode } from '../../model/contract/launch.ts';
 import { defaultLevel, levelOptions } from '../../model/contract/levels.ts';
+import { recordingOptions } from '../../model/contract/runOptions.ts';
 import { type SaveTriggers, type TriggerKind, triggerKinds, triggerTraits } from '../../model/contract/triggers.ts';
 import { parseLevel } from '../../model/deprecatedNames.ts';
 import { parseCount, parseDuration, parseSize } from '../../model/texts/quantities.ts';
 import { maxValueFields } from '../../model/trace/nodes.ts';
 import { maxIncludedPaths } from '../../model/userCode.ts';
-import type { OptionKinds, ParsedOptions } from './options.ts';
+import type { RunRequest } from '../launch/runTraced.ts';
+import { kindsOf, type OptionKinds, type ParsedOptions } from './parseOptions.ts';
 import { UsageError } from './usageError.ts';
 
 export const variablesOptions: OptionKinds = { variables: 'flag', 'variables-in': 'list' };
 
-export const recordingOptions: OptionKinds = {
-  level: 'value',
-  'write-mode': 'value',
-  keep: 'value',
-  limit: 'value',
-  rate: 'value',
-  'save-on': 'value',
-  include: 'list',
-  paused: 'flag',
-  'no-output': 'flag',
-  'no-names': 'flag',
-  'name-field': 'value',
-  values: 'value',
-  state: 'value',
-  instances: 'value',
-  'record-arguments': 'flag',
-  'no-heap-snapshot': 'flag',
-  profile: 'flag',
-  ...variablesOptions,
-};
+export const recordingKinds: OptionKinds = kindsOf(recordingOptions);
 
 /** The default of `--keep` with `--save-on`. */
 const savedNs = 30e9;
@@ -96,34 +78,35 @@ export function readVariables({
 }: Pick<ParsedOptions, 'values' | 'flags' | 'lists'>): Pick<RunRequest, 'variablesIn'> {
   const globs = lists?.get('variables-in');
   if (globs === undefined && !flags.has('variables')) return {};
-  const conflict = ['no-names', 'no-output'].find((flag) => flags.has(flag));
-  if (conflict !== undefined) throw new UsageError(`--variables can't be used with --${conflict}, which records no names and no values`);
+  requireNames('variables', flags);
   if (parseLevel(values.get('level') ?? defaultLevel) === 'watch')
     throw new UsageError("--variables can't be used with --level watch, because it needs every call");
   return { variablesIn: globs ?? [] };
 }
 
+const expectedNames: Readonly<Record<keyof ChosenFields, string>> = {
+  nameField: 'the name of one field, such as type',
+  valueFields: `up to ${maxValueFields} names of fields, such as term,granted`,
+  stateFields: `up to ${maxValueFields} names of variables or fields, such as role,Node.term`,
+  instances: `up to ${maxValueFields} names of classes or functions, such as RaftNode`,
+};
+
 /** @throws UsageError for an invalid name */
 export function readChosenFields({ values, flags }: Pick<ParsedOptions, 'values' | 'flags'>): ChosenFields {
-  const read = (option: string, choice: keyof ChosenFields, expected: string): readonly string[] | undefined => {
+  const chosen = Object.entries(recordingOptions).flatMap(([option, { field, several }]) => {
     const text = values.get(option);
-    if (text === undefined) return undefined;
-    const conflict = ['no-names', 'no-output'].find((flag) => flags.has(flag));
-    if (conflict !== undefined) throw new UsageError(`--${option} can't be used with --${conflict}, which records no names and no values`);
+    if (field === undefined || text === undefined) return [];
+    requireNames(option, flags);
     const names = [...new Set(text.split(',').map((name) => name.trim()))];
-    if (canChoose(choice, names)) return names;
-    throw new UsageError(`--${option}: expected ${expected}, found ${JSON.stringify(text)}`);
-  };
-  const nameField = read('name-field', 'nameField', 'the name of one field, such as type')?.[0];
-  const valueFields = read('values', 'valueFields', `up to ${maxValueFields} names of fields, such as term,granted`);
-  const stateFields = read('state', 'stateFields', `up to ${maxValueFields} names of variables or fields, such as role,Node.term`);
-  const instances = read('instances', 'instances', `up to ${maxValueFields} names of classes or functions, such as RaftNode`);
-  return {
-    ...(nameField && { nameField }),
-    ...(valueFields && { valueFields }),
-    ...(stateFields && { stateFields }),
-    ...(instances && { instances }),
-  };
+    if (!canChoose(field, names)) throw new UsageError(`--${option}: expected ${expectedNames[field]}, found ${JSON.stringify(text)}`);
+    return [[field, several === undefined ? names[0] : names]];
+  });
+  return Object.fromEntries(chosen);
+}
+
+function requireNames(option: string, flags: ReadonlySet<string>): void {
+  const conflict = ['no-names', 'no-output'].find((flag) => flags.has(flag));
+  if (conflict !== undefined) throw new UsageError(`--${option} can't be used with --${conflict}, which records no names and no values`);
 }
 
 /** Returns real paths, because Node.js names each module by its real path. */
