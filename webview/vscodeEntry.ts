@@ -9,7 +9,7 @@ import { addDebugView, type ShowDebugState } from './debug/debugView.ts';
 import { addRecordingCursor, type ShowCursor } from './debug/recordingCursor.ts';
 import { button, replaceChildren } from './dom/element.ts';
 import type { ViewHost } from './host/host.ts';
-import { type PersistedState, readStoredView } from './host/savedView.ts';
+import { type Arrangement, type PersistedState, readStoredView } from './host/savedView.ts';
 import { createSimulationHost } from './host/simulationHost.ts';
 import { showFault } from './messages/showFault.ts';
 import { showMarks } from './notes/showMarks.ts';
@@ -38,12 +38,17 @@ let lastChannel = 0;
 let current: Channel | null = null;
 /** The current view; null until a trace is opened. */
 let view: Promise<View> | null = null;
-let saveTimer: ReturnType<typeof setTimeout> | undefined;
+/** The newest state that is not saved yet. */
+let unsaved: HandOver | null = null;
 
 interface View {
   readonly parts: Awaited<ReturnType<typeof startView>>;
   readonly showDebugState: ShowDebugState;
   readonly showCursor: ShowCursor;
+}
+
+interface HandOver extends PersistedState {
+  readonly arrangement: Arrangement;
 }
 
 interface Channel {
@@ -70,8 +75,30 @@ function openChannel(): Channel {
   };
 }
 
-function createEditorHost(live: LiveSource | null, { notes: savedNotes, canStop }: EditorMessage & { kind: 'opened' }): ViewHost {
+/** At most ten times a second, because a live trace changes the state without a pause. */
+function saveView(savedView: HandOver['savedView'], arrangement: Arrangement): void {
+  if (unsaved === null)
+    setTimeout(() => {
+      editor.setState({ savedView: unsaved!.savedView } satisfies PersistedState);
+      post({ kind: 'handOver', view: JSON.stringify(unsaved) });
+      unsaved = null;
+    }, 100);
+  unsaved = { savedView, arrangement };
+}
+
+function takeOver({ handedOver, live, canStop }: EditorMessage & { kind: 'opened' }): Pick<ViewHost, 'savedView' | 'arrangement'> {
+  const last = handedOver && (JSON.parse(handedOver.view) as HandOver);
+  // The view in the panel keeps one state for all traces that it shows.
+  const stored = document.body.classList.contains('in-panel') ? null : readStoredView(editor.getState());
+  const savedView = handedOver?.isSameTrace ? last!.savedView : stored;
+  const keepsZoom = handedOver?.isSameTrace || (stored === null && (live || canStop));
+  return { savedView, arrangement: last ? { ...last.arrangement, ...(!keepsZoom && { zoom: null }) } : undefined };
+}
+
+function createEditorHost(live: LiveSource | null, opened: EditorMessage & { kind: 'opened' }): ViewHost {
+  const { notes: savedNotes, canStop } = opened;
   return {
+    ...takeOver(opened),
     async revealSource(location) {
       post({ kind: 'reveal', location });
       return null;
@@ -82,12 +109,7 @@ function createEditorHost(live: LiveSource | null, { notes: savedNotes, canStop 
     // F1 opens the Command Palette.
     keys: { help: ['?'] },
     doubleClick: 'source',
-    // The view in the panel keeps one state for all traces that it shows.
-    savedView: document.body.classList.contains('in-panel') ? null : readStoredView(editor.getState()),
-    saveView(savedView) {
-      clearTimeout(saveTimer);
-      saveTimer = setTimeout(() => editor.setState({ savedView } satisfies PersistedState), 100);
-    },
+    saveView,
     savedNotes,
     saveNote: async (change) => post({ kind: 'saveNote', change }),
     sharing: { linkTo: () => null, saveFile: (shared) => post({ kind: 'share', view: shared }), onView: () => undefined },
@@ -208,5 +230,5 @@ setLocale(JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as T
 followAppearance(document.documentElement, () => undefined);
 showProgress();
 window.addEventListener('message', ({ data }: MessageEvent<EditorMessage>) => handleMessage(data));
-post({ kind: 'ready', heightPx: innerHeight });
+post({ kind: 'ready', heightPx: innerHeight, windowHeightPx: outerHeight });
 performance.mark('timeline script');

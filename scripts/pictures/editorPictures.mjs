@@ -41,11 +41,6 @@ async function inEditor(arrange, name = 'sample', create = (folder) => cpSync('m
   }
 }
 
-async function widenTimeline(workbench) {
-  await workbench.command('View: Focus First Editor Group');
-  for (let i = 0; i < 2; i++) await workbench.command('Decrease Editor Width');
-}
-
 async function stopAtBreakpoint(workbench) {
   await workbench.page.setViewportSize(largeWindow);
   await workbench.open('shop.ts');
@@ -60,7 +55,6 @@ async function runProgram(workbench) {
   await workbench.open('crawler.ts');
   await workbench.command('Trace Concurrency: Run Current File');
   await workbench.timeline('.status .outcome');
-  await widenTimeline(workbench);
 }
 
 async function openEarlierRun(workbench, folder) {
@@ -79,12 +73,11 @@ async function makeTestFail(workbench, folder) {
 
 /** As the tutorial says. The client is repeated until the server listens. */
 async function watchDeadlock(workbench, folder) {
-  await workbench.page.setViewportSize({ width: 1640, height: 760 });
+  await workbench.page.setViewportSize(largeWindow);
   await workbench.command('View: Toggle Primary Side Bar Visibility');
   await workbench.open('server.mjs');
   await workbench.command('Trace Concurrency: Run Current File');
   await workbench.timeline();
-  await widenTimeline(workbench);
   while (!execFileSync(process.execPath, ['client.mjs'], { cwd: folder, encoding: 'utf8' }).includes('TimeoutError'));
   await pressKeys(await workbench.timeline('.findings >> nth=0'), 'n');
 }

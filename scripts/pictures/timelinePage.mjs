@@ -19,7 +19,7 @@ export async function openTimeline(browser, trace, { width, height, zoomTo }) {
   });
   await page.goto(pathToFileURL(file).href);
   const sections = page.locator('[data-page=run] section').first();
-  await sections.or(page.locator('.message-names')).filter({ visible: true }).first().waitFor();
+  await sections.or(page.locator('.messages .headline')).filter({ visible: true }).first().waitFor();
   // A run whose processes talk to each other opens with the Messages view.
   if (!(await sections.isVisible())) await page.keyboard.press('t');
   await sections.waitFor();
@@ -30,7 +30,7 @@ export async function openTimeline(browser, trace, { width, height, zoomTo }) {
 export async function openMessages(browser, trace, viewport) {
   const page = await browser.newPage({ viewport, colorScheme: 'dark', reducedMotion: 'reduce' });
   await page.goto(pathToFileURL(exportTrace(trace, 'html')).href);
-  await page.locator('.message-names').waitFor();
+  await page.locator('.message-names').waitFor({ state: 'attached' });
   return page;
 }
 

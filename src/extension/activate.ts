@@ -63,12 +63,12 @@ export function activate(context: vscode.ExtensionContext): void {
   const values = new SourceValues();
   const problems = new Problems();
   const output = new OutputWatcher();
-  const dependencies = { activeRuns, traces, problems, output, runFindings, context, log };
-  const autoRuns = new AutoRuns(dependencies);
   const connect: ConnectPage = (trace, place) =>
     connectPage({ context, timelines, debug: debugRuns, values, titles: runFindings, log }, trace, place);
   const panel = new TimelinePanel(traces, connect, context.globalState);
-  const debugRuns = new DebugRuns(panel);
+  const dependencies = { activeRuns, traces, panel, problems, output, runFindings, context, log };
+  const autoRuns = new AutoRuns(dependencies);
+  const debugRuns: DebugRuns = new DebugRuns(panel);
   const recordings = new RecordingDebugger(traces, timelines);
   // Loading the page again would take a second, and lose what is not in its saved state, such as the steps to undo.
   const webviewOptions = { retainContextWhenHidden: true };

@@ -8,6 +8,7 @@ import { compareCommands } from './compare/compareCommands.ts';
 import type { DebugRuns } from './debug/debugRuns.ts';
 import { exportTrace, openInBrowser } from './editor/exportTrace.ts';
 import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
+import { tabsOf } from './editor/timelineGroups.ts';
 import type { Timelines } from './editor/timelines.ts';
 import { exploreCommands } from './explore/exploreCommands.ts';
 import { faultCommands } from './faults/faultCommands.ts';
@@ -22,7 +23,6 @@ import { openSample } from './programs/sample.ts';
 import { findingCommands } from './runs/findingCommands.ts';
 import { importedExtensions, openAnyTrace } from './runs/importTrace.ts';
 import { mergeTraces } from './runs/mergeTraces.ts';
-import { columnBesideEditor, openWideTimeline } from './runs/openRunTimeline.ts';
 import { pullFromStore } from './runs/pullFromStore.ts';
 import { newestTrace, runCommands } from './runs/runCommands.ts';
 import type { RunNode, RunsView } from './runs/runsView.ts';
@@ -64,8 +64,9 @@ export function commandHandlers(
     newFromTemplate: async (id) => startChosen(await newFromTemplate(dist, id)),
     openTrace: () => openTrace(context),
     async exportTrace(target) {
-      const active = target === undefined ? activeTrace() : null;
+      const active = target === undefined ? (activeTrace() ?? dependencies.panel.trace) : null;
       const timeline = active === null ? undefined : timelines.find(active);
+      timeline?.place.reveal(false);
       if (timeline !== undefined) timeline.showExport();
       else await forTrace((trace) => exportTrace(trace, dist))(target);
     },
@@ -73,9 +74,9 @@ export function commandHandlers(
     async showTimeline() {
       const newest = newestTrace(activeRuns, view);
       if (newest === null) return showNoRuns(dependencies);
-      const place = timelines.find(newest)?.place;
-      if (place?.kind === 'panel') return place.reveal(false);
-      await openWideTimeline(newest, place === undefined ? { viewColumn: columnBesideEditor() } : {});
+      if (tabsOf(newest).length > 0) return openTimeline(newest);
+      await dependencies.panel.setTrace(newest);
+      await dependencies.panel.reveal(false);
     },
     chooseNode: chooseNodeInEditor,
     async openManual() {

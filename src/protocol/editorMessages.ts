@@ -16,7 +16,7 @@ import { type CallValues, type FurtherValues, isCallValues, isFurtherValues, typ
 /** From the webview. */
 export type ViewMessage =
   /** The script is ready to receive messages. Always the first message, also after the webview reloads. */
-  | { readonly kind: 'ready'; readonly heightPx: number }
+  | { readonly kind: 'ready'; readonly heightPx: number; readonly windowHeightPx: number }
   /** Opens a source location in an editor. */
   | { readonly kind: 'reveal'; readonly location: SourceLocation }
   | { readonly kind: 'copy'; readonly text: string }
@@ -25,6 +25,8 @@ export type ViewMessage =
    * Both are 0 if nothing was found.
    */
   | { readonly kind: 'shown'; readonly id: number; readonly at: number; readonly total: number }
+  /** What the next page of this trace, or that of the next run, takes over. It is JSON, and is not stored. */
+  | { readonly kind: 'handOver'; readonly view: string }
   | { readonly kind: 'saveNote'; readonly change: NoteChange }
   /** Exports an HTML file that opens with this view, which is JSON. */
   | { readonly kind: 'share'; readonly view: string }
@@ -83,7 +85,14 @@ export type DebugRequest =
 /** To the webview. */
 export type EditorMessage =
   /** The trace is open and ready for requests. `live`: its program still runs. `canStop`: this window controls that run. */
-  | { readonly kind: 'opened'; readonly live: boolean; readonly canStop: boolean; readonly notes: readonly RunNotes[] }
+  | {
+      readonly kind: 'opened';
+      readonly live: boolean;
+      readonly canStop: boolean;
+      readonly notes: readonly RunNotes[];
+      /** The last `handOver` of this trace, or else of any other. */
+      readonly handedOver: { readonly view: string; readonly isSameTrace: boolean } | null;
+    }
   /** The trace can't be shown: the error and what to do about it. `retryLabel`: the label of the retry button. */
   | { readonly kind: 'error'; readonly title: string; readonly message: string; readonly advice: string; readonly retryLabel: string }
   /** Selects the target in the timeline. If it is shown again, moves to the next or previous match, depending on `step`. */
@@ -116,10 +125,11 @@ export type ShowTarget =
 const isOrdinal = integer(1);
 
 const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]: Check<Omit<Message, 'kind'>> } = {
-  ready: shape({ heightPx: isIndex }),
+  ready: shape({ heightPx: isIndex, windowHeightPx: isIndex }),
   reveal: shape({ location: isLocation }),
   copy: shape({ text: text(10_000_000) }),
   shown: shape({ id: isIndex, at: isIndex, total: isIndex }),
+  handOver: shape({ view: text(10_000_000) }),
   saveNote: shape({ change: isNoteChange }),
   share: shape({ view: text(10_000_000) }),
   saveSvg: shape({ text: text(10_000_000) }),

@@ -49,7 +49,8 @@ async function measureMemory(workbench: Workbench): Promise<BenchmarkResult> {
   const before = residentBytes(host);
   await showTrace(workbench, 'large.ctrace');
   // Opening the statistics indexes the whole trace.
-  await (await workbench.timeline()).locator('[data-page=run] .statistics summary').click();
+  await (await workbench.timeline()).getByRole('tab', { name: 'Time' }).click();
+  await (await workbench.timeline()).locator('[data-page=time] .statistics summary').click();
   await (await workbench.timeline()).locator('.statistics table').first().waitFor();
   const during = residentBytes(host);
   await workbench.command('View: Close All Editors');

@@ -91,7 +91,7 @@ function sustainedResults(runs: readonly Sustained[]): readonly BenchmarkResult[
 }
 
 async function run(workbench: Workbench, program: string): Promise<void> {
-  await workbench.command('View: Close All Editors');
+  await workbench.execute('workbench.action.closeAllEditors', 'traceConcurrency.closeTimelinePanel');
   await workbench.open(program);
   await workbench.command('Trace Concurrency: Run Current File');
 }

@@ -137,32 +137,57 @@ describe('the terminal', () => {
 });
 
 describe('the timeline of a run', () => {
-  it('opens beside the source in a locked group, and the next run replaces it and the terminal', async () => {
+  it('opens in the panel, where the next run replaces it and the terminal, and gets its view', async () => {
     const w = openWindow({ settings: { findings: 'never' } });
     await w.edit('report.ts');
     const first = await w.startRun('report.ts');
-    expect([w.tabs(), w.cursor()]).toEqual([[['report.ts'], [basename(first.file)]], 'report.ts:1']);
-    expect(w.calls('workbench.action.lockEditorGroup')).toEqual([[w.uri(first.file)]]);
-    expect(w.calls('vscode.setEditorLayout')).toEqual([[{ orientation: 0, groups: [{ size: 0.4 }, { size: 0.6 }] }]]);
+    expect([w.tabs(), w.cursor()]).toEqual([[['report.ts']], 'report.ts:1']);
     await first.end('report');
-    await expect.poll(() => w.findTab(first.file).panel.title).toMatch(/^Timeline: report\.ts \(\d+:\d\d/);
+    await expect.poll(() => w.panelView().description).toMatch(/^Timeline: report\.ts \(\d+:\d\d/);
+    const page = await w.timeline();
+    page.send({ kind: 'handOver', view: 'zoomed' });
     const second = await w.startRun('report.ts');
-    expect(w.tabs()).toEqual([['report.ts'], [basename(second.file)]]);
+    await second.end('report');
     expect(w.vscode.window.terminals).toEqual([second.terminal]);
+    await expect.poll(async () => (await page.last('opened')).handedOver).toEqual({ view: 'zoomed', isSameTrace: false });
+  });
+
+  it('is covered by the terminal for a prompt, but not for lines of output or a failure', async () => {
+    const w = openWindow({ settings: { findings: 'never' } });
+    const failing = await w.startRun('report.ts');
+    failing.terminal.print(['one\r\n', 'two\r\n']);
+    await w.statusItem('$(terminal) two');
+    await failing.end('invalid', { code: 1 });
+    expect(failing.terminal.isShown).toBe(false);
+    const asking = await w.startRun('slow.ts');
+    asking.terminal.print(['Your name? ']);
+    await until(() => w.elapse(500) ?? asking.terminal.isShown);
+  });
+
+  it('stays in a locked group once the user has moved it to a tab, unless that is pinned', async () => {
+    const w = openWindow({ settings: { findings: 'never' } });
+    await w.edit('report.ts');
+    const first = await w.startRun('report.ts');
+    await first.end('report');
+    await w.execute('moveTimelineToEditor');
+    expect(w.calls('workbench.action.lockEditorGroup')).toEqual([[w.uri(first.file)]]);
+    await w.edit('report.ts');
+    const second = await w.startRun('report.ts');
+    await second.end('report');
+    expect([w.tabs(), w.contexts.timelineInPanel]).toEqual([[['report.ts'], [basename(second.file)]], false]);
+    w.findTab(second.file).isPinned = true;
+    await w.startRun('report.ts');
+    expect([w.tabs(), w.contexts.timelineInPanel]).toEqual([[['report.ts'], [basename(second.file)]], true]);
     await w.vscode.window.tabGroups.close(w.findTab(second.file));
     expect(w.calls('workbench.action.unlockEditorGroup')).toHaveLength(1);
   });
 
-  it('opens at the end if the setting says so, and leaves a pinned one and that of another program open', async () => {
+  it('opens at the end if the setting says so', async () => {
     const w = openWindow({ settings: { findings: 'never', openTimeline: 'afterwards' } });
-    for (const [at, name] of ['report.ts', 'slow.ts', 'report.ts'].entries()) {
-      const run = await w.startRun(name);
-      expect(w.tabs().flat()).toHaveLength(at);
-      await run.end('report');
-      await w.timeline(run.file);
-      w.findTab(run.file).isPinned = at === 0;
-    }
-    expect(w.tabs().flat()).toHaveLength(3);
+    const run = await w.startRun('report.ts');
+    expect(w.panelView()).toBeUndefined();
+    await run.end('report');
+    await w.timeline();
   });
 });
 
@@ -172,7 +197,7 @@ describe('a running program', () => {
     const run = await w.startRun('slow.ts');
     expect([w.status(), w.contexts.recording]).toEqual([['$(record) slow.ts', '$(debug-stop) Stop'], true]);
     await w.click(await w.statusItem('slow.ts'));
-    expect(w.tabs()).toEqual([[basename(run.file)]]);
+    await w.timeline();
     await w.click(await w.statusItem('Stop'));
     expect(run.isStopped()).toBe(true);
     await run.end('words', { code: null, signal: 'SIGTERM' });
@@ -225,7 +250,7 @@ describe('a running program', () => {
     await first.end('words');
     const second = await w.nextRun();
     expect(second.args).toEqual(['--profile', w.path('slow.ts')]);
-    (await w.timeline(second.file)).send({ kind: 'stop' });
+    (await w.timeline()).send({ kind: 'stop' });
     await until(second.isStopped);
   });
 });

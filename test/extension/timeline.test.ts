@@ -18,7 +18,10 @@ describe('the page', () => {
       `"default-src 'none'; script-src 'nonce-${nonce}'; style-src ${page.cspSource}; img-src data:; base-uri 'none'; form-action 'none'"`,
     );
     expect(page.options).toMatchObject({ enableScripts: true, localResourceRoots: [{ path: join(root, 'dist/webview') }] });
-    expect([await page.last('opened'), contexts.timelineOpen]).toEqual([{ kind: 'opened', live: false, canStop: false, notes: [] }, true]);
+    expect([await page.last('opened'), contexts.timelineOpen]).toEqual([
+      { kind: 'opened', live: false, canStop: false, notes: [], handedOver: null },
+      true,
+    ]);
     expect((await (await page.read()).overview()).title).toBe('two words.ts');
   });
 
@@ -49,7 +52,7 @@ describe('the page', () => {
     await (await w.page.read()).whenComplete();
     rmSync(w.file);
     w.page.received.length = 0;
-    w.page.send({ kind: 'ready', heightPx: 0 });
+    w.page.send({ kind: 'ready', heightPx: 0, windowHeightPx: 700 });
     expect((await (await w.page.read()).overview()).title).toBe('two words.ts');
     w.page.send({ kind: 'reopen' });
     expect(Object.values(await w.page.last('error')).join()).toMatch(/no such file.*run the program again/);
@@ -155,18 +158,20 @@ describe('messages and commands', () => {
 });
 
 describe('the place', () => {
-  it('changes to the panel, which is enlarged once, and back to a tab', async () => {
+  it('changes to the panel, which is enlarged once, and back to a tab, which gives the terminal its height back', async () => {
     const w = await openStored('words');
     await w.execute('moveTimelineToPanel');
     const { webview } = w.views.get('traceConcurrency.timelinePanel');
     expect((await (await webview.read()).overview()).title).toBe('two words.ts');
     expect([w.tabs(), w.contexts.timelineInPanel, webview.html.includes('in-panel')]).toEqual([[[]], true, true]);
-    webview.send({ kind: 'ready', heightPx: 100 });
+    webview.send({ kind: 'ready', heightPx: 100, windowHeightPx: 700 });
     webview.send({ kind: 'maximize' });
     await w.execute('moveTimelineToEditor');
     expect([w.tabs(), w.contexts.timelineInPanel]).toEqual([[[basename(w.file)]], false]);
-    const counts = ['decreaseViewHeight', 'toggleMaximizedPanel', 'closePanel'].map((name) => w.calls(`workbench.action.${name}`).length);
-    expect(counts).toEqual([2, 1, 1]);
+    const counts = ['decreaseViewHeight', 'increaseViewHeight', 'toggleMaximizedPanel', 'closePanel'].map(
+      (name) => w.calls(`workbench.action.${name}`).length,
+    );
+    expect(counts).toEqual([2, 2, 1, 1]);
   });
 
   it('is the whole window when it is maximized, until the parts that were open return', async () => {

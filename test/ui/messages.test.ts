@@ -25,6 +25,7 @@ afterAll(() => fixture.stop());
 
 const patient = { timeout: timeoutMs };
 const headline = () => expect.poll(() => page.locator('.headline:visible').innerText(), patient);
+const openTab = (name: string) => page.getByRole('tab', { name }).click();
 const table = () => page.locator('.cut-table tbody tr').allInnerTexts();
 
 async function find(text: string): Promise<void> {
@@ -42,6 +43,7 @@ async function savedSvg(): Promise<string> {
 it('opens by itself at the crash, with all nodes in view and the routine folded', async () => {
   await headline().toBe('123 messages among 3 nodes, 1 not delivered');
   expect(await page.locator('.message-names li').allTextContents()).toEqual(['heartbeat 120', 'vote ✕ 1 / 2', 'voteReply 1']);
+  await openTab('Messages 123');
   await page.getByRole('checkbox', { name: 'vote 1 not delivered / 2' }).waitFor();
   expect(await page.locator('.diagram').evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
   expect(await savedSvg()).toMatch(/^(?=.*>voteReply<)(?=.*>candidate · term 2<)(?=.*>\d+ messages<)(?=.*>&#60;i&#62;c&#60;\/i&#62;<)/s);
@@ -62,7 +64,9 @@ it('keys find an event and follow its causes, and a screen reader hears each', a
 it('the selection stays in real time, without a name, and on the way to the timeline and back', async () => {
   await page.keyboard.press('Shift+R');
   await page.locator('[aria-pressed=true]', { hasText: 'Real time' }).waitFor();
+  await openTab('Messages');
   await page.getByRole('checkbox', { name: 'heartbeat' }).uncheck();
+  await openTab('Events');
   await expect.poll(table, patient).toEqual(['a\t1\tleader\t1', 'b\t3\tcandidate\t2', '<i>c</i>\t3\tfollower\t1']);
   await page.keyboard.press('t');
   await page.locator('[data-page=selection]:visible', { hasText: 'election.mjs:9' }).waitFor();
@@ -83,7 +87,9 @@ it('a link opens the same view: its axis, its hidden names and its selection', a
   await page.goto(link);
   await headline().toBe('a came back');
   await page.locator('[aria-pressed=true]', { hasText: 'Real time' }).waitFor();
+  await openTab('Messages');
   expect(await page.getByRole('checkbox', { name: 'heartbeat' }).isChecked()).toBe(false);
+  await openTab('Events');
 });
 
 it('the pointer reaches the diagram: a click beside all events clears the selection', async () => {
@@ -110,6 +116,7 @@ it('a right click keeps the selection, and Escape closes the menu before it clea
 
 it('the menu opens the legend of this view', async () => {
   await page.getByRole('button', { name: 'More' }).click();
+  expect(await page.getByRole('button', { name: 'Hide idle lanes' }).count()).toBe(0);
   await page.getByRole('button', { name: 'Legend' }).click();
   expect(await page.getByRole('dialog', { name: 'Legend' }).textContent()).toContain('consistent cut');
   await page.keyboard.press('Escape');
@@ -203,7 +210,7 @@ it('a state with many fields loses no column', async () => {
   copyFileSync(wide, renamed);
   const { page: view } = await fixture.openTrace(renamed, { viewport: { width: 1000, height: 700 } });
   await view.getByRole('button', { name: 'Messages', exact: true }).click();
-  await view.getByRole('checkbox', { name: 'vote' }).waitFor();
+  await view.locator('.message-names', { hasText: 'vote' }).waitFor({ state: 'attached' });
   await view.getByRole('searchbox').fill('vote');
   await view.keyboard.press('Enter');
   await view.getByRole('columnheader', { name: 'snapshotIndex' }).waitFor();

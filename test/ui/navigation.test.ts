@@ -196,14 +196,14 @@ describe('navigation', () => {
 
   it('Ctrl+Z undoes each selection together with the movement to it', async () => {
     for (const key of 'wwww') await page.keyboard.press(key);
-    await page.locator('[data-page=run] .bars').waitFor();
+    await page.locator('[data-page=time] .bars').waitFor({ state: 'attached' });
     await waitForPaint(page);
     const before = await windowText(page);
     const shows = (name: string) => page.locator(`[data-page=${name}]`).waitFor();
     await page.keyboard.press('n');
     await shows('selection');
     await expect.poll(() => windowText(page), { timeout: timeoutMs }).not.toBe(before);
-    await page.getByRole('button', { name: 'The run', exact: true }).click();
+    await page.keyboard.press('Escape');
     await shows('run');
     await page.keyboard.press('Control+z');
     await shows('selection');

@@ -12,6 +12,7 @@ afterAll(() => fixture.stop());
 
 it('a route leads to its slowest request, and from there to one of its calls', async () => {
   const { page, pageErrors } = await fixture.openTrace(storedPathOf('slow-await/request.ts'));
+  await page.getByRole('tab', { name: 'Time' }).click();
   const routes = page.getByRole('region', { name: 'Routes' });
   await expect.poll(() => routes.innerText()).toMatch(/GET \/report\s+1\s.*\d+% waiting for timers in query/s);
   await routes.getByRole('button', { name: 'GET /report' }).click();

@@ -34,6 +34,16 @@ async function countPixels(layer: 0 | 1, name: string, variable: string): Promis
   return (await pixelRow(page, layer, await middleOf(name), 0, 900)).filter((pixel) => isNear(pixel, color)).length;
 }
 
+it('the figures of one function are gone before the title of the next one appears', async () => {
+  await label('fetchPage').click();
+  await page.getByRole('toolbar', { name: 'Duration' }).waitFor();
+  const left = await label('crawlPage').evaluate((next: HTMLElement) => {
+    next.click();
+    return document.querySelectorAll('[data-page=selection] .loaded-part > *').length;
+  });
+  expect(left).toBe(0);
+});
+
 it('a bar of a function’s histogram filters by its durations, also by keyboard, until it is pressed again', async () => {
   await label('fetchPage').click();
   const bars = page.getByRole('toolbar', { name: 'Duration' }).getByRole('button');
@@ -107,9 +117,10 @@ it('keys select and resize an area, and its statistics follow', async () => {
 });
 
 it('the statistics of the run are drawn when they are opened, and a bar selects an example', async () => {
-  const latency = page.locator('[data-page=run] [aria-label="Message latency"]');
+  const latency = page.locator('[data-page=time] [aria-label="Message latency"]');
   expect(await latency.count()).toBe(0);
-  await page.locator('[data-page=run]').getByText('Statistics').click();
+  await page.getByRole('tab', { name: 'Time' }).click();
+  await page.locator('[data-page=time]').getByText('Statistics').click();
   const countOpaque = (canvas: HTMLCanvasElement): number =>
     canvas
       .getContext('2d')!
@@ -140,7 +151,7 @@ it('a link restores an area with its rows', async () => {
   await page.getByRole('button', { name: 'Copy link' }).click();
   await eventually(areaTitle).toMatch(/of crawlPage, fetchPage$/);
   const title = await areaTitle();
-  await page.getByRole('button', { name: 'The run', exact: true }).click();
+  await page.locator('.timeline').press('Escape');
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await eventually(areaTitle).toBe(title);
 });

@@ -1,4 +1,4 @@
-// The story of a run in the view: the page "The run", findings with their flags, and the bands of the minimap.
+// The story of a run in the view: the tabs of the panel, findings with their flags, and the bands of the minimap.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,11 +20,13 @@ beforeAll(async () => {
 afterEach(async () => {
   await page.locator('.timeline').press('Escape');
   await page.keyboard.press('0');
+  await openTab('Findings');
   await waitForPaint(page);
   expect(pageErrors).toEqual([]);
 });
 afterAll(() => fixture.stop());
 
+const openTab = (name: string): Promise<void> => page.getByRole('tab', { name }).click();
 const waitForCard = (hasText: RegExp): Promise<void> => page.locator('.current-finding', { hasText }).waitFor();
 
 /** Positions on the sample's critical path, as fractions of the minimap's width. */
@@ -46,6 +48,20 @@ it('a finding leads to its evidence and back by keyboard, and keeps its line and
   await item.and(page.locator(':focus')).waitFor();
 });
 
+it('the first tab counts the findings, and does not list the wait of one again', async () => {
+  expect(await page.getByRole('tab', { selected: true }).textContent()).toBe('Findings 2');
+  expect((await page.locator('.panel').textContent())!.match(/watchForChanges/g)).toHaveLength(1);
+});
+
+it('the arrow keys change the tab and keep the selection, whose finding leads back to it', async () => {
+  const item = page.getByRole('button', { name: '1. Warning' });
+  await item.click();
+  await page.getByRole('tab', { name: 'Selection', selected: true }).press('ArrowRight');
+  expect(await page.getByRole('tab', { name: 'Selection' }).isEnabled()).toBe(true);
+  await item.click();
+  await waitForCard(/never settled/);
+});
+
 it('a flag selects the finding with its number, and N and Shift+N continue from there', async () => {
   await page.locator('.flags').getByText('2').click();
   await waitForCard(/^2rankPages blocked/);
@@ -64,6 +80,7 @@ it('Enter goes to the line of the finding, which its card names once', async () 
 });
 
 it('the chain of a wait separates the steps before the wait', async () => {
+  await openTab('Time');
   await page.getByRole('button', { name: 'renderPage waited for a timer' }).dispatchEvent('click');
   await page.locator('.chain [aria-current] + li', { hasText: 'Before the wait' }).waitFor();
 });
@@ -72,6 +89,7 @@ it('the critical path is solid only where code ran, and fades while the pointer 
   const solid = await themeColor(page, 'hue-0');
   expect(isNear(await pathColor(mainRuns), solid)).toBe(true);
   expect(isNear(await pathColor(nodeStarts), solid)).toBe(false);
+  await openTab('Time');
   await page.getByRole('button', { name: 'renderPage waited for a timer' }).hover();
   expect(isNear(await pathColor(mainRuns), solid)).toBe(false);
 });
@@ -88,6 +106,7 @@ it('a step of the critical path has a hover card, and is selected by a click or 
 });
 
 it('the graph of messages is also a list', async () => {
+  await openTab('Time');
   await page.getByText('Show as a list').press('Enter');
   await page.getByText('34 messages from crawler.ts to api.ts').waitFor();
 });

@@ -26,6 +26,7 @@ it('the keys lead through the table to the lanes of a request, and Escape leads 
   const before = [await lanes(), await windowText(page)];
   await page.getByRole('button', { name: /^\d+ requests$/ }).click();
   await expect.poll(names).toContain('GET /page/1');
+  expect(await page.locator('.table-bar [aria-pressed=true]').allInnerTexts()).toEqual(['33 requests']);
   await page.keyboard.press('End');
   await expect.poll(names).not.toContain('GET /page/1');
   for (const key of ['Home', 'ArrowDown', 'Enter']) await page.keyboard.press(key);

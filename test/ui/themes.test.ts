@@ -91,7 +91,7 @@ describe('symbols', () => {
   });
 
   it.each([
-    ['Ready,', true],
+    ['Ready:', true],
     ['Gap:', true],
     ['Waiting:', false],
   ])('"%s" is hatched: %s', async (meaning, isHatched) => {

@@ -52,11 +52,12 @@ it('traces the project in a terminal, and shows its timeline', async () => {
   // A notification hides after some seconds, but it stays in the list.
   await workbench.execute('notifications.showList');
   await page.locator('.notifications-center .monaco-button', { hasText: 'Run with Timeline' }).click();
-  await page.locator('.xterm-rows', { hasText: /Program\sended\s\(0\)/ }).waitFor();
   const timeline = await workbench.timeline('.status .outcome');
   await timeline.getByRole('button', { name: 'Run Again', exact: true }).waitFor();
   await timeline.locator('.labels .row', { hasText: 'main thread' }).first().waitFor({ state: 'attached' });
   expect(tracesIn(join(workspace, 'threads'))).toHaveLength(1);
+  await workbench.execute('workbench.action.terminal.focus');
+  await page.locator('.xterm-rows', { hasText: /Program\sended\s\(0\)/ }).waitFor();
 });
 
 it('stops at a breakpoint, where the live timeline shows the paused call and steps it', async () => {

@@ -160,6 +160,7 @@ it('shows the failure of a simulated cluster, and has the commands of the Messag
   await w.prompt('Exported to cut.svg');
   expect(readFileSync(w.path('cut.svg'), 'utf8')).toContain('leader');
   await page.locator('.diagram').press('Escape');
+  await page.getByRole('tab', { name: 'Messages' }).click();
   await press('Choose values…');
   expect((await w.answer('Select what the next run records')).labels).toContain('role');
   await w.execute('switchView');
@@ -192,13 +193,16 @@ it('offers the likely class in an empty Messages view, and runs the program agai
   const w = await openRun('runners');
   await press('Messages');
   await shown('.node-offer code', /^--instances Runner --node-state phase$/);
-  await shown('.page:visible', /(?=.*matched nothing).*To take one back, clear it in Choose values…/s);
+  await shown('.page:visible', 'matched nothing');
+  await page.getByRole('tab', { name: 'Messages' }).click();
+  await shown('.page:visible', 'To take one back, clear it in Choose values…');
   await page.locator('.node-offer button').click();
   await w.prompt('States: phase. Nodes: the instances of Runner.');
 });
 
 it('offers to record a field that has changed', async () => {
   const w = await openRun('instances');
+  await page.getByRole('tab', { name: 'Messages' }).click();
   await shown('.message-names li', 'takeBaton');
   await press('Choose values…');
   expect((await w.answer('Select what the next run')).items).toContainEqual(

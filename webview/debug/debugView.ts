@@ -40,11 +40,12 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
   area.lanes.timeline.append(now);
   area.lanes.timeline.before(controls.element);
   context.store.subscribe(({ window }) => placeNow(now, state, window, parts.trace.overview));
-  listenToKeys(document, area.lanes.timeline, [{ id: 'breakpoint', keys: ['b'], scope: 'page' }], addBreakpoint);
+  listenToKeys(document, [{ id: 'breakpoint', keys: ['b'] }], addBreakpoint);
   return (next) => {
     if (next?.focus) clearTimeout(resumeTimer);
     else if (state?.focus) resumeTimer = setTimeout(() => resumeFollowing(parts), resumeFollowingMs);
-    if (!next?.focus || !state?.focus) bar.showText(next?.focus ? t('Paused') : t('Running in the debugger'));
+    if (!next?.focus || next.focus.position.timeNs !== state?.focus?.position.timeNs)
+      bar.showText(next?.focus ? t('Paused') : t('Running in the debugger'));
     state = next;
     bar.element.hidden = state === null;
     frame.element.classList.toggle('debugged', state !== null);

@@ -8,7 +8,7 @@ import type { NoteChange, RunNotes } from '../../src/protocol/notes.ts';
 import type { RecordingStart } from '../../src/protocol/recordingStart.ts';
 import type { CallValues, FurtherValues } from '../../src/protocol/values.ts';
 import type { KeyBindings } from '../input/commands.ts';
-import type { SavedView } from './savedView.ts';
+import type { Arrangement, SavedView } from './savedView.ts';
 import type { SimulationHost } from './simulationHost.ts';
 
 /** Each `view` is a `SharedView` as JSON. */
@@ -39,7 +39,9 @@ export interface ViewHost {
   readonly doubleClick: 'zoom' | 'source';
   /** The view's state before its tab was hidden or the window reloaded; null for a new view. */
   readonly savedView: SavedView | null;
-  saveView(savedView: SavedView): void;
+  /** What the user has arranged in the last view of this session; absent if there was none. */
+  readonly arrangement?: Arrangement | undefined;
+  saveView(savedView: SavedView, arrangement: Arrangement): void;
   readonly savedNotes: readonly RunNotes[];
   saveNote(change: NoteChange): Promise<void>;
   readonly sharing: Sharing;

@@ -20,6 +20,15 @@ export interface SavedView extends ViewSnapshot, Pick<Overview, 'numbering'> {
   readonly messages?: StoredMessages;
 }
 
+/** What the user has arranged. The view of the next run takes it over. It is never stored, so it has no version. */
+export interface Arrangement {
+  /** The CSS variables that the splitters have set. */
+  readonly sizes: string;
+  readonly isPanelHidden: boolean;
+  /** For another run of the same command; null unless the user has zoomed or panned. */
+  readonly zoom: { readonly command: string; readonly window: TimeWindow } | null;
+}
+
 /** State that VS Code keeps while the tab is hidden, and across reloads and updates. */
 export interface PersistedState {
   readonly savedView: SavedView;

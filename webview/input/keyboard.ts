@@ -11,11 +11,13 @@ export function keyName(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'
   return `${event.ctrlKey || event.metaKey ? 'Mod+' : ''}${event.altKey ? 'Alt+' : ''}${shift ? 'Shift+' : ''}${key}`;
 }
 
+/** Buttons, lists and scrolled panels need these keys too, so they run commands only while the picture has the focus. */
+const pictureKeys = /^(Shift\+)?(Arrow|Enter|Home)/;
+
 /** Runs commands for key presses anywhere on the page, except in form fields and open dialogs. */
 export function listenToKeys<Id>(
   page: Document,
-  timeline: HTMLElement,
-  commands: readonly (Pick<Command, 'keys' | 'scope'> & { readonly id: Id })[],
+  commands: readonly (Pick<Command, 'keys'> & { readonly id: Id })[],
   run: (id: Id) => void,
 ): void {
   page.addEventListener('keydown', (event) => {
@@ -26,8 +28,8 @@ export function listenToKeys<Id>(
     if (command === undefined) return;
     // VS Code listens on the window, and would run its own Undo or Go Back. It still gets plain keys, which can end a chord.
     if (event.ctrlKey || event.metaKey || event.altKey) event.stopPropagation();
-    if (target.closest('input, select, textarea, dialog[open]') !== null) return;
-    if (command.scope === 'timeline' && !timeline.contains(target) && target !== document.body) return;
+    if (target.closest('input:not([type=checkbox]), select, textarea, dialog[open]') !== null) return;
+    if (pictureKeys.test(name) && target.closest('[role=application]') === null && target !== document.body) return;
     event.preventDefault();
     run(command.id);
   });

@@ -1,4 +1,4 @@
-// Pointer gestures on the timeline: click selects, drag selects an area, Shift+drag pans, wheel scrolls, Ctrl+wheel and pinch zoom.
+// Pointer gestures in both views: click selects, drag selects an area, Shift+drag pans, wheel scrolls, Ctrl+wheel and pinch zoom.
 
 import type { Point } from '../draw/scale.ts';
 
@@ -8,8 +8,8 @@ export interface PointerActions {
   click(x: number, y: number, withShift: boolean): void;
   /** Follows the two clicks. */
   doubleClick(): void;
-  /** `done`: the button was released. */
-  selectRange(from: Point, to: Point, done: boolean): void;
+  /** `done`: the button was released. Without this action, a drag pans. */
+  selectRange?(from: Point, to: Point, done: boolean): void;
   pan(byX: number, byY: number): void;
   /** Factor below 1 zooms in. */
   zoom(x: number, factor: number): void;
@@ -57,9 +57,9 @@ export function listenToPointer(surface: HTMLElement, actions: PointerActions): 
     }
     if (gesture.kind === 'press' && Math.hypot(point.x - gesture.x, point.y - gesture.y) >= clickTolerance) {
       actions.leave();
-      setGesture({ kind: gesture.pans ? 'pan' : 'range', x: gesture.x, y: gesture.y });
+      setGesture({ kind: gesture.pans || !actions.selectRange ? 'pan' : 'range', x: gesture.x, y: gesture.y });
     }
-    if (gesture.kind === 'range') actions.selectRange(gesture, point, false);
+    if (gesture.kind === 'range') actions.selectRange?.(gesture, point, false);
     else if (gesture.kind === 'pan') {
       actions.pan(gesture.x - point.x, gesture.y - point.y);
       gesture.x = point.x;
@@ -74,7 +74,7 @@ export function listenToPointer(surface: HTMLElement, actions: PointerActions): 
     const point = at(event);
     down.delete(event.pointerId);
     if (gesture?.kind === 'press' && event.type === 'pointerup') actions.click(point.x, point.y, event.shiftKey);
-    if (gesture?.kind === 'range') actions.selectRange(gesture, point, true);
+    if (gesture?.kind === 'range') actions.selectRange?.(gesture, point, true);
     setGesture(null);
   };
   surface.addEventListener('pointerup', finish);
@@ -87,7 +87,7 @@ export function listenToPointer(surface: HTMLElement, actions: PointerActions): 
 const pixelsPerLine = 28;
 
 /** A wheel can count in lines or pages. */
-export function wheelPixels(event: WheelEvent, surface: HTMLElement): readonly [byX: number, byY: number] {
+function wheelPixels(event: WheelEvent, surface: HTMLElement): readonly [byX: number, byY: number] {
   const unit =
     event.deltaMode === WheelEvent.DOM_DELTA_LINE
       ? pixelsPerLine

@@ -15,14 +15,13 @@ import {
 } from '../../src/layout/diagram/shapes.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
-import { wheelPixels } from '../input/pointer.ts';
+import { listenToPointer } from '../input/pointer.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { DiagramControl, DiagramState } from './diagramControl.ts';
 import { paintShapes } from './paintShapes.ts';
 
 const maxRowHeight = 104;
 const pickRadius = 12;
-const dragDistance = 4;
 
 export class DiagramCanvas {
   readonly #canvas = element('canvas');
@@ -91,48 +90,37 @@ export class DiagramCanvas {
 
   /** `reveal`: goes to the line of the selection. */
   listen(control: DiagramControl, reveal: () => void): void {
-    const canvas = this.#canvas;
-    const frame = (): Frame => this.frameOf(control.store.get());
-    let drag: { startX: number; lastX: number; hasMoved: boolean } | null = null;
-    canvas.addEventListener('pointerdown', ({ button, clientX, pointerId }) => {
-      if (button !== 0 && button !== 1) return;
-      drag = { startX: clientX, lastX: clientX, hasMoved: false };
-      canvas.setPointerCapture(pointerId);
-    });
-    canvas.addEventListener('pointermove', (event) => {
-      canvas.style.cursor = drag?.hasMoved ? 'grabbing' : this.#pick(control.store.get(), event) === undefined ? '' : 'pointer';
-      if (drag === null || (!drag.hasMoved && Math.abs(event.clientX - drag.startX) < dragDistance)) return;
-      control.pan((drag.lastX - event.clientX) / (frame().width - frame().left));
-      drag = { ...drag, lastX: event.clientX, hasMoved: true };
-    });
-    canvas.addEventListener('pointercancel', () => (drag = null));
-    canvas.addEventListener('pointerup', (event) => {
-      const isClick = drag?.hasMoved === false && event.button === 0;
-      drag = null;
-      const picked = isClick ? this.#pick(control.store.get(), event) : null;
-      if (picked === undefined) control.clearSelection();
-      else if (picked !== null)
-        void ('point' in picked ? control.select({ kind: 'point', point: picked.point, move: 'stay' }) : control.unfold(picked.atNs));
-    });
-    canvas.addEventListener('dblclick', reveal);
-    const onWheel = (event: WheelEvent): void => {
-      const { left, width } = frame();
-      const [byX, byY] = wheelPixels(event, this.element);
-      const sideways = byX || (event.shiftKey || this.element.scrollHeight <= this.element.clientHeight ? byY : 0);
-      if (event.ctrlKey || event.metaKey)
-        control.zoom(Math.exp(Math.max(-1, Math.min(1, byY / 250))), Math.max(0, (event.offsetX - left) / (width - left)));
-      else if (sideways === 0) return;
-      else control.pan(sideways / (width - left));
-      event.preventDefault();
+    const { store } = control;
+    const pan = (byX: number): void => {
+      const { left, width } = this.frameOf(store.get());
+      if (byX !== 0) control.pan(byX / (width - left));
     };
-    canvas.addEventListener('wheel', onWheel, { passive: false });
+    listenToPointer(this.#canvas, {
+      hover: (x, y) => this.#canvas.classList.toggle('over', this.#pick(store.get(), x, y) !== undefined),
+      leave: () => this.#canvas.classList.remove('over'),
+      click: (x, y) => {
+        const picked = this.#pick(store.get(), x, y);
+        if (picked === undefined) control.clearSelection();
+        else void ('point' in picked ? control.select({ kind: 'point', point: picked.point, move: 'stay' }) : control.unfold(picked.atNs));
+      },
+      doubleClick: reveal,
+      pan: (byX, byY) => {
+        pan(byX);
+        this.element.scrollBy(0, byY);
+      },
+      zoom: (x, factor) => {
+        const { left, width } = this.frameOf(store.get());
+        control.zoom(factor, Math.max(0, (x - left) / (width - left)));
+      },
+      // If all rows fit, the wheel moves along the run.
+      scroll: (byY) => (this.element.scrollHeight > this.element.clientHeight ? this.element.scrollBy(0, byY) : pan(byY)),
+    });
   }
 
-  #pick(state: DiagramState, { offsetX: x, offsetY }: MouseEvent): Dot | Fold | undefined {
+  #pick(state: DiagramState, x: number, y: number): Dot | Fold | undefined {
     const frame = this.frameOf(state);
     if (state.slice === null || x < frame.left) return undefined;
-    const distance = (dot: Dot): number =>
-      Math.hypot(pixelOf(frame, dot.x) - x, middleOf(frame, dot.row) - offsetY - this.element.scrollTop);
+    const distance = (dot: Dot): number => Math.hypot(pixelOf(frame, dot.x) - x, middleOf(frame, dot.row) - y - this.element.scrollTop);
     const [nearest] = state.slice.dots.filter((dot) => distance(dot) <= pickRadius).sort((a, b) => distance(a) - distance(b));
     return nearest ?? state.slice.folds.find(({ fromX, toX }) => x >= pixelOf(frame, fromX) && x <= pixelOf(frame, toX));
   }

@@ -6,27 +6,16 @@ import type { Move } from '../../src/protocol/diagramFocus.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { icon, iconButton } from '../dom/icons.ts';
-import { keyLabel } from '../input/commands.ts';
-import { showDialog } from '../panels/dialogs.ts';
+import { type CommandId, commands, type DiagramCommandId, keyLabel } from '../input/commands.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import type { DiagramCanvas } from './diagramCanvas.ts';
 import type { DiagramControl } from './diagramControl.ts';
-import { type DiagramCommandId, diagramKeys } from './diagramKeys.ts';
 import { showLegend } from './diagramLegend.ts';
-
-export interface DiagramCommand {
-  readonly id: DiagramCommandId;
-  readonly title: string;
-  readonly keys: readonly string[];
-  /** `timeline`: only while the diagram has the focus. */
-  readonly scope: 'page' | 'timeline';
-  readonly run: () => void;
-}
 
 export interface DiagramTools {
   readonly bar: HTMLElement;
-  readonly commands: readonly DiagramCommand[];
+  readonly actions: Readonly<Partial<Record<CommandId, () => void>>>;
   reveal(): void;
   stopPlaying(): void;
 }
@@ -37,7 +26,7 @@ export function createDiagramTools(
   { context, theme }: ViewParts,
   control: DiagramControl,
   canvas: DiagramCanvas,
-  showTimeline: () => void,
+  panel: HTMLElement,
 ): DiagramTools {
   const { store } = control;
   const step = (move: Move) => (): void => void control.step(move);
@@ -68,7 +57,7 @@ export function createDiagramTools(
     effect: step('effect'),
     play: player.toggle,
     reveal,
-    messages: showTimeline,
+    panel: () => panel.toggleAttribute('hidden'),
     fold: toggleFolds,
     output: toggleOutput,
     clocks: toggleClocks,
@@ -84,9 +73,7 @@ export function createDiagramTools(
     search: () => find.focus(),
     clear: () => control.clearSelection(),
     legend: () => showLegend(theme.colors),
-    help: () => showKeys(commands),
   };
-  const commands: readonly DiagramCommand[] = diagramKeys.map((command) => ({ ...command, run: actions[command.id] }));
   const outlined = { class: 'outlined' };
   const axes = (['logical', 'real'] as const).map((axis) =>
     button(
@@ -113,7 +100,7 @@ export function createDiagramTools(
   ];
   const group = (...buttons: readonly HTMLElement[]): HTMLElement => element('div', { class: 'segments', role: 'group' }, ...buttons);
   const bar = element('div', { class: 'diagram-tools' }, group(...axes), folds, output, clocks, group(...steps), find);
-  return { bar, commands, reveal, stopPlaying: player.stop };
+  return { bar, actions, reveal, stopPlaying: player.stop };
 }
 
 /** In logical time, also zooms in until each event has room for its clock. */
@@ -133,7 +120,7 @@ async function switchClocks(
 }
 
 function tooltipOf(wanted: DiagramCommandId): string {
-  const { title, keys } = diagramKeys.find(({ id }) => id === wanted)!;
+  const { title, keys } = commands.find(({ id }) => id === wanted)!;
   return `${t(title)} (${keyLabel(keys[0])})`;
 }
 
@@ -168,12 +155,4 @@ function createFindField({ announcer }: ViewContext, control: DiagramControl, ca
     void found.then((isFound) => isFound || announcer.showToast(t('No event matches {0}', text)));
   });
   return field;
-}
-
-function showKeys(commands: readonly DiagramCommand[]): void {
-  const rows = commands.flatMap(({ title, keys }) => [
-    element('dt', {}, t(title)),
-    element('dd', {}, ...keys.map((key) => element('kbd', {}, keyLabel(key)))),
-  ]);
-  showDialog(t('Keyboard shortcuts'), element('div', { class: 'keys' }, element('dl', {}, ...rows)));
 }

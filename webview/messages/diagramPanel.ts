@@ -43,9 +43,12 @@ export function diagramPage(control: DiagramControl, story: RunStory | null, act
       ? [invariantSection(diagram, control), ...details]
       : [...details, invariantSection(diagram, control)]),
     milestoneSection(diagram, control),
-    nameSection(diagram, control),
     ...notes.map((note) => element('p', { class: 'dim' }, note)),
   ];
+}
+
+export function countShownMessages(names: readonly DiagramName[]): number {
+  return names.reduce((sum, each) => sum + (each.isHidden ? 0 : each.count), 0);
 }
 
 /** A violation is told in the section of the invariants alone. */
@@ -69,7 +72,7 @@ function runSections(
       ),
       element('p', { class: 'dim' }, t('Nodes that are only data, which plain functions take and return, need annotations.')),
     ];
-  const count = names.reduce((sum, each) => sum + (each.isHidden ? 0 : each.count), 0);
+  const count = countShownMessages(names);
   const summary = t('{0} among {1}', translateCount(count, 'message', 'messages'), translateCount(nodes.length, 'node', 'nodes'));
   const findings = story?.findings.filter(({ rule }) => rule !== 'invariant-violated') ?? [];
   const others = story && { ...story, findings, findingCount: story.findingCount - (story.findings.length - findings.length) };
@@ -154,7 +157,8 @@ function milestoneSection({ milestones }: LoadedDiagram, control: DiagramControl
     : section(t('Marks and faults'), null, element('ol', { class: 'milestones' }, ...milestones.map(item)));
 }
 
-function nameSection({ names }: LoadedDiagram, control: DiagramControl): Child {
+export function nameSection(control: DiagramControl): Child {
+  const names = control.store.get().diagram?.names ?? [];
   const item = ({ key, text, count, lost, hue, isReply, isHidden }: DiagramName): HTMLElement => {
     const box = element('input', { type: 'checkbox', checked: !isHidden, 'data-key': `name ${key}` });
     box.addEventListener('change', () => void control.toggleName(key));
@@ -184,5 +188,5 @@ function nameSection({ names }: LoadedDiagram, control: DiagramControl): Child {
   const used = names
     .filter(({ count }) => count > 0)
     .sort((a, b) => a.rank - b.rank || Number(a.isReply) - Number(b.isReply) || b.count - a.count);
-  return used.length === 0 ? null : section(t('Messages'), null, element('ul', { class: 'message-names' }, ...used.map(item)));
+  return used.length === 0 ? null : section(t('Show or hide by name'), null, element('ul', { class: 'message-names' }, ...used.map(item)));
 }

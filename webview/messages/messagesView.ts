@@ -1,19 +1,19 @@
-// The Messages view: creates its parts, and connects them with the keyboard and the panel.
+// The Messages view: creates its parts, and connects them with the panel.
 
+import { formatCount } from '../../src/text/format.ts';
 import { t, translatable } from '../../src/text/translate.ts';
 import { afterPress } from '../dom/afterPress.ts';
 import { updatePage } from '../dom/disclosure.ts';
-import { element } from '../dom/element.ts';
+import { type Child, element } from '../dom/element.ts';
+import { createTabs } from '../dom/tabs.ts';
 import { type CommandId, keyLabel } from '../input/commands.ts';
-import { keyName } from '../input/keyboard.ts';
 import { createStoryActions } from '../panels/run/storyActions.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import { DiagramCanvas } from './diagramCanvas.ts';
-import { createDiagramTools, type DiagramTools } from './diagramCommands.ts';
+import { createDiagramTools } from './diagramCommands.ts';
 import { DiagramControl } from './diagramControl.ts';
-import type { DiagramCommandId } from './diagramKeys.ts';
-import { diagramPage } from './diagramPanel.ts';
+import { countShownMessages, diagramPage, nameSection } from './diagramPanel.ts';
 import { exportButtons } from './exportButtons.ts';
 import { fieldSection } from './fieldSection.ts';
 import { createMoreButtons } from './moreButtons.ts';
@@ -30,13 +30,11 @@ export interface MessagesView {
   readonly control: DiagramControl;
   paint(): void;
   exportButtons(): readonly HTMLElement[];
-  run(command: DiagramCommandId): void;
+  /** Ignores the commands of the timeline. */
+  run(command: CommandId): void;
   stopPlaying(): void;
 }
 
-/** The commands of the timeline that also apply here. */
-const sharedCommands: readonly CommandId[] = ['nextFinding', 'previousFinding', 'pause', 'lookCloser', 'share', 'compare', 'theme', 'help'];
-const menuKeys = ['Escape', 'ArrowUp', 'ArrowDown'];
 const hints: readonly (readonly [keys: string, action: string])[] = [
   ['ArrowLeft ArrowRight', translatable('step')],
   ['[ ]', translatable('follow causes')],
@@ -46,15 +44,15 @@ const hints: readonly (readonly [keys: string, action: string])[] = [
   ['l', translatable('legend')],
 ];
 
-export function createMessagesView(parts: ViewParts, theme: CurrentTheme, showTimeline: () => void): MessagesView {
+export function createMessagesView(parts: ViewParts, theme: CurrentTheme): MessagesView {
   const { context } = parts;
   const canvas = new DiagramCanvas(theme);
   const isRunning = (): boolean => parts.live.updates?.state.live === true;
   const control = new DiagramControl(context.source, () => canvas.columns, isRunning, context.onError);
   const { editor, simulation } = context.host;
   const showMenus = createNodeMenus(canvas.overlay, (action, start) => editor?.actOnNode(action, start));
-  const tools = createDiagramTools(parts, control, canvas, showTimeline);
-  const page = element('div', { class: 'page' });
+  const { panel, showPages } = createPanel(parts, control);
+  const tools = createDiagramTools(parts, control, canvas, panel);
   const keys = hints.map(([each, action]) => element('li', {}, element('kbd', {}, each.split(' ').map(keyLabel).join(' ')), t(action)));
   const footer = element('div', { class: 'footer' }, element('ul', {}, ...keys));
   const offer = element('div', { class: 'node-offer' });
@@ -68,39 +66,22 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme, showTi
     canvas.element,
     footer,
   );
-  const root = element(
-    'section',
-    { class: 'workspace messages', 'aria-label': t('Messages') },
-    stage,
-    element('div', { class: 'panel' }, page),
-  );
+  const root = element('section', { class: 'workspace messages', 'aria-label': t('Messages') }, stage, panel);
   const paintNow = (): void => canvas.paint(withPendingArrows(control.store.get(), simulation?.steps.get().state?.pending ?? []));
   const paint = (): void => context.frames.request(paintNow);
-  const actions = createStoryActions(context);
-  const showPage = (): void => afterPress(page, fillPage);
-  const fillPage = (): void =>
-    updatePage(
-      page,
-      ...withSimulation(
-        diagramPage(control, context.store.get().story, actions, parts.trace.overview.isAboutMessages === true),
-        control,
-        simulation,
-      ),
-      fieldSection(() => parts.trace.overview.fields, editor, parts.trace.overview.unmatchedOptions),
-    );
   control.store.subscribe((now, before) => {
     paint();
     if (!offer.hasChildNodes()) offer.append(...nodeOffer(parts.trace.overview.suggestedNodes, editor));
     const { nodes = [], starts = [] } = editor !== null && isRunning() && !now.diagram?.simulation ? (now.diagram ?? {}) : {};
     showMenus(nodes.map((name, row) => ({ name, start: starts[row] })));
-    if (now.diagram !== before.diagram || now.focus !== before.focus) showPage();
+    if (now.diagram !== before.diagram || now.focus !== before.focus) showPages();
     if (now.focus === null || (now.focus.event === before.focus?.event && now.focus.title === before.focus.title)) return;
     canvas.scrollToRow(now, now.focus.row);
     context.announcer.announce([`${now.focus.title}.`, ...now.focus.sentences].join(' '));
   });
   if (simulation !== undefined) root.append(createSimulationMenu(canvas, control, simulation));
   simulation?.steps.subscribe(() => {
-    showPage();
+    showPages();
     paint();
   });
   canvas.listen(control, tools.reveal);
@@ -109,34 +90,38 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme, showTi
     paintNow();
     if (canvas.element.clientWidth > 0) control.refit();
   }).observe(canvas.element);
-  listenToKeys(parts, root, canvas.element, tools);
   return {
     element: root,
     diagram: canvas.element,
     control,
     paint,
     exportButtons: () => exportButtons(parts, control, canvas),
-    run: (command) => tools.commands.find(({ id }) => id === command)!.run(),
+    run: (command) => tools.actions[command]?.(),
     stopPlaying: tools.stopPlaying,
   };
 }
 
-/** Before the timeline, which must not act while it is covered. */
-function listenToKeys({ panels }: ViewParts, root: HTMLElement, diagram: HTMLElement, { commands }: DiagramTools): void {
-  const onKey = (event: KeyboardEvent): void => {
-    const target = event.target instanceof Element ? event.target : document.body;
-    if (!root.checkVisibility() || target.closest('input[type=search], textarea, dialog[open], :popover-open') !== null) return;
-    const name = keyName(event);
-    // The focus stays on the button that has opened a menu.
-    if (menuKeys.includes(name) && document.querySelector('.menu:popover-open') !== null) return;
-    const own = commands.find(
-      ({ keys, scope }) => keys.includes(name) && (scope === 'page' || target === diagram || target === document.body),
-    );
-    if (own !== undefined || panels.commands.some(({ id, keys }) => keys.includes(name) && !sharedCommands.includes(id)))
-      event.stopPropagation();
-    if (own === undefined) return;
-    event.preventDefault();
-    own.run();
+/** The tab Events has the selected event or else the story of the run, and the tab Messages has the names and values. */
+function createPanel({ context, trace }: ViewParts, control: DiagramControl): { readonly panel: HTMLElement; showPages(): void } {
+  const { editor, simulation } = context.host;
+  const actions = createStoryActions(context);
+  const [events, names] = [element('div', { class: 'page' }), element('div', { class: 'page', hidden: true })];
+  const turnTo = (tab: 'events' | 'names'): void => {
+    tabs.select(tab);
+    events.hidden = tab !== 'events';
+    names.hidden = tab !== 'names';
   };
-  document.addEventListener('keydown', onKey, { capture: true });
+  const tabs = createTabs({ events: t('Events'), names: t('Messages') }, turnTo);
+  control.store.subscribe(({ focus }, before) => focus !== null && focus.timeNs !== before.focus?.timeNs && turnTo('events'));
+  const eventPage = (): readonly Child[] =>
+    withSimulation(diagramPage(control, context.store.get().story, actions, trace.overview.isAboutMessages === true), control, simulation);
+  const fields = (): Child => fieldSection(() => trace.overview.fields, editor, trace.overview.unmatchedOptions);
+  return {
+    panel: element('div', { class: 'panel' }, tabs.element, events, names),
+    showPages() {
+      tabs.setCount('names', formatCount(countShownMessages(control.store.get().diagram?.names ?? [])));
+      afterPress(events, () => updatePage(events, ...eventPage()));
+      afterPress(names, () => updatePage(names, nameSection(control), fields()));
+    },
+  };
 }

@@ -4,6 +4,7 @@ import { type NodeAction, nodeActions } from '../../src/model/contract/cluster.t
 import { t, translatable } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
+import { handleMenuKey } from '../dom/menuKeys.ts';
 
 const titles: Readonly<Record<NodeAction, string>> = { kill: translatable('Kill'), restart: translatable('Restart') };
 
@@ -33,6 +34,7 @@ function menuOf({ name, start }: MenuNode, act: (action: NodeAction, start: numb
   };
   const items = nodeActions.map((action) => button({}, () => choose(action), t(titles[action])));
   const list = element('div', { class: 'menu', popover: 'auto' }, element('div', {}, ...items));
+  list.addEventListener('keydown', (event) => handleMenuKey(list, event));
   const open = (event: Event): void => {
     event.preventDefault();
     const { left, bottom } = opener.getBoundingClientRect();

@@ -100,7 +100,7 @@ export class ViewSwitch {
     if (isShown === this.#isShown) return;
     this.#isShown = isShown;
     if (this.#view === undefined) {
-      this.#view = createMessagesView(this.#parts, theme, () => this.toggle());
+      this.#view = createMessagesView(this.#parts, theme);
       this.#view.control.store.subscribe(this.#onChange);
     }
     frame.cover(isShown ? this.#view.element : null);

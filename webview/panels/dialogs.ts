@@ -41,7 +41,13 @@ const pointerActions: readonly (readonly [string, string])[] = [
 
 export function createHelp(commands: readonly Command[], doubleClick: keyof typeof doubleClickActions): HTMLDialogElement {
   const body = element('div', { class: 'keys' });
-  for (const group of [translatable('Move'), translatable('Select'), translatable('View'), translatable('Search')]) {
+  for (const group of [
+    translatable('Move'),
+    translatable('Select'),
+    translatable('View'),
+    translatable('Search'),
+    translatable('Messages'),
+  ]) {
     const list = element('dl');
     for (const command of commands.filter((each) => each.group === group)) {
       list.append(element('dt', {}, t(command.title)), element('dd', {}, ...command.keys.map((key) => element('kbd', {}, keyLabel(key)))));

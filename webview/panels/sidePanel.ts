@@ -1,12 +1,18 @@
-// The panel beside or below the timeline: shows the page of the selection, else of the selected area, of an answer or of the run.
+// The panel beside or below the timeline, with the tabs Findings, Time and Selection. The last shows an item, an area or an answer.
 
+import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
+import { createTabs } from '../dom/tabs.ts';
 import type { ViewState } from '../state/viewState.ts';
 import { shownAnswer } from '../state/viewState.ts';
 import type { ViewContext } from './viewContext.ts';
 
-type PageName = 'run' | 'area' | 'selection' | 'answer';
+type RunPageName = 'run' | 'time';
+type PageName = RunPageName | 'area' | 'selection' | 'answer';
+
+/** Keeps the room of the count, so that the other tabs don't move. */
+const unknownCount = '–';
 
 export interface SidePanel {
   /** Scrolls, and can have the focus. */
@@ -14,47 +20,60 @@ export interface SidePanel {
   /** Containers for a `pageHeading` and `section`s, which flow in columns in a wide panel. Their siblings are on the same page. */
   readonly pages: Readonly<Record<PageName, HTMLElement>>;
   /** Containers for the section "Computed", which loads its own data. Each page places its own among its sections. */
-  readonly computed: Readonly<Record<Exclude<PageName, 'answer'>, HTMLElement>>;
+  readonly computed: Readonly<Record<'run' | 'area' | 'selection', HTMLElement>>;
   /** The same for the sections about recorded values. */
   readonly values: Readonly<Record<'run' | 'selection', HTMLElement>>;
 }
 
-function pageOf({ detail, range, answers }: ViewState): PageName {
+/** The page of the tab Selection; null if it has none. */
+function selectedPageOf({ detail, range, answers }: ViewState): PageName | null {
   if (detail !== null) return 'selection';
   if (range !== null) return 'area';
-  return answers.length > 0 ? 'answer' : 'run';
+  return answers.length > 0 ? 'answer' : null;
 }
 
-function backLabel(state: ViewState): string {
-  if (shownAnswer(state) !== null) return t('Back');
-  return state.answers.length > 0 ? t('The answer') : t('The run');
+/** An item loses its position whenever it is selected, also for a second time. A live update replaces only its details. */
+function isNewlySelected(now: ViewState, before: ViewState): boolean {
+  const isChanged = selectedPageOf(now) !== selectedPageOf(before) || now.range !== before.range;
+  return isChanged || now.answers.length !== before.answers.length || (now.position !== null && before.position === null);
 }
 
 export function createSidePanel({ store, selecting, asking }: ViewContext): SidePanel {
-  const pages = { run: element('div'), area: element('div'), selection: element('div'), answer: element('div') };
-  const page = (name: PageName): HTMLElement => element('div', { class: 'page', 'data-page': name, hidden: name !== 'run' }, pages[name]);
-  const frames = { run: page('run'), area: page('area'), selection: page('selection'), answer: page('answer') };
-  const arrow = element('span', { 'aria-hidden': 'true' }, '‹ ');
-  const label = document.createTextNode(t('The run'));
+  const pages = { run: element('div'), time: element('div'), area: element('div'), selection: element('div'), answer: element('div') };
+  const frames = Object.entries(pages).map(([name, page]) =>
+    element('div', { class: 'page', 'data-page': name, hidden: name !== 'run' }, page),
+  );
+  const titles = { run: t('Findings'), time: t('Time'), selection: t('Selection') };
+  const tabs = createTabs(titles, (tab) => turnTo(tab === 'selection' ? selectedPageOf(store.get())! : tab));
+  const label = document.createTextNode('');
   const goBack = (): void => (shownAnswer(store.get()) === null ? selecting.clear() : asking.back());
-  const back = button({ class: 'link back', hidden: true }, goBack, arrow, label);
-  const panel = element('aside', { class: 'panel', tabindex: 0, 'aria-label': t('Details') }, back, ...Object.values(frames));
-  /** Where the user left the page of the run. */
-  let left: { readonly scrollTop: number; readonly focused: HTMLElement | null } = { scrollTop: 0, focused: null };
+  const back = button({ class: 'link back', hidden: true }, goBack, element('span', { 'aria-hidden': 'true' }, '‹ '), label);
+  const panel = element('aside', { class: 'panel', tabindex: 0, 'aria-label': t('Details') }, tabs.element, back, ...frames);
+  let shown: PageName = 'run';
+  /** Where the user left the pages of the run. */
+  let left: { readonly name: RunPageName; readonly scrollTop: number; readonly focused: HTMLElement | null } | undefined;
 
+  tabs.setCount('run', unknownCount);
+  tabs.setDisabled('selection', true);
   store.subscribe((now, before) => {
-    const name = pageOf(now);
-    if (frames[name].hidden) turnTo(name);
-    else if (name === 'selection' && now.selection !== before.selection) panel.scrollTop = 0;
+    if (now.story !== before.story) tabs.setCount('run', now.story === null ? unknownCount : formatCount(now.story.findingCount));
+    if (!isNewlySelected(now, before)) return;
+    const name = selectedPageOf(now);
+    if (name !== null || !isOfRun(shown)) turnTo(name ?? left?.name ?? 'run');
+    tabs.setDisabled('selection', name === null);
   });
   function turnTo(name: PageName): void {
-    const hadFocus = panel.contains(document.activeElement);
-    if (!frames.run.hidden) left = { scrollTop: panel.scrollTop, focused: frames.run.querySelector(':focus') };
-    for (const each of Object.values(frames)) each.hidden = each !== frames[name];
-    label.data = backLabel(store.get());
-    back.hidden = name === 'run';
-    panel.scrollTop = name === 'run' ? left.scrollTop : 0;
-    if (hadFocus) (name === 'run' && left.focused?.isConnected ? left.focused : panel).focus({ preventScroll: true });
+    const focused = panel.querySelector<HTMLElement>(':focus');
+    if (isOfRun(shown)) left = { name: shown, scrollTop: panel.scrollTop, focused };
+    shown = name;
+    tabs.select(isOfRun(name) ? name : 'selection');
+    for (const frame of frames) frame.hidden = frame.dataset.page !== name;
+    label.data = name === 'answer' ? t('Back') : t('The answer');
+    back.hidden = isOfRun(name) || store.get().answers.length === 0;
+    const place = name === left?.name ? left : undefined;
+    panel.scrollTop = place?.scrollTop ?? 0;
+    const isFocusLost = focused === null ? panel.matches(':focus') : !focused.checkVisibility();
+    if (isFocusLost) (place?.focused?.checkVisibility() ? place.focused : panel).focus({ preventScroll: true });
   }
   return {
     element: panel,
@@ -62,4 +81,8 @@ export function createSidePanel({ store, selecting, asking }: ViewContext): Side
     values: { run: element('div'), selection: element('div') },
     computed: { run: element('div'), area: element('div'), selection: element('div') },
   };
+}
+
+function isOfRun(name: PageName): name is RunPageName {
+  return name === 'run' || name === 'time';
 }

@@ -25,6 +25,7 @@ import { showExcerpt, showOpenedTrace, type ViewParts } from '../view/showTrace.
 import { createTimings } from '../view/timings.ts';
 import { followViewHeight } from '../view/viewHeight.ts';
 import { createViewPanels } from '../view/viewPanels.ts';
+import { applyArrangement, captureArrangement } from './arrangement.ts';
 import { addViewTools, canLookCloser } from './viewTools.ts';
 
 /**
@@ -45,6 +46,9 @@ export async function startView(
   const opened = await opening;
   showOpenedTrace(parts, opened);
   tools = addViewTools(parts, opened.savedView?.messages ?? null, () => saveView(parts, tools));
+  if (host.arrangement !== undefined) applyArrangement(parts, host.arrangement);
+  // The splitters and the key that hides the panel change no state.
+  new ResizeObserver(() => saveView(parts, tools)).observe(parts.area.lanes.timeline);
   parts.panels.toolbar.showHostCommands(hostCommandsOf(host, parts.live.updates?.state.live ?? false));
   const { rowControl, onError } = parts.context;
   followViewHeight((height) => void rowControl.setViewHeight(height).catch(onError));
@@ -54,9 +58,10 @@ export async function startView(
 type Tools = ReturnType<typeof addViewTools>;
 
 /** Before the tools exist, the Messages view is still as it was saved. */
-function saveView({ context: { host, store }, trace, live }: ViewParts, tools: Tools | undefined): void {
+function saveView(parts: ViewParts, tools: Tools | undefined): void {
+  const { host, store } = parts.context;
   const messages = tools === undefined ? (host.savedView?.messages ?? null) : tools.views.capture();
-  host.saveView(captureView(store.get(), trace.overview, live.following, messages));
+  host.saveView(captureView(store.get(), parts.trace.overview, parts.live.following, messages), captureArrangement(parts));
 }
 
 /** Builds the page without data. */

@@ -20,6 +20,8 @@ import type { Store, ViewState } from './viewState.ts';
 export interface Navigation {
   /** The time range that can be shown. */
   readonly bounds: TimeWindow;
+  /** Whether the user has zoomed or panned to the visible range. False after a jump to an item, whose time differs in each run. */
+  readonly isChosen: boolean;
   /** Updates the bounds when the run has become longer. Also shows `window` if it is given, without an undo step. */
   setDuration(durationNs: Nanoseconds, window: TimeWindow | null): void;
   zoom(factor: number, atNs?: Nanoseconds): void;
@@ -50,17 +52,20 @@ export function createNavigation(
   onUserMove: () => void,
 ): Navigation {
   let bounds = wholeRun(0);
+  let isChosen = false;
   const { target, jumpTo, animateTo } = createWindowAnimation(store, frames);
 
   const steps = createUndoSteps(store, target);
   const move = (window: TimeWindow, moveTo: (window: TimeWindow) => void): void => {
     steps.record();
+    isChosen = moveTo === jumpTo;
     onUserMove();
     moveTo(clampWindow(window, bounds));
   };
   const show = (window: TimeWindow): void => move(window, jumpTo);
   const goTo = (window: TimeWindow): void => move(window, animateTo);
   const goWithoutStep = (window: TimeWindow): void => {
+    isChosen = false;
     onUserMove();
     animateTo(clampWindow(window, bounds));
   };
@@ -72,6 +77,9 @@ export function createNavigation(
   return {
     get bounds() {
       return bounds;
+    },
+    get isChosen() {
+      return isChosen;
     },
     setDuration(newDurationNs, window) {
       bounds = wholeRun(newDurationNs);

@@ -33,5 +33,5 @@ function offerSection({ host: { editor } }: SummaryContext): Child {
   const text =
     editor === null ? t('This run mostly computes. Record it with --profile to see in which functions.') : t('This run mostly computes.');
   const again = editor && button({ class: 'link', 'data-key': 'profile' }, () => editor.runWithProfile(), t('Run again with CPU samples'));
-  return section(t('Computed'), null, element('p', {}, text, again && ' ', again));
+  return section(t('CPU time by function'), null, element('p', {}, text, again && ' ', again));
 }

@@ -13,7 +13,7 @@ export interface SummaryContext extends ViewContext {
 
 export interface LoadedPart<Subject> {
   readonly element: HTMLElement;
-  /** Null empties the part. Earlier content stays, marked as busy, until the new one is there. */
+  /** Empties the part until the new content is there. A part with its own title keeps its content meanwhile, marked as busy. */
   show(subject: Subject | null): void;
   /** Call it after each change of the trace. `live`: more changes may follow. */
   refresh(live: boolean): void;
@@ -24,6 +24,7 @@ export function createLoadedPart<Subject, Data>(
   { theme, onError }: SummaryContext,
   load: (subject: Subject) => Promise<Data>,
   render: (data: Data, subject: Subject) => readonly Child[],
+  { hasTitle = false }: { readonly hasTitle?: boolean } = {},
 ): LoadedPart<Subject> {
   const part = element('div', { class: 'loaded-part' });
   let current: Subject | null = null;
@@ -46,8 +47,8 @@ export function createLoadedPart<Subject, Data>(
     current = subject;
     shown = '';
     part.ariaBusy = String(subject !== null);
-    if (subject === null) part.replaceChildren();
-    else reload(false);
+    if (subject === null || !hasTitle) part.replaceChildren();
+    if (subject !== null) reload(false);
   };
   return { element: part, show, refresh: (live) => current !== null && reload(live && part.ariaBusy !== 'true') };
 }

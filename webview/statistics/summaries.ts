@@ -29,7 +29,7 @@ export function showSummaries(context: SummaryContext, panel: SidePanel, setQuer
   const [ofRun, ofArea] = [createStatisticsSection(context), createStatisticsSection(context)];
   panel.pages.selection.after(lane.element);
   panel.pages.area.append(area.element, ofArea.element);
-  panel.pages.run.after(ofRun.element);
+  panel.pages.time.after(ofRun.element);
   const computed = { run: createComputedSection(context), area: createComputedSection(context), selection: createComputedSection(context) };
   for (const page of ['run', 'area', 'selection'] as const) panel.computed[page].append(computed[page].element);
   ofRun.show('run');
@@ -73,7 +73,7 @@ function createAreaSections(context: SummaryContext, computed: HTMLElement): Loa
       ...rest,
     ];
   }
-  return createLoadedPart(context, (area: Area) => source.areaSummary(area), sectionsOf);
+  return createLoadedPart(context, (area: Area) => source.areaSummary(area), sectionsOf, { hasTitle: true });
 }
 
 /**

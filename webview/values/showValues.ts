@@ -21,6 +21,7 @@ export function showValues(parts: ViewParts): void {
     const [asked, earlier] = [shownAnswer(now), shownAnswer(before)];
     if (asked !== null && asked !== earlier) showAnswer(parts, asked, earlier, load);
     if (asked !== null || trace.overview.values !== 'recorded') return;
+    if (now.selection !== before.selection) load(null);
     // A live trace replaces the details many times a second, and the story only every two.
     const isDue = now.story !== before.story || earlier !== null || (now.detail !== before.detail && !live.updates?.isUpdating);
     if (isDue) load(now.selection && { kind: 'item', item: now.selection });

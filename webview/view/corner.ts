@@ -1,6 +1,6 @@
 // The buttons above the labels: one leads from the own lanes of an item back to all lanes, and one opens the table.
 
-import { tableKinds } from '../../src/protocol/activityTable.ts';
+import { type TableKind, tableKinds } from '../../src/protocol/activityTable.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
@@ -30,11 +30,12 @@ export function createCorner({ store, ownLanes, onError }: ViewContext, { comman
     icon('previous'),
     t('All lanes'),
   );
+  let kind: TableKind | undefined;
   const count = element('span');
   const title = withKey(t('Show or hide the table of requests'), 'table');
   const opener = button(
     { class: 'outlined table-opener', title, 'aria-expanded': 'false', hidden: true },
-    table.toggle,
+    () => table.toggle(kind),
     icon('table'),
     count,
   );
@@ -47,7 +48,7 @@ export function createCorner({ store, ownLanes, onError }: ViewContext, { comman
   return {
     element: element('div', { class: 'corner' }, back, opener),
     show({ activities }) {
-      const kind = tableKinds.find((each) => (activities?.[each] ?? 0) > 0);
+      kind = tableKinds.find((each) => (activities?.[each] ?? 0) > 0);
       opener.hidden = kind === undefined;
       if (kind !== undefined) count.textContent = countOfKind(kind, activities![kind]);
     },

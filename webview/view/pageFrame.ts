@@ -109,7 +109,7 @@ function panelSplitters(view: HTMLElement, panel: HTMLElement): HTMLElement[] {
     createSplitter({
       label: t('Panel width'),
       axis: 'column',
-      minSize: 240,
+      minSize: 200,
       maxSize: () => view.clientWidth * 0.6,
       resized: panel,
       sign: -1,

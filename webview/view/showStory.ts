@@ -1,4 +1,4 @@
-// Keeps the page of the run up to date, and shows a finding above the details while its evidence is selected.
+// Keeps the pages of the run up to date, and shows a finding above the details while its evidence is selected.
 
 import { formatCount } from '../../src/text/format.ts';
 import { t, translateCount } from '../../src/text/translate.ts';
@@ -8,7 +8,7 @@ import { button, type Child, element } from '../dom/element.ts';
 import { keyHint } from '../dom/sections.ts';
 import { keyLabel } from '../input/commands.ts';
 import { fullFinding } from '../panels/run/findingList.ts';
-import { runPage } from '../panels/run/runPage.ts';
+import { findingsPage, timePage } from '../panels/run/runPage.ts';
 import { createStoryActions, type StoryActions } from '../panels/run/storyActions.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
 import { currentFinding } from '../state/currentFinding.ts';
@@ -23,13 +23,17 @@ export function showStory(context: ViewContext, { side: { pages, computed, value
   const card = element('div', { class: 'current-finding', 'aria-live': 'polite' });
   pages.selection.before(card);
   makeRoomFor(card, panel, context);
-  updatePage(pages.run, ...runPage(null, actions, null));
+  const showPages = (state: ViewState): void => {
+    const sections = { hint: hint(), wrongResult: values.run, computed: computed.run };
+    afterPress(pages.run, () => updatePage(pages.run, ...findingsPage(state, actions, sections)));
+    afterPress(pages.time, () => updatePage(pages.time, ...timePage(state, actions, sections)));
+  };
+  showPages(store.get());
   const point = createPointing(context);
   store.subscribe((now, before) => {
     const { story, detail } = now;
     if (now.pointed !== null && now.cursorNs !== null && now.cursorNs !== before.cursorNs) point(now.cursorNs);
-    if (now.pointed !== before.pointed || story !== before.story)
-      afterPress(pages.run, () => updatePage(pages.run, ...runPage(story, actions, hint(), now.pointed, computed.run, values.run)));
+    if (now.pointed !== before.pointed || story !== before.story) showPages(now);
     if (story !== before.story || detail !== before.detail) showCard(card, findingCard(now, actions, hint()));
     if (story === null || detail !== null || (story.findingCount === before.story?.findingCount && story.isFinal === before.story.isFinal))
       return;

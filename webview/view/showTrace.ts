@@ -45,7 +45,7 @@ export function showOpenedTrace(parts: ViewParts, opened: OpenedView): void {
   trace.show(overview, minimap);
   if (opened.tile !== undefined) area.tiles.showMeanwhile(opened.tile, opened.list.generation);
   store.update(initialState(opened));
-  listenToKeys(document, area.lanes.timeline, panels.commands, panels.runCommand);
+  listenToKeys(document, panels.commands, panels.runCommand);
   painter.paintAll();
   // Requests the first tile right away instead of waiting for the next frame.
   area.tiles.setViewport(area.lanes.viewport());

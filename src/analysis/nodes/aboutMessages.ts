@@ -45,23 +45,18 @@ export function hasTests({ spans }: Trace): boolean {
   return false;
 }
 
-/** Whether a node has two partners. A pool sends its threads one kind of job, and a coordinator sends several kinds. O(messages). */
+/** Whether a node has two partners, apart from its creator and the threads that it has started. O(messages). */
 function haveThreeTalked(trace: Trace): boolean {
-  const { count, name, send, receive, transport } = trace.messages;
+  const { count, send, receive, transport } = trace.messages;
   const lives = livesOf(trace);
-  const [partners, children, orders] = Array.from({ length: 3 }, () => new Map<number, Set<number>>());
-  const add = (map: Map<number, Set<number>>, key: number, value: number): number => entryOf(map, key, () => new Set()).add(value).size;
+  const partners = new Map<number, Set<number>>();
+  const add = (node: number, partner: number): number => entryOf(partners, node, () => new Set()).add(partner).size;
   for (let row = 0; row < count; row++) {
     if (send[row] < 0 || receive[row] < 0 || internalTransports.has(transport[row])) continue;
     const [from, to] = [lives[threadOfEvent(trace, send[row])].first, lives[threadOfEvent(trace, receive[row])].first];
-    if (from === to) continue;
-    if (isWithCreator(trace, row) && trace.threads[threadOfEvent(trace, send[row])].creator === threadOfEvent(trace, receive[row]))
-      add(children, to, from);
-    else if (isWithCreator(trace, row)) {
-      if (hasOwnName(trace, row)) add(orders, from, name[row]);
-    } else if (Math.max(add(partners, from, to), add(partners, to, from)) > 1) return true;
+    if (from !== to && !isWithCreator(trace, row) && Math.max(add(from, to), add(to, from)) > 1) return true;
   }
-  return [...orders].some(([creator, { size }]) => size > 1 && (children.get(creator)?.size ?? 0) > 1);
+  return false;
 }
 
 /** Requests do not count: services and tests make them too. O(messages). */

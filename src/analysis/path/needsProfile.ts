@@ -16,7 +16,7 @@ const minComputedShare = 0.5;
 /** A view waits for the answer, so a longer path is judged by its end. */
 const maxBlocks = 20_000;
 
-/** Whether one thread, or the critical path, has mostly run code on a CPU. The tracer's work and the loading of packages alone are not enough. */
+/** Whether the critical path, or one thread of a run without one, has mostly run code. The tracer and the loading of packages don't count. */
 export function needsProfile(trace: Trace): boolean {
   const { header, threads } = trace;
   if (header.imported !== undefined || isSimulated(header) || header.standstills !== undefined || hasCpuSamples(trace)) return false;
@@ -25,21 +25,22 @@ export function needsProfile(trace: Trace): boolean {
       .filter((piece) => piece.kind !== 'loading' || piece.location !== null)
       .reduce((sum, piece) => sum + timeByState(trace, thread, piece.startNs, piece.endNs).running, 0),
   );
-  if (times.some((ns, thread) => ns >= Math.max(minComputedNs, runLengthOf(trace, thread) * minComputedShare))) return true;
-  return times.reduce((sum, ns) => sum + ns, 0) >= minComputedNs && !header.isRunning && !endsArbitrarily(trace) && pathComputes(trace);
+  if (header.isRunning || endsArbitrarily(trace))
+    return times.some((ns, thread) => ns >= Math.max(minComputedNs, runLengthOf(trace, thread) * minComputedShare));
+  return times.reduce((sum, ns) => sum + ns, 0) >= minComputedNs && pathComputes(trace);
 }
 
 const timesOfPath = oncePerTrace((trace) => {
   const path = criticalPath(trace, { kind: 'run' }, maxBlocks);
-  const ns = { ran: 0, loaded: 0, tracer: 0, total: path.durationNs };
-  for (const { what, thread, startNs, endNs } of path) {
+  const ns = { ran: 0, tracer: 0, total: path.durationNs };
+  for (const { what, location, thread, startNs, endNs } of path) {
     if (what === 'tracer') ns.tracer += endNs - startNs;
-    else if (what === 'ran' || what === 'loaded') ns[what] += timeByState(trace, thread, startNs, endNs).running;
+    else if (what === 'ran' || (what === 'loaded' && location !== null)) ns.ran += timeByState(trace, thread, startNs, endNs).running;
   }
   return ns;
 });
 
 function pathComputes(trace: Trace): boolean {
   const ns = timesOfPath(trace);
-  return ns.ran >= minComputedNs && ns.ran + ns.loaded >= (ns.total - ns.tracer) * minComputedShare;
+  return ns.ran >= Math.max(minComputedNs, (ns.total - ns.tracer) * minComputedShare);
 }

@@ -27,12 +27,14 @@ export class DebugRuns implements TimelineDebugger {
   /** By the id of their debug session. */
   readonly threads: Map<string, DebuggedThread> = new Map();
   readonly #runs = new Set<DebuggedRun>();
+  readonly #panel: TimelinePanel;
   readonly #timelines: DebugTimelines;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onChange: vscode.Event<void> = this.#changed.event;
   #focus: DebugFocus | null = null;
 
   constructor(panel: TimelinePanel) {
+    this.#panel = panel;
     this.#timelines = new DebugTimelines(panel);
   }
 
@@ -84,7 +86,7 @@ export class DebugRuns implements TimelineDebugger {
   }
 
   #open(run: DebuggedRun, isDebugged: boolean): Promise<void> {
-    if (!isDebugged) return openRunTimeline(run);
+    if (!isDebugged) return openRunTimeline(run, this.#panel);
     return this.#timelines.open(vscode.Uri.file(run.file), (trace) => this.#runOf(trace) !== undefined);
   }
 }

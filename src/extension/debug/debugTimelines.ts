@@ -19,7 +19,7 @@ export class DebugTimelines {
   async open(trace: vscode.Uri, isLive: (trace: vscode.Uri) => boolean): Promise<void> {
     const last = this.#last;
     this.#last = trace;
-    const viewColumn = last === null || this.#isInPanel(last) ? undefined : tabsOf(last)[0]?.group.viewColumn;
+    const viewColumn = last === null || this.#panel.shows(last) ? undefined : tabsOf(last)[0]?.group.viewColumn;
     if (last === null || viewColumn === undefined) {
       await this.#panel.setTrace(trace);
       if (!usesTerminal(vscode.debug.activeDebugSession)) await this.#panel.reveal(true);
@@ -34,15 +34,11 @@ export class DebugTimelines {
   async showStop(trace: vscode.Uri): Promise<void> {
     const isFirst = !this.#stopped.has(trace.toString());
     this.#stopped.add(trace.toString());
-    if (tabsOf(trace).length > 0 && !this.#isInPanel(trace)) return;
+    if (tabsOf(trace).length > 0 && !this.#panel.shows(trace)) return;
     // The user has closed the view.
     if (!isFirst && this.#panel.trace === null) return;
     await this.#panel.setTrace(trace);
     if (isFirst) await this.#panel.reveal(true);
-  }
-
-  #isInPanel(trace: vscode.Uri): boolean {
-    return this.#panel.trace?.toString() === trace.toString();
   }
 }
 

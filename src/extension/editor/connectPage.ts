@@ -65,7 +65,9 @@ export function connectPage(
     view = trace.addView((event) => {
       if (event.kind === 'response') post({ kind: 'response', channel: event.channel, message: event.message });
       else if (event.kind === 'read') {
-        post({ kind: 'opened', live: event.live, canStop: trace.isStartedHere, notes: storedNotes(globalState.get(notesKey)) });
+        const last = timeline.view ?? timelines.lastView;
+        const handedOver = last === null ? null : { view: last, isSameTrace: timeline.view !== null };
+        post({ kind: 'opened', live: event.live, canStop: trace.isStartedHere, notes: storedNotes(globalState.get(notesKey)), handedOver });
         values.show(timeline, null);
         postDebugState();
         timeline.opened();
@@ -80,7 +82,7 @@ export function connectPage(
     switch (message.kind) {
       case 'ready':
         timeline.loading();
-        place.onMeasured?.(message.heightPx);
+        place.onMeasured?.(message.heightPx, message.windowHeightPx);
         return attach();
       case 'reopen':
         return trace.reopen();
@@ -94,6 +96,9 @@ export function connectPage(
         return timeline.answered(message.id, message);
       case 'copy':
         return void vscode.env.clipboard.writeText(message.text);
+      case 'handOver':
+        timeline.view = timelines.lastView = message.view;
+        return;
       case 'saveNote':
         return void globalState.update(notesKey, applyNoteChange(globalState.get(notesKey), message.change));
       case 'share':

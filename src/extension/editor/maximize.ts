@@ -1,6 +1,7 @@
 // Gives a timeline the whole window, and restores the side bars, the panel and the editor groups as they were.
 
 import * as vscode from 'vscode';
+import { traceOfTab } from './timelineGroups.ts';
 
 /** The result of `vscode.getEditorLayout`. Sizes are pixels along the orientation. */
 interface EditorLayout {
@@ -28,7 +29,7 @@ let maximized: Maximized | null = null;
 /** A second click waits for the commands of the first. */
 let queue = Promise.resolve();
 
-/** The window is also restored when the timeline is closed, or another editor becomes active. */
+/** The window is also restored when an editor becomes active that is no timeline, so the timeline of the next run stays maximized. */
 export function toggleMaximized(panel: vscode.WebviewPanel): Promise<void> {
   return enqueue(() => (maximized === null ? maximize(panel) : restore()));
 }
@@ -46,10 +47,9 @@ async function maximize(panel: vscode.WebviewPanel): Promise<void> {
   await orient(layout.orientation);
   const groupCount = vscode.window.tabGroups.all.length;
   if (groupCount > 1) await run('toggleMaximizeEditorGroup');
-  const listeners = vscode.Disposable.from(
-    panel.onDidChangeViewState(() => panel.active || enqueue(restore)),
-    panel.onDidDispose(() => enqueue(restore)),
-  );
+  const { tabGroups } = vscode.window;
+  const check = (): unknown => traceOfTab(tabGroups.activeTabGroup.activeTab) ?? enqueue(restore);
+  const listeners = vscode.Disposable.from(tabGroups.onDidChangeTabs(check), tabGroups.onDidChangeTabGroups(check));
   maximized = { closed, layout, groupCount, listeners };
 }
 
@@ -88,6 +88,11 @@ async function measure(orientation: number): Promise<number> {
 
 async function orient(orientation: number): Promise<void> {
   if ((await readLayout()).orientation !== orientation) await run('toggleEditorGroupLayout');
+}
+
+export async function areGroupsSideBySide(): Promise<boolean> {
+  const layout = await readLayout();
+  return layout.orientation === horizontal && layout.groups.length === vscode.window.tabGroups.all.length;
 }
 
 function readLayout(): Thenable<EditorLayout> {

@@ -14,8 +14,7 @@ export function moveCommands(panel: TimelinePanel, timelines: Timelines): Readon
     async moveTimelineToEditor() {
       if (panel.trace === null) return;
       await openTimeline(panel.trace, tabsOf(panel.trace).length > 0 ? {} : { viewColumn: columnForTimeline() });
-      await panel.closeIfInFront();
-      await panel.setTrace(null);
+      await panel.close();
     },
     async moveTimelineToPanel(target) {
       const trace = target instanceof vscode.Uri ? target : activeTrace();
@@ -25,6 +24,6 @@ export function moveCommands(panel: TimelinePanel, timelines: Timelines): Readon
       await timelines.whenInPanel(trace);
       await vscode.window.tabGroups.close(tabsOf(trace), true);
     },
-    closeTimelinePanel: () => panel.setTrace(null),
+    closeTimelinePanel: () => panel.close(),
   };
 }

@@ -1,18 +1,19 @@
-// The timeline as a view in the panel, beside the Debug Console. It shows one trace at a time.
+// The timeline as a view in the panel, beside the terminal and the Debug Console. It shows one trace at a time.
 
 import * as vscode from 'vscode';
 import type { ConnectPage } from './connectPage.ts';
+import { areGroupsSideBySide } from './maximize.ts';
 import type { OpenedTrace, OpenedTraces } from './openedTrace.ts';
 import type { TimelinePlace } from './timelinePlace.ts';
 
 export const timelinePanelId = 'traceConcurrency.timelinePanel';
 
-const enlargedKey = 'hasEnlargedPanel';
-/** Leaves about twelve rows to the lanes. */
-const wantedHeightPx = 340;
+/** The number of steps by which the panel was enlarged; absent until the page was measured. */
+const enlargedKey = 'panelEnlargedBy';
+/** The page gets what the source and the bars of the window don't need. The limits leave the picture 220 and 350 pixels. */
+const wantedHeight = { reservedPx: 460, minPx: 306, maxPx: 436 };
 /** By how much VS Code's commands resize a part of the window. */
 const resizeStepPx = 60;
-const maxResizeSteps = 2;
 
 export class TimelinePanel implements vscode.WebviewViewProvider {
   readonly #traces: OpenedTraces;
@@ -34,6 +35,10 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
     return this.#trace?.uri ?? null;
   }
 
+  shows(trace: vscode.Uri): boolean {
+    return this.trace?.toString() === trace.toString();
+  }
+
   /** Replaces the trace of the view, without bringing the view to the front. Null removes the view. */
   async setTrace(uri: vscode.Uri | null): Promise<void> {
     if (uri?.toString() === this.trace?.toString()) return;
@@ -48,9 +53,14 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
     await vscode.commands.executeCommand(`${timelinePanelId}.focus`, { preserveFocus });
   }
 
-  /** Without this, another view would take the place of the timeline, and keep its height. */
-  async closeIfInFront(): Promise<void> {
-    if (this.#view?.visible) await vscode.commands.executeCommand('workbench.action.closePanel');
+  /** Removes the view, and gives the terminal its earlier height back. A hidden panel can't be resized. */
+  async close(): Promise<void> {
+    if (this.#view?.visible) {
+      await resizeEditors('increaseViewHeight', this.#state.get(enlargedKey, 0));
+      await this.#state.update(enlargedKey, undefined);
+      await vscode.commands.executeCommand('workbench.action.closePanel');
+    }
+    await this.setTrace(null);
   }
 
   resolveWebviewView(view: vscode.WebviewView): void {
@@ -88,16 +98,24 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
         view.description = title;
       },
       toggleMaximized: () => vscode.commands.executeCommand('workbench.action.toggleMaximizedPanel'),
-      onMeasured: (heightPx) => void this.#enlargeOnce(heightPx),
+      onMeasured: (heightPx, windowHeightPx) => void this.#enlargeOnce(heightPx, windowHeightPx),
     };
   }
 
   /** The default height of the panel suits a console. VS Code remembers the height, so it is the user's choice from then on. */
-  async #enlargeOnce(heightPx: number): Promise<void> {
-    // With several editor groups, the command could resize one of them instead.
-    if (heightPx === 0 || this.#state.get(enlargedKey) === true || vscode.window.tabGroups.all.length > 1) return;
-    await this.#state.update(enlargedKey, true);
-    const steps = Math.min(maxResizeSteps, Math.ceil((wantedHeightPx - heightPx) / resizeStepPx));
-    for (let step = 0; step < steps; step++) await vscode.commands.executeCommand('workbench.action.decreaseViewHeight');
+  async #enlargeOnce(heightPx: number, windowHeightPx: number): Promise<void> {
+    if (heightPx === 0 || this.#state.get(enlargedKey) !== undefined) return;
+    const { reservedPx, minPx, maxPx } = wantedHeight;
+    const wantedPx = Math.min(maxPx, Math.max(minPx, windowHeightPx - reservedPx));
+    const steps = Math.max(0, Math.ceil((wantedPx - heightPx) / resizeStepPx));
+    await this.#state.update(enlargedKey, steps);
+    if (!(await resizeEditors('decreaseViewHeight', steps))) await this.#state.update(enlargedKey, undefined);
   }
+}
+
+/** Resizes the editor area, and so the panel. Returns false if groups lie above each other, because one of them would be resized instead. */
+async function resizeEditors(action: 'increaseViewHeight' | 'decreaseViewHeight', steps: number): Promise<boolean> {
+  if (vscode.window.tabGroups.all.length > 1 && !(await areGroupsSideBySide())) return false;
+  for (let step = 0; step < steps; step++) await vscode.commands.executeCommand(`workbench.action.${action}`);
+  return true;
 }

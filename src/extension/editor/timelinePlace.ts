@@ -14,6 +14,6 @@ export interface TimelinePlace {
   reveal(preserveFocus: boolean): void;
   showTitle(title: string): void;
   toggleMaximized(): Thenable<unknown>;
-  /** Called with the height of the page when it has started. */
-  onMeasured?(heightPx: number): void;
+  /** Called with the heights of the page and of the window when the page has started. */
+  onMeasured?(heightPx: number, windowHeightPx: number): void;
 }

@@ -19,6 +19,8 @@ export class Timeline {
   readonly uri: vscode.Uri;
   readonly place: TimelinePlace;
   readonly #post: (message: EditorMessage) => void;
+  /** The last `handOver` of its page. */
+  view: string | null = null;
   /** True once the page has opened its trace. It stays loaded while its tab is hidden. */
   #isReady = false;
   #waiting: EditorMessage[] = [];
@@ -82,6 +84,7 @@ export class Timeline {
   /** Continues what `other` shows of the same trace. */
   takeOver(other: Timeline): void {
     this.#steps = other.#steps;
+    this.view = other.view;
   }
 
   showFault(atNs: number, isFailure: boolean): void {
@@ -108,6 +111,8 @@ export class Timelines {
   /** From the least to the most recently used. */
   readonly #open: Timeline[] = [];
   readonly #changed = new vscode.EventEmitter<void>();
+  /** The last `handOver` of any page, also of one that has closed. */
+  lastView: string | null = null;
 
   add(timeline: Timeline): void {
     const other = this.find(timeline.uri);

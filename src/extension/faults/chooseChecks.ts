@@ -17,7 +17,7 @@ export async function chooseChecks(program: Program, memory: vscode.Memento): Pr
   const file = invariantsFileOfProgram(program)?.path ?? null;
   const meanings = [
     vscode.l10n.t('No two nodes have this value at once'),
-    vscode.l10n.t('No two nodes have this value while another variable is the same'),
+    vscode.l10n.t('At most one node has this value for each value of a second variable, such as one leader per term'),
     vscode.l10n.t('Exactly one node has this value when the faults are over'),
     vscode.l10n.t('All nodes agree on this variable when the faults are over'),
     vscode.l10n.t('No node has one value while another node has the other'),

@@ -41,6 +41,8 @@ export interface LaunchOptions {
   /** The folder with the built bundles. */
   readonly dist: string;
   readonly output: OutputWatcher;
+  /** Whether the timeline of the run is in the panel, where the terminal would cover it. */
+  readonly sharesPanel: () => boolean;
 }
 
 export class LaunchedRun implements ActiveRun {
@@ -55,6 +57,7 @@ export class LaunchedRun implements ActiveRun {
   readonly #terminal: vscode.Terminal;
   readonly #report: string;
   readonly #output: OutputWatcher;
+  readonly #sharesPanel: () => boolean;
 
   constructor(options: LaunchOptions) {
     const { program, file } = options;
@@ -66,7 +69,8 @@ export class LaunchedRun implements ActiveRun {
     this.#terminal = vscode.window.createTerminal(terminalOptions(options, this.#report));
     if (options.recording.args.includes('--variables')) linkOutput(this.#terminal, options.file);
     this.#output = options.output;
-    this.#output.watch(this.#terminal, () => this.#showOnce());
+    this.#sharesPanel = options.sharesPanel;
+    this.#output.watch(this.#terminal, { show: () => this.#showOnce(), onLines: () => this.#showUnlessCovering() });
     // Not earlier, because the panel closes with its last terminal.
     void this.#terminal.processId.then(() => this.#closeEarlierTerminals());
     if (readsInput(program)) this.show();
@@ -93,6 +97,10 @@ export class LaunchedRun implements ActiveRun {
 
   #showOnce(): void {
     if (!this.#isShown && this.#terminal.exitStatus === undefined) this.show();
+  }
+
+  #showUnlessCovering(): void {
+    if (!this.#sharesPanel()) this.#showOnce();
   }
 
   /** Prints a text after the program's output. Call it once, after the run has ended, also if the text is empty. */
@@ -123,7 +131,7 @@ export class LaunchedRun implements ActiveRun {
       const report = this.#readReport();
       const ended = report?.ended ?? null;
       const hasFailed = ended !== null && ended.code !== 0 && !this.#isStopped;
-      if (hasFailed) this.#showOnce();
+      if (hasFailed) this.#showUnlessCovering();
       if (report?.hasOutput && !hasOutput)
         setTimeout(() => this.#output.isReading(this.#terminal) || this.#showOnce(), integrationTimeoutMs);
       hasOutput ||= report?.hasOutput === true;

@@ -1,8 +1,9 @@
-// Opens the timeline of a new run, in place of the timelines of the program's earlier runs.
+// Opens the timeline of a new run: in the panel, or in place of the tab of the program's last run.
 
 import * as vscode from 'vscode';
 import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
-import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
+import { openTimeline } from '../editor/timelineEditor.ts';
+import type { TimelinePanel } from '../editor/timelinePanel.ts';
 import { pathOf } from '../pathOf.ts';
 import { readRunAt } from '../readRun.ts';
 import type { ActiveRun } from './activeRun.ts';
@@ -11,13 +12,18 @@ import { keyOf } from './watchFindings.ts';
 /** Two columns. Lanes need more width than source code. */
 const splitLayout = { orientation: 0, groups: [{ size: 0.4 }, { size: 0.6 }] };
 
-/** Keeps the focus where it is. Pinned tabs, renamed traces and runs that are still recorded stay open. */
-export async function openRunTimeline(run: ActiveRun): Promise<void> {
+/**
+ * Keeps the focus where it is. Pinned tabs, renamed traces and runs that are still recorded stay open.
+ * @param mayCoverTerminal - false if the user has to type into it
+ */
+export async function openRunTimeline(run: ActiveRun, panel: TimelinePanel, mayCoverTerminal: boolean = true): Promise<void> {
+  const trace = vscode.Uri.file(run.file);
   const { tabGroups } = vscode.window;
   const findReplaced = (): vscode.Tab[] => tabGroups.all.flatMap(({ tabs }) => tabs.filter((tab) => isReplacedBy(tab, run)));
   const sourceColumn = vscode.window.activeTextEditor?.viewColumn;
-  const viewColumn = findReplaced().find(({ group }) => group.viewColumn !== sourceColumn)?.group.viewColumn ?? columnBesideEditor();
-  await openWideTimeline(vscode.Uri.file(run.file), { preserveFocus: true, viewColumn });
+  const viewColumn = findReplaced().find(({ group }) => group.viewColumn !== sourceColumn)?.group.viewColumn;
+  if (viewColumn !== undefined) await openTimeline(trace, { preserveFocus: true, viewColumn });
+  else await panel.setTrace(trace).then(() => (mayCoverTerminal ? panel.reveal(true) : undefined));
   // Searched again, because a new editor group invalidates all tab objects.
   await tabGroups.close(findReplaced(), true);
 }
@@ -29,12 +35,6 @@ export async function openWideTimeline(trace: vscode.Uri, options: vscode.TextDo
   const wasSplit = tabGroups.all.length > 1;
   await openTimeline(trace, options);
   if (!wasSplit && splitsRight && tabGroups.all.length === 2) await vscode.commands.executeCommand('vscode.setEditorLayout', splitLayout);
-}
-
-/** Keeps the active editor visible, also a walkthrough or a preview, unless that is a timeline. */
-export function columnBesideEditor(): vscode.ViewColumn {
-  const hasEditor = vscode.window.tabGroups.activeTabGroup.activeTab !== undefined && activeTrace() === null;
-  return hasEditor ? vscode.ViewColumn.Beside : vscode.ViewColumn.Active;
 }
 
 function isReplacedBy({ input, isPinned }: vscode.Tab, { file, program }: ActiveRun): boolean {

@@ -1,30 +1,38 @@
-// Reads what a run prints through VS Code's shell integration, and shows a single line in the status bar instead of the terminal.
+// Reads what a run prints through VS Code's shell integration, and shows its last line in the status bar until the terminal opens.
 
 import * as vscode from 'vscode';
 import { statusText } from '../statusText.ts';
 import { classifyOutput } from './terminalOutput.ts';
 
-/** More than this is no single line, whatever it contains. */
+/** Only the end of the output is kept. */
 const maxDataLength = 4000;
+/** An unfinished line that stays for this long is taken for a prompt. */
+const promptMs = 500;
+
+interface OutputListener {
+  /** The program shows a prompt, or the user asks for the terminal. */
+  show(): void;
+  /** The program has printed more than one line. */
+  onLines(): void;
+}
 
 export class OutputWatcher implements vscode.Disposable {
   readonly #item = vscode.window.createStatusBarItem('traceConcurrency.output', vscode.StatusBarAlignment.Left, 50.05);
   /** That of the newest run. */
   #terminal: vscode.Terminal | undefined;
-  readonly #onMore = new WeakMap<vscode.Terminal, () => void>();
+  readonly #watched = new WeakMap<vscode.Terminal, OutputListener>();
   readonly #read = new WeakSet<vscode.Terminal>();
   readonly #listeners = vscode.Disposable.from(
     vscode.window.onDidStartTerminalShellExecution(({ terminal, execution }) => {
-      if (this.#onMore.has(terminal) && !this.#read.has(terminal)) void this.#follow(terminal, execution.read());
+      if (this.#watched.has(terminal) && !this.#read.has(terminal)) void this.#follow(terminal, execution.read());
     }),
     vscode.window.onDidCloseTerminal((terminal) => this.hide(terminal)),
-    vscode.commands.registerCommand('traceConcurrency.showOutput', () => this.#terminal && this.#onMore.get(this.#terminal)?.()),
+    vscode.commands.registerCommand('traceConcurrency.showOutput', () => this.#terminal && this.#watched.get(this.#terminal)?.show()),
   );
 
-  /** @param show - called when there is more than one line, or the user asks for the terminal */
-  watch(terminal: vscode.Terminal, show: () => void): void {
+  watch(terminal: vscode.Terminal, listener: OutputListener): void {
     this.#terminal = terminal;
-    this.#onMore.set(terminal, show);
+    this.#watched.set(terminal, listener);
     this.#item.hide();
   }
 
@@ -47,13 +55,18 @@ export class OutputWatcher implements vscode.Disposable {
 
   async #follow(terminal: vscode.Terminal, chunks: AsyncIterable<string>): Promise<void> {
     this.#read.add(terminal);
+    const listener = this.#watched.get(terminal)!;
     let data = '';
+    let promptTimer: NodeJS.Timeout | undefined;
     for await (const chunk of chunks) {
-      data += chunk;
-      const output = classifyOutput(data);
-      if (output.kind === 'more' || data.length > maxDataLength) return this.#onMore.get(terminal)?.();
-      if (output.kind === 'line' && terminal === this.#terminal) this.#showLine(output.text);
+      data = (data + chunk).slice(-maxDataLength);
+      const { lastLine, hasSeveralLines, isUnfinished } = classifyOutput(data);
+      clearTimeout(promptTimer);
+      if (isUnfinished) promptTimer = setTimeout(listener.show, promptMs);
+      if (hasSeveralLines) listener.onLines();
+      if (lastLine !== '' && terminal === this.#terminal) this.#showLine(lastLine);
     }
+    clearTimeout(promptTimer);
   }
 
   #showLine(text: string): void {

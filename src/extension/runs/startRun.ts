@@ -12,6 +12,7 @@ import { maskCommand } from '../../model/texts/secrets.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { FurtherValues } from '../../protocol/values.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
+import type { TimelinePanel } from '../editor/timelinePanel.ts';
 import type { Problems } from '../findings/problems.ts';
 import type { Settings } from '../parseSettings.ts';
 import { pathOf } from '../pathOf.ts';
@@ -26,6 +27,7 @@ import { findingsText } from './findingsText.ts';
 import { LaunchedRun } from './launchedRun.ts';
 import { openRunTimeline } from './openRunTimeline.ts';
 import type { OutputWatcher } from './outputWatcher.ts';
+import { readsInput } from './readsInput.ts';
 import { recordingOf, variableArguments } from './recordingSettings.ts';
 import type { RunFindings } from './runFindings.ts';
 import { watchFindings } from './watchFindings.ts';
@@ -33,6 +35,7 @@ import { watchFindings } from './watchFindings.ts';
 export interface RunDependencies {
   readonly activeRuns: ActiveRuns;
   readonly traces: OpenedTraces;
+  readonly panel: TimelinePanel;
   readonly problems: Problems;
   readonly output: OutputWatcher;
   readonly runFindings: RunFindings;
@@ -50,7 +53,7 @@ export async function startRun(
   extra?: ExtraRecording,
   further?: FurtherValues,
 ): Promise<void> {
-  const { context, log, output } = dependencies;
+  const { context, log, output, panel } = dependencies;
   const settings = readSettings(program.folder?.uri);
   const node = await findNodeToRun(settings.node, program.cwd);
   if (node === null) return;
@@ -59,16 +62,17 @@ export async function startRun(
   const usual = recordingOf({ ...settings, profile: settings.profile || extra === 'profile' });
   const recording = extra === 'variables' ? { ...usual, args: [...usual.args, ...variableArguments(settings, further)] } : usual;
   for (const name of recording.invalid) void showInvalidSetting(name, { ...settings.limits, ...settings.fields }[name]);
-  const activeRun = new LaunchedRun({ program, node, file, environment: settings.environment, recording, dist, output });
+  const sharesPanel = (): boolean => panel.shows(vscode.Uri.file(file));
+  const activeRun = new LaunchedRun({ program, node, file, environment: settings.environment, recording, dist, output, sharesPanel });
   log().info(`${program.name}: Node ${node.version} (${node.path}), trace ${file}`);
   Promise.all([trackRun(activeRun, settings, dependencies), activeRun.ended])
     .then(([findings]) => findings.filter(({ rule }) => !settings.ignoredRules.includes(rule)))
     .then((findings) => activeRun.printFindings(findingsText(findings, program.cwd)))
     .catch((error: unknown) => log().warn(`Could not print the findings: ${describeSystemError(error)}`));
-  void finishRun(activeRun, settings);
+  void finishRun(activeRun, settings, panel);
   if (settings.openTimeline !== 'whileRunning') return;
   // Opened immediately, so that the view loads while the program starts. It waits for the first records.
-  await openRunTimeline(activeRun);
+  await openRunTimeline(activeRun, panel, !readsInput(program));
 }
 
 /** Lists a run as active, shows its findings, and deletes old traces when it has ended. Resolves to the findings, and never rejects. */
@@ -124,7 +128,7 @@ export function tracePathInWorkspace(program: Program, context: vscode.Extension
   }
 }
 
-async function finishRun(activeRun: LaunchedRun, settings: Settings): Promise<void> {
+async function finishRun(activeRun: LaunchedRun, settings: Settings, panel: TimelinePanel): Promise<void> {
   const { trace } = await activeRun.ended;
   if (!trace) {
     const open = vscode.l10n.t('Show Terminal');
@@ -135,7 +139,7 @@ async function finishRun(activeRun: LaunchedRun, settings: Settings): Promise<vo
     if (answer === open) activeRun.show();
     return;
   }
-  if (settings.openTimeline === 'afterwards') await openRunTimeline(activeRun);
+  if (settings.openTimeline === 'afterwards') await openRunTimeline(activeRun, panel);
 }
 
 /**

@@ -39,7 +39,7 @@ export function waterfallRows(index: TraceIndex, span: SpanIndex): ChosenRows {
       { kind: 'heading', label: spanKindLabel(trace.spans.kind[span]), ...noteOn(trace, span, work.length, shown.length) },
       ...rows,
       ...transactionRows(index, span),
-      { kind: 'heading', label: t('Threads'), note: t('All that these threads ran, also for others') },
+      { kind: 'heading', label: t('Threads'), note: t('These strips also show the work for other requests and calls') },
       ...threadRows(threads),
     ],
     messages,

@@ -81,7 +81,7 @@ export function* createStory({ trace, loadedNs, lastOutput }: StoryInput, findin
   const program = binSteps(programSteps(trace, loadedNs), binNs);
   yield;
   const routes = yield* routesOf(trace);
-  const left = leftListOf(trace, null);
+  const left = leftListOf(trace, null, findings);
   yield;
   const failure = describeUnexplainedFailure(trace);
   // The last line of an error report is a fragment of it, and the findings say more.

@@ -1,8 +1,10 @@
 // Lists what is still there for a view.
 
 import { declaredReasonOfLeft } from '../../analysis/declared.ts';
+import type { Finding } from '../../analysis/findings/finding.ts';
 import { describeMissingSnapshots } from '../../analysis/left/describeHolders.ts';
 import { findAllAtEnd, findLeft, findLeftAt, pidsWithLongWaits } from '../../analysis/left/findLeft.ts';
+import type { Left } from '../../analysis/left/left.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -10,10 +12,10 @@ import type { LeftList } from '../../protocol/leftList.ts';
 
 const maxEntries = 30;
 
-/** `atNs`: null for the end of the trace, or the present. */
-export function leftListOf(trace: Trace, atNs: Nanoseconds | null): LeftList {
+/** `atNs`: null for the end of the trace, or the present. Leaves out the waits that `findings` report. */
+export function leftListOf(trace: Trace, atNs: Nanoseconds | null, findings: readonly Finding[] = []): LeftList {
   const listed = atNs === null ? findLeft(trace) : findLeftAt(trace, atNs);
-  const all = atNs === null && listed.length === 0 ? findAllAtEnd(trace) : listed;
+  const all = (atNs === null && listed.length === 0 ? findAllAtEnd(trace) : listed).filter((entry) => !isReported(entry, findings));
   const reason = listed.length === 0 ? translatableText('The run ended normally.') : declaredReasonOfLeft(trace);
   return {
     ...(atNs === null && all.length > 0 && reason !== null && { foldedBecause: reason }),
@@ -22,4 +24,10 @@ export function leftListOf(trace: Trace, atNs: Nanoseconds | null): LeftList {
     notes: atNs === null ? describeMissingSnapshots(trace) : [],
     pids: atNs === null && trace.header.isRunning && trace.header.trigger === undefined ? pidsWithLongWaits(trace) : [],
   };
+}
+
+/** An entry that names what holds the wait says more than its finding. */
+function isReported({ evidence, hasHolder }: Left, findings: readonly Finding[]): boolean {
+  if (evidence?.kind !== 'wait' || hasHolder) return false;
+  return findings.some((finding) => finding.evidence.some(({ kind, index }) => kind === 'wait' && index === evidence.index));
 }

@@ -55,7 +55,7 @@ function rankComputed(index: TraceIndex, all: readonly Computed[]): Ranking {
     hue: hueOf(index, each),
   }));
   const aside = t('self time, of {0}', formatDuration(sumOf(all, ({ ns }) => ns)));
-  return { title: t('Computed'), aside, state: 'running', entries, restNs: sumOf(all.slice(maxEntries), ({ ns }) => ns) };
+  return { title: t('CPU time by function'), aside, state: 'running', entries, restNs: sumOf(all.slice(maxEntries), ({ ns }) => ns) };
 }
 
 function labelOf(computed: Computed): readonly Phrase[] {
@@ -66,18 +66,20 @@ function labelOf(computed: Computed): readonly Phrase[] {
 }
 
 function functionPhrases({ name, location }: FunctionTime): readonly Phrase[] {
+  // V8 gives such a function only a number, and a hash in place of its file.
+  if (name.startsWith('wasm-function[')) return [{ text: 'WebAssembly' }];
   return [{ text: displayName(name) }, ...(location === null ? [] : [{ text: ` ${shortLocation(location)}`, source: location }])];
 }
 
-/** `most in parse index.js:40 · 80 ms under render page.js:3` */
+/** `most in parse index.js:40 · 80 ms of it when called from render page.js:3` */
 function noteOf({ ns, under, functions }: Computed): readonly Phrase[] {
   const inner =
     functions.length === 0 ? [] : translatePhrases('{0} in {1}', formatDuration(functions[0].ns), functionPhrases(functions[0]));
   if (under === null) return inner;
   const outer =
     formatDuration(under.ns) === formatDuration(ns)
-      ? translatePhrases('under {0}', functionPhrases(under))
-      : translatePhrases('{0} under {1}', formatDuration(under.ns), functionPhrases(under));
+      ? translatePhrases('when called from {0}', functionPhrases(under))
+      : translatePhrases('{0} of it when called from {1}', formatDuration(under.ns), functionPhrases(under));
   return inner.length === 0 ? outer : [...inner, { text: ' · ' }, ...outer];
 }
 

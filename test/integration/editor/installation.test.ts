@@ -82,7 +82,6 @@ if (isThorough)
       await empty.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Get Started with Trace Concurrency' }).click();
       await empty.takeScreenshot('empty-walkthrough');
       await empty.page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Run the Sample' }).click();
-      await empty.page.locator('.xterm-rows', { hasText: /never-settled.*Program\sended/s }).waitFor();
       const timeline = await empty.timeline('.findings:has-text("never settled")');
       await (await empty.runs()).filter({ hasText: /crawler\.ts.*\d finding/ }).waitFor();
       await empty.takeScreenshot('empty-sample');

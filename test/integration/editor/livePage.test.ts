@@ -27,7 +27,7 @@ it('takes a program step by step, loses a message in a replay, and loses it agai
   await press('Wait for a Message');
   const pending = page.getByText('beat from Member 1 to Member 2');
   await pending.waitFor();
-  await shown('.message-names li', 'beat');
+  await page.locator('.message-names li', { hasText: 'beat' }).waitFor({ state: 'attached' });
   await press('Deliver');
   await pending.waitFor({ state: 'detached' });
   await press('Wait 100 ms');
@@ -60,7 +60,7 @@ port1.postMessage({ type: 'vote', term: 2 });`,
   const w = openWindow({ onPage, files, isLive: true, settings: { clusters, heapSnapshot: false, valueFields: ['term'] } });
   await Promise.all([w.execute('runCluster'), w.answer('Select the cluster', 'pair')]);
   await shown('.violated', 'oneNode');
-  await shown('p', 'these values of messages: term.');
+  await page.getByText('these values of messages: term.').waitFor({ state: 'attached' });
   for (const [action, result] of [
     ['Kill', 'went down'],
     ['Restart', 'came back'],

@@ -43,11 +43,12 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
 
   // A reload costs as much as ten other tests. webview.test.ts restores a timeline without one.
   if (isThorough)
-    it('all processes of a run end and its tab shows the complete trace after the window is reloaded', async () => {
+    it('all processes of a run end and its trace is complete after the window is reloaded', async () => {
       const pids = await startProcessTree();
       await workbench.reload();
       await waitFor(() => !pids.some(isRunning), 'the processes to end');
       await waitFor(() => tracesIn(workspace).length === 2, 'the trace');
+      await workbench.execute('traceConcurrency.showTimeline');
       await (await workbench.timeline()).locator('.status .outcome', { hasText: 'killed by' }).waitFor();
       await closeEditors(workbench);
     });

@@ -1,4 +1,4 @@
-// The timeline on a laptop, beside the source and between the side bar and the terminal: while a program runs, afterwards, and at a stop.
+// The timeline on a laptop, below the source and beside the side bar: while a program runs, afterwards, and at a stop.
 
 import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,12 +33,31 @@ const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout:
 const buttons = (): Promise<unknown> =>
   timeline.locator('.host-tools button:visible').evaluateAll((all) => all.map((each) => each.ariaLabel));
 
+const sizeOf = (selector: string): Promise<readonly number[]> =>
+  timeline.locator(selector).evaluate((picture) => [picture.clientWidth, picture.clientHeight]);
+const visibleRange = (): Promise<string | null> => timeline.locator('.minimap .window').getAttribute('aria-valuetext');
+
+/** The view gets its size some time after the panel has opened. */
+async function expectPicture(selector: string, ...least: readonly number[]): Promise<void> {
+  await poll(async () => (await sizeOf(selector)).map((pixels, at) => Math.min(pixels, least[at]))).toEqual(least);
+}
+
 async function expectRoom(): Promise<void> {
-  // The view gets its size some time after the panel has opened.
-  await poll(() => timeline.evaluate(() => innerWidth)).toBeLessThan(700);
-  await poll(() => timeline.evaluate(() => innerHeight)).toBeLessThan(560);
+  await expectPicture('.timeline', 700, 350);
   await poll(() => measureRoom(timeline)).toMatchObject({ functions, findingLine: 'shop.mjs:16' });
-  await poll(async () => (await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
+}
+
+async function expectRoomInMessages(name: string, ...least: readonly number[]): Promise<void> {
+  await timeline.getByRole('button', { name: 'Messages', exact: true }).click();
+  await expectPicture('.diagram', ...least);
+  await workbench.takeScreenshot(name);
+  await timeline.getByRole('button', { name: 'Timeline', exact: true }).click();
+}
+
+async function runAgain(): Promise<void> {
+  await timeline.getByRole('button', { name: 'Run Again', exact: true }).click();
+  await poll(async () => timeline.isDetached()).toBe(true);
+  timeline = await workbench.timeline('.status .counts');
 }
 
 /** The position of the line "now" in the lanes, from 0 to 1; −1 if it is out of view. */
@@ -49,14 +68,8 @@ function placeOfNow(): Promise<number> {
 it('shows the first finding with its line and six functions while the program runs, and offers to stop it', async () => {
   await runFile(workbench, 'shop.mjs');
   timeline = await workbench.timeline('.recording');
-  // The program prints one line. The rest of this file measures the room that is left with the terminal.
-  const line = workbench.page.locator('.statusbar-item .codicon-terminal');
-  await line.waitFor();
-  expect(await workbench.page.locator('.part.panel').isVisible()).toBe(false);
+  await workbench.page.locator('.statusbar-item .codicon-terminal').waitFor();
   expect(await timeline.locator('.live-tools button:visible').allInnerTexts()).toEqual(['Follow', 'Freeze']);
-  await workbench.takeScreenshot('room-one-line');
-  await line.click();
-  await workbench.page.locator('.part.panel').waitFor();
   await expectRoom();
   await expect.poll(() => buttons()).toEqual(['Stop', 'Maximize or Restore']);
   await workbench.takeScreenshot('room-running');
@@ -70,25 +83,57 @@ it('shows the same when it has ended, and offers to run it again', async () => {
   await workbench.takeScreenshot('room-ended');
 });
 
-it('takes the whole window when it is maximized, and returns it', async () => {
-  const size = (): Promise<readonly number[]> => timeline.evaluate(() => [innerWidth, innerHeight]);
-  const before = await size();
-  const maximize = timeline.getByRole('button', { name: 'Maximize or Restore' });
-  await maximize.click();
-  await poll(async () => (await size()).map((pixels, at) => pixels > [1350, 740][at])).toEqual([true, true]);
-  await workbench.takeScreenshot('room-maximized');
-  await maximize.click();
-  await poll(size).toEqual(before);
+it('has the next step in sight, source code of 100 columns, and as much room for the messages', async () => {
+  const next = await timeline
+    .getByRole('button', { name: 'Run Again with Variables' })
+    .evaluate((button) => button.getBoundingClientRect().bottom - innerHeight);
+  expect(next).toBeLessThanOrEqual(0);
+  const line = workbench.page.locator('.part.editor .view-line > span', { hasText: 'import' }).first();
+  const columnWidth = await line.evaluate((text) => text.getBoundingClientRect().width / text.textContent.length);
+  expect((await workbench.page.locator('.part.editor .editor-scrollable').boundingBox())!.width / columnWidth).toBeGreaterThanOrEqual(100);
+  await expectRoomInMessages('room-messages', 700, 350);
 });
 
-it('is not covered by a file from the Explorer', async () => {
-  const { page } = workbench;
-  await timeline.locator('.axis').click();
-  await page.locator('.editor-group-container.active .tab', { hasText: 'Timeline' }).waitFor();
-  await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'slow.ts' }).click();
-  await page.locator('.tab.active', { hasText: 'slow.ts' }).waitFor();
-  expect(await page.locator('.tab.active').allInnerTexts()).toEqual([expect.stringMatching(/^slow/), expect.stringMatching(/^Timeline/)]);
-  await page.locator('.tab', { hasText: /^shop\.mjs/ }).click();
+it('keeps the zoom, the width of the details and its maximized size for the next run', async () => {
+  const before = await sizeOf('.panel');
+  await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowLeft');
+  await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
+  await expectPicture('.timeline', 600, 600);
+  // The first run was kept waiting. The zoom is near the start of a short one, so that the next run has this time too.
+  await runAgain();
+  await timeline.locator('.timeline').press('0');
+  await poll(visibleRange).toMatch(/^0 s/);
+  await timeline.locator('.timeline').hover({ position: { x: 50, y: 50 } });
+  for (const key of 'wwwwwwww') await timeline.locator('.timeline').press(key);
+  await poll(visibleRange).not.toMatch(/^0 s/);
+  // The page hands its view over at most ten times a second.
+  await timeline.evaluate(() => new Promise((done) => setTimeout(done, 200)));
+  const arranged = [await sizeOf('.panel'), await visibleRange()];
+  await runAgain();
+  await poll(async () => [await sizeOf('.panel'), await visibleRange()]).toEqual(arranged);
+  await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowRight');
+  await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
+  await poll(() => sizeOf('.panel')).toEqual(before);
+});
+
+it('keeps the zoom on the way to a tab and back, and has 500 × 220 pixels in both views of a small window', async ({ onTestFinished }) => {
+  const range = await visibleRange();
+  await workbench.execute('traceConcurrency.moveTimelineToEditor');
+  await poll(async () => timeline.isDetached()).toBe(true);
+  timeline = await workbench.timeline('.status .counts');
+  await poll(visibleRange).toBe(range);
+  await workbench.page.setViewportSize({ width: 1100, height: 700 });
+  onTestFinished(async () => {
+    await workbench.execute('traceConcurrency.closeTimelinePanel');
+    await workbench.page.setViewportSize({ width: 1440, height: 900 });
+  });
+  await workbench.execute('traceConcurrency.moveTimelineToPanel');
+  await poll(async () => timeline.isDetached()).toBe(true);
+  timeline = await workbench.timeline('.status .counts');
+  await poll(visibleRange).toBe(range);
+  await expectPicture('.lanes', 500, 220);
+  await workbench.takeScreenshot('room-small');
+  await expectRoomInMessages('room-small-messages', 500, 220);
 });
 
 it('continues with F5 from the timeline, and leaves the time at the first stop out of the second one', async () => {
@@ -142,9 +187,9 @@ it('gives the lanes their room at a stop, where the step buttons cover no label'
 it('shows the original JavaScript at a stop, and creates a new run at a restart', async () => {
   expect(await workbench.page.locator('.part.editor').innerText()).not.toContain('__tc$');
   await workbench.page.locator('.part.statusbar').press('Control+Shift+F5');
-  await poll(async () => tracesIn(workspace).length).toBe(2);
+  await poll(async () => tracesIn(workspace).length).toBe(4);
   await poll(async () => timeline.isDetached()).toBe(true);
   await workbench.timeline('.debug-bar li:first-child:has-text("book #1")');
   await workbench.page.locator('.part.statusbar').press('Shift+F5');
-  await poll(async () => tracesIn(workspace).length).toBe(3);
+  await poll(async () => tracesIn(workspace).length).toBe(5);
 });

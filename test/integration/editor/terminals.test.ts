@@ -62,9 +62,10 @@ it('a JavaScript Debug Terminal is recorded if the setting is on, and the view s
       return terminal !== undefined;
     }, `"${process.execPath}" election.mjs`);
   await waitFor(enter, 'the terminal');
-  const view = await workbench.timeline('.message-names li:has-text("✕ 1")');
+  const view = await workbench.timeline('.diagram');
+  await view.locator('.message-names li', { hasText: '✕ 1' }).waitFor({ state: 'attached' });
   await view.locator('.debug-bar').waitFor();
-  expect(await view.locator('.message-names').innerText()).not.toContain('voteReply');
+  expect(await view.locator('.message-names').textContent()).not.toContain('voteReply');
   await workbench.execute('workbench.action.debug.stepOver');
-  await view.locator('.message-names li', { hasText: 'voteReply' }).waitFor();
+  await view.locator('.message-names li', { hasText: 'voteReply' }).waitFor({ state: 'attached' });
 });

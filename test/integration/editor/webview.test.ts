@@ -57,8 +57,7 @@ describe('packaged extension', () => {
     expect(tracesIn(workspace)).toEqual([]);
     await timeline.locator('.status .recording', { hasText: /^recording/ }).waitFor();
     await waitFor(async () => (await callsOfStep(timeline)) !== first, 'more tasks');
-    // The second line of output opens the terminal.
-    await waitForOutput(/round\s\d+\s*round\s\d/);
+    await workbench.page.locator('.statusbar-item', { hasText: /round\s[2-9]/ }).waitFor();
     await workbench.takeScreenshot('live');
   });
 
@@ -67,12 +66,8 @@ describe('packaged extension', () => {
     // Zooming in stops following the latest events.
     await timeline.locator('.timeline').press('w');
     const selectedRange = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');
-    // A file covers the timeline only if they share a group.
-    await workbench.page.locator('.editor-group-container.locked').waitFor();
-    await workbench.execute('workbench.action.joinAllGroups');
-    // Until the extension has unlocked the only group, VS Code opens a file in a new one.
-    await workbench.page.locator('.editor-group-container.locked').waitFor({ state: 'detached' });
-    await workbench.open('slow.ts');
+    await workbench.page.locator('.statusbar-item .codicon-terminal').click();
+    await waitForOutput(/round\s\d+\s*round\s\d/);
     await waitFor(async () => (await workbench.timelines()).length === 0, 'the timeline to be hidden');
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).click();
     const again = await workbench.timeline('.status .recording');
@@ -85,6 +80,7 @@ describe('packaged extension', () => {
     await workbench.page.locator('.statusbar-item', { hasText: /^\s*Stop$/ }).click();
     await workbench.timeline('.status .outcome:has-text("killed by SIGTERM")');
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
+    await workbench.execute('workbench.action.terminal.focus');
     await waitForOutput(/round\s\d+\s*Program\sended\s\(SIGTERM\)/);
     await workbench.takeScreenshot('stopped');
   });
@@ -100,7 +96,7 @@ describe('packaged extension', () => {
     await page.locator('.monaco-editor.focused').waitFor();
     for (const key of ['Control+K', 'J']) await page.keyboard.press(key);
     await workbench.timeline('[data-page=selection]:has-text("step #")');
-    await closeEditors(workbench);
+    await workbench.execute('traceConcurrency.closeTimelinePanel');
     await page.locator('.part.statusbar').press('Control+K');
     await page.keyboard.press('L');
     await workbench.timeline();
@@ -172,7 +168,7 @@ describe('packaged extension', () => {
     expect(workbench.blockedRequests.filter((address) => /trace-concurrency|ctrace/.test(address))).toEqual([]);
   });
 
-  it('Run the Sample in the walkthrough shows a timeline beside it, and completes its steps', async ({ onTestFinished }) => {
+  it('Run the Sample in the walkthrough shows a timeline below it, and completes its steps', async ({ onTestFinished }) => {
     const { page, server } = workbench;
     // Other test files expect no runs in the shared window.
     onTestFinished(() =>
@@ -187,7 +183,7 @@ describe('packaged extension', () => {
     await button.click();
     const timeline = await workbench.timeline('.findings:has-text("never settled")');
     expect(await page.locator('.gettingStartedContainer').isVisible()).toBe(true);
-    await waitForOutput(/never-settled.*Program\sended/s);
+    await timeline.locator('.status .outcome').waitFor();
     await timeline.locator('.findings .covering').first().click();
     for (const step of ['run', 'read']) await page.locator(`.complete[data-done-step-id$="#${step}"]`).waitFor();
     await workbench.takeScreenshot('walkthrough');
@@ -195,8 +191,11 @@ describe('packaged extension', () => {
 
   // A reload costs as much as ten other tests.
   if (isThorough)
-    it('keeps the visible time range after a reload of the window', async () => {
+    it('keeps the visible time range of a tab after a reload of the window', async () => {
       await workbench.execute('workbench.action.closeAllEditors', 'traceConcurrency.showTimeline');
+      const inPanel = await workbench.timeline();
+      await workbench.execute('traceConcurrency.moveTimelineToEditor');
+      await waitFor(() => inPanel.isDetached(), 'the timeline to leave the panel');
       const timeline = await workbench.timeline();
       await timeline.locator('.timeline').press('w');
       const before = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');

@@ -35,7 +35,10 @@ async function findViolations(selector = 'html'): Promise<readonly string[]> {
   return found;
 }
 
-it('axe-core finds nothing serious in the timeline with the page of the run', async () => {
+it('axe-core finds nothing serious in the timeline with the tabs of the run', async () => {
+  await page.locator('.findings').waitFor();
+  expect(await findViolations()).toEqual([]);
+  await page.getByRole('tab', { name: 'Time' }).click();
   await page.getByRole('heading', { name: 'Where the time went' }).waitFor();
   expect(await findViolations()).toEqual([]);
 });
@@ -58,7 +61,9 @@ it('axe-core finds nothing serious in the table, with the lanes and the context 
 
 it('axe-core finds nothing serious in the Messages view with a selection', async () => {
   await page.keyboard.press('t');
+  await page.getByRole('tab', { name: 'Messages' }).click();
   await page.locator('.message-names').waitFor();
+  expect(await findViolations('.messages .panel')).toEqual([]);
   await page.locator('.diagram').press('ArrowRight');
   await page.locator('.cut-table').waitFor();
   expect(await findViolations()).toEqual([]);

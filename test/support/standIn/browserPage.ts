@@ -53,7 +53,7 @@ async function showTimelinesIn(page: Page) {
     else
       void page
         .evaluate(() => document.getElementById('root').replaceChildren())
-        .then(() => webview.send({ kind: 'ready', heightPx: 900 }));
+        .then(() => webview.send({ kind: 'ready', heightPx: 900, windowHeightPx: 700 }));
   };
 }
 

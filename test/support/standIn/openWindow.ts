@@ -66,7 +66,7 @@ function createContext({ Uri }, storage: string, state) {
 /** Plays the script of a timeline: it reports that it is ready, and answers each request to show something with `matches`. */
 function playTimeline(webview) {
   if (!webview.html.includes('timeline.js')) return;
-  setImmediate(() => webview.send({ kind: 'ready', heightPx: 200 }));
+  setImmediate(() => webview.send({ kind: 'ready', heightPx: 200, windowHeightPx: 700 }));
   if (webview.matches !== undefined) return;
   webview.matches = { at: 1, total: 2 };
   webview.onMessage(({ kind, id }) => kind === 'show' && setImmediate(() => webview.send({ kind: 'shown', id, ...webview.matches })));
@@ -153,15 +153,17 @@ function actionsIn({ vscode, folder, played }) {
   };
 }
 
-function sightsIn({ vscode, folder, statusItems, trees, views, executed }) {
+function sightsIn({ vscode, folder, statusItems, trees, views, executed, contexts }) {
   const allTabs = () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs);
   const findTab = (name: string) => allTabs().findLast(({ input }) => input.viewType && input.uri?.path.includes(name));
+  const panelView = () => (contexts.timelineInPanel ? views.get('traceConcurrency.timelinePanel') : undefined);
   return {
     findTab,
     /** The file names of the tabs in each editor group. */
     tabs: () => vscode.window.tabGroups.all.map(({ tabs }) => tabs.map(({ input }) => basename(input.uri.path))),
-    /** Waits for the timeline of a trace whose path contains `name`, and returns its webview. */
-    timeline: (name = '.ctrace') => until(() => findTab(name)?.panel.webview),
+    /** Waits for the tab of a trace whose path contains `name`, and returns its webview. Without a name, the panel counts too. */
+    timeline: (name?: string) => until(() => findTab(name ?? '.ctrace')?.panel.webview ?? (name === undefined && panelView()?.webview)),
+    panelView,
     /** The page of a view in the side bar: its text, and a click on one of its links. */
     result(view: string) {
       const { html, options } = views.get(`traceConcurrency.${view}`).webview;

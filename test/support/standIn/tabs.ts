@@ -156,6 +156,7 @@ export function createTabs(workspace, onLoad) {
     'vscode.open': (uri, options) =>
       uri.path.endsWith('.ctrace') ? openWith(uri, 'traceConcurrency.timeline', options) : showTextDocument(uri, options),
     'vscode.openWith': openWith,
+    'vscode.getEditorLayout': () => ({ orientation: 0, groups: groups.map(() => ({ size: 1 })) }),
     'workbench.action.closeAllEditors': () => close(groups.flatMap(({ tabs }) => tabs)),
   };
   return { api, commands, views, showView };

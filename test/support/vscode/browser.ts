@@ -28,6 +28,8 @@ export async function launchBrowser(look: Look = 'lean'): Promise<BrowserContext
   const browser = await chromium.launchPersistentContext('', {
     executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium',
     args: [...launchArguments, ...(look === 'lean' ? leanArguments : [])],
+    // Scrollbars take room from the timeline.
+    ignoreDefaultArgs: ['--hide-scrollbars'],
     viewport: { width: 1400, height: 900 },
     reducedMotion: 'reduce',
     // The server would compress all of VS Code for each window.

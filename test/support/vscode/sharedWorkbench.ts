@@ -24,6 +24,7 @@ const resetCommands = [
   'workbench.action.debug.stop',
   'workbench.action.terminal.killAll',
   'workbench.action.closeAllEditors',
+  'traceConcurrency.closeTimelinePanel',
   'workbench.action.closePanel',
   'workbench.action.closeAuxiliaryBar',
   'workbench.debug.viewlet.action.removeAllBreakpoints',
@@ -31,7 +32,6 @@ const resetCommands = [
   'traceConcurrency.closeComparison',
   'traceConcurrency.closeExploration',
   'traceConcurrency.closeFaults',
-  'traceConcurrency.closeTimelinePanel',
   'traceConcurrency.refreshRuns',
   'notifications.clearAll',
   'workbench.files.action.focusFilesExplorer',
@@ -88,7 +88,7 @@ export async function configure(workbench: Workbench, settings: Readonly<Record<
 }
 
 export function closeEditors(workbench: Workbench): Promise<void> {
-  return workbench.execute('workbench.action.closeAllEditors');
+  return workbench.execute('workbench.action.closeAllEditors', 'traceConcurrency.closeTimelinePanel');
 }
 
 /** Runs a file of the workspace without opening it. Does not wait for its start. */

@@ -8,7 +8,7 @@ import { packNumbers, unpackNumbers } from '../../../src/protocol/jsonNumbers.ts
 describe('isViewMessage', () => {
   it('accepts every message that a timeline sends', () => {
     const messages = [
-      { kind: 'ready', heightPx: 300 },
+      { kind: 'ready', heightPx: 300, windowHeightPx: 700 },
       { kind: 'reopen' },
       { kind: 'copy', text: 'x' },
       { kind: 'shown', id: 1, at: 0, total: 0 },

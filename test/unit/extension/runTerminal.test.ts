@@ -50,11 +50,11 @@ describe('readsInput', () => {
 
 describe('classifyOutput', () => {
   it.for([
-    ['\u001b[0m\u001b]0;a title\u0007\r\n', { kind: 'nothing' }],
-    ['\r\n\u001b[32mshop on port 80\u001b[0m\r\n\r\n', { kind: 'line', text: 'shop on port 80' }],
-    ['one\r\ntwo\r\n', { kind: 'more' }],
-    ['Your name? ', { kind: 'more' }],
-  ] as const)('of %j is %j', ([data, expected]) => {
-    expect(classifyOutput(data)).toEqual(expected);
+    ['\u001b[0m\u001b]0;a title\u0007\r\n', ['', false, false]],
+    ['\r\n\u001b[32mshop on port 80\u001b[0m\r\n\r\n', ['shop on port 80', false, false]],
+    ['one\r\ntwo\r\n', ['two', true, false]],
+    ['Your name? ', ['Your name?', false, true]],
+  ] as const)('of %j is %j', ([data, [lastLine, hasSeveralLines, isUnfinished]]) => {
+    expect(classifyOutput(data)).toEqual({ lastLine, hasSeveralLines, isUnfinished });
   });
 });

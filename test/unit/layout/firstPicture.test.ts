@@ -158,11 +158,11 @@ describe('at first', () => {
     expect(diagramOf(traceOfAnnotations(sends)).diagram.names.map(({ label }) => label)).toEqual(['', 'vote', 'reply', 'request', 'reply']);
   });
 
-  it('a coordinator and two threads open in Messages, and a pool does not', () => {
+  it('peers open in Messages, and a program that only talks to its workers does not', () => {
     const star = (last: string) =>
       [1, 2].flatMap((node) => [...exchange(0, node, 'ping'), ...exchange(node, 0, 'pong'), ...exchange(0, node, last)]);
     const chain = [...exchange(1, 2, ''), ...exchange(2, 3, '')];
-    expect([star('pong'), star('ping'), chain].map((steps) => opensInMessages(traceOfThreads(4, steps)))).toEqual([true, false, true]);
+    expect([star('pong'), star('ping'), chain].map((steps) => opensInMessages(traceOfThreads(4, steps)))).toEqual([false, false, true]);
   });
 
   it('what a node prints is on its line only if it is asked for', () => {

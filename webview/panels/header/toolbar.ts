@@ -5,7 +5,7 @@ import { button, type Child, element } from '../../dom/element.ts';
 import { icon, iconButton } from '../../dom/icons.ts';
 import { handleMenuKey } from '../../dom/menuKeys.ts';
 import type { HostCommand } from '../../host/host.ts';
-import { type Command, type CommandId, keyLabel } from '../../input/commands.ts';
+import { type Command, type CommandId, isInBothViews, keyLabel } from '../../input/commands.ts';
 
 /** On a narrow page, these are in the menu. */
 const mainCommands: readonly (readonly [CommandId, string])[] = [
@@ -70,6 +70,7 @@ export function createToolbar(
   return {
     showMessagesShown(isShown) {
       for (const [at, each] of views.entries()) each.ariaPressed = String(isShown === (at === 1));
+      for (const { id } of groups.flat()) menu.item(id).hidden = isShown && !isInBothViews(id);
     },
     element: element(
       'header',

@@ -47,7 +47,9 @@ function threadEntries(): readonly LegendEntry[] {
     },
     { meaning: t('The process was stopped, for example by Ctrl+Z.'), ...span('stopped') },
     {
-      meaning: t('Faint: busy with calls that level watch did not record, as a mean over 100 ms or more.'),
+      meaning: t(
+        'Faint: the thread was busy, but the recording level “watch” leaves out these calls. The height is a mean over 100 ms or more.',
+      ),
       threads: [strip([0, 0.25, 0, 0.5, 0, 0], undefined, [0.5, 1, 0.75])],
     },
     { meaning: t('Loading modules, including their top-level code.'), threads: [loading] },

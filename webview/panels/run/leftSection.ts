@@ -17,13 +17,9 @@ import type { StoryActions } from './storyActions.ts';
 
 export function leftSection({ left, waiting, isFinal }: RunStory, pointed: ViewState['pointed'], actions: StoryActions): Child {
   const toggle = button(
-    {
-      class: 'link',
-      'data-key': 'pointer',
-      title: pointed === null ? t('Show the waiting calls and open resources at the time under the pointer') : null,
-    },
+    { class: 'link', 'data-key': 'pointer' },
     () => actions.followPointer(pointed === null),
-    pointed === null ? t('At the pointer') : isFinal ? t('At the end') : t('Now'),
+    pointed === null ? t('Show for the time under the pointer') : isFinal ? t('Show for the end') : t('Show for the present'),
   );
   if (pointed !== null) {
     const { atNs, list } = pointed;
@@ -48,7 +44,7 @@ export function leftSection({ left, waiting, isFinal }: RunStory, pointed: ViewS
       ? null
       : button({ class: 'outlined', 'data-key': 'holders', title }, () => findHolders(left.pids), t('What can end these waits?'));
   return section(
-    isFinal ? t('What is left') : t('Waiting now'),
+    isFinal ? t('Still waiting or open at the end') : t('Waiting now'),
     toggle,
     ...(items.length === 0 ? [dim(t('The recording shows no waiting calls or open resources.'))] : items),
     ask,

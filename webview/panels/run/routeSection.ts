@@ -28,22 +28,18 @@ function rowsOf({ name, count, failed, medianNs, slowestNs, slowest, largest }: 
   const cells = [...numbers, formatDuration(slowestNs)].map((text) => element('td', {}, text));
   const [source, culprit] = [largest?.action.source, largest?.culprit];
   const remarks: Child[] = [
-    failed === 0 ? null : `${t('{0} failed', formatCount(failed))}${largest === null ? '' : ' · '}`,
-    largest && `${formatPercent(largest.share)} ${describeCost(largest)} `,
+    failed === 0 ? null : `${t('{0} failed', formatCount(failed))}${largest === null ? '' : '. '}`,
+    largest && `${t('Largest share of the time: {0}', formatPercent(largest.share))} ${describeCost(largest)} `,
     source ? sourceLink(source, links.reveal, shortLocation(source)) : null,
-    ...(culprit === undefined
-      ? []
-      : [
-          ` · ${t('longest for')} `,
-          button(
-            { class: 'link' },
-            () => links.select({ kind: 'span', index: culprit.span }),
-            culprit.name === name ? t('one of these requests') : culprit.name,
-          ),
-        ]),
+    ...(culprit === undefined ? [] : [element('br'), culpritLink(culprit, name, links)]),
   ];
   const second = failed === 0 && largest === null ? null : element('tr', {}, element('td', { class: 'dim', colspan: 4 }, ...remarks));
   return element('tbody', {}, element('tr', {}, element('th', { scope: 'row' }, title), ...cells), second);
+}
+
+function culpritLink({ span, name }: { readonly span: number; readonly name: string }, route: string, links: LinkActions): HTMLElement {
+  const text = name === route ? t('Select the request for which this code ran longest') : t('This code ran longest for {0}', name);
+  return button({ class: 'link' }, () => links.select({ kind: 'span', index: span }), text);
 }
 
 function describeCost({ action, time }: NonNullable<Route['largest']>): string {

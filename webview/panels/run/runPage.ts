@@ -1,4 +1,4 @@
-// The page "The run", which the panel shows while nothing is selected.
+// The tabs Findings and Time of the panel, which tell the story of the whole run.
 
 import type { RunStory } from '../../../src/protocol/runStory.ts';
 import { t } from '../../../src/text/translate.ts';
@@ -11,31 +11,42 @@ import { routeSection } from './routeSection.ts';
 import type { StoryActions } from './storyActions.ts';
 import { findingSection, timeAndTraffic } from './storySections.ts';
 
-/** @param story - null while the trace is being analyzed */
-export function runPage(
-  story: RunStory | null,
-  actions: StoryActions,
-  hint: Child,
-  pointed: ViewState['pointed'] = null,
-  computed: Child = null,
-  wrongResult: Child = null,
-): Child[] {
+/** `wrongResult` and `computed` load their own data. */
+interface RunSections {
+  readonly hint: Child;
+  readonly wrongResult: Child;
+  readonly computed: Child;
+}
+
+type RunState = Pick<ViewState, 'story' | 'pointed'>;
+
+/** The story is null while the trace is being analyzed. */
+export function findingsPage({ story, pointed }: RunState, actions: StoryActions, { hint, wrongResult }: RunSections): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
-  const left = leftSection(story, pointed, actions);
-  const isLeftFirst = story.left.count + story.waiting.length > 0;
   return [
     pageHeading(element('span', {}, ...withDurations(story.headline)), outputLink(story, actions)),
     story.hasValues ? wrongResult : null,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
-    isLeftFirst ? left : null,
-    routeSection(story.routes, actions),
+    isLeftUnusual(story) ? leftSection(story, pointed, actions) : null,
     story.findingCount > 0 ? null : noFindingsSection(story),
-    story.hasValues || story.findingCount > 0 ? null : wrongResult,
-    computed,
-    ...timeAndTraffic(story, actions),
-    isLeftFirst ? null : left,
-    !story.hasValues && story.findingCount > 0 ? wrongResult : null,
+    story.hasValues ? null : wrongResult,
   ];
+}
+
+export function timePage({ story, pointed }: RunState, actions: StoryActions, { computed }: RunSections): Child[] {
+  if (story === null) return [element('p', { class: 'dim' }, t('Analyzing the trace'))];
+  const [timeSpent, traffic] = timeAndTraffic(story, actions);
+  return [
+    routeSection(story.routes, actions),
+    timeSpent,
+    computed,
+    traffic,
+    isLeftUnusual(story) ? null : leftSection(story, pointed, actions),
+  ];
+}
+
+function isLeftUnusual({ left, waiting }: RunStory): boolean {
+  return waiting.length > 0 || left.pids.length > 0 || (left.count > 0 && left.foldedBecause === undefined);
 }
 
 function noFindingsSection({ noFindings, missing, isAllClear }: RunStory): Child {

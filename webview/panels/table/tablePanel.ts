@@ -18,7 +18,8 @@ export interface TablePanel {
   readonly grid: HTMLElement;
   /** Call it after each change of the trace. `live`: more changes may follow. */
   show(overview: Overview, live: boolean): void;
-  toggle(): void;
+  /** @param kind - if the table opens, it lists all rows of this kind */
+  toggle(kind?: TableKind): void;
   onToggle(listener: (isOpen: boolean) => void): void;
   /** See {@link TableGrid.selectAt}. */
   selectAt(event: MouseEvent): Promise<Point>;
@@ -33,7 +34,13 @@ export function createTablePanel(context: ViewContext, leave: () => void): Table
   const grid = new TableGrid(context, pages);
   const filters = createFilters(change, () => grid.element.focus());
   const note = element('span', { class: 'table-note' });
-  const bar = element('div', { class: 'table-bar' }, ...filters.elements, note, iconButton('close', t('Close the table'), toggle));
+  const bar = element(
+    'div',
+    { class: 'table-bar' },
+    ...filters.elements,
+    note,
+    iconButton('close', t('Close the table'), () => toggle()),
+  );
   const panel = element('section', { class: 'table-panel', 'aria-label': t('Table'), hidden: true }, bar, grid.element);
   const reload = createPacedLoader(
     async () => (panel.hidden ? undefined : pages.reload()),
@@ -66,11 +73,11 @@ export function createTablePanel(context: ViewContext, leave: () => void): Table
     // The slowest are what users look for.
     change({ sort, isDescending: sort === pages.query.sort ? !pages.query.isDescending : sort === 'duration' });
   }
-  function toggle(): void {
+  function toggle(kind?: TableKind): void {
     panel.hidden = !panel.hidden;
     onToggle(!panel.hidden);
     if (panel.hidden) return leave();
-    void pages.reload();
+    void pages.setQuery(kind === undefined ? {} : { kind, onlyFailed: false });
     paint();
     grid.element.focus();
   }

@@ -3,7 +3,7 @@
 import type { Row } from '../../../src/layout/geometry.ts';
 import type { Area } from '../../../src/protocol/statistics.ts';
 import { t, translatable } from '../../../src/text/translate.ts';
-import type { CommandId } from '../../input/commands.ts';
+import { type CommandId, isPageCommand, type TimelineCommandId } from '../../input/commands.ts';
 import type { ViewContext } from '../../panels/viewContext.ts';
 import { initialArea, moveAreaBottom, moveAreaEnd } from '../../state/area.ts';
 import type { Navigation } from '../../state/navigation.ts';
@@ -35,7 +35,7 @@ export interface ViewTools {
   lookCloser(): void;
   toggleMessages(): void;
   /** Returns false if the timeline is shown. */
-  runInMessages(command: 'help' | 'legend'): boolean;
+  runInMessages(command: CommandId): boolean;
 }
 
 export interface CommandDependencies extends TimelineContext {
@@ -62,7 +62,7 @@ const themeNames = {
 
 export function createRunCommand(dependencies: CommandDependencies): (id: CommandId) => void {
   const { store, navigation, tools } = dependencies;
-  const actions: Readonly<Record<CommandId, () => void>> = {
+  const actions: Readonly<Record<TimelineCommandId, () => void> & Partial<Record<CommandId, () => void>>> = {
     zoomIn: () => navigation.zoom(1 / zoomStep, zoomCenter(store.get())),
     zoomOut: () => navigation.zoom(zoomStep, zoomCenter(store.get())),
     panLeft: () => navigation.pan(-0.1),
@@ -95,16 +95,18 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     table: dependencies.toggleTable,
     ownLanes: () => showOwnLanes(dependencies),
     messages: () => tools().toggleMessages(),
-    legend: () => tools().runInMessages('legend') || dependencies.openLegend(),
+    legend: dependencies.openLegend,
     theme: () => chooseNextTheme(dependencies),
     measure: () => tools().measure(),
     note: () => tools().addNote(),
     share: () => tools().share(),
     compare: () => tools().compare(),
-    help: () => tools().runInMessages('help') || dependencies.openHelp(),
+    help: dependencies.openHelp,
     search: dependencies.openSearch,
   };
-  return (id) => actions[id]();
+  return (id) => {
+    if (isPageCommand(id) || !tools().runInMessages(id)) actions[id]?.();
+  };
 }
 
 function clear({ store, selecting, asking, ownLanes, clearFilter, onError }: CommandDependencies): void {

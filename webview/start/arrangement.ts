@@ -1,0 +1,32 @@
+// Hands what the user has arranged from one view on to the next: the sizes of its parts and the zoom.
+
+import type { Arrangement } from '../host/savedView.ts';
+import type { ViewParts } from '../view/showTrace.ts';
+
+export function captureArrangement(parts: ViewParts): Arrangement {
+  const { store, navigation, host } = parts.context;
+  // A live trace can be opened again from its file before the zoom of the last run has returned.
+  const inherited = navigation.canRestore('undo') ? null : (host.arrangement?.zoom ?? null);
+  return {
+    sizes: parts.frame.element.style.cssText,
+    isPanelHidden: parts.panels.side.element.hasAttribute('hidden'),
+    zoom: navigation.isChosen ? { command: commandOf(parts), window: store.get().window } : inherited,
+  };
+}
+
+/** The zoom returns when the run has ended, unless the user has gone elsewhere by then. Until then, the view follows the program. */
+export function applyArrangement(parts: ViewParts, { sizes, isPanelHidden, zoom }: Arrangement): void {
+  const { store, navigation } = parts.context;
+  parts.frame.element.style.cssText = sizes;
+  parts.panels.side.element.hidden = isPanelHidden;
+  if (zoom === null) return;
+  store.subscribe(({ story }, before) => {
+    const hasJustEnded = story?.isFinal === true && before.story?.isFinal !== true;
+    if (hasJustEnded && zoom.command === commandOf(parts) && zoom.window.fromNs < navigation.bounds.toNs && !navigation.canRestore('undo'))
+      queueMicrotask(() => navigation.show(zoom.window));
+  });
+}
+
+function commandOf({ trace: { overview } }: ViewParts): string {
+  return overview.declared?.command ?? overview.title;
+}
