@@ -65,6 +65,10 @@ export function activate(context: vscode.ExtensionContext): void {
   const output = new OutputWatcher();
   const connect: ConnectPage = (trace, place) =>
     connectPage({ context, timelines, debug: debugRuns, values, titles: runFindings, log }, trace, place);
+  const connectTab: ConnectPage = (trace, place) => {
+    connect(trace, place);
+    void panel.makeRoom();
+  };
   const panel = new TimelinePanel(traces, connect, context.globalState);
   const dependencies = { activeRuns, traces, panel, problems, output, runFindings, context, log };
   const autoRuns = new AutoRuns(dependencies);
@@ -99,7 +103,7 @@ export function activate(context: vscode.ExtensionContext): void {
     registerTimingLenses(new LastTimings(activeRuns, traces, (error) => log().warn(`Could not read the timings: ${error}`)), timelines),
     registerStatusItem(activeRuns),
     registerTerminalRecording(context, autoRuns),
-    vscode.window.registerCustomEditorProvider(timelineViewType, new TimelineEditor(traces, connect), {
+    vscode.window.registerCustomEditorProvider(timelineViewType, new TimelineEditor(traces, connectTab), {
       supportsMultipleEditorsPerDocument: true,
       webviewOptions,
     }),

@@ -174,6 +174,13 @@ describe('the place', () => {
     expect(counts).toEqual([2, 2, 1, 1]);
   });
 
+  it('in the panel gives way to a timeline that opens in a tab', async () => {
+    const w = await openStored('words');
+    await w.execute('moveTimelineToPanel');
+    await w.vscode.commands.executeCommand('vscode.open', w.uri(addStoredRun(w.folder, 'report')));
+    await expect.poll(() => w.contexts.timelineInPanel).toBe(false);
+  });
+
   it('is the whole window when it is maximized, until the parts that were open return', async () => {
     const w = await openStored('words');
     const [open, { registerCommand }] = [{ Panel: true, Sidebar: true, AuxiliaryBar: false }, w.vscode.commands];
@@ -187,6 +194,9 @@ describe('the place', () => {
     }
     w.page.send({ kind: 'maximize' });
     await expect.poll(() => [...Object.values(open), layout.orientation]).toEqual([false, false, false, 0]);
+    await w.vscode.commands.executeCommand('vscode.open', w.uri(addStoredRun(w.folder, 'report')));
+    await (await w.timeline('report')).last('opened');
+    expect(Object.values(open)).toEqual([false, false, false]);
     await w.edit('slow.ts');
     await expect.poll(() => Object.values(open)).toEqual([true, true, false]);
   });

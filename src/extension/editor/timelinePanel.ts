@@ -24,6 +24,7 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
   #view: vscode.WebviewView | null = null;
   /** Null while no page is connected. */
   #closing: vscode.EventEmitter<void> | null = null;
+  #removal: Promise<void> | null = null;
 
   constructor(traces: OpenedTraces, connect: ConnectPage, state: vscode.Memento) {
     this.#traces = traces;
@@ -54,8 +55,18 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
   }
 
   /** Removes the view, and gives the terminal its earlier height back. A hidden panel can't be resized. */
-  async close(): Promise<void> {
-    if (this.#view?.visible) {
+  close(): Promise<void> {
+    this.#removal ??= this.#remove().finally(() => (this.#removal = null));
+    return this.#removal;
+  }
+
+  /** Gives way to a timeline that opens in a tab, because the window is too low for both. A debug session needs its own. */
+  async makeRoom(): Promise<void> {
+    if (this.#trace !== null && this.#view?.visible && vscode.debug.activeDebugSession === undefined) await this.close();
+  }
+
+  async #remove(): Promise<void> {
+    if (this.#trace !== null && this.#view?.visible) {
       await resizeEditors('increaseViewHeight', this.#state.get(enlargedKey, 0));
       await this.#state.update(enlargedKey, undefined);
       await vscode.commands.executeCommand('workbench.action.closePanel');

@@ -50,6 +50,7 @@ it('activates the extension on demand, and keeps the Node.js of the workspace fr
 it('opens a trace in the display language, and its source', async () => {
   await workbench.open('given.ctrace');
   const timeline = await workbench.timeline('.labels .row:has-text("greet")');
+  await timeline.getByRole('tab', { name: 'Tempo' }).click();
   await timeline.locator('summary', { hasText: 'Estatísticas' }).first().waitFor({ state: 'attached' });
   await timeline
     .locator('.link:visible', { hasText: /two words\.ts:\d/ })
