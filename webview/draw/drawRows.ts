@@ -5,7 +5,7 @@ import { grayHue } from '../../src/layout/hue.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Theme } from '../theme/theme.ts';
 import { hatchOf } from './hatch.ts';
-import { middleOf, type Scale, visibleRowRange, xOf, yOf } from './scale.ts';
+import { isSlim, middleOf, type Scale, visibleRowRange, xOf, yOf } from './scale.ts';
 import { fitText, setFont, textWidth } from './text.ts';
 
 const padding = 8;
@@ -37,7 +37,8 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
     if (isSeparated) ctx.fillRect(0, yOf(scale, at) - 1, scale.width, 1);
     ctx.fillStyle = theme.dim;
     if (note !== undefined) ctx.fillText(fitText(ctx, note, scale.width - 2 * padding), padding, middleOf(scale, at));
-    if (legend === undefined || hasChain) continue;
+    // The labels of a slim strip lie in the heading above it.
+    if (legend === undefined || hasChain || (legend !== 'functions' && isSlim(background.rows[at + 1]))) continue;
     const hue = legend === 'functions' ? legendHue(background.rows, at) : (background.rows[at + 1]?.hue ?? 0);
     drawSwatches(ctx, Math.round(middleOf(scale, at)), swatchesOf(ctx, legend, hue, theme), scale, theme);
   }

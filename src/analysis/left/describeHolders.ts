@@ -17,6 +17,7 @@ type Holder = Observation<'holder'>;
 
 interface HeldBy extends Pick<Finding, 'message' | 'related'> {
   readonly hasOnlyTimer: boolean;
+  readonly isAbandoned?: true;
 }
 
 interface Snapshot {
@@ -59,7 +60,7 @@ export function describeHolders(trace: Trace, wait: WaitIndex): HeldBy | null {
   if (known.length === 0 || known.some((own) => own === undefined || own[0]?.holder === 'unknown')) return null;
   const holders = known.flatMap((own) => own!).filter(({ holder }) => holder !== 'nothing');
   if (holders.length === 0)
-    return { message: translatableText('Nothing can settle its promise any more.'), related: [], hasOnlyTimer: false };
+    return { message: translatableText('Nothing can settle its promise any more.'), related: [], hasOnlyTimer: false, isAbandoned: true };
   const distinct = [...new Map(holders.map((each) => [JSON.stringify(describe(trace, each)), each])).values()]
     .filter((each) => describe(trace, each) !== null)
     .slice(0, maxHolders);

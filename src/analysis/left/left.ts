@@ -38,6 +38,8 @@ export interface Left {
   readonly isUnusual: boolean;
   /** Set for a wait if a heap snapshot has shown what can still end it. */
   readonly hasHolder?: true;
+  /** Set with `hasHolder` if the snapshot has shown that nothing can end the wait. */
+  readonly isAbandoned?: true;
 }
 
 export interface Moment {

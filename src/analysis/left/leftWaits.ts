@@ -81,6 +81,7 @@ function describe(moment: Moment, { oldest, count }: Alike): Left {
     ],
     isUnusual: !isSleep && moment.hasLasted(thread, sinceNs) && !isBackgroundIn(trace, task, oldest, false, false),
     ...(held !== null && { hasHolder: true }),
+    ...(held?.isAbandoned && { isAbandoned: true }),
   };
 }
 

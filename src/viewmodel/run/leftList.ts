@@ -27,7 +27,7 @@ export function leftListOf(trace: Trace, atNs: Nanoseconds | null, findings: rea
 }
 
 /** An entry that names what holds the wait says more than its finding. */
-function isReported({ evidence, hasHolder }: Left, findings: readonly Finding[]): boolean {
-  if (evidence?.kind !== 'wait' || hasHolder) return false;
+function isReported({ evidence, hasHolder, isAbandoned }: Left, findings: readonly Finding[]): boolean {
+  if (evidence?.kind !== 'wait' || (hasHolder && !isAbandoned)) return false;
   return findings.some((finding) => finding.evidence.some(({ kind, index }) => kind === 'wait' && index === evidence.index));
 }
