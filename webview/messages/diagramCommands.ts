@@ -13,7 +13,7 @@ import type { DiagramCanvas } from './diagramCanvas.ts';
 import type { DiagramControl } from './diagramControl.ts';
 import { showLegend } from './diagramLegend.ts';
 
-export interface DiagramTools {
+interface DiagramTools {
   readonly bar: HTMLElement;
   readonly actions: Readonly<Partial<Record<CommandId, () => void>>>;
   reveal(): void;
