@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
-import { createSettings, renderLater } from 'settings';
+import { createCache, createSettings, renderLater } from 'settings';
 
 const account = { balance: 0, entries: 0 };
 async function deposit(amount) {
@@ -84,6 +84,48 @@ await once(server, 'request');
 const [answer] = await Promise.all([first, ask('/ben')]);
 server.close();
 console.log(`user ${answer.user}`);
+
+let pages = {};
+async function collect(name) {
+  pages = { ...pages, [name]: await turn(1) };
+}
+const site = await Promise.all([collect('home'), collect('about')]).then(() => pages);
+console.log(`pages ${Object.keys(site).length}`);
+
+const product = { price: 100 };
+async function select() {
+  await null;
+  const copy = { ...product };
+  await turn();
+  await turn();
+  return copy;
+}
+async function reprice(price) {
+  await turn();
+  product.price = price;
+}
+const [shown] = await Promise.all([select(), reprice(80)]);
+console.log(`costs ${shown.price}`);
+
+let onDone;
+async function finish(text, done) {
+  onDone = done;
+  await turn();
+  onDone(text);
+}
+async function mail(name) {
+  await finish(`Dear ${name}`, (text) => text !== `Dear ${name}` && console.log(`mailed ${text} to ${name}`));
+}
+await Promise.all([mail('Ada'), mail('Grace')]);
+
+const cache = createCache();
+async function refresh(key) {
+  cache.forget(key);
+  await turn();
+  return cache.load(key);
+}
+const [fresh] = await Promise.all([refresh('first'), refresh('second')]);
+console.log(`loaded ${fresh}`);
 
 const settings = createSettings();
 async function greet(language) {

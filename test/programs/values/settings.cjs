@@ -16,3 +16,5 @@ exports.renderLater = (author, done) => {
     for (const task of queue.splice(0)) task();
   });
 };
+
+exports.createCache = () => ({ forget() {}, load: (key) => key.length });

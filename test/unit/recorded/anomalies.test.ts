@@ -62,7 +62,21 @@ it('gives a callback to the call that has made it, and not to the one that has s
 });
 
 it('leads from the chunk of a response into the server', async () => {
-  expect((await why('user')).origins[0].message).toMatch(/^A foreign value: user was '\/ben'.*First GET \/ada ran/);
+  const { origins } = await why('user');
+  expect(origins[0].message).toMatch(/^A foreign value: user was '\/ben'.*First GET \/ada ran/);
+  expect(origins.filter(({ kind }) => kind === 'late')).toEqual([]);
+});
+
+it.each([
+  ['a lost update within one statement', 'pages', /^A lost update: pages was \{\}/],
+  ['a write that has come after a copy of its object', 'costs', /^An early read: product was .*reprice\(80\) ran product\.price = 80/],
+  ['a call of the callback that another call has made', 'mailed', /^A foreign value: .*mail\('Ada'\).*mail\('Grace'\)/],
+])('tells %s', async (_, output, text) => {
+  expect((await why(output)).origins[0].message).toMatch(text);
+});
+
+it('blames no call of a package that had another key', async () => {
+  expect((await why('loaded')).story).toBeUndefined();
 });
 
 it('leads from the content of a file to its writer', async () => {

@@ -17,7 +17,7 @@ it('shows the steps of an answer that lie after the known end of the run', async
   const store = createStore({ window: { fromNs: 0, toNs: 1e9 }, answers: [], rows: [], rowOptions: {}, selection: null });
   const navigation = createNavigation(store, {}, () => 500, vi.fn());
   navigation.setDuration(1e9, null);
-  const steps = [{ from: { task: -1, atNs: 5e9 }, to: { task: -1, atNs: 6e9 } }];
+  const steps = [{ from: { task: -1, atNs: 5e9 }, to: { task: -1, atNs: 6e9 }, story: null }];
   const enqueue = vi.fn((work) => work());
   createAsking({ store, navigation, source: { why: async () => ({ steps }) }, enqueue, announcer: createAnnouncer() }).ask({
     kind: 'value',

@@ -32,7 +32,9 @@ export function findAnomalies(log: ValueLog, { reads, handovers }: Slice): reado
     if (read.changes.length === 0 || isAtomicUpdate(log, read)) continue;
     const place = { node: read.node, read, isRecorded: read.of === 'place' || read.of === 'object' };
     add(findLostUpdate(log, read), place);
-    if (mayCheck(read.row)) for (const find of [findForeignWrite, findOvertaken, findLaterWrite]) add(find(log, read), place);
+    // Nothing says what a later call of a package would have changed, as with `server.close()`.
+    const finds = read.of === 'package' ? [findForeignWrite] : [findForeignWrite, findOvertaken, findLaterWrite];
+    if (mayCheck(read.row)) for (const find of finds) add(find(log, read), place);
   }
   for (const handover of handovers)
     if (mayCheck(handover.use))

@@ -6,6 +6,7 @@ import { topLevelName } from '../../../model/userCode.ts';
 import { ancestorsOf, waitingAt } from '../../values/callTree.ts';
 import { type Change, isFirstValue } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
+import { isSpread } from '../slice/operands.ts';
 import type { Handover, Read, SliceRead } from '../slice/slicer.ts';
 import type { Anomaly } from './anomaly.ts';
 import { counterpartOf, maxNeighbors, pairOf } from './rivals.ts';
@@ -37,12 +38,13 @@ function isNumber(log: ValueLog, row: ValueIndex): boolean {
   return row >= 0 && /^-?\d/.test(log.previewOf(row));
 }
 
-/** The slice has come to this read through a write of the same state. */
+/** The slice has come to this read through a write of the same state, or the read is a part of such a write. */
 export function findLostUpdate(log: ValueLog, read: SliceRead): Found {
   let later = read.node.lastRead;
   for (let count = 0; later !== undefined && later.state !== read.state; count++)
     later = count < maxLaterWrites ? later.node.lastRead : undefined;
-  const own = later?.source;
+  const end = read.of === 'place' ? log.rowsOfStatement(read.row).at(-1)! : -1;
+  const own = later?.source ?? changesBetween(read, end, end + 1).at(0);
   if (own === undefined || log.rows.slice[own.row] === log.rows.slice[read.row]) return undefined;
   const writers = new Set(ancestorsOf(log, own.row));
   const call = ancestorsOf(log, read.row).find((frame) => writers.has(frame));
@@ -51,7 +53,7 @@ export function findLostUpdate(log: ValueLog, read: SliceRead): Found {
     (read.of !== 'object' || change.key === own.key) && !log.isSame(change.value, read.row) && !ancestorsOf(log, change.row).includes(call);
   const other = changesBetween(read, read.row, own.row).find(isLost);
   if (other === undefined) return undefined;
-  const isData = read.node.indirections === later!.node.indirections;
+  const isData = read.node.indirections === (later ?? read).node.indirections;
   return { type: isData ? 'lostUpdate' : 'staleCheck', rank: isData ? 0 : 1, other, own, waiting: waitingAt(log, own.row, other.row) };
 }
 
@@ -68,7 +70,7 @@ export function findForeignWrite(log: ValueLog, read: Read): Found {
   const own = changesBetween(read, 0, other.row).findLast((change) => isLike(change) && pair.isOwn(change.row));
   if (own !== undefined && log.isSame(own.value, other.value)) return undefined;
   if (own !== undefined) return { type: 'overwritten', rank: isCounted(log, own) && isCounted(log, other) ? 1 : 0, other, own, waiting };
-  if (waiting < 0) return pair.areRivals ? { type: 'shared', rank: 2, other, waiting } : undefined;
+  if (waiting < 0) return pair.areAsync && read.of !== 'object' ? { type: 'shared', rank: 2, other, waiting } : undefined;
   // A call mostly waits for just the first value of a place, and top-level code for any.
   const isNew = !changesBetween(read, 0, waiting).some((each) => each.key === other.key || each.kind === 'insert');
   const isExpected = (isNew && !pair.areRivals) || log.functionOf(log.rows.frame[waiting]).name === topLevelName;
@@ -93,9 +95,9 @@ export function findLaterWrite(log: ValueLog, read: Read): Found {
   if (position > 0 && log.rows.slice[last!.row] === log.rows.slice[row] && pair.areRivals) return undefined;
   const waiting = pair.other.start < row ? waitingAt(log, other.row, row) : -1;
   // Nothing says that the reader of a whole object has needed this field.
-  const isNeeded = of !== 'object' || other.kind !== 'set';
+  const isNeeded = of !== 'object' || other.kind !== 'set' || isSpread(log, row);
   if (waiting >= 0) return { type: 'early', rank: pair.areRivals || !isNeeded ? 2 : 1, other, waiting };
-  return of === 'place' && pair.own.end >= other.row ? { type: 'stale', rank: 2, other, waiting } : undefined;
+  return (of === 'place' || isSpread(log, row)) && pair.own.end >= other.row ? { type: 'stale', rank: 2, other, waiting } : undefined;
 }
 
 /** The call that has made the write had started before the one that has made the write before it. */

@@ -13,6 +13,8 @@ export interface Pair {
   readonly other: Branch;
   /** Whether they are different requests or tests, or calls of the same async function. */
   readonly areRivals: boolean;
+  /** The same, without functions that only leave callbacks behind. */
+  readonly areAsync: boolean;
   /** Whether a row belongs to the first of the two. */
   isOwn(row: ValueIndex): boolean;
 }
@@ -22,7 +24,7 @@ export function pairOf(log: ValueLog, row: ValueIndex, otherRow: ValueIndex): Pa
   const [own, other] = branchesOf(log, row, otherRow);
   const [activity, otherActivity] = [activityOf(log, row), activityOf(log, otherRow)];
   if (activity !== otherActivity && activity >= 0 && otherActivity >= 0)
-    return { own, other, areRivals: true, isOwn: (each) => activityOf(log, each) === activity };
+    return { own, other, areRivals: true, areAsync: true, isOwn: (each) => activityOf(log, each) === activity };
   const isChain = own.frames.length > 0 && other.frames.length > 0 && !log.isStep(own.start);
   const functions = new Set(own.frames.map((frame) => log.functionOf(frame)));
   const shared = other.frames.map((frame) => log.functionOf(frame)).filter((each) => functions.has(each));
@@ -31,7 +33,8 @@ export function pairOf(log: ValueLog, row: ValueIndex, otherRow: ValueIndex): Pa
   const isOwn = (each: ValueIndex): boolean => each > own.start && ancestorsOf(log, each).some((frame) => frames.has(frame));
   // A function that returns before its callbacks have run is as asynchronous as one that awaits.
   const hasReturned = other.frames.some((frame) => functions.has(log.functionOf(frame)) && log.frames.last[frame] < other.end);
-  return { own, other, areRivals: hasReturned || shared.some(({ isAsync }) => isAsync), isOwn };
+  const areAsync = shared.some(({ isAsync }) => isAsync);
+  return { own, other, areRivals: hasReturned || areAsync, areAsync, isOwn };
 }
 
 /** The last row before `before` at which a call has evaluated the same expression as `model`; −1 if there is none nearby. */

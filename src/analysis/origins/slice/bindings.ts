@@ -10,7 +10,7 @@ import { followResponse } from './messages.ts';
 import { argumentsAmong, callsDirectly, inputsOf, isInstance, isService, pendingAt } from './operands.ts';
 import { followEqual } from './outside.ts';
 import { followElement, followPlace } from './reads.ts';
-import { followCall, followObject, maxCallbacks } from './results.ts';
+import { addClosure, followCall, followObject, maxCallbacks } from './results.ts';
 import type { Criterion, Slicer } from './slicer.ts';
 
 /** `key`: that of a `Place`. */
@@ -41,7 +41,10 @@ export function followParameter(log: ValueLog, criterion: Criterion, slicer: Sli
   const sought = memberKey === '' ? criterion.sought : { key: `.${memberKey}`, row };
   const asMember: Slicer = { ...slicer, depend: (each, dependence, more) => slicer.depend(each, dependence, { sought, ...more }) };
   if (!isCalled && (followObject(log, row, slicer) || followCallback(log, criterion, asMember))) return;
-  const caller = startedAt(log, frame);
+  // A callback belongs to its creator, but another call can have given it this argument.
+  const hasPassed = isCalled && pendingAt(log, log.frames.calledAt[frame]).some((each) => log.isSame(each, row));
+  const caller = hasPassed ? log.frames.calledAt[frame] : startedAt(log, frame);
+  if (hasPassed) addClosure(log, caller, frame, slicer);
   const isResponse = !isCalled && caller >= 0 && log.previewOf(row).startsWith('IncomingMessage { statusCode');
   if (isResponse && followResponse(log, criterion, caller, asMember)) return;
   const pending = caller < 0 ? [] : pendingAt(log, caller);

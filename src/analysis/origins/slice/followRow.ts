@@ -6,7 +6,7 @@ import { oncePerTrace } from '../../oncePerTrace.ts';
 import { placeAt } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { followItem, followMember, followParameter, followPattern } from './bindings.ts';
-import { inputsOf, isInstance } from './operands.ts';
+import { inputsOf, isInstance, isSpread } from './operands.ts';
 import { followCondition, followPlace } from './reads.ts';
 import { followAwaited, followCall, followObject, followResult } from './results.ts';
 import type { Criterion, Slicer } from './slicer.ts';
@@ -80,9 +80,9 @@ function followOperands(log: ValueLog, { row, subject, asOf, sought }: Criterion
   // The old value of `a.b += 1` has no row if `b` is a getter.
   if (holder >= first) slicer.depend(log.operandAt(row, holder), 'address', { asOf: -1, sought });
   if (isMade && asOf < 0 && sought === null) return;
+  const asOfOperand = (each: ValueIndex): ValueIndex => (isSpread(log, each) ? each : isInstance(log, each) ? -1 : asOf);
   for (const each of operands)
-    if (each !== same)
-      slicer.depend(each, same === undefined ? 'data' : 'address', isMade ? { asOf: isInstance(log, each) ? -1 : asOf } : {});
+    if (each !== same) slicer.depend(each, same === undefined ? 'data' : 'address', isMade ? { asOf: asOfOperand(each) } : {});
 }
 
 /** No record says which variable of which file an import stands for. */

@@ -22,6 +22,12 @@ export function argumentsAmong(log: ValueLog, rows: readonly ValueIndex[]): read
   return rows.filter((each) => log.spotOf(each).use === 'argument' && log.shapeOf(each) !== 'function');
 }
 
+/** Whether an object literal or an array copies the members of the value. */
+export function isSpread(log: ValueLog, row: ValueIndex): boolean {
+  const { use, index, siblings } = log.spotOf(row);
+  return use === 'operand' && siblings.find((each) => each.index > index && each.first <= index)?.role === 'literal';
+}
+
 /** Whether the value is an instance of a class other than a collection. Its fields are mostly its own business. */
 export function isInstance(log: ValueLog, row: ValueIndex): boolean {
   return log.shapeOf(row) === 'object' && !log.previewOf(row).startsWith('{');

@@ -96,7 +96,12 @@ function effectsOn(
     const position = countBefore(changes.length, (each) => changes[each].row < until);
     return changes.slice(Math.max(0, position - maxNeighbors), position + maxNeighbors);
   };
-  return key === '' ? around(all) : [...around(byKey.get(key)), ...around(byKey.get(''))].sort((a, b) => a.row - b.row);
+  if (key === '') return around(all);
+  // The only argument of `cache.delete(key)` is a key too, if it has once been this one.
+  const [others, isWithKey] = [around(byKey.get('')), ({ value }: Change): boolean => keyOf(log, value) === key];
+  const keyed = new Set(others.filter(isWithKey).map(({ row }) => log.rows.spot[row]));
+  const matching = others.filter((each) => isWithKey(each) || !keyed.has(log.rows.spot[each.row]));
+  return [...around(byKey.get(key)), ...matching].sort((a, b) => a.row - b.row);
 }
 
 /** For `readFile(path)` and `get(atom)`: the calls for an effect that had the same receiver and first argument, and a further one. */

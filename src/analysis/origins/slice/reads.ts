@@ -5,7 +5,7 @@ import type { ValueIndex } from '../../../model/trace/values.ts';
 import { anyKey, type Change, isFirstValue, type Place } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
-import { isInstance } from './operands.ts';
+import { isInstance, isSpread } from './operands.ts';
 import { followEffects, followRewrite } from './outside.ts';
 import type { Criterion, Read, Slicer } from './slicer.ts';
 
@@ -79,7 +79,7 @@ function followMoved(log: ValueLog, row: ValueIndex, place: Place, change: Chang
   for (const part of parts.toReversed()) {
     if (followCopied(log, part, sought, slicer)) return true;
     const isLacking = log.previewOf(part).startsWith('{') && !log.previewOf(part).includes('…') && !hasKey(part);
-    if (!isLacking) slicer.depend(part, 'data', { sought, asOf: -1 });
+    if (!isLacking) slicer.depend(part, 'data', { sought, asOf: isSpread(log, part) ? part : -1 });
     if (hasKey(part)) return true;
   }
   return (isCopy && followElement(log, row, place.owner, slicer)) || change.kind === 'member';

@@ -41,7 +41,8 @@ export function followResult(log: ValueLog, row: ValueIndex, slicer: Slicer): bo
   return true;
 }
 
-function addClosure(log: ValueLog, call: ValueIndex, callee: FrameIndex, slicer: Slicer): void {
+/** For a call of a closure that another call has created. */
+export function addClosure(log: ValueLog, call: ValueIndex, callee: FrameIndex, slicer: Slicer): void {
   const origin = startedAt(log, callee);
   if (origin >= 0 && origin !== log.frames.calledAt[callee]) slicer.handover({ use: call, origin });
 }

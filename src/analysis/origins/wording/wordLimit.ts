@@ -11,6 +11,9 @@ import { handedOutOf } from '../slice/operands.ts';
 import type { SliceNode } from '../slice/slicer.ts';
 import { at } from './words.ts';
 
+/** Further away, a package has only made the setting of the value, such as its server. */
+const maxPackageDistance = 2;
+
 /** The package that has the state of the anomaly, or else the nearest end on which the value itself depends. */
 export function wordLimit(log: ValueLog, steps: readonly SliceStep[], anomaly: Anomaly | undefined): Limit | undefined {
   const ofAnomaly = anomaly?.read.of === 'package' ? packageLimit(log, anomaly.other.row) : undefined;
@@ -30,6 +33,7 @@ function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
     for (let node: SliceNode | undefined = step.node; node; node = node.parent) files.add(log.spotOf(node.row).file);
     return { files: files.size < log.files.length ? [...files] : [], packageName: '', message };
   }
+  if (step.node.distance > maxPackageDistance) return undefined;
   if (step.type === 'result' || step.type === 'effects') return packageLimit(log, step.from);
   if (step.type !== 'argument') return undefined;
   // A callback gets its arguments from the call to which it was handed.
