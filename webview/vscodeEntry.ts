@@ -127,7 +127,6 @@ function createEditorHost(live: LiveSource | null, opened: EditorMessage & { kin
       showValues: (values) => post({ kind: 'showValues', values }),
       runWithProfile: () => post({ kind: 'runWithProfile' }),
       actOnNode: (action, start) => post({ kind: 'actOnNode', action, start }),
-      chooseFields: (seen, changed, presumed) => post({ kind: 'chooseFields', seen, changed, presumed }),
       showInstances: (nodes) => post({ kind: 'showInstances', ...nodes }),
       debugRecording: (start) => post({ kind: 'debugRecording', ...start }),
     },

@@ -24,8 +24,8 @@ import { findingCommands } from './runs/findingCommands.ts';
 import { importedExtensions, openAnyTrace } from './runs/importTrace.ts';
 import { mergeTraces } from './runs/mergeTraces.ts';
 import { pullFromStore } from './runs/pullFromStore.ts';
-import { newestTrace, runCommands } from './runs/runCommands.ts';
-import type { RunNode, RunsView } from './runs/runsView.ts';
+import { newestTrace, runCommands, traceOfTarget } from './runs/runCommands.ts';
+import type { RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
 import { testAtCursor } from './tests/testAtCursor.ts';
 
@@ -88,8 +88,7 @@ export function commandHandlers(
 /** A command for the selected file or run, or else for the active timeline. */
 function forTrace(act: (trace: vscode.Uri) => Promise<void>): CommandHandler {
   return async (target) => {
-    const node = target as RunNode | undefined;
-    const trace = target instanceof vscode.Uri ? target : node?.kind === 'run' ? vscode.Uri.file(node.run.file) : activeTrace();
+    const trace = traceOfTarget(target) ?? activeTrace();
     if (trace !== null) await act(trace);
     else void vscode.window.showInformationMessage(vscode.l10n.t('Open a trace to export it.'));
   };

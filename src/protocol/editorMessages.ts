@@ -40,13 +40,6 @@ export type ViewMessage =
   /** Repeats a simulated run with one more fault. */
   | { readonly kind: 'vary'; readonly variation: Variation }
   | { readonly kind: 'takeStep'; readonly request: StepRequest }
-  /** Lets the user choose the values and states of the next run. `seen`: the fields of the messages in this trace. */
-  | {
-      readonly kind: 'chooseFields';
-      readonly seen: readonly string[];
-      readonly changed: readonly string[];
-      readonly presumed: readonly string[];
-    }
   | {
       readonly kind: 'showInstances';
       readonly instances: readonly string[];
@@ -60,6 +53,8 @@ export type ViewMessage =
   | { readonly kind: 'findHolders'; readonly pids: readonly number[] }
   | { readonly kind: 'stop' }
   | { readonly kind: 'runAgain' }
+  | { readonly kind: 'runAgainWith' }
+  | { readonly kind: 'breakCluster' }
   | { readonly kind: 'runWithVariables'; readonly further?: FurtherValues | undefined }
   /** Shows these values beside their source lines; null removes them. */
   | { readonly kind: 'showValues'; readonly values: CallValues | null }
@@ -139,7 +134,8 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   actOnNode: shape({ action: oneOf(nodeActions), start: isIndex }),
   vary: shape({ variation: isVariation }),
   takeStep: shape({ request: isStepRequest }),
-  chooseFields: shape({ seen: listOf(text()), changed: listOf(text()), presumed: listOf(text()) }),
+  runAgainWith: isRecord,
+  breakCluster: isRecord,
   showInstances: shape({ instances: listOf(text()), state: listOf(text()), include: listOf(text()) }),
   compare: isRecord,
   lookCloser: isRecord,

@@ -57,43 +57,52 @@ exports.oneLeader = (nodes) => Object.values(nodes).filter(({ role }) => role ==
 
 describe('values, states and instances', () => {
   const files = { 'peer.js': "class Peer {\n  start() {\n    this.phase = 'voting';\n  }\n}\n" };
-  async function afterOwnRun(settings = {}, program = 'peer.js') {
+  async function afterOwnRun(settings = {}, program = 'peer.js', trace = 'words') {
     const runId = crypto.randomUUID();
-    const w = await openStored('words', { files, settings: { ...quiet, ...settings } }, { runId, command: [program] });
+    const w = await openStored(trace, { files, settings: { ...quiet, ...settings } }, { runId, command: [program] });
     rememberRun(openCacheFolder(process.env), { runId, cwd: w.folder, command: [program] });
     return w;
   }
 
-  it('are chosen from the fields that were seen, and the program runs again with them', async () => {
-    const w = await afterOwnRun();
-    w.settings[w.folder]['traceConcurrency.stateFields'] = ['Peer.phase'];
-    w.page.send({ kind: 'chooseFields', seen: ['term', 'granted'], changed: ['phase', 'handovers'], presumed: ['role'] });
-    expect(
-      (await w.answer('Select what the next run records', ['granted', 'term'])).items.map(({ label, description, picked }) => [
-        label,
-        description,
-        picked === true,
-      ]),
-    ).toEqual([
-      ['term', 'value of a message', false],
-      ['granted', 'value of a message', false],
-      ['Peer.phase', 'state of a node', true],
+  it('are chosen from what the run has recorded and seen, and the program runs again with them', async () => {
+    const w = await afterOwnRun({ stateFields: ['Runner.phase'] }, 'peer.js', 'instances');
+    w.page.send({ kind: 'runAgainWith' });
+    const { items } = await w.answer('Run Again: peer.js', ['Runner', 'handovers']);
+    expect(items.slice(2, 5).map(({ label, description, picked }) => [label, description, picked])).toEqual([
+      ['Runner', 'instances are nodes', false],
+      ['Runner.phase', 'state of a node', true],
       ['handovers', 'state of a node, changed in this run', false],
-      ['role', 'state of a node, presumed from the source', false],
     ]);
-    await w.answer('Values: term, granted. States: none.', 'Run Again');
-    expect(w.settings[w.folder]).toEqual({ 'traceConcurrency.valueFields': ['term', 'granted'] });
-    expect((await w.nextRun()).args).toEqual(['--message-fields', 'term,granted', 'peer.js']);
+    expect((await w.nextRun()).args).toEqual(['--node-state', 'handovers', '--instances', 'Runner', 'peer.js']);
   });
 
-  it('that an empty Messages view suggests are recorded at once', async () => {
+  it('that an empty Messages view suggests are recorded at once, and change no setting', async () => {
     const w = await afterOwnRun({ instances: ['OfAnotherProgram'] });
     w.page.send({ kind: 'showInstances', instances: ['Runner'], state: ['phase'], include: ['/etc'] });
     expect((await w.nextRun()).args).toEqual(['--node-state', 'phase', '--instances', 'Runner', 'peer.js']);
-    expect([(await w.prompt('States: phase. Nodes: the instances of Runner.')).buttons, saved(w, 'include')]).toEqual([
-      ['Undo'],
-      undefined,
-    ]);
+    expect(w.settings[w.folder]).toEqual({});
+  });
+
+  it.each([
+    ['runners', '--node-state phase --instances Runner'],
+    ['instances', '--node-state phase --instances Runner'],
+  ])('of the run %s are those that Break… searches, after one question', async (trace, options) => {
+    const w = await afterOwnRun({}, 'peer.js', trace);
+    w.page.send({ kind: 'breakCluster' });
+    const list = await w.prompt('Invariants of peer.js');
+    list.answer([...list.items.filter(({ picked }) => picked).map(({ label }) => label), 'pause']);
+    const search = await w.nextProcess();
+    expect(search.args.join(' ').split('--faults ')[1]).toBe(`pause ${options} peer.js`);
+    search.end(undefined, 2);
+    await w.prompt('explore ended with 2');
+  });
+
+  it('make the invariants that fit them ready to use, also for the shown run in Break This Cluster', async () => {
+    const w = await afterOwnRun({ stateFields: ['Peer.role'] });
+    void w.execute('breakCluster');
+    await w.answer('Select the cluster', 'peer.js');
+    const ready = (await w.answer('Invariants of')).labels.filter((label) => /=leader/.test(label) && !label.endsWith('…'));
+    expect(ready).toEqual(['at most one role=leader', 'one role=leader in the end']);
   });
 
   it('are added at the cursor, and taken back by Undo or by the same command', async () => {
@@ -109,7 +118,7 @@ describe('values, states and instances', () => {
     }
     await w.configure('recordNames', false);
     await w.execute('showInMessages');
-    await w.prompt('No values or states are recorded while traceConcurrency.recordNames is off.');
+    await w.prompt('--node-state cannot be used while traceConcurrency.recordNames is false.');
   });
 
   it.each([
@@ -129,9 +138,9 @@ describe('a simulated cluster', () => {
   const files = { 'takeover/takeover.cjs': readFileSync(join(root, 'test/fixtures/takeover.cjs'), 'utf8') };
   const open = (settings = {}) => openWindow({ files, settings: { ...quiet, clusters: [cluster], 'explore.runs': 10, ...settings } });
 
-  async function chooseCluster(w) {
+  async function chooseCluster(w, ...faults: string[]) {
     await w.answer('Select the cluster', 'takeover');
-    await w.answer('Invariants of takeover', ['at most one role=leader…']);
+    await w.answer('Invariants of takeover', ['at most one role=leader…', ...faults]);
     const { value, validateInput } = await w.answer('Replace the variables', 'at most one role=leader');
     expect([value, validateInput('some leader')]).toEqual(['at most one role=leader', expect.stringContaining('Keep the form')]);
   }
@@ -139,8 +148,7 @@ describe('a simulated cluster', () => {
   async function afterSearch() {
     const w = open();
     const done = w.execute('breakCluster');
-    await chooseCluster(w);
-    await w.answer('Faults for takeover', ['pause']);
+    await chooseCluster(w, 'pause');
     const search = await w.nextProcess();
     const own = search.args.join(' ').replace(/ --progress| --(node|out) \S+/g, '');
     expect([search.cwd, own]).toEqual([w.path('takeover'), ['explore', '--json', ...searches.takeover.args].join(' ')]);
@@ -173,9 +181,8 @@ describe('a simulated cluster', () => {
     const done = w.execute('breakCluster');
     await w.answer('Select the cluster', 'takeover.cjs');
     await w.answer('Invariants of', ['takeover/invariants.js']);
-    await w.answer('Faults for', []);
     const [search, progress] = [await w.nextProcess(), await w.prompt('Progress: takeover.cjs')];
-    expect(search.args.join(' ')).toMatch(/--faults all .* --invariants \S+takeover\/invariants\.js \S+takeover\.cjs$/);
+    expect(search.args.join(' ')).toMatch(/--faults all --invariants \S+takeover\/invariants\.js \S+takeover\.cjs$/);
     search.stderr.write('{"phase":"exploring","runs":4}\n{"phase":"shrinking","runs":9}\n');
     await expect
       .poll(() => progress.reports.slice(1))
@@ -207,11 +214,11 @@ describe('a simulated cluster', () => {
     const w = await afterSearch();
     void w.execute('breakCluster');
     await w.answer('Select the cluster', 'takeover');
-    expect((await w.answer('Invariants of takeover', [])).items[0]).toMatchObject({ label: 'at most one role=leader', picked: true });
-    expect((await w.answer('Faults for takeover')).items.filter(({ picked }) => picked)).toMatchObject([{ label: 'pause' }]);
+    const { items } = await w.answer('Invariants of takeover');
+    expect(items.filter(({ picked }) => picked)).toMatchObject([{ label: 'at most one role=leader' }, { label: 'pause' }]);
     void w.execute('breakClusterMore');
     const search = await w.nextProcess();
-    expect(search.args.join(' ')).toMatch(/--faults pause .*--runs 1000 --seed 3 /);
+    expect(search.args.join(' ')).toMatch(/--runs 1000 --seed 3 --faults pause /);
     search.stderr.write('trace-concurrency: see [here](command:x)\n');
     search.end(undefined, 2);
     await w.prompt('Trace Concurrency: see [here] (command:x)');

@@ -32,15 +32,25 @@ describe('a debug configuration', () => {
     expect(env && JSON.parse(env[autoVariable]).tag).toBe(tag);
   });
 
-  it('keeps its own options and skipped files, and warns about a Node.js that is too old', async () => {
-    const w = openWindow({ files: { '.env': 'NODE_OPTIONS=--no-warnings' }, versionOf: () => 'v20.11.0' });
-    const own = { traceConcurrency: true, envFile: w.path('.env'), env: { A: '1' }, skipFiles: ['x'], runtimeExecutable: 'node' };
+  it('keeps its own options and skipped files', async () => {
+    const w = openWindow({ files: { '.env': 'NODE_OPTIONS=--no-warnings' } });
+    const own = { traceConcurrency: true, envFile: w.path('.env'), env: { A: '1' }, skipFiles: ['x'] };
     expect(await resolve(w, { ...launch, ...own })).toMatchObject({
       env: { A: '1', NODE_OPTIONS: expect.stringMatching(/(?=.*--no-warnings).*enter\.cjs/) },
       skipFiles: ['x', `${root}/dist/**`],
       enableContentValidation: false,
     });
-    await w.prompt('This debug session has no timeline.');
+  });
+
+  it('with a Node.js that is too old is offered the one of runs, until the user takes it', async () => {
+    const w = openWindow({ settings: { node: '/new/node' }, versionOf: (file: string) => (file === 'node' ? 'v20.11.0' : 'v24.1.0') });
+    const start = async () => (await resolve(w, { ...launch, traceConcurrency: true, runtimeExecutable: 'node' })).runtimeExecutable;
+    const answer = async (button: string) => (await Promise.all([start(), w.answer('cannot record a timeline', button)]))[0];
+    expect([await answer('Debug Without Timeline'), await answer('Use Node.js 24.1.0'), await start()]).toEqual([
+      'node',
+      '/new/node',
+      '/new/node',
+    ]);
   });
 
   it('is made for the active file if there is no launch.json', async () => {

@@ -26,11 +26,11 @@ async function answerSearch(w, name: keyof typeof searches) {
     w.path('bank'),
     'explore',
     '--json',
+    '--node',
+    'node',
     '--progress',
     '--out',
     out,
-    '--node',
-    'node',
     ...searches[name].args,
   ]);
   search.end(addStoredSearch(w.folder, name));
@@ -124,7 +124,7 @@ describe('a failure', () => {
     const [search, progress] = [await w.nextProcess(), await w.prompt('Progress: adds two deposits')];
     expect(search.args.join(' ')).toContain('--runs 1000 --seed 10');
     search.stderr.write('{"phase":"exploring","runs":20}\n');
-    await expect.poll(() => progress.reports.at(-1)).toEqual({ message: 'tried 20 of 1,000 schedules', increment: 2 });
+    await expect.poll(() => progress.reports.at(-1)).toEqual({ message: 'tried 20 of 1,000 runs', increment: 2 });
     await w.execute('exploreAgain');
     await w.prompt('A search for a failure is already running.');
     progress.answer();
@@ -151,7 +151,7 @@ it('Make This File Fail searches a program with the settings, and shows the erro
   const w = openBank({ 'explore.inPlace': true, environment: { A: '1' } });
   void w.execute('makeFileFail', w.uri('slow.ts'));
   const search = await w.nextProcess();
-  expect([search.args.slice(-2), search.env.A]).toEqual([['--in-place', w.path('slow.ts')], '1']);
+  expect([search.args.includes('--in-place'), search.args.at(-1), search.env.A]).toEqual([true, w.path('slow.ts'), '1']);
   search.stderr.write('trace-concurrency: it never ends\n');
   search.end(undefined, 2);
   await w.prompt('Trace Concurrency: it never ends');

@@ -29,14 +29,10 @@ it.each([
   expect([w.unseen, w.played, w.vscode.window.terminals]).toMatchObject([[{ text: expect.stringContaining(text) }], [], []]);
 });
 
-it('the choice of values needs fields, and saves none if there are too many', async () => {
+it('Run Again saves and runs nothing if there are too many nodes', async () => {
   const w = await openStored('words');
-  const choose = (seen: string[]) => w.page.send({ kind: 'chooseFields', seen, changed: [], presumed: [] });
-  choose([]);
-  await w.prompt('No fields were seen');
-  const many = Array.from({ length: 17 }, (_, at) => `field${at}`);
-  choose(many);
-  await w.answer('Select what the next run records', many);
+  w.page.send({ kind: 'showInstances', instances: Array.from({ length: 17 }, (_, at) => `Node${at}`), state: [], include: [] });
+  await w.answer('may come from another machine', 'Run');
   await w.prompt('Choose at most 16 values');
-  expect(w.settings[w.folder]).toEqual({});
+  expect([[...w.state.workspace.keys()].filter((key) => key.startsWith('choices')), w.vscode.window.terminals]).toEqual([[], []]);
 });

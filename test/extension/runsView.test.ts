@@ -83,8 +83,8 @@ it('deletes a run only after a confirmation that shows its path', async () => {
 });
 
 describe('Run Again', () => {
-  function withRun(changes = {}, settings = {}) {
-    const w = openWindow({ settings: { ...quiet, ...settings } });
+  function withRun(changes = {}, settings = {}, files = {}) {
+    const w = openWindow({ files, settings: { ...quiet, ...settings } });
     const manifest = { runId: crypto.randomUUID(), cwd: w.folder, command: ['two words.ts'], ...changes };
     const file = addStoredRun(w.folder, 'words', manifest);
     return {
@@ -119,21 +119,50 @@ describe('Run Again', () => {
     expect([args, file.includes('sesame')]).toEqual([['a.js', '--token=open sesame'], false]);
   });
 
-  it.each([
-    ['settings', ['--variables-in', 'src/**', '--include', 'node_modules/settings']],
-    ['', ['--variables-in', '/app/hot.ts']],
-  ])('records the values at which the chain of an answer has ended: package "%s"', async (packageName, options) => {
-    const w = withRun({}, { variablesIn: ['src/**'] });
+  const packages = {
+    'package.json': '{"dependencies":{"a":"1","b":"1","absent":"1"}}',
+    'node_modules/a/index.js': '',
+    'node_modules/b/index.js': '',
+  };
+
+  it('adds up what the buttons of a timeline ask for, for all later runs of this program only', async () => {
+    const w = withRun({}, { variablesIn: ['src/**'] }, packages);
     w.remember();
-    await w.execute('runWithVariables', undefined, { files: ['/app/hot.ts'], packageName });
-    expect((await w.nextRun()).args).toEqual(['--variables', ...options, 'two words.ts']);
+    const argsAfter = async (id: string, ...args) =>
+      (await w.execute(id, ...args).then(w.nextRun)).args.join(' ').replaceAll(`${w.folder}/`, '');
+    const further = (packageName: string, name = 'a.ts') =>
+      argsAfter('runWithVariables', w.uri(w.file), { files: [w.path(name)], packageName });
+    await argsAfter('runAgainFromTrace', w.uri(w.file), '--profile');
+    await further('a');
+    const both = '--include node_modules/a --include node_modules/b --profile --variables';
+    expect(await further('b')).toBe(`${both} --variables-in src/** two words.ts`);
+    expect(await further('', 'hot.ts')).toBe(`${both} --variables-in hot.ts two words.ts`);
+    expect(await argsAfter('runCurrentFile', w.uri('two words.ts'))).toBe(`${both} --variables-in hot.ts two words.ts`);
+    expect(await argsAfter('runCurrentFile', w.uri('slow.ts'))).toBe('slow.ts');
+  });
+
+  it('has a menu that shows what is chosen, offers the installed packages, and can turn off a setting', async () => {
+    const w = withRun({}, { profile: true }, packages);
+    w.remember();
+    async function choose(labels?: string[]) {
+      const [, { items }] = await Promise.all([
+        w.execute('runAgainWith', w.rows().find(({ id }) => id === w.file).node),
+        w.answer('Run Again: two words.ts', labels),
+      ]);
+      return items.map(({ label, picked }) => (picked ? `[${label}]` : label)).join(', ');
+    }
+    expect(await choose()).toMatch(/^\[CPU samples], Variables, .*node_modules\/a, node_modules\/b$/);
+    expect(w.vscode.window.terminals).toEqual([]);
+    await choose(['Variables', 'node_modules/b']);
+    expect((await w.nextRun()).args).toEqual(['--include', w.path('node_modules/b'), '--variables', 'two words.ts']);
+    expect(await choose()).toMatch(/^CPU samples, \[Variables], .*\[node_modules\/b], node_modules\/a$/);
   });
 
   it('records variables, unless a setting rules them out, and links the output to its origin', async () => {
     const w = withRun({}, { recordNames: false, variablesIn: ['src/**'] });
     w.remember();
     await w.execute('runWithVariables');
-    await w.prompt('Variables cannot be recorded while traceConcurrency.recordNames is false.');
+    await w.prompt('--variables cannot be used while traceConcurrency.recordNames is false.');
     expect(w.vscode.window.terminals).toEqual([]);
     await w.configure('recordNames', undefined);
     await w.execute('runWithVariables');

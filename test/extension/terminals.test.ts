@@ -58,7 +58,7 @@ it('attaches to a process of the list, whose secrets it hides, and leaves it run
   expect([run.subcommand, ...run.args.slice(-2)]).toEqual(['attach', '--live-edit', String(program.child.pid)]);
   expect(w.status()).toEqual([`$(record) Process ${program.child.pid}`, '$(debug-disconnect) Detach']);
   await w.execute('runWithVariables');
-  await w.prompt('after attaching');
+  await w.prompt('did not start the program');
   expect(run.isStopped()).toBe(false);
 });
 

@@ -162,7 +162,7 @@ it('shows the failure of a simulated cluster, and has the commands of the Messag
   await page.locator('.diagram').press('Escape');
   await page.getByRole('tab', { name: 'Messages' }).click();
   await press('Choose values…');
-  expect((await w.answer('Select what the next run records')).labels).toContain('role');
+  expect((await w.answer('Select what the runs')).labels).toContain('role');
   await w.execute('switchView');
   await shown('.view:not(.covered) .timeline');
 });
@@ -195,17 +195,19 @@ it('offers the likely class in an empty Messages view, and runs the program agai
   await shown('.node-offer code', /^--instances Runner --node-state phase$/);
   await shown('.page:visible', 'matched nothing');
   await page.getByRole('tab', { name: 'Messages' }).click();
-  await shown('.page:visible', 'To take one back, clear it in Choose values…');
+  await shown('.page:visible', 'To take it back, clear it in Choose values…');
   await page.locator('.node-offer button').click();
-  await w.prompt('States: phase. Nodes: the instances of Runner.');
+  await w.answer('may come from another machine', 'Run');
+  expect((await w.nextRun()).args).toEqual(expect.arrayContaining(['--instances', 'Runner']));
 });
 
 it('offers to record a field that has changed', async () => {
   const w = await openRun('instances');
   await page.getByRole('tab', { name: 'Messages' }).click();
   await shown('.message-names li', 'takeBaton');
-  await press('Choose values…');
-  expect((await w.answer('Select what the next run')).items).toContainEqual(
+  await press('Run Again With…');
+  await w.answer('may come from another machine', 'Run');
+  expect((await w.answer('Select what the runs')).items).toContainEqual(
     expect.objectContaining({ label: 'handovers', description: 'state of a node, changed in this run' }),
   );
 });

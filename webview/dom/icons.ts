@@ -8,6 +8,8 @@ const paths = {
   check: 'M3 8.5l3.5 3.5L13 4',
   stop: 'M4 4h8v8H4z',
   runAgain: 'M3 8a5 5 0 105-5H4.5M6.5 .8L4.3 3l2.2 2.2',
+  runAgainWith: 'M4 6l4 4 4-4',
+  breakCluster: 'M9.5 1.5L3.5 9H8l-1.5 5.5 6-7.5H8z',
   maximize: 'M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10',
   pause: 'M5.5 3v10M10.5 3v10',
   play: 'M4.5 3l8 5-8 5z',

@@ -21,12 +21,12 @@ export interface Sharing {
 }
 
 /** The commands that only an editor has. */
-export type HostCommand = 'stop' | 'runAgain' | 'maximize';
+export type HostCommand = 'stop' | 'runAgain' | 'runAgainWith' | 'breakCluster' | 'maximize';
 
 /** Those that apply now. */
 export function hostCommandsOf({ editor }: ViewHost, isRunning: boolean): readonly HostCommand[] {
   if (editor === null) return [];
-  if (!isRunning) return ['runAgain', 'maximize'];
+  if (!isRunning) return ['runAgain', 'runAgainWith', 'breakCluster', 'maximize'];
   return editor.canStop ? ['stop', 'maximize'] : ['maximize'];
 }
 
@@ -67,9 +67,7 @@ export interface ViewHost {
     /** Runs the program again with `--profile`. */
     runWithProfile(): void;
     actOnNode(action: NodeAction, start: number): void;
-    /** `seen`: the names of the fields in the messages of this trace. `changed`: those that its code assigns to. */
-    chooseFields(seen: readonly string[], changed: readonly string[], presumed: readonly string[]): void;
-    /** Saves these settings, and runs the program again. */
+    /** Runs the program again with these nodes, and remembers them for it. */
     showInstances(nodes: SuggestedNodes): void;
     debugRecording(start: RecordingStart): void;
   } | null;

@@ -15,10 +15,7 @@ export function describeHeldFields(fields: TraceFields | undefined): readonly st
   ];
 }
 
-/** `readFields`: a live trace can have more of them by the time of a click. */
-export function fieldSection(readFields: () => TraceFields | undefined, editor: ViewHost['editor'], unmatchedOptions: number = 0): Child {
-  const fields = readFields();
-  const choose = (now: TraceFields | undefined): void => editor?.chooseFields(now?.seen ?? [], now?.changed ?? [], now?.presumed ?? []);
+export function fieldSection(fields: TraceFields | undefined, editor: ViewHost['editor'], unmatchedOptions: number = 0): Child {
   const { values = [], states = [], seen = [], changed = [], presumed = [] } = fields ?? {};
   const held = describeHeldFields(fields).map((text) => element('p', {}, text));
   const hint = (text: string): HTMLElement => element('p', { class: 'dim' }, text);
@@ -36,13 +33,11 @@ export function fieldSection(readFields: () => TraceFields | undefined, editor: 
             : null,
         ]
       : [
-          unmatchedOptions > 0
-            ? hint(t('Saved choices apply to every program of the workspace. To take one back, clear it in Choose values…'))
-            : null,
+          unmatchedOptions > 0 ? hint(t('A saved choice has matched nothing. To take it back, clear it in Choose values…')) : null,
           element(
             'p',
             {},
-            button({ class: 'link', 'data-key': 'choose values' }, () => choose(readFields()), t('Choose values…')),
+            button({ class: 'link', 'data-key': 'choose values' }, () => editor.run('runAgainWith'), t('Choose values…')),
           ),
           states.length === 0 ? hint(t('For the state of a node, right-click a variable in your code and choose Show in Messages.')) : null,
         ];

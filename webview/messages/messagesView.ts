@@ -115,7 +115,7 @@ function createPanel({ context, trace }: ViewParts, control: DiagramControl): { 
   control.store.subscribe(({ focus }, before) => focus !== null && focus.timeNs !== before.focus?.timeNs && turnTo('events'));
   const eventPage = (): readonly Child[] =>
     withSimulation(diagramPage(control, context.store.get().story, actions, trace.overview.isAboutMessages === true), control, simulation);
-  const fields = (): Child => fieldSection(() => trace.overview.fields, editor, trace.overview.unmatchedOptions);
+  const fields = (): Child => fieldSection(trace.overview.fields, editor, trace.overview.unmatchedOptions);
   return {
     panel: element('div', { class: 'panel' }, tabs.element, events, names),
     showPages() {

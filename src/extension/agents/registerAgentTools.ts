@@ -6,9 +6,9 @@ import type { ToolLaunch } from '../../host/callTool.ts';
 import { callTool } from '../../host/callTool.ts';
 import { agentTools, type ToolInputs, type ToolName, toolNames } from '../../protocol/agentTools.ts';
 import { signalOf } from '../cancelableProgress.ts';
+import { recordingOf } from '../choices.ts';
 import { pathOf } from '../pathOf.ts';
 import { findNode } from '../programs/findNode.ts';
-import { recordingOf } from '../runs/recordingSettings.ts';
 import { readSettings, tracesFolderOf } from '../settings.ts';
 
 type Input = Partial<ToolInputs['record']>;
@@ -84,7 +84,7 @@ async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
       '--traces',
       tracesFolderOf(folder),
       // An agent can't resume a recording.
-      ...recordingOf({ ...settings, startPaused: false }).args,
+      ...recordingOf(settings.choices.filter(({ option }) => option !== 'paused')).args,
       ...(ignoredRules.length === 0 ? [] : ['--ignore', ignoredRules.join(',')]),
     ],
     cwd: pathOf(folder.uri),

@@ -17,12 +17,17 @@ interface ClusterItem extends vscode.QuickPickItem {
   readonly isSaved: boolean;
 }
 
-/** Resolves to undefined if the user cancels. `file`: a program that may start a cluster by itself, and is offered too. */
-export async function pickCluster(file?: Program): Promise<Program | undefined> {
+/**
+ * Resolves to undefined if the user cancels.
+ * @param file - a program that may start a cluster by itself, and is offered too
+ * @param shown - the program of the run that is shown, which is offered first
+ */
+export async function pickCluster(file?: Program, shown?: Program): Promise<Program | undefined> {
   const packages = await findPackages();
   const items = (await Promise.all((vscode.workspace.workspaceFolders ?? []).map((folder) => itemsOf(folder, packages)))).flat();
   const own = file === undefined ? [] : [{ label: file.name, description: vscode.l10n.t('current file, which starts its nodes'), file }];
-  const picked = await vscode.window.showQuickPick([...items, ...own], {
+  const first = shown === undefined ? [] : [{ label: shown.name, description: vscode.l10n.t('the run that is shown'), file: shown }];
+  const picked = await vscode.window.showQuickPick([...first, ...items, ...own], {
     placeHolder: vscode.l10n.t('Select the cluster to run'),
     matchOnDetail: true,
   });

@@ -5,17 +5,15 @@ import { basename, dirname, sep } from 'node:path';
 import { parseEnv } from 'node:util';
 import * as vscode from 'vscode';
 import { autoVariable } from '../../host/auto/autoRecording.ts';
-import { readVariable } from '../../host/system/environment.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
-import { isNodeCommand } from '../../model/contract/nodeCommand.ts';
 import { pathOf } from '../pathOf.ts';
 import { currentFile } from '../program.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
-import { findNode } from '../programs/findNode.ts';
 import type { AutoRuns } from '../runs/autoRuns.ts';
 import { readSettings } from '../settings.ts';
 import { debugTag, noDebugTag } from './debugRuns.ts';
 import { hasRecordedTerminal } from './debugTerminals.ts';
+import { withSupportedNode } from './supportedNode.ts';
 
 /** The types of js-debug. It has replaced `node` by the first one when variables are substituted. */
 export const nodeDebugTypes: readonly string[] = ['pwa-node', 'node-terminal'];
@@ -27,10 +25,12 @@ const currentFileKey = '__traceConcurrencyFile';
 export const replayKey = '__traceConcurrencyReplay';
 
 export function registerConfigurations(autoRuns: AutoRuns, dist: string): vscode.Disposable {
+  const accepted = new Set<string>();
   const provider: vscode.DebugConfigurationProvider = {
-    resolveDebugConfigurationWithSubstitutedVariables(folder, config) {
-      if (!shouldRecord(folder, config)) return withoutRecording(folder, config);
-      void warnAboutOldNode(config);
+    async resolveDebugConfigurationWithSubstitutedVariables(folder, given) {
+      if (!shouldRecord(folder, given)) return withoutRecording(folder, given);
+      const config = await withSupportedNode(folder, given, accepted);
+      if (config === undefined) return undefined;
       const isDebugged = config.noDebug !== true;
       const request = { folder, tag: isDebugged ? debugTag : noDebugTag, isDebugged, replacesTool: config[currentFileKey] === true };
       const env = { ...config.env, ...autoRuns.environmentFor(request, configuredEnvironment(config)) };
@@ -68,25 +68,6 @@ function shouldRecord(folder: vscode.WorkspaceFolder | undefined, config: vscode
 function withoutRecording(folder: vscode.WorkspaceFolder | undefined, config: vscode.DebugConfiguration): vscode.DebugConfiguration {
   const isExempt = config.type === 'node-terminal' && readSettings(folder?.uri).recordDebugSessions;
   return isExempt ? { ...config, env: { ...config.env, [autoVariable]: '' } } : config;
-}
-
-/** With an unsupported Node.js, the program runs without being recorded. */
-async function warnAboutOldNode({ runtimeExecutable, runtimeVersion, env }: vscode.DebugConfiguration): Promise<void> {
-  if (
-    !isNodeCommand(runtimeExecutable ?? '') ||
-    (runtimeVersion ?? 'default') !== 'default' ||
-    readVariable(env ?? {}, 'PATH') !== undefined
-  )
-    return;
-  const node = await findNode(runtimeExecutable);
-  if (!('tried' in node)) return;
-  void vscode.window.showWarningMessage(
-    vscode.l10n.t(
-      'This debug session has no timeline. Expected {0}; found {1}. Set "runtimeExecutable" in launch.json.',
-      node.wanted,
-      node.tried.join(', '),
-    ),
-  );
 }
 
 /** js-debug reports it if `envFile` can't be read. */

@@ -9,7 +9,6 @@ import { type DebugRequest, type EditorMessage, isViewMessage, type ViewMessage 
 import { applyNoteChange, storedNotes } from '../../protocol/notes.ts';
 import type { CallValues } from '../../protocol/values.ts';
 import { actOnNode } from '../clusters/actOnNode.ts';
-import { chooseFields, runWithInstances } from '../fields/chooseFields.ts';
 import { pathOf } from '../pathOf.ts';
 import { completeStep } from '../walkthrough.ts';
 import { savePicture, shareView } from './exportTrace.ts';
@@ -119,10 +118,11 @@ export function connectPage(
         return void vscode.commands.executeCommand('traceConcurrency.varySimulatedRun', trace.uri, message.variation);
       case 'takeStep':
         return void vscode.commands.executeCommand('traceConcurrency.takeStep', trace.uri, message.request);
-      case 'chooseFields':
-        return void chooseFields(trace.uri, message.seen, message.changed, message.presumed);
+      case 'runAgainWith':
+      case 'breakCluster':
+        return void vscode.commands.executeCommand(`traceConcurrency.${message.kind}`, trace.uri);
       case 'showInstances':
-        return void runWithInstances(trace.uri, message);
+        return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri, message);
       case 'compare':
         return void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace.uri);
       case 'findHolders':

@@ -65,15 +65,9 @@ export function exploreCommands(
   };
 }
 
-/** Allows one exploration at a time, because each uses all processors. */
 function createExplorer(context: vscode.ExtensionContext, view: ExplorationView, timelines: Timelines) {
-  let isRunning = false;
   return async (request: ExploreRequest): Promise<void> => {
-    if (isRunning) return void vscode.window.showInformationMessage(vscode.l10n.t('A search for a failure is already running.'));
-    isRunning = true;
-    const exploration = await startExploration(request, context).finally(() => {
-      isRunning = false;
-    });
+    const exploration = await startExploration(request, context);
     if (exploration === null) return;
     const { report } = exploration;
     await view.show(exploration);

@@ -4,7 +4,6 @@ import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { isStepRequest, isVariation } from '../../protocol/simulatedRuns.ts';
-import { pickCluster } from '../clusters/pickCluster.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import type { DebugRuns } from '../debug/debugRuns.ts';
 import { revealSource } from '../editor/revealSource.ts';
@@ -12,18 +11,16 @@ import { openTimeline } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { moreRuns } from '../explore/exploration.ts';
 import { ResultView } from '../explore/explorationView.ts';
+import { prepareLauncher } from '../explore/launchSearch.ts';
 import { debugFailure, replayFailure } from '../explore/repeatFailure.ts';
 import { pathOf } from '../pathOf.ts';
-import { programOfFile } from '../program.ts';
+import { traceOfTarget } from '../runs/runCommands.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
-import { readSettings } from '../settings.ts';
-import { chooseChecks } from './chooseChecks.ts';
-import { chooseFaults } from './chooseFaults.ts';
+import { chooseSearch } from './chooseSearch.ts';
 import type { ClusterResult, Search, ToldRun } from './clusterResult.ts';
 import { faultPage, faultPageCommands } from './faultPage.ts';
 import { asExploration, replaySchedule } from './replaySchedule.ts';
 import { searchFaults } from './searchFaults.ts';
-import { mayRun, prepareSimulator } from './simulator.ts';
 import { SteppedRun } from './steppedRun.ts';
 
 export function faultCommands(
@@ -46,36 +43,25 @@ export function faultCommands(
     void vscode.commands.executeCommand('traceConcurrency.refreshRuns');
     if (opensTrace && result.run?.trace) await openTimeline(vscode.Uri.file(result.run.trace));
   };
-  let isSearching = false;
-  /** Allows one search at a time, because each uses all processors. */
-  const search = async (wanted: Search | undefined): Promise<void> => {
-    if (wanted === undefined) return;
-    if (isSearching) return void vscode.window.showInformationMessage(vscode.l10n.t('A search for a failure is already running.'));
-    isSearching = true;
-    await show(await searchFaults(wanted, context).finally(() => (isSearching = false)));
-  };
+  const search = async (wanted: Search | undefined): Promise<void> => wanted && show(await searchFaults(wanted, context));
   const forRun =
     (act: (run: ToldRun, ...args: unknown[]) => Promise<unknown>): CommandHandler =>
     async (...args) =>
       void (view.shown?.run && (await act(view.shown.run, ...args)));
   const stepped = new Map<string, SteppedRun>();
   return {
-    async breakCluster() {
-      const chosen = await chooseSearch(context);
-      const kinds = chosen && (await chooseFaults(chosen.program, context.workspaceState));
-      await search(chosen && kinds && { ...chosen, kinds });
-    },
+    breakCluster: async (target) => search(await chooseSearch(dependencies, traceOfTarget(target), true)),
     breakClusterAgain: () => search(view.shown?.search),
     async breakClusterMore() {
       const last = view.shown?.search;
       await search(last && { ...last, seed: last.seed + last.report.runs, runs: moreRuns });
     },
     async runStepByStep() {
-      const chosen = await chooseSearch(context);
-      const simulator = chosen && (await prepareSimulator(chosen.program, context));
-      if (!chosen || !simulator) return;
+      const chosen = await chooseSearch(dependencies, null, false);
+      const launcher = chosen && (await prepareLauncher(chosen.program, context));
+      if (!chosen || !launcher) return;
       await view.close();
-      const steps = new SteppedRun(simulator, chosen.checks);
+      const steps = new SteppedRun(launcher, chosen.checks);
       stepped.set(steps.trace.toString(), steps);
       const run = await steps.follow(timelines).finally(() => stepped.delete(steps.trace.toString()));
       await show(run && { name: chosen.program.name, run }, run?.hasFailed);
@@ -104,14 +90,6 @@ export function faultCommands(
     }),
     saveSchedule: forRun(saveSchedule),
   };
-}
-
-async function chooseSearch({ workspaceState }: vscode.ExtensionContext): Promise<Search | undefined> {
-  if (!mayRun()) return undefined;
-  const file = vscode.window.activeTextEditor?.document.uri;
-  const program = await pickCluster(file?.scheme === 'file' && /\.[cm]?[jt]sx?$/.test(file.path) ? programOfFile(file) : undefined);
-  const checks = program && (await chooseChecks(program, workspaceState));
-  return program && checks && { program, checks, seed: 0, runs: readSettings(program.folder?.uri).exploreRuns };
 }
 
 async function pickSchedule(): Promise<vscode.Uri | undefined> {

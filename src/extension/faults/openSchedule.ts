@@ -7,12 +7,12 @@ import { clusterOf } from '../../model/contract/cluster.ts';
 import { type ClusterScheduleFile, isOfCluster } from '../../model/schedule/scheduleFile.ts';
 import { titleOfSeveral } from '../../text/runTitle.ts';
 import { invariantsFileOfProgram } from '../editor/invariantsFile.ts';
+import { mayRun } from '../explore/launchSearch.ts';
 import { pathOf } from '../pathOf.ts';
 import type { Program } from '../program.ts';
 import { confirmForeignCommand } from '../runs/confirmForeignCommand.ts';
 import { enterSecrets } from '../runs/runAgain.ts';
 import { commandArguments, folderFor } from './scheduleFiles.ts';
-import { mayRun } from './simulator.ts';
 
 export interface OpenedSchedule {
   readonly file: ClusterScheduleFile;

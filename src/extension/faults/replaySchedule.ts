@@ -8,13 +8,13 @@ import { parseDuration } from '../../model/texts/quantities.ts';
 import { claimUnused, removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { Variation } from '../../protocol/simulatedRuns.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
+import { argumentsOf } from '../choices.ts';
 import type { FailedExploration } from '../explore/exploration.ts';
-import { variableArguments } from '../runs/recordingSettings.ts';
-import { readSettings } from '../settings.ts';
+import { launchCommand, newPaths, plainText, prepareLauncher, readReport } from '../explore/launchSearch.ts';
+import { choicesOf } from '../fields/programChoices.ts';
 import type { ClusterResult, ToldRun } from './clusterResult.ts';
 import { openSchedule } from './openSchedule.ts';
 import { faultOf, findSchedule } from './scheduleFiles.ts';
-import { newPaths, plainText, prepareSimulator, readReport, startSimulation } from './simulator.ts';
 
 /** `path`: of a schedule, or of its trace. Resolves to null if nothing has run. Rejects if the command line reports an error. */
 export async function replaySchedule(
@@ -30,18 +30,20 @@ export async function replaySchedule(
   }
   const opened = await openSchedule(found.path);
   const ms = opened === null ? undefined : variation === null ? 0 : await enterDuration(variation);
-  const simulator = opened === null || ms === undefined ? null : await prepareSimulator(opened.program, context);
-  if (opened === null || ms === undefined || simulator === null) return null;
-  const { trace, schedule } = newPaths(simulator);
+  const launcher = opened === null || ms === undefined ? null : await prepareLauncher(opened.program, context);
+  if (opened === null || ms === undefined || launcher === null) return null;
+  const { trace, schedule } = newPaths(launcher);
   const made = [trace, schedule].filter(claimUnused);
   if (found.isCalm) writeFileSync(schedule, JSON.stringify({ ...opened.file, faults: [], failure: null, checksums: [] }), { mode: 0o600 });
   const added = variation === null ? [] : ['--with', JSON.stringify(faultOf(variation, ms))];
-  const variables = withVariables ? variableArguments(readSettings(opened.program.folder?.uri)) : [];
+  const variables = withVariables
+    ? ['--variables', ...argumentsOf(choicesOf(opened.program, context.workspaceState), ['variables-in'])]
+    : [];
   const args = [found.isCalm ? schedule : found.path, ...added, ...variables, '--out', schedule, '--trace', trace, ...opened.tail];
   let report: ReplayReport | null = null;
   try {
     report = await withCancelableProgress(plainText(vscode.l10n.t('{0} (replay)', opened.program.name)), (signal) =>
-      readReport<ReplayReport>(startSimulation(simulator, ['replay', ...args]), signal),
+      readReport<ReplayReport>(launchCommand(launcher, ['replay', ...args]), signal),
     );
   } finally {
     if (report === null) for (const file of made) removeOwn(file);
@@ -75,12 +77,12 @@ async function enterDuration({ kind }: Variation): Promise<number | undefined> {
 /** For the terminal and the debugger of Make This Test Fail, which stops at the lines of the first and the last sentence. */
 export async function asExploration({ schedule, sentences }: ToldRun, context: vscode.ExtensionContext): Promise<FailedExploration | null> {
   const opened = await openSchedule(schedule);
-  const simulator = opened && (await prepareSimulator(opened.program, context));
-  if (opened === null || simulator === null) return null;
+  const launcher = opened && (await prepareLauncher(opened.program, context));
+  if (opened === null || launcher === null) return null;
   const { file, program, tail } = opened;
   const none = { english: '', values: [] };
   const eventAt = (at: number) => ({ thread: file.node, lineage: '', text: none, place: sentences.at(at)?.places[0] ?? null });
   const story = { sentence: none, order: [eventAt(0), eventAt(-1)] as const, delays: [] };
   const failure = { error: '', seed: file.seed, story, output: '', file: schedule, timelines: null };
-  return { ...simulator, program: { ...program, file: schedule }, runs: 1, seed: file.seed, failure, replayTail: tail };
+  return { ...launcher, program: { ...program, file: schedule }, runs: 1, seed: file.seed, failure, replayTail: tail };
 }

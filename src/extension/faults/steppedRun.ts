@@ -7,24 +7,25 @@ import type { StepRequest } from '../../protocol/simulatedRuns.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { openTimeline } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { type LaunchedCommand, type Launcher, launchCommand, newPaths, parseReport, plainText } from '../explore/launchSearch.ts';
 import type { ClusterChecks, ToldRun } from './clusterResult.ts';
-import { exploredArguments, newPaths, parseReport, plainText, type Simulation, type Simulator, startSimulation } from './simulator.ts';
+import { exploredArguments } from './searchFaults.ts';
 
 export class SteppedRun {
   readonly trace: vscode.Uri;
-  readonly #simulation: Simulation;
+  readonly #command: LaunchedCommand;
   readonly #name: string;
 
-  constructor(simulator: Simulator, checks: ClusterChecks) {
-    const { trace, schedule } = newPaths(simulator);
+  constructor(launcher: Launcher, checks: ClusterChecks) {
+    const { trace, schedule } = newPaths(launcher);
     this.trace = vscode.Uri.file(trace);
-    this.#name = plainText(simulator.program.name);
-    this.#simulation = startSimulation(simulator, ['explore', '--step', '--out', schedule, ...exploredArguments(simulator, checks)]);
+    this.#name = plainText(launcher.program.name);
+    this.#command = launchCommand(launcher, ['explore', '--step', '--out', schedule, ...exploredArguments(launcher, checks)]);
   }
 
   /** Shows the run until it ends, which it also does with its timeline. Resolves to null if it was canceled. Rejects after an error. */
   async follow(timelines: Timelines): Promise<ToldRun | null> {
-    const { child, cut, error } = this.#simulation;
+    const { child, cut, error } = this.#command;
     const lines = createInterface(child.stdout!)[Symbol.asyncIterator]();
     const next = async (): Promise<StepReport | null> => {
       for (let line = await lines.next(); !line.done; line = await lines.next()) {
@@ -59,6 +60,6 @@ export class SteppedRun {
 
   take(request: StepRequest): void {
     const argument = 'message' in request ? request.message : 'node' in request ? request.node : 'ms' in request ? `${request.ms}ms` : '';
-    this.#simulation.child.stdin!.write(`${request.kind} ${argument}\n`);
+    this.#command.child.stdin!.write(`${request.kind} ${argument}\n`);
   }
 }

@@ -2,11 +2,11 @@
 
 import { basename, resolve } from 'node:path';
 import * as vscode from 'vscode';
+import { valuesOf } from '../choices.ts';
 import { pathOf } from '../pathOf.ts';
 import { nameOfRun, readRunAt } from '../readRun.ts';
 import { readSettings, settingsSection } from '../settings.ts';
-import { folderOfRun } from './chooseFields.ts';
-import { type RunButton, runAgainOf, saveFields } from './saveFields.ts';
+import { type FieldChange, type RunButton, saveFields } from './saveFields.ts';
 import { makerAt, stateAt, toggleState } from './stateAt.ts';
 
 /** `newest`: the trace of the latest run; null if there is none. */
@@ -14,7 +14,7 @@ export async function showInMessages(newest: vscode.Uri | null): Promise<void> {
   const editor = vscode.window.activeTextEditor;
   const state = editor && stateAt(editor.document.getText(), editor.selection.active.line, editor.selection.active.character);
   if (!editor || !state) return void vscode.window.showInformationMessage(vscode.l10n.t('Put the cursor on a variable or a field.'));
-  await toggle('stateFields', state, editor, newest);
+  await toggle('node-state', state, editor, newest);
 }
 
 export async function showInstancesAsNodes(newest: vscode.Uri | null): Promise<void> {
@@ -25,16 +25,16 @@ export async function showInstancesAsNodes(newest: vscode.Uri | null): Promise<v
   await toggle('instances', name, editor, newest);
 }
 
-async function toggle(
-  choice: 'stateFields' | 'instances',
-  name: string,
-  editor: vscode.TextEditor,
-  newest: vscode.Uri | null,
-): Promise<void> {
+async function toggle(option: FieldChange['option'], name: string, editor: vscode.TextEditor, newest: vscode.Uri | null): Promise<void> {
   const folder = vscode.workspace.getWorkspaceFolder(editor.document.uri);
-  const { fields } = readSettings(folder?.uri);
   const next = runButtons(editor.document.uri, newest !== null && folderOfRun(newest)?.index === folder?.index ? newest : null);
-  await saveFields({ folder, fields: { ...fields, [choice]: toggleState(fields[choice], name) }, next });
+  await saveFields({ folder, option, names: toggleState(valuesOf(readSettings(folder?.uri).choices, option), name), next });
+}
+
+/** The folder whose settings apply when the run is repeated. The trace may be saved elsewhere. */
+function folderOfRun(trace: vscode.Uri): vscode.WorkspaceFolder | undefined {
+  const cwd = trace.scheme === 'file' ? readRunAt(pathOf(trace))?.manifest?.cwd : undefined;
+  return vscode.workspace.getWorkspaceFolder(cwd === undefined ? trace : vscode.Uri.file(cwd));
 }
 
 /** The file may be a program of its own, or a module of the one that ran last. */
@@ -44,6 +44,6 @@ function runButtons(file: vscode.Uri, trace: vscode.Uri | null): readonly RunBut
   const run = trace && readRunAt(pathOf(trace));
   if (trace === null || !run?.manifest) return [own];
   const { command, cwd } = run.manifest;
-  const again = { ...runAgainOf(trace), title: vscode.l10n.t('Run Again: {0}', nameOfRun(run)) };
+  const again = { title: vscode.l10n.t('Run Again: {0}', nameOfRun(run)), command: `${settingsSection}.runAgainFromTrace`, target: trace };
   return command.some((word) => resolve(cwd, word) === path) ? [again] : [own, again];
 }

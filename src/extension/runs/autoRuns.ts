@@ -10,10 +10,10 @@ import { createFolders } from '../../host/files/createFolders.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import { recordingOf } from '../choices.ts';
 import { pathOf } from '../pathOf.ts';
 import { readSettings, tracesFolderOf } from '../settings.ts';
 import { AdoptedRun } from './adoptedRun.ts';
-import { recordingOf } from './recordingSettings.ts';
 import { type RunDependencies, trackRun } from './startRun.ts';
 
 export interface AutoRunRequest extends Pick<AutoRecording, 'tag' | 'isDebugged' | 'replacesTool'> {
@@ -58,7 +58,7 @@ export class AutoRuns implements vscode.Disposable {
   prepare({ folder, tag, isDebugged, replacesTool = false }: AutoRunRequest): AutoRecording {
     this.#watch();
     const { storageUri, globalStorageUri } = this.#dependencies.context;
-    const { options } = recordingOf(readSettings(folder?.uri));
+    const { options } = recordingOf(readSettings(folder?.uri).choices);
     const traces = folder === undefined ? pathOf(storageUri ?? globalStorageUri) : tracesFolderOf(folder);
     return { dist: this.#dist, inbox: this.#inbox, traces, tag, isDebugged, replacesTool, ...options };
   }

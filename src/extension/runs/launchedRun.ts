@@ -12,13 +12,13 @@ import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
+import type { Recording } from '../choices.ts';
 import type { Program } from '../program.ts';
 import type { RunReport, TerminalRun } from '../terminal/terminalRun.ts';
 import type { ActiveRun, RunEnd } from './activeRun.ts';
 import { linkOutput } from './outputLinks.ts';
 import type { OutputWatcher } from './outputWatcher.ts';
 import { readsInput } from './readsInput.ts';
-import type { Recording } from './recordingSettings.ts';
 import { keyOf } from './watchFindings.ts';
 
 const pollMs = 100;
@@ -63,7 +63,7 @@ export class LaunchedRun implements ActiveRun {
     const { program, file } = options;
     this.program = program;
     this.file = file;
-    this.isPaused = options.recording.options.startPaused;
+    this.isPaused = options.recording.args.includes('--paused');
 
     this.#report = join(makeTemporaryFolder(tmpdir()), 'report.json');
     this.#terminal = vscode.window.createTerminal(terminalOptions(options, this.#report));

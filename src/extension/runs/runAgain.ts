@@ -3,12 +3,68 @@
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { openCacheFolder } from '../../host/files/cacheFolder.ts';
+import { furtherOptions } from '../../host/launch/furtherOptions.ts';
 import { findRecordedCommand } from '../../host/traces/runHistory.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { isSimulated } from '../../model/stored/machine.ts';
 import { mask } from '../../model/texts/secrets.ts';
+import type { SuggestedNodes } from '../../model/trace/sourceHints.ts';
+import { isRecord } from '../../protocol/checks.ts';
+import { isFurtherValues } from '../../protocol/values.ts';
+import { choose, recordingOf } from '../choices.ts';
+import { type ChoiceChange, changeChoices, choicesOf, choicesOfSuggestion } from '../fields/programChoices.ts';
+import { pathOf } from '../pathOf.ts';
 import { type Program, programOf } from '../program.ts';
-import type { ListedRun } from '../readRun.ts';
+import { type ListedRun, readRunAt } from '../readRun.ts';
+import { readSettings } from '../settings.ts';
 import { confirmForeignCommand } from './confirmForeignCommand.ts';
+import { LaunchedRun } from './launchedRun.ts';
+import { type RunDependencies, startRun } from './startRun.ts';
+
+/** Resolves to undefined if the user cancels. */
+export type DecideChange = (program: Program, trace: vscode.Uri) => ChoiceChange | undefined | Promise<ChoiceChange | undefined>;
+
+/** Remembers the change for the program. Stops the program first if it still runs, because two instances may need the same port or files. */
+export async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDependencies, decide?: DecideChange): Promise<void> {
+  const { activeRuns, context } = dependencies;
+  const activeRun = activeRuns.find(pathOf(trace));
+  if (activeRun?.program.kind === 'process')
+    return void vscode.window.showInformationMessage(vscode.l10n.t('This window did not start the program. Stop it where it was started.'));
+  const run = trace.scheme === 'file' ? readRunAt(pathOf(trace)) : null;
+  const simulated = run?.manifest && isSimulated(run.manifest) ? programOf(run.manifest) : null;
+  // A run that ended without a trace has no command on disk.
+  const program = simulated ?? (run === null ? activeRuns.findStarted(pathOf(trace))?.program : await programToRepeat(run));
+  if (program === undefined) return showNoCommand();
+  if (program === null) return;
+  const change = decide === undefined ? { on: [] } : await decide(program, trace);
+  if (change === undefined || !(await changeChoices(program, context.workspaceState, change))) return;
+  const hasVariables = recordingOf(choicesOf(program, context.workspaceState)).args.includes('--variables');
+  // Its command alone would start the real cluster, without its faults.
+  if (simulated !== null)
+    return void (await vscode.commands.executeCommand('traceConcurrency.replaySchedule', trace, hasVariables ? 'variables' : undefined));
+  if (hasVariables && activeRun !== undefined && !(activeRun instanceof LaunchedRun) && vscode.debug.activeDebugSession !== undefined)
+    void vscode.window.showInformationMessage(
+      vscode.l10n.t('Variables cannot be recorded under a debugger, so the program runs without one.'),
+    );
+  activeRun?.stop();
+  await activeRun?.ended;
+  await startRun(program, dependencies);
+}
+
+/** `added`: what a button of the page asks for. Suggested nodes replace the instances of the settings, which have matched nothing. */
+export function changeOfButton({ folder }: Program, added: unknown): ChoiceChange {
+  if (!isRecord(added) || !('instances' in added)) return { on: added === '--profile' ? choose('profile') : [] };
+  const off = readSettings(folder?.uri).choices.filter(({ option }) => option === 'instances');
+  return { on: choicesOfSuggestion(added as unknown as SuggestedNodes), off };
+}
+
+/** The files that `further` names replace the globs of the setting, so that the budget of values lasts for them. */
+export function withVariables({ folder }: Program, further: unknown): ChoiceChange {
+  if (!isFurtherValues(further)) return { on: choose('variables') };
+  const added = furtherOptions(further.files, further.packageName).flatMap(([option, path]) => choose(option.slice(2), [path]));
+  const off = further.packageName === '' ? readSettings(folder?.uri).choices.filter(({ option }) => option === 'variables-in') : [];
+  return { on: [...choose('variables'), ...added], off };
+}
 
 /** The program of a run; null if the trace does not contain its command, or the user cancels. */
 export async function programToRepeat({ manifest }: ListedRun): Promise<Program | null> {

@@ -4,23 +4,21 @@ import { basename, dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
-import { isSimulated } from '../../model/stored/machine.ts';
 import { isOwn, removeOwn } from '../../ownFiles/ownFiles.ts';
-import { type FurtherValues, isFurtherValues } from '../../protocol/values.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { lookCloserAt } from '../editor/lookCloserAt.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
+import { choicesOf } from '../fields/programChoices.ts';
 import { pathOf } from '../pathOf.ts';
 import type { ListedRun } from '../readRun.ts';
 import { nameOfRun, readRunAt } from '../readRun.ts';
 import { completeStep } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
-import { LaunchedRun } from './launchedRun.ts';
-import { programToRepeat, showNoCommand } from './runAgain.ts';
+import { changeOfButton, type DecideChange, runAgainFromTrace, withVariables } from './runAgain.ts';
+import { readOverview, showRunAgainMenu } from './runAgainMenu.ts';
 import type { RunNode, RunsView } from './runsView.ts';
-import { type ExtraRecording, type RunDependencies, startRun } from './startRun.ts';
-import { settingsAllowVariables, showNoVariables } from './variableLimits.ts';
+import type { RunDependencies } from './startRun.ts';
 
 type RunAction = (node: RunNode & { kind: 'run' }) => Promise<void>;
 
@@ -33,6 +31,11 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
       await forRun(act)(node ?? view.selected);
       view.refresh();
     };
+  const runAgainWith = async (target: unknown, decide: DecideChange): Promise<void> => {
+    const trace = traceOfTarget(target) ?? activeTrace() ?? newestTrace(activeRuns, view);
+    if (trace === null) void vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'));
+    else await runAgainFromTrace(trace, dependencies, decide);
+  };
   return {
     stop: (node) => stop(activeRuns, node as RunNode | undefined),
     pauseRecording: (node) => setPaused(activeRuns, true, node as RunNode | undefined),
@@ -43,20 +46,16 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
       await openTimeline(vscode.Uri.file(run.file));
       completeStep('runs');
     }),
-    runAgain: forRun(async ({ run }) => {
-      if (await replayIfSimulated(run)) return;
-      const program = await programToRepeat(run);
-      if (program !== null) await startRun(program, dependencies);
-    }),
-    runAgainFromTrace: async (trace, option) =>
-      trace instanceof vscode.Uri ? runAgainFromTrace(trace, dependencies, option === '--profile' ? 'profile' : undefined) : undefined,
-    async runWithVariables(target, further) {
-      const node = target as RunNode | undefined;
-      const chosen = target instanceof vscode.Uri ? target : node?.kind === 'run' ? vscode.Uri.file(node.run.file) : null;
-      const trace = chosen ?? activeTrace() ?? newestTrace(activeRuns, view);
-      if (trace === null) void vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'));
-      else await runAgainFromTrace(trace, dependencies, 'variables', isFurtherValues(further) ? further : undefined);
-    },
+    runAgain: forRun(({ run }) => runAgainFromTrace(vscode.Uri.file(run.file), dependencies)),
+    runAgainFromTrace: async (trace, added) =>
+      trace instanceof vscode.Uri ? runAgainFromTrace(trace, dependencies, (program) => changeOfButton(program, added)) : undefined,
+    runAgainWith: (target) =>
+      runAgainWith(target, async (program, trace) => {
+        const run = readRunAt(pathOf(trace));
+        const overview = run && (await readOverview(dependencies.traces, trace));
+        return showRunAgainMenu(program, choicesOf(program, dependencies.context.workspaceState), overview);
+      }),
+    runWithVariables: (target, further) => runAgainWith(target, (program) => withVariables(program, further)),
     stopRunOfTrace: async (trace) => (trace instanceof vscode.Uri ? stopRunOfTrace(trace, activeRuns) : undefined),
     renameRun: thenRefresh(({ run }) => renameRun(run)),
     deleteRun: thenRefresh(({ run }) => deleteRun(run)),
@@ -68,6 +67,12 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
 export function newestTrace(activeRuns: ActiveRuns, view: RunsView): vscode.Uri | null {
   const file = activeRuns.running.at(-1)?.file ?? view.all()[0]?.file;
   return file === undefined ? null : vscode.Uri.file(file);
+}
+
+/** The trace of a command's argument, which is a file or a row of the list of runs; else null. */
+export function traceOfTarget(target: unknown): vscode.Uri | null {
+  const node = target as RunNode | undefined;
+  return target instanceof vscode.Uri ? target : node?.kind === 'run' ? vscode.Uri.file(node.run.file) : null;
 }
 
 function forRun(act: RunAction): CommandHandler {
@@ -82,38 +87,6 @@ function stopRunOfTrace(trace: vscode.Uri, activeRuns: ActiveRuns): void {
   if (activeRun !== undefined) activeRun.stop();
   else if (readRunAt(pathOf(trace))?.kind === 'unfinished')
     void vscode.window.showInformationMessage(vscode.l10n.t('This window did not start the program. Stop it where it was started.'));
-}
-
-/** Its command alone would start the real cluster, without its faults. */
-async function replayIfSimulated(run: ListedRun | null, extra?: ExtraRecording): Promise<boolean> {
-  if (run?.manifest == null || !isSimulated(run.manifest)) return false;
-  await vscode.commands.executeCommand('traceConcurrency.replaySchedule', vscode.Uri.file(run.file), extra);
-  return true;
-}
-
-/** Stops the program first if it still runs, because two instances may need the same port or files. */
-async function runAgainFromTrace(
-  trace: vscode.Uri,
-  dependencies: RunDependencies,
-  extra?: ExtraRecording,
-  further?: FurtherValues,
-): Promise<void> {
-  const activeRun = dependencies.activeRuns.find(pathOf(trace));
-  const withVariables = extra === 'variables';
-  if (withVariables && activeRun?.program.kind === 'process') return showNoVariables('attached');
-  if (activeRun?.program.kind === 'process')
-    return void vscode.window.showInformationMessage(vscode.l10n.t('This window did not start the program. Stop it where it was started.'));
-  const run = trace.scheme === 'file' ? readRunAt(pathOf(trace)) : null;
-  if (await replayIfSimulated(run, extra)) return;
-  // A run that ended without a trace has no command on disk.
-  const program = run === null ? dependencies.activeRuns.findStarted(pathOf(trace))?.program : await programToRepeat(run);
-  if (program === undefined) return showNoCommand();
-  if (program === null || (withVariables && !settingsAllowVariables(program))) return;
-  const isAdopted = activeRun !== undefined && !(activeRun instanceof LaunchedRun);
-  if (withVariables && isAdopted && vscode.debug.activeDebugSession !== undefined) showNoVariables('debugged');
-  activeRun?.stop();
-  await activeRun?.ended;
-  await startRun(program, dependencies, extra, further);
 }
 
 /** The active run of `node`; without a node, the only candidate, or the one that the user picks. */

@@ -8,18 +8,20 @@ import { describeSystemError } from '../../host/errors.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { hasGeneratedName, makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
+import { recordingOptions } from '../../model/contract/runOptions.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
-import type { FurtherValues } from '../../protocol/values.ts';
+import { recordingOf, valuesOf } from '../choices.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import type { TimelinePanel } from '../editor/timelinePanel.ts';
+import { choicesOf } from '../fields/programChoices.ts';
 import type { Problems } from '../findings/problems.ts';
 import type { Settings } from '../parseSettings.ts';
 import { pathOf } from '../pathOf.ts';
 import type { Program } from '../program.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import { sampleFolder } from '../programs/sample.ts';
-import { readSettings, settingsSection, tracesFolderOf } from '../settings.ts';
+import { readSettings, settingsSection, showWithSetting, tracesFolderOf } from '../settings.ts';
 import { completeRunSteps } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
@@ -28,7 +30,6 @@ import { LaunchedRun } from './launchedRun.ts';
 import { openRunTimeline } from './openRunTimeline.ts';
 import type { OutputWatcher } from './outputWatcher.ts';
 import { readsInput } from './readsInput.ts';
-import { recordingOf, variableArguments } from './recordingSettings.ts';
 import type { RunFindings } from './runFindings.ts';
 import { watchFindings } from './watchFindings.ts';
 
@@ -43,25 +44,17 @@ export interface RunDependencies {
   readonly log: () => vscode.LogOutputChannel;
 }
 
-/** What one run records in addition to the settings. */
-export type ExtraRecording = 'profile' | 'variables';
-
 /** Resolves when the program has started, or after showing an error. */
-export async function startRun(
-  program: Program,
-  dependencies: RunDependencies,
-  extra?: ExtraRecording,
-  further?: FurtherValues,
-): Promise<void> {
+export async function startRun(program: Program, dependencies: RunDependencies): Promise<void> {
   const { context, log, output, panel } = dependencies;
   const settings = readSettings(program.folder?.uri);
   const node = await findNodeToRun(settings.node, program.cwd);
   if (node === null) return;
   const file = tracePathInWorkspace(program, context);
   const dist = join(context.extensionPath, 'dist');
-  const usual = recordingOf({ ...settings, profile: settings.profile || extra === 'profile' });
-  const recording = extra === 'variables' ? { ...usual, args: [...usual.args, ...variableArguments(settings, further)] } : usual;
-  for (const name of recording.invalid) void showInvalidSetting(name, { ...settings.limits, ...settings.fields }[name]);
+  const choices = choicesOf(program, context.workspaceState);
+  const recording = recordingOf(choices);
+  for (const option of recording.invalid) showInvalidSetting(recordingOptions[option]!.setting!, valuesOf(choices, option).join());
   const sharesPanel = (): boolean => panel.shows(vscode.Uri.file(file));
   const activeRun = new LaunchedRun({ program, node, file, environment: settings.environment, recording, dist, output, sharesPanel });
   log().info(`${program.name}: Node ${node.version} (${node.path}), trace ${file}`);
@@ -94,14 +87,12 @@ export function trackRun(activeRun: ActiveRun, settings: Settings, dependencies:
 }
 
 /** Shows a warning for an invalid setting. The program still runs, without it. */
-async function showInvalidSetting(name: string, value: unknown): Promise<void> {
+function showInvalidSetting(name: string, value: string): void {
   const setting = `${settingsSection}.${name}`;
-  const open = vscode.l10n.t('Open Settings');
-  const answer = await vscode.window.showWarningMessage(
+  showWithSetting(
     vscode.l10n.t('Invalid value for {0}: {1}. The run is recorded without this setting.', setting, JSON.stringify(value)),
-    open,
+    name,
   );
-  if (answer === open) await vscode.commands.executeCommand('workbench.action.openSettings', setting);
 }
 
 /** Chooses a path in the traces folder. If that can't be written, shows a warning and uses the extension's storage. */

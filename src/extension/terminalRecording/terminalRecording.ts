@@ -9,6 +9,7 @@ import { disableTerminals, enableTerminals } from '../../host/auto/terminalFiles
 import { describeSystemError } from '../../host/errors.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { parseSize } from '../../model/texts/quantities.ts';
+import { valuesOf } from '../choices.ts';
 import { pathOf } from '../pathOf.ts';
 import type { AutoRuns } from '../runs/autoRuns.ts';
 import { readSettings, settingsSection } from '../settings.ts';
@@ -68,7 +69,7 @@ function createSettings(autoRuns: AutoRuns): TerminalSettings {
   const local = (vscode.workspace.workspaceFolders ?? []).filter(({ uri }) => uri.scheme === 'file' && existsSync(pathOf(uri)));
   const folders = local.map((folder) => {
     const recording = autoRuns.prepare({ folder, tag: 'terminal', isDebugged: false });
-    const bytes = parseSize(readSettings(folder.uri).limits.limit) ?? defaultLimitBytes;
+    const bytes = parseSize(valuesOf(readSettings(folder.uri).choices, 'limit')[0] ?? '') ?? defaultLimitBytes;
     return { ...recording, root: realpathSync.native(pathOf(folder.uri)), limits: { ...recording.limits, bytes } };
   });
   return { owner: process.pid, folders: folders.sort((a, b) => b.root.length - a.root.length) };

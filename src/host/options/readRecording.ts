@@ -22,26 +22,15 @@ export const recordingKinds: OptionKinds = kindsOf(recordingOptions);
 /** The default of `--keep` with `--save-on`. */
 const savedNs = 30e9;
 
+type Switch = 'startPaused' | 'recordsOutput' | 'recordsNames' | 'recordsArguments' | 'takesHeapSnapshot';
+
+export type RecordingRequest = Readonly<Record<Switch, boolean>> & {
+  readonly limits: RecordingLimits;
+  readonly takesCpuSamples?: true;
+} & Pick<RunRequest, 'level' | 'writeMode' | 'includedPaths' | 'variablesIn' | keyof ChosenFields>;
+
 /** @throws UsageError for an invalid value */
-export function readRecordingOptions({
-  values,
-  flags,
-  lists,
-}: ParsedOptions): Pick<
-  RunRequest,
-  | 'level'
-  | 'writeMode'
-  | 'limits'
-  | 'includedPaths'
-  | 'startPaused'
-  | 'recordsOutput'
-  | 'recordsNames'
-  | 'recordsArguments'
-  | 'takesHeapSnapshot'
-  | 'takesCpuSamples'
-  | 'variablesIn'
-  | keyof ChosenFields
-> {
+export function readRecordingOptions({ values, flags, lists }: ParsedOptions): RecordingRequest {
   const level = parseLevel(values.get('level') ?? defaultLevel);
   if (level === undefined) throw new UsageError(`unknown level "${values.get('level')}", expected one of ${levelOptions.join(', ')}`);
   if (level === 'watch' && values.has('instances'))

@@ -107,6 +107,10 @@ export interface TraceHeader {
   readonly valueFields?: readonly string[];
   /** The fields of the states of nodes, followed or published. Absent if there are none. */
   readonly stateFields?: readonly string[];
+  /** The names of `--instances`. Absent if there are none. */
+  readonly instances?: readonly string[];
+  /** The names of `--node-state`. Absent if there are none. */
+  readonly followedFields?: readonly string[];
   /** The names of the fields that were seen in messages, from which `--message-fields` can choose. Absent if there are none. */
   readonly messageFields?: readonly string[];
   /** The own data fields that were seen to change in the instances of `--instances`. Absent if there are none. */

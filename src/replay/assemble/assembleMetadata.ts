@@ -156,7 +156,10 @@ export function assembleMetadata(
 
 function describeFields(
   threads: readonly KnownThread[],
-): Pick<TraceHeader, 'recordedValues' | 'valueFields' | 'stateFields' | 'messageFields' | 'changedFields' | 'hasVariables'> {
+): Pick<
+  TraceHeader,
+  'recordedValues' | 'valueFields' | 'stateFields' | 'messageFields' | 'changedFields' | 'instances' | 'followedFields' | 'hasVariables'
+> {
   const union = (namesOf: (replay: KnownThread['replay']) => Iterable<string>): readonly string[] => [
     ...new Set(threads.flatMap(({ replay }) => [...namesOf(replay)])),
   ];
@@ -164,6 +167,8 @@ function describeFields(
     recordedValues: union(({ messages, node }) => [...messages.names.valueFields, ...node.inner.valueFields, ...node.followed]),
     valueFields: union(({ messages, node }) => [...messages.names.valueFields, ...node.inner.valueFields]),
     stateFields: union(({ node }) => node.stateFields),
+    instances: union(({ node }) => node.chosen.instances),
+    followedFields: union(({ node }) => node.chosen.stateFields),
     messageFields: union(({ node }) => node.messageFields),
     changedFields: union(({ node }) => node.inner.changedFields),
   };

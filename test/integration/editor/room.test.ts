@@ -79,7 +79,7 @@ it('shows the same when it has ended, and offers to run it again', async () => {
   rmSync(keepFile);
   await timeline.locator('.status .counts').waitFor();
   await expectRoom();
-  await expect.poll(() => buttons()).toEqual(['Run Again', 'Maximize or Restore']);
+  await expect.poll(() => buttons()).toEqual(['Run Again', 'Run Again With…', 'Break…', 'Maximize or Restore']);
   await workbench.takeScreenshot('room-ended');
 });
 

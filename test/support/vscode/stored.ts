@@ -22,7 +22,7 @@ export const searches = {
   takeover: {
     cwd: 'takeover',
     args: [
-      ...['--faults', 'pause', '--runs', '10', '--seed', '0', '--expect', 'at most one role=leader'],
+      ...['--runs', '10', '--seed', '0', '--faults', 'pause', '--expect', 'at most one role=leader'],
       ...['--start', 'node takeover.cjs 0', '--start', 'node takeover.cjs 1'],
     ],
   },

@@ -7,6 +7,7 @@ import { exploreSubcommand } from '../../../src/cli/subcommands/explore.ts';
 import { runSubcommand } from '../../../src/cli/subcommands/run.ts';
 import { whySubcommand } from '../../../src/cli/subcommands/why.ts';
 import { summaryJson } from '../../../src/cli/summary/summaryJson.ts';
+import { recordingOf } from '../../../src/extension/choices.ts';
 import { parseSettings } from '../../../src/extension/parseSettings.ts';
 import { parseOptions } from '../../../src/host/options/parseOptions.ts';
 import { readRecordingOptions, recordingKinds } from '../../../src/host/options/readRecording.ts';
@@ -40,7 +41,7 @@ describe('deprecated names', () => {
   });
 
   it('work as a setting', () => {
-    expect(parseSettings((name) => (name === 'level' ? 'light' : undefined)).level).toBe('watch');
+    expect(recordingOf(parseSettings((name) => (name === 'level' ? 'light' : undefined)).choices).options.level).toBe('watch');
   });
 
   it('are in the warnings of a summary, and the current fields stay as they are', () => {

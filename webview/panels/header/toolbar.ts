@@ -23,6 +23,8 @@ const menuGroups: readonly (readonly CommandId[])[] = [
 const hostTitles: Readonly<Record<HostCommand, string>> = {
   stop: translatable('Stop'),
   runAgain: translatable('Run Again'),
+  runAgainWith: translatable('Run Again With…'),
+  breakCluster: translatable('Break…'),
   maximize: translatable('Maximize or Restore'),
 };
 

@@ -1,20 +1,20 @@
-// Runs the command line on a simulated cluster, with the user's settings.
+// Runs `explore` and `replay` with the user's settings. A search has a notification that shows its progress and can cancel it.
 
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import * as vscode from 'vscode';
 import { type CommandLineProcess, startCommandLine } from '../../host/system/commandLineProcess.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
-import type { ExplorationProgress } from '../../model/schedule/report.ts';
+import type { ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import { formatCount } from '../../text/format.ts';
+import { withCancelableProgress } from '../cancelableProgress.ts';
 import type { Program } from '../program.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
-import { recordingOf } from '../runs/recordingSettings.ts';
 import { tracePathInWorkspace } from '../runs/startRun.ts';
 import { readSettings } from '../settings.ts';
-import type { ClusterChecks } from './clusterResult.ts';
 
-export interface Simulator {
+export interface Launcher {
   readonly program: Program;
   /** Path of the Node.js executable. */
   readonly node: string;
@@ -23,7 +23,7 @@ export interface Simulator {
   readonly context: vscode.ExtensionContext;
 }
 
-export interface Simulation extends CommandLineProcess {
+export interface LaunchedCommand extends CommandLineProcess {
   /** Resolves when it has ended, to what it has said about an error. */
   readonly error: Promise<Error>;
 }
@@ -37,7 +37,7 @@ export function mayRun(): boolean {
 }
 
 /** Saves all files first. Resolves to null after showing why nothing can run. */
-export async function prepareSimulator(program: Program, context: vscode.ExtensionContext): Promise<Simulator | null> {
+export async function prepareLauncher(program: Program, context: vscode.ExtensionContext): Promise<Launcher | null> {
   const { node: configured, environment, exploreInPlace } = readSettings(program.folder?.uri);
   const node = mayRun() ? await findNodeToRun(configured, program.cwd) : null;
   if (node === null) return null;
@@ -46,32 +46,62 @@ export async function prepareSimulator(program: Program, context: vscode.Extensi
 }
 
 /** Unused paths for a run. */
-export function newPaths({ program, context }: Simulator): { readonly trace: string; readonly schedule: string } {
+export function newPaths({ program, context }: Launcher): { readonly trace: string; readonly schedule: string } {
   const trace = tracePathInWorkspace(program, context);
   return { trace, schedule: trace.replace(/\.ctrace$/, scheduleExtension) };
 }
 
-/** The last arguments of `explore`: what it checks and records, and the program. */
-export function exploredArguments({ program }: Simulator, { invariants, expectations }: ClusterChecks): readonly string[] {
-  const { nameField, valueFields, stateFields, instances, includedPaths = [] } = recordingOf(readSettings(program.folder?.uri)).options;
-  return [
-    ...(invariants === null ? [] : ['--invariants', invariants]),
-    ...expectations.flatMap((text) => ['--expect', text]),
-    ...(nameField === undefined ? [] : ['--name-field', nameField]),
-    ...(valueFields === undefined ? [] : ['--message-fields', valueFields.join()]),
-    ...(stateFields === undefined ? [] : ['--node-state', stateFields.join()]),
-    ...(instances === undefined ? [] : ['--instances', instances.join()]),
-    ...includedPaths.flatMap((path) => ['--include', path]),
-    ...program.args,
-  ];
+export function programArguments({ kind, args }: Program): readonly string[] {
+  return kind === 'command' ? ['--', ...args] : args;
+}
+
+interface SearchRequest {
+  readonly runs: number;
+  readonly seed: number;
+  /** The last arguments of `explore`, which end with the program. */
+  readonly args: readonly string[];
+  /** Shown during the baseline run. */
+  readonly firstMessage: string;
+}
+
+/** One search runs at a time, because each uses all processors. */
+let isSearching = false;
+
+/** Resolves to null if nothing has run. @throws Error with the message of the command line */
+export async function launchSearch(
+  launcher: Launcher,
+  { runs, seed, args, firstMessage }: SearchRequest,
+): Promise<ExplorationReport | null> {
+  if (isSearching) {
+    void vscode.window.showInformationMessage(vscode.l10n.t('A search for a failure is already running.'));
+    return null;
+  }
+  const options = ['--progress', '--out', newPaths(launcher).schedule, '--runs', String(runs), '--seed', String(seed)];
+  isSearching = true;
+  const search = withCancelableProgress(plainText(launcher.program.name), (signal, shown) => {
+    let shownRuns = 0;
+    const onProgress = (progress: ExplorationProgress): void => {
+      const done = progress.phase === 'exploring' ? progress.runs : shownRuns;
+      shown.report({ message: progressText(progress, runs), increment: (100 * (done - shownRuns)) / runs });
+      shownRuns = done;
+    };
+    shown.report({ message: firstMessage });
+    return readReport<ExplorationReport>(launchCommand(launcher, ['explore', ...options, ...args], onProgress), signal);
+  });
+  return Promise.resolve(search).finally(() => (isSearching = false));
+}
+
+function progressText({ phase, runs }: ExplorationProgress, maxRuns: number): string {
+  if (phase === 'exploring') return vscode.l10n.t('tried {0} of {1} runs', formatCount(runs), formatCount(maxRuns));
+  return phase === 'shrinking' ? vscode.l10n.t('found a failure, looking for its cause') : vscode.l10n.t('recording the timelines');
 }
 
 /** `args`: a subcommand, and what follows its usual options. */
-export function startSimulation(
-  { program, node, environment, isInPlace, context }: Simulator,
+export function launchCommand(
+  { program, node, environment, isInPlace, context }: Launcher,
   [subcommand, ...rest]: readonly [string, ...string[]],
   onProgress?: (progress: ExplorationProgress) => void,
-): Simulation {
+): LaunchedCommand {
   const args = [
     context.asAbsolutePath('dist/cli.cjs'),
     subcommand,
@@ -98,7 +128,7 @@ export function startSimulation(
 }
 
 /** Resolves to null if it was canceled before it had one. @throws Error with the message of the command line */
-export async function readReport<Report>({ child, cut, error }: Simulation, signal: AbortSignal): Promise<Report | null> {
+export async function readReport<Report>({ child, cut, error }: LaunchedCommand, signal: AbortSignal): Promise<Report | null> {
   signal.addEventListener('abort', cut);
   const [output, failure] = await Promise.all([child.stdout!.setEncoding('utf8').toArray(), error]);
   const report = parseReport<Report>(output.join(''));

@@ -1,0 +1,144 @@
+// Asks what to search: the cluster, unless a run has it, and in one list its invariants, nodes and kinds of faults.
+
+import * as vscode from 'vscode';
+import { expectationForms, keyOfField, parseTypedExpectation } from '../../explore/cluster/expectations.ts';
+import { type FaultKind, faultKinds } from '../../model/kinds/faultKinds.ts';
+import { faultNames } from '../../report/faultSearch.ts';
+import { t } from '../../text/translate.ts';
+import { type Choice, isAmong, valuesOf } from '../choices.ts';
+import { pickCluster } from '../clusters/pickCluster.ts';
+import { invariantsFileOfProgram } from '../editor/invariantsFile.ts';
+import { activeTrace } from '../editor/timelineEditor.ts';
+import { mayRun } from '../explore/launchSearch.ts';
+import { changeChoices, choicesOf } from '../fields/programChoices.ts';
+import { pathOf } from '../pathOf.ts';
+import { type Program, programOf, programOfFile } from '../program.ts';
+import { readRunAt } from '../readRun.ts';
+import { programToRepeat, showNoCommand } from '../runs/runAgain.ts';
+import { choicesOfRun, itemOf, readOverview } from '../runs/runAgainMenu.ts';
+import type { RunDependencies } from '../runs/startRun.ts';
+import { readSettings, withRealPaths } from '../settings.ts';
+import type { Search } from './clusterResult.ts';
+
+interface Subject {
+  readonly program: Program;
+  /** What its run has recorded or suggests, and the program does not have yet. */
+  readonly added: readonly Choice[];
+  /** The names of the states that its nodes are known to have. */
+  readonly states: readonly string[];
+}
+
+interface SearchItem extends vscode.QuickPickItem {
+  readonly origin?: 'file' | 'expectation' | 'form' | 'fault';
+  readonly choice?: Choice;
+}
+
+/** Resolves to undefined if the user cancels. `trace`: the run to start from. */
+export async function chooseSearch(
+  dependencies: RunDependencies,
+  trace: vscode.Uri | null,
+  hasFaults: boolean,
+): Promise<Search | undefined> {
+  if (!mayRun()) return undefined;
+  const subject = await (trace === null ? pickSubject(dependencies) : subjectOfRun(dependencies, trace));
+  return subject && chooseChecks(subject, dependencies.context.workspaceState, hasFaults);
+}
+
+async function pickSubject(dependencies: RunDependencies): Promise<Subject | undefined> {
+  const file = vscode.window.activeTextEditor?.document.uri;
+  const trace = activeTrace() ?? dependencies.panel.trace;
+  const manifest = trace?.scheme === 'file' ? readRunAt(pathOf(trace))?.manifest : null;
+  const shown = manifest?.command.length ? programOf(manifest) : undefined;
+  const program = await pickCluster(file?.scheme === 'file' && /\.[cm]?[jt]sx?$/.test(file.path) ? programOfFile(file) : undefined, shown);
+  if (program === undefined) return undefined;
+  if (program === shown) return subjectOfRun(dependencies, trace!);
+  return { program, added: [], states: valuesOf(choicesOf(program, dependencies.context.workspaceState), 'node-state') };
+}
+
+async function subjectOfRun({ traces, context }: RunDependencies, trace: vscode.Uri): Promise<Subject | undefined> {
+  const run = trace.scheme === 'file' ? readRunAt(pathOf(trace)) : null;
+  if (run === null) return void showNoCommand();
+  const program = await programToRepeat(run);
+  if (program === null) return undefined;
+  const overview = await readOverview(traces, trace);
+  const chosen = choicesOf(program, context.workspaceState);
+  const added = withRealPaths(choicesOfRun(overview), program.cwd).filter((choice) => !isAmong(chosen, choice));
+  return { program, added, states: [...new Set([...valuesOf([...added, ...chosen], 'node-state'), ...(overview?.fields?.states ?? [])])] };
+}
+
+/** `memory` keeps the answer for the next time. */
+async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults: boolean): Promise<Search | undefined> {
+  const { program, added, states } = subject;
+  const key = JSON.stringify([program.cwd, ...program.args]);
+  const file = invariantsFileOfProgram(program)?.path ?? null;
+  const items: readonly SearchItem[] = [
+    ...(file === null ? [] : [{ origin: 'file', label: vscode.workspace.asRelativePath(file), picked: true } as const]),
+    ...expectationItems(memory.get(`expectations ${key}`, []), states),
+    ...added.map((choice) => itemOf(choice, program, true)),
+    ...(hasFaults ? faultItems(memory.get(`faults ${key}`, [])) : []),
+  ];
+  const picked = await vscode.window.showQuickPick(items, {
+    canPickMany: true,
+    ignoreFocusOut: true,
+    matchOnDescription: true,
+    title: vscode.l10n.t('Invariants of {0}', program.name),
+    placeHolder: vscode.l10n.t('Select the invariants to check. Uncaught errors always count as failures.'),
+  });
+  const expectations = picked && (await completeExpectations(picked, states));
+  if (picked === undefined || expectations === undefined) return undefined;
+  if (!(await changeChoices(program, memory, { on: picked.flatMap(({ choice }) => choice ?? []) }))) return undefined;
+  const kinds = faultKinds.filter((kind) => picked.some(({ origin, label }) => origin === 'fault' && label === kind));
+  await memory.update(`expectations ${key}`, expectations);
+  if (hasFaults) await memory.update(`faults ${key}`, kinds);
+  const checks = { invariants: picked.some(({ origin }) => origin === 'file') ? file : null, expectations };
+  return { program, checks, kinds, seed: 0, runs: readSettings(program.folder?.uri).exploreRuns };
+}
+
+/** A form whose variables the nodes have is also offered as it is. */
+function expectationItems(earlier: readonly string[], states: readonly string[]): readonly SearchItem[] {
+  const meanings = [
+    vscode.l10n.t('No two nodes have this value at once'),
+    vscode.l10n.t('At most one node has this value for each value of a second variable, such as one leader per term'),
+    vscode.l10n.t('Exactly one node has this value when the faults are over'),
+    vscode.l10n.t('All nodes agree on this variable when the faults are over'),
+    vscode.l10n.t('No node has one value while another node has the other'),
+  ];
+  const fits = (form: string): boolean => parseTypedExpectation(form)!.fields.every((field) => states.map(keyOfField).includes(field));
+  const ready = [...new Set([...earlier, ...expectationForms.filter(fits)])];
+  return [
+    ...ready.map((label) => ({ origin: 'expectation', label, picked: earlier.includes(label) }) as const),
+    ...expectationForms.map((form, at) => ({ origin: 'form', label: `${form}…`, description: meanings[at]! }) as const),
+  ];
+}
+
+function faultItems(earlier: readonly FaultKind[]): readonly SearchItem[] {
+  return [
+    { label: vscode.l10n.t('Faults (none selected: all except kill)'), kind: vscode.QuickPickItemKind.Separator },
+    ...faultKinds.map((label) => ({ origin: 'fault', label, description: t(faultNames[label]), picked: earlier.includes(label) }) as const),
+  ];
+}
+
+/** Asks for the names in each form. Resolves to undefined if the user cancels. */
+async function completeExpectations(picked: readonly SearchItem[], states: readonly string[]): Promise<readonly string[] | undefined> {
+  const expectations = new Set<string>();
+  for (const { origin, label } of picked.filter((item) => item.origin === 'form' || item.origin === 'expectation')) {
+    const text = origin === 'form' ? await enterNames(label.slice(0, -1), states) : label;
+    if (text === undefined) return undefined;
+    expectations.add(text);
+  }
+  return [...expectations];
+}
+
+async function enterNames(form: string, states: readonly string[]): Promise<string | undefined> {
+  const [first] = parseTypedExpectation(form)!.fields;
+  const start = form.indexOf(first!);
+  const prompt = vscode.l10n.t('Replace the variables and values with those of your program.');
+  const text = await vscode.window.showInputBox({
+    value: form,
+    valueSelection: [start, start + first!.length],
+    prompt: states.length === 0 ? prompt : `${prompt} ${vscode.l10n.t('Its states: {0}.', states.join(', '))}`,
+    ignoreFocusOut: true,
+    validateInput: (value) => (parseTypedExpectation(value) === null ? vscode.l10n.t('Keep the form "{0}".', form) : null),
+  });
+  return text === undefined ? undefined : parseTypedExpectation(text)!.name;
+}

@@ -1,0 +1,108 @@
+// The menu of Run Again: what the next runs of a program record, from what its last run has seen.
+
+import { readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import * as vscode from 'vscode';
+import { attempt } from '../../model/attempt.ts';
+import { canChoose } from '../../model/contract/chosenFields.ts';
+import { recordingOptions } from '../../model/contract/runOptions.ts';
+import { isPackageFolder } from '../../model/trace/sourceHints.ts';
+import type { Overview } from '../../protocol/timelineSource.ts';
+import { type Choice, choose, isAmong, valuesOf } from '../choices.ts';
+import type { OpenedTraces } from '../editor/openedTrace.ts';
+import { type ChoiceChange, choicesOfSuggestion } from '../fields/programChoices.ts';
+import { readRepeatedly } from '../findings/followFindings.ts';
+import type { Program } from '../program.ts';
+import { withRealPaths } from '../settings.ts';
+
+interface ChoiceItem extends vscode.QuickPickItem {
+  readonly choice: Choice;
+}
+
+/** The options of the menu, in its order. */
+const meanings = (): Readonly<Record<string, string>> => ({
+  profile: vscode.l10n.t('CPU samples'),
+  variables: vscode.l10n.t('Variables'),
+  'variables-in': vscode.l10n.t('variables only in these files'),
+  instances: vscode.l10n.t('instances are nodes'),
+  'node-state': vscode.l10n.t('state of a node'),
+  'message-fields': vscode.l10n.t('value of a message'),
+  'name-field': vscode.l10n.t('name of a message'),
+  include: vscode.l10n.t('package that counts as your code'),
+});
+
+export function itemOf(choice: Choice, { cwd }: Program, picked: boolean): ChoiceItem {
+  const { option, value } = choice;
+  const meaning = meanings()[option]!;
+  if (value === '') return { label: meaning, description: `--${option}`, choice, picked };
+  return { label: option === 'include' ? relative(cwd, value) : value, description: meaning, choice, picked };
+}
+
+/** Resolves to undefined if the user cancels. */
+export async function showRunAgainMenu(
+  program: Program,
+  chosen: readonly Choice[],
+  overview: Overview | null,
+): Promise<ChoiceChange | undefined> {
+  const all = [...chosen, ...withRealPaths(listOffers(program, chosen, overview), program.cwd)];
+  const items = Object.keys(meanings())
+    .flatMap((option) => choose(option, valuesOf(all, option)))
+    .map((choice) => withOrigin(itemOf(choice, program, isAmong(chosen, choice)), overview));
+  const picked = await vscode.window.showQuickPick(items, {
+    canPickMany: true,
+    matchOnDescription: true,
+    title: vscode.l10n.t('Run Again: {0}', program.name),
+    placeHolder: vscode.l10n.t('Select what the runs of this program record'),
+  });
+  if (picked === undefined) return undefined;
+  const changedTo = (isOn: boolean): readonly Choice[] =>
+    items.filter((item) => picked.includes(item) === isOn && item.picked !== isOn).map(({ choice }) => choice);
+  return { on: changedTo(true), off: changedTo(false) };
+}
+
+function listOffers({ cwd }: Program, chosen: readonly Choice[], overview: Overview | null): readonly Choice[] {
+  const { seen = [], changed = [], presumed = [] } = overview?.fields ?? {};
+  const isFollowed = ({ option, value }: Choice): boolean =>
+    option === 'node-state' && valuesOf(chosen, option).some((each) => each.endsWith(`.${value}`));
+  const dependencies = attempt(() => Object.keys(JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8')).dependencies)) ?? [];
+  return [
+    ...choose('profile'),
+    ...choose('variables'),
+    ...choicesOfRun(overview),
+    ...choose('node-state', [...changed, ...presumed]),
+    ...choose('message-fields', seen),
+    ...choose('include', dependencies.map((name) => `node_modules/${name}`).filter(isPackageFolder)),
+  ].filter((choice) => isValid(choice) && !isFollowed(choice));
+}
+
+/** The names come from a trace, which can come from anywhere. */
+function isValid({ option, value }: Choice): boolean {
+  const { field } = recordingOptions[option]!;
+  return field === undefined || canChoose(field, [value]);
+}
+
+function withOrigin(item: ChoiceItem, overview: Overview | null): ChoiceItem {
+  const { changed = [], presumed = [] } = overview?.fields ?? {};
+  if (item.picked || item.choice.option !== 'node-state') return item;
+  if (changed.includes(item.label)) return { ...item, description: vscode.l10n.t('state of a node, changed in this run') };
+  return presumed.includes(item.label) ? { ...item, description: vscode.l10n.t('state of a node, presumed from the source') } : item;
+}
+
+/** The nodes, states and values that a run has recorded, also if the command line has started it, and the nodes that it suggests. */
+export function choicesOfRun(overview: Overview | null): readonly Choice[] {
+  const { instances = [], followed = [], values = [] } = overview?.fields ?? {};
+  const nodes = overview?.suggestedNodes ? choicesOfSuggestion(overview.suggestedNodes) : choose('instances', instances);
+  return [...nodes, ...choose('node-state', followed), ...choose('message-fields', values)].filter(isValid);
+}
+
+/** For a run in progress, as it is now. Resolves to null if the trace can't be read. */
+export function readOverview(traces: OpenedTraces, trace: vscode.Uri): Promise<Overview | null> {
+  return new Promise((resolve) => {
+    const { done, stop } = readRepeatedly(traces.acquire(trace), async (source) => {
+      await source.whenComplete();
+      resolve(await source.overview());
+      stop();
+    });
+    done.catch(() => resolve(null));
+  });
+}
