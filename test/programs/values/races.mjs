@@ -89,7 +89,8 @@ let pages = {};
 async function collect(name) {
   pages = { ...pages, [name]: await turn(1) };
 }
-const site = await Promise.all([collect('home'), collect('about')]).then(() => pages);
+await Promise.all([collect('home'), collect('about')]);
+const site = await turn(pages);
 console.log(`pages ${Object.keys(site).length}`);
 
 const product = { price: 100 };
@@ -98,14 +99,14 @@ async function select() {
   const copy = { ...product };
   await turn();
   await turn();
-  return copy;
+  return JSON.stringify(copy);
 }
 async function reprice(price) {
   await turn();
   product.price = price;
 }
 const [shown] = await Promise.all([select(), reprice(80)]);
-console.log(`costs ${shown.price}`);
+console.log(`costs ${shown}`);
 
 let onDone;
 async function finish(text, done) {
