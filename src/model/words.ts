@@ -1,4 +1,4 @@
-// All guesses from the names that users choose: lists of English, Spanish and Portuguese words.
+// Lists of English, Spanish and Portuguese words, from which rules and analyses guess what the names that users choose mean.
 // A list may rank a finding. If it decides whether there is one, the help of the rule must say so.
 
 /** Separated by spaces. `look_up` stands for two words in a row. Without accents. */
