@@ -213,18 +213,6 @@ function handleMessage(message: EditorMessage): void {
   }
 }
 
-/** Completes the step of the walkthrough. A timeline that has opened by itself was not read yet. */
-function reportFirstUse(): void {
-  const once = new AbortController();
-  const report = ({ target }: Event): void => {
-    if (!(target instanceof Element) || target.closest('.workspace') === null) return;
-    once.abort();
-    post({ kind: 'used' });
-  };
-  for (const type of ['pointerdown', 'keydown']) window.addEventListener(type, report, { capture: true, signal: once.signal });
-}
-
-reportFirstUse();
 setLocale(JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as Translations, document.documentElement.lang);
 followAppearance(document.documentElement, () => undefined);
 showProgress();

@@ -12,6 +12,7 @@ import { ensureVscode } from '../ensureVscode.mjs';
 import { runCommandLine } from './recordings.mjs';
 import { pressKeys, selectMatch, takeScreenshot } from './timelinePage.mjs';
 import { saveFiles } from './tutorialPictures.mjs';
+import { walkthroughSize } from './walkthroughPictures.mjs';
 
 const settings = {
   'workbench.colorTheme': 'Dark Modern',
@@ -25,6 +26,7 @@ const settings = {
 
 const largeWindow = { width: 1640, height: 920 };
 
+/** @param arrange - may resolve to the options of the screenshot */
 async function inEditor(arrange, name = 'sample', create = (folder) => cpSync('media/sample', folder, { recursive: true })) {
   ensureVscode();
   const parent = mkdtempSync(join(tmpdir(), 'pictures-'));
@@ -32,13 +34,19 @@ async function inEditor(arrange, name = 'sample', create = (folder) => cpSync('m
   create(folder);
   const workbench = await openWorkbench(folder, { extension: packExtension(), settings }, 'default');
   try {
-    await arrange(workbench, folder);
+    const options = await arrange(workbench, folder);
     await workbench.clearNotifications();
-    return await takeScreenshot(workbench.page);
+    return await takeScreenshot(workbench.page, options);
   } finally {
     await workbench.stop();
     rmSync(parent, { recursive: true, force: true });
   }
+}
+
+function scrollTo(workbench, line) {
+  return workbench.evaluate(({ window, Range, TextEditorRevealType }, top) => {
+    window.visibleTextEditors[0].revealRange(new Range(top, 0, top, 0), TextEditorRevealType.AtTop);
+  }, line);
 }
 
 async function stopAtBreakpoint(workbench) {
@@ -50,25 +58,19 @@ async function stopAtBreakpoint(workbench) {
   await pressKeys(timeline, 'e');
 }
 
-async function runProgram(workbench) {
-  await workbench.command('View: Toggle Primary Side Bar Visibility');
-  await workbench.open('crawler.ts');
-  await workbench.command('Trace Concurrency: Run Current File');
-  await workbench.timeline('.status .outcome');
-}
-
-async function openEarlierRun(workbench, folder) {
-  for (const program of ['crawler.ts', 'shop.ts', 'crawler.ts']) runCommandLine(folder, 'run', '--quiet', program);
-  await (await workbench.runs()).filter({ hasText: 'crawler.ts' }).first().click();
-  await workbench.timeline('.findings >> nth=0');
-}
-
 async function makeTestFail(workbench, folder) {
   await workbench.page.setViewportSize(largeWindow);
   cpSync('test/programs/flakyBank', join(folder, 'bank'), { recursive: true });
   await workbench.open('bank.test.js');
   await workbench.command('Trace Concurrency: Make This File Fail');
   await workbench.timeline('.note-flags:has-text("Second: writeFile")');
+}
+
+/** The side bar and the start of the source. */
+async function showTwoEvents(workbench, folder) {
+  await makeTestFail(workbench, folder);
+  const { x, y } = await workbench.page.locator('.part.sidebar').boundingBox();
+  return { clip: { x, y, ...walkthroughSize } };
 }
 
 /** As the tutorial says. The client is repeated until the server listens. */
@@ -80,6 +82,7 @@ async function watchDeadlock(workbench, folder) {
   await workbench.timeline();
   while (!execFileSync(process.execPath, ['client.mjs'], { cwd: folder, encoding: 'utf8' }).includes('TimeoutError'));
   await pressKeys(await workbench.timeline('.findings >> nth=0'), 'n');
+  await scrollTo(workbench, 18);
 }
 
 async function askAboutTotal(workbench) {
@@ -112,6 +115,5 @@ export const editorPictures = {
   'docs/tutorials/step-back': () => inEditor(stepBackToRace, 'shop', recordShop),
   'docs/how-to/explore': () => inEditor(makeTestFail),
   'docs/how-to/debugging': () => inEditor(stopAtBreakpoint),
-  'media/walkthrough-run': () => inEditor(runProgram),
-  'media/walkthrough-runs': () => inEditor(openEarlierRun),
+  'media/walkthrough-flaky': () => inEditor(showTwoEvents),
 };

@@ -14,9 +14,17 @@ import { samplePictures } from './samplePictures.mjs';
 import { raftElection, templatePictures } from './templatePictures.mjs';
 import { toWebp } from './toWebp.mjs';
 import { tutorialPictures } from './tutorialPictures.mjs';
+import { walkthroughPictures } from './walkthroughPictures.mjs';
 
 /** By the name of a template, or else by the path of the file without `.webp`. Each function takes the browser, and resolves to a PNG. */
-const pictures = { ...samplePictures, ...editorPictures, ...tutorialPictures, ...templatePictures, 'docs/concepts/raft': raftElection };
+const pictures = {
+  ...samplePictures,
+  ...editorPictures,
+  ...tutorialPictures,
+  ...walkthroughPictures,
+  ...templatePictures,
+  'docs/concepts/raft': raftElection,
+};
 
 const { values, positionals } = parseArgs({ options: { reuse: { type: 'boolean' } }, allowPositionals: true });
 const names = positionals.length > 0 ? positionals : Object.keys(pictures);
@@ -25,7 +33,11 @@ if (unknown !== undefined) throw new Error(`Unknown picture ${unknown}: expected
 if (!values.reuse) deleteRecordings();
 
 process.env.CHROMIUM_PATH = ensureChromium();
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM_PATH, args: ['--no-sandbox', '--disable-gpu'] });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM_PATH,
+  args: ['--no-sandbox', '--disable-gpu'],
+  ignoreDefaultArgs: ['--hide-scrollbars'],
+});
 try {
   for (const name of names) {
     const file = name in templatePictures ? `src/templates/${name}/timeline.webp` : `${name}.webp`;

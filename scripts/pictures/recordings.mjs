@@ -26,7 +26,7 @@ export function recordTemplate(name) {
 /** Returns the path of the exported file. */
 export function exportTrace(trace, format) {
   const file = trace.replace(/ctrace$/, format);
-  runCommandLine('.', 'export', trace, '--format', format, '--out', file);
+  runCommandLine('.', 'export', trace, '--format', format, '--variables', '--out', file);
   return file;
 }
 

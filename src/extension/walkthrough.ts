@@ -1,7 +1,6 @@
 // Opens the walkthrough once, and completes its steps when their result exists, because a command may fail or be canceled.
 
 import * as vscode from 'vscode';
-import type { Finding } from '../analysis/findings/finding.ts';
 import type { ExplorationReport } from '../model/schedule/report.ts';
 import type { Program } from './program.ts';
 import { settingsSection } from './settings.ts';
@@ -9,7 +8,7 @@ import { settingsSection } from './settings.ts';
 const walkthroughId = 'trace-concurrency.trace-concurrency#start';
 const openedKey = 'walkthroughOpened';
 
-type Step = 'run' | 'read' | 'source' | 'own' | 'hang' | 'flaky' | 'cluster' | 'break' | 'runs' | 'template';
+type Step = 'run' | 'own' | 'why' | 'flaky' | 'cluster' | 'break';
 
 export function completeStep(step: Step): void {
   void vscode.commands.executeCommand('setContext', `${settingsSection}.completed.${step}`, true);
@@ -21,11 +20,6 @@ export function completeStep(step: Step): void {
 export function completeRunSteps(kind: Program['kind'], isSample: boolean): void {
   completeStep(isSample ? 'run' : 'own');
   if (kind === 'cluster') completeStep('cluster');
-}
-
-/** For the findings in the Problems panel. The step names these two rules; `never-settled` would let the sample complete it. */
-export function completeHangStep(findings: readonly Pick<Finding, 'rule'>[]): void {
-  if (findings.some(({ rule }) => rule === 'deadlock' || rule === 'resource-exhausted')) completeStep('hang');
 }
 
 /** For a search that has ended. */

@@ -60,8 +60,6 @@ export type ViewMessage =
   | { readonly kind: 'showValues'; readonly values: CallValues | null }
   /** Lets the user export the trace in the format of another tool. */
   | { readonly kind: 'exportFormats' }
-  /** The user has clicked or pressed a key in the timeline or its panel for the first time. */
-  | { readonly kind: 'used' }
   /** Gives the timeline the whole window, or returns it. */
   | { readonly kind: 'maximize' }
   /** The user chose to try again on the error page. */
@@ -146,7 +144,6 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   runWithVariables: shape({ further: optional(isFurtherValues) }),
   showValues: shape({ values: nullOr(isCallValues) }),
   exportFormats: isRecord,
-  used: isRecord,
   maximize: isRecord,
   reopen: isRecord,
   step: shape({ sessionId: text(), action: oneOf(stepActions) }),

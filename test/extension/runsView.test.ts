@@ -41,7 +41,7 @@ it('notices a new and a deleted trace, and a click opens its timeline', async ()
   w.noticeFile(file);
   expect([w.trees.get('traceConcurrency.runs').refreshes, w.contexts.noTrace]).toEqual([1, false]);
   await w.click(w.rows()[0]);
-  expect([w.tabs(), w.contexts['completed.runs']]).toEqual([[[basename(file)]], true]);
+  expect(w.tabs()).toEqual([[basename(file)]]);
   await w.execute('revealRun', w.rows()[0].node);
   expect(w.calls('revealInExplorer')).toEqual([[w.uri(file)]]);
   rmSync(file);

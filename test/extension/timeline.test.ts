@@ -90,7 +90,7 @@ describe('a source location', () => {
   it('opens beside the timeline', async () => {
     const w = await openStored('words');
     reveal(w, w.path('two words.ts'));
-    await until(() => w.contexts['completed.source']);
+    await until(() => w.vscode.window.activeTextEditor?.selection.active.line === 3);
     expect([w.tabs()[1], w.vscode.window.activeTextEditor.selection.active]).toEqual([['two words.ts'], { line: 3, character: 2 }]);
   });
 
@@ -115,16 +115,15 @@ describe('a source location', () => {
 });
 
 describe('messages and commands', () => {
-  it('copy a text, open CPU samples and complete a step, and an invalid one is ignored', async () => {
+  it('copy a text and open CPU samples, and an invalid one is ignored', async () => {
     const w = await openStored('words');
     for (const message of [
       { kind: 'copy', text: 7 },
       { kind: 'copy', text: 'copied' },
-      { kind: 'used' },
       { kind: 'openCpuProfile', text: '{}' },
     ])
       w.page.send(message);
-    expect([w.external, w.log, w.contexts['completed.read']]).toEqual([['copied'], [expect.stringContaining('invalid message')], true]);
+    expect([w.external, w.log]).toEqual([['copied'], [expect.stringContaining('invalid message')]]);
     await expect.poll(() => w.tabs().flat()).toContain('selection-1.cpuprofile');
     expect(w.vscode.window.activeTextEditor.document.getText()).toBe('{}');
   });

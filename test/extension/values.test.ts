@@ -23,7 +23,7 @@ describe('the values of a call', () => {
 
   it('are beside their line, whose hover and menu ask about them, until the timeline is closed', async () => {
     const w = await showValues();
-    expect(w.texts()).toEqual(["4 coupon = 'HALF'"]);
+    expect([w.texts(), w.contexts['completed.why']]).toEqual([["4 coupon = 'HALF'"], true]);
     const { value, isTrusted } = w.shown()[0].hoverMessage;
     const [, command, query] = /\[Why\?\]\(command:([\w.]+)\?(\S+)/.exec(value)!;
     expect(isTrusted).toEqual({ enabledCommands: [command] });

@@ -40,7 +40,6 @@ it('selects the evidence of a problem and the calls at a line, and opens their s
   await selection(/(?=.*hang #1 has been waiting).*2 calls of hang never settled/);
   await page.locator('.timeline').press('Enter');
   await expect.poll(w.cursor).toBe('wrong.ts:7');
-  expect(w.contexts['completed.read']).toBe(true);
   for (const [command, call] of [
     ['showInTimeline', 1],
     ['showInTimeline', 2],

@@ -138,9 +138,8 @@ export function connectPage(
       case 'runWithVariables':
         return void vscode.commands.executeCommand('traceConcurrency.runWithVariables', trace.uri, message.further);
       case 'showValues':
+        if (message.values !== null) completeStep('why');
         return values.show(timeline, message.values);
-      case 'used':
-        return completeStep('read');
       case 'exportFormats':
         return void vscode.commands.executeCommand('traceConcurrency.exportTrace', trace.uri);
       case 'maximize':

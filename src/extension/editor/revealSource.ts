@@ -3,7 +3,6 @@
 import { normalize } from 'node:path';
 import * as vscode from 'vscode';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
-import { completeStep } from '../walkthrough.ts';
 import { findWorkspaceFile, workspacePathOf } from '../workspaceFile.ts';
 import { realPath } from '../workspacePath.ts';
 
@@ -27,7 +26,6 @@ export async function revealSource(
       selection: new vscode.Range(at, at),
     });
     editor.revealRange(new vscode.Range(at, at), vscode.TextEditorRevealType.InCenterIfOutsideViewport);
-    completeStep('source');
   } catch {
     void vscode.window.showErrorMessage(
       vscode.l10n.t('Could not open {0}. The file was moved or deleted after the run.', vscode.workspace.asRelativePath(uri)),

@@ -7,7 +7,6 @@ import { createIgnoreCheck, findIgnoreComments } from '../../model/source/ignore
 import { pathOf } from '../pathOf.ts';
 import { readSettings, settingsSection } from '../settings.ts';
 import { statusText } from '../statusText.ts';
-import { completeHangStep } from '../walkthrough.ts';
 import { type Problem, problemOf } from './problem.ts';
 
 /** A run whose findings are shown. */
@@ -83,10 +82,7 @@ export class Problems implements vscode.Disposable {
   #show(run: ShownRun, findings: readonly Finding[]): void {
     if (!this.#runs.has(run)) return;
     run.problems = findings.filter(({ id }) => !run.cleared.has(id)).flatMap((finding) => problemOf(run.trace, finding) ?? []);
-    if (run.problems.length > 0) {
-      run.watcher ??= this.#watch(run);
-      completeHangStep(findings);
-    }
+    if (run.problems.length > 0) run.watcher ??= this.#watch(run);
     this.#publish();
   }
 

@@ -14,7 +14,6 @@ import { translatable } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
 import type { Program } from '../program.ts';
-import { completeStep } from '../walkthrough.ts';
 import { includeFolder } from '../workspaceFile.ts';
 import { pickTemplate } from './templateGallery.ts';
 
@@ -31,7 +30,6 @@ export async function newFromTemplate(dist: string, id: unknown): Promise<Progra
   if (!template || !parent || !name) return undefined;
   const project = createProject(template, join(pathOf(parent), name), name);
   includeFolder(project);
-  completeStep('template');
   // Completes the step of this template in the walkthrough of the labs.
   await vscode.commands.executeCommand('setContext', `traceConcurrency.created.${template.id}`, true);
   const isInstalled = await installWithProgress(project, name);

@@ -12,7 +12,6 @@ import { choicesOf } from '../fields/programChoices.ts';
 import { pathOf } from '../pathOf.ts';
 import type { ListedRun } from '../readRun.ts';
 import { nameOfRun, readRunAt } from '../readRun.ts';
-import { completeStep } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { changeOfButton, type DecideChange, runAgainFromTrace, withVariables } from './runAgain.ts';
@@ -44,7 +43,6 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
     refreshRuns: async () => view.refresh(),
     openRun: forRun(async ({ run }) => {
       await openTimeline(vscode.Uri.file(run.file));
-      completeStep('runs');
     }),
     runAgain: forRun(({ run }) => runAgainFromTrace(vscode.Uri.file(run.file), dependencies)),
     runAgainFromTrace: async (trace, added) =>

@@ -168,7 +168,7 @@ describe('packaged extension', () => {
     expect(workbench.blockedRequests.filter((address) => /trace-concurrency|ctrace/.test(address))).toEqual([]);
   });
 
-  it('Run the Sample in the walkthrough shows a timeline below it, and completes its steps', async ({ onTestFinished }) => {
+  it('Run the Sample in the walkthrough shows a timeline below it, and completes its step', async ({ onTestFinished }) => {
     const { page, server } = workbench;
     // Other test files expect no runs in the shared window.
     onTestFinished(() =>
@@ -184,8 +184,7 @@ describe('packaged extension', () => {
     const timeline = await workbench.timeline('.findings:has-text("never settled")');
     expect(await page.locator('.gettingStartedContainer').isVisible()).toBe(true);
     await timeline.locator('.status .outcome').waitFor();
-    await timeline.locator('.findings .covering').first().click();
-    for (const step of ['run', 'read']) await page.locator(`.complete[data-done-step-id$="#${step}"]`).waitFor();
+    await page.locator('.complete[data-done-step-id$="#run"]').waitFor();
     await workbench.takeScreenshot('walkthrough');
   });
 

@@ -65,16 +65,6 @@ function completedSteps(): readonly string[] {
   return steps.filter(({ completionEvents }) => completionEvents.every((event) => events.includes(event))).map(({ id }) => id);
 }
 
-it.each([
-  ['deadlock', ['hang']],
-  ['resource-exhausted', ['hang']],
-  ['never-settled', []],
-  ['slow-await', []],
-])('a finding of %s completes the steps %j', (rule, steps) => {
-  follow(new Problems(), 'server')(rule);
-  expect(completedSteps()).toEqual(steps);
-});
-
 it.each(['flaky', 'break'] as const)('only a search that has found a failure completes the step %s', (step) => {
   completeSearchStep(step, { kind: 'noFailure' });
   expect(completedSteps()).toEqual([]);
