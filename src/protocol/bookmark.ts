@@ -1,6 +1,6 @@
 // A reference to an item that is valid in every reader of a run. An index is not: a live trace, its file and an excerpt have their own.
 
-import type { RowOptions } from '../layout/rows.ts';
+import type { StoredRowOptions } from '../layout/rows/rowLayout.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Check, isIndex, isNumber, oneOf, shape, text } from './checks.ts';
 import { itemKinds, type Selection } from './selection.ts';
@@ -23,7 +23,7 @@ export const isBookmark: Check<Bookmark> = shape({
 
 export interface RowsBookmark {
   /** Its lanes are indexes into `lanes`. */
-  readonly options: RowOptions;
+  readonly options: StoredRowOptions;
   /** Signatures. */
   readonly lanes: readonly string[];
   /** The activity whose own lanes are shown. */

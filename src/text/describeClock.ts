@@ -1,7 +1,7 @@
 // Says how well a time is known: the clock of a machine in a merged trace, or a time that was not measured.
 
 import type { MergedMachine } from '../model/stored/merged.ts';
-import type { TimeBound } from '../model/trace/timeBounds.ts';
+import type { TimeBound } from '../model/trace/trace.ts';
 import { formatDuration } from './format.ts';
 import { t } from './translate.ts';
 

@@ -1,6 +1,7 @@
 // Saves the state of a view and restores it after its tab was hidden or the window reloaded.
 
-import { defaultRowOptions, type RowOptions } from '../../src/layout/rows.ts';
+import type { StoredRowOptions } from '../../src/layout/rows/rowLayout.ts';
+import { defaultRowOptions } from '../../src/layout/rows.ts';
 import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import { isOfLaterVersion, storedVersions } from '../../src/protocol/storedVersions.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
@@ -13,7 +14,7 @@ export interface SavedView extends ViewSnapshot, Pick<Overview, 'numbering'> {
   readonly version: number;
   /** Identifies the run. Null if the first release has saved the view; it then belongs to the run of its tab. */
   readonly startedAt: string | null;
-  readonly rowOptions: RowOptions;
+  readonly rowOptions: StoredRowOptions;
   /** Whether the time range followed the latest events. */
   readonly following: boolean;
   /** Absent until the user or the run has chosen a view, and before version 3. */
@@ -49,7 +50,7 @@ export function captureView(
   return {
     ...snapshotOf(state),
     version,
-    rowOptions: state.rowOptions,
+    rowOptions: state.rowOptions.subject?.calls ? { ...state.rowOptions, subject: undefined } : state.rowOptions,
     startedAt,
     numbering,
     following: following.isActive,

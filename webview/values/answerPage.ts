@@ -53,7 +53,7 @@ function storyTable(
     'div',
     {},
     element('table', { class: 'race', 'aria-label': title }, head, element('tbody', {}, ...rows)),
-    finding === null ? null : element('p', { class: 'dim' }, t('A finding is on the way: {0}', finding)),
+    finding === null ? null : element('p', { class: 'dim' }, t('Also a finding: {0}', finding)),
   );
 }
 
@@ -81,7 +81,6 @@ function stepItem(step: WhyStep, at: number, context: AnswerContext): HTMLElemen
     {},
     element('span', { class: 'origin-number', 'aria-hidden': 'true' }, String(at + 1)),
     button({ class: 'link text', id, title: t('Show this step on the timeline') }, () => asking.showStep(at, 'zoom'), text),
-    story && at === 0 ? related : null,
     element(
       'div',
       { class: 'origin-actions' },
@@ -91,7 +90,7 @@ function stepItem(step: WhyStep, at: number, context: AnswerContext): HTMLElemen
       objectRow < 0 ? null : askLink('history', objectRow, id, context),
       host.editor && action(t('Debug from here'), () => host.editor?.debugRecording({ row: from.row, atNs: from.atNs })),
     ),
-    at === 0 ? (story ? null : related) : related && disclosure(id, t('Related lines'), related),
+    at === 0 ? related : related && disclosure(id, t('Related lines'), related),
   );
 }
 

@@ -119,8 +119,10 @@ function subjectsOf(log: ValueLog, step: ValueIndex): readonly ValueIndex[] {
       (role === 'call' && (use === 'awaited' || (use === 'returned' && log.previewOf(row) === 'undefined')));
     return isUsed ? inputsOf(log, row).flatMap(open) : [row];
   };
+  // The head of a loop runs again after the last statement of its body.
+  const own = log.rowsOfStatement(step).filter((row) => log.spotOf(row).index > log.spotOf(step).index);
   const all = log
-    .outermost(log.rowsOfStatement(step))
+    .outermost(own)
     .flatMap(open)
     .filter((row) => log.shapeOf(row) !== 'function');
   const data = all.filter((row) => log.spotOf(row).use !== 'holder' || log.shapeOf(row) !== 'object');

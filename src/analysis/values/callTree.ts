@@ -5,9 +5,8 @@ import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { FrameIndex, ValueIndex } from '../../model/trace/values.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import { ownerAt } from '../attribution/owners.ts';
-import { waitBefore } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { rowDuring, rowThatScheduled } from './flows.ts';
+import { rowThatScheduled } from './flows.ts';
 import { scopeIndexOf } from './scopeIndex.ts';
 import type { ValueLog } from './valueLog.ts';
 
@@ -139,10 +138,4 @@ export function startOf(log: ValueLog, { frames, start }: Branch): ValueIndex {
   const callers = frames.map((frame) => log.frames.calledAt[frame]);
   const isDropped = (call: ValueIndex): boolean => call >= 0 && log.spotOf(call).use === 'dropped' && log.shapeOf(call) === 'promise';
   return callers.find((row) => isDropped(log.next[row] ?? -1)) ?? (log.isStep(start) ? (callers.at(-1) ?? -1) : start);
-}
-
-/** The statement that has ended the last wait before a row, as a call of `resolve` does; −1 if none of the user's has. */
-export function wokenAt(log: ValueLog, row: ValueIndex): ValueIndex {
-  const wait = log.rows.slice[row] < 0 ? -1 : waitBefore(log.trace, log.rows.slice[row]);
-  return wait < 0 ? -1 : rowDuring(log, log.trace.waits.wokenBy[wait]);
 }

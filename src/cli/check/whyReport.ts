@@ -127,7 +127,7 @@ export function questionOf(log: ValueLog, { target, value, output, nth }: WhyReq
     return { kind: 'line', file: fileOf(log, place.name, place.line), line: place.line, nth, text: value };
   const given = [target, value, output, nth].filter((each) => each !== undefined);
   if (given.length === 1 && value !== undefined) return { kind: 'value', text: value };
-  if (given.length === 1 && output !== undefined) return { kind: 'event', event: outputWith(log.trace, output) };
+  if (output !== undefined && (target ?? value) === undefined) return { kind: 'event', event: outputWith(log.trace, output, nth) };
   if (given.length === 1 && /^@\d+$/.test(target ?? '')) return { kind: 'row', row: Number(target!.slice(1)) };
   throw new UsageError(printable(`expected one of FILE:LINE, @ID, --match TEXT and --output TEXT, found ${given.join(' and ') || 'none'}`));
 }
@@ -146,13 +146,17 @@ function fileOf(log: ValueLog, name: string, line: number): string {
   throw new UsageError(printable(`${problem}, such as ${listed}`));
 }
 
-function outputWith(trace: Trace, text: string): number {
+/** A line that is just this text comes before those that contain it. */
+function outputWith(trace: Trace, text: string, nth = 1): number {
   const { events, strings } = trace;
   const found: number[] = [];
   for (let event = 0; event < events.count; event++)
     if (isOutput(trace, event) && strings[events.name[event]!]!.includes(text)) found.push(event);
   // A parent prints the output of its children once more.
-  const [first] = found.sort((a, b) => events.timeNs.at(a) - events.timeNs.at(b));
+  const exact = found.filter((event) => strings[events.name[event]!]!.trim() === text);
+  const first = (exact.length > 0 ? exact : found).sort((a, b) => events.timeNs.at(a) - events.timeNs.at(b))[nth - 1];
+  if (first === undefined && found.length > 0)
+    throw new UsageError(printable(`fewer than ${nth} lines of output match ${JSON.stringify(text)}`));
   if (first === undefined)
     throw new UsageError(printable(`found no line of output with ${JSON.stringify(text)}; try a shorter part of its start`));
   return first;

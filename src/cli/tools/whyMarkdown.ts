@@ -17,7 +17,7 @@ export function whyMarkdown(trace: Trace, request: WhyRequest): string {
   return joinBlocks(
     markdownText(title, maxTokens.text),
     limit === undefined ? '' : markdownText(limitText(limit), maxTokens.text),
-    story?.finding === undefined ? '' : markdownText(`A finding is on the way: ${story.finding}`, maxTokens.text),
+    story?.finding === undefined ? '' : markdownText(`Also a finding: ${story.finding}`, maxTokens.text),
     fitList(origins, maxTokens.steps, (step) => [step, ...step.related].map(itemOf).join('\n  ')) || 'No earlier step is recorded.',
     values.length > 1 ? markdownSection('Values to follow', choices) : '',
     hasMore ? 'There are more steps. Pass the id of one as target.' : '',

@@ -11,7 +11,7 @@ export const maxPinnedRows = 4;
 export type ViewHeight = 'low' | 'normal' | 'tall';
 
 /** The user's changes to the row list. */
-export interface RowOptions {
+export interface StoredRowOptions {
   /** Keys of the rows that are collapsed although they are expanded by default, or the other way around. */
   readonly toggled: readonly number[];
   /** Task groups with one row per task. */
@@ -27,6 +27,11 @@ export interface RowOptions {
   /** In a low view, all rows have their smallest height. In a tall one, threads, tracks and charts are higher. */
   readonly viewHeight?: ViewHeight;
   /** Replaces all rows by the own lanes of an item: the waterfall of an activity, or the calls around a task in which a debugger has stopped. */
+  readonly subject?: RowItem | undefined;
+}
+
+/** The lanes of a race belong to an answer, which is not stored. */
+export interface RowOptions extends StoredRowOptions {
   readonly subject?: RowSubject | undefined;
 }
 

@@ -1,10 +1,7 @@
 // Events whose time was not measured, so that `events.timeNs` is only a bound.
 
 import type { EventIndex, MessageIndex } from './indexes.ts';
-import type { Trace } from './trace.ts';
-
-/** `earliest`: the event happened at its time or later. `latest`: at its time or earlier. */
-export type TimeBound = 'earliest' | 'latest';
+import type { TimeBound, Trace } from './trace.ts';
 
 /** Undefined if the time was measured. */
 export function boundOf({ timeBounds }: Pick<Trace, 'timeBounds'>, event: EventIndex): TimeBound | undefined {

@@ -38,9 +38,11 @@ import type { PendingPromiseTable } from './pendingPromise.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
 import type { SourceHints } from './sourceHints.ts';
 import type { Standstill } from './standstills.ts';
-import type { TimeBound } from './timeBounds.ts';
 import type { Times } from './times.ts';
 import type { RecordedValues } from './values.ts';
+
+/** `earliest`: the event happened at its time or later. `latest`: at its time or earlier. */
+export type TimeBound = 'earliest' | 'latest';
 
 export interface Trace {
   readonly header: TraceHeader;

@@ -11,7 +11,7 @@ import { recordedOrigins } from '../../model/kinds/nameOrigins.ts';
 import type { SamplerDescription } from '../../model/stored/machine.ts';
 import { counterScale } from '../../model/trace/counters.ts';
 import type { IgnoredPromise } from '../../model/trace/promiseFacts.ts';
-import type { TimeBound } from '../../model/trace/timeBounds.ts';
+import type { TimeBound } from '../../model/trace/trace.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import { isAlarm } from '../../model/vocabulary.ts';
 import { RecordReader } from '../../model/wire/readRecords.ts';

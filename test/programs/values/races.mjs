@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
-import { createCache, createSettings, renderLater } from 'settings';
+import { createCache, createSettings, createStore, renderLater } from 'settings';
 
 const account = { balance: 0, entries: 0 };
 async function deposit(amount) {
@@ -127,6 +127,21 @@ async function refresh(key) {
 }
 const [fresh] = await Promise.all([refresh('first'), refresh('second')]);
 console.log(`loaded ${fresh}`);
+
+const store = createStore();
+async function append(title) {
+  const titles = await store.get('titles');
+  await store.set('titles', `${titles} ${title}`);
+}
+await Promise.all([append('milk and honey'), append('eggs and bacon')]);
+console.log(`stored ${await store.get('titles')}`);
+
+let rest = 11;
+while (rest > 0) {
+  const count = rest;
+  rest -= 10;
+  console.log(`left ${count}`);
+}
 
 const settings = createSettings();
 async function greet(language) {

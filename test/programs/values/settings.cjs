@@ -18,3 +18,8 @@ exports.renderLater = (author, done) => {
 };
 
 exports.createCache = () => ({ forget() {}, load: (key) => key.length });
+
+exports.createStore = () => {
+  const entries = new Map();
+  return { get: async (key) => entries.get(key) ?? '', set: async (key, value) => void entries.set(key, value) };
+};

@@ -69,10 +69,25 @@ it('leads from the chunk of a response into the server', async () => {
 
 it.each([
   ['a lost update within one statement', 'pages', /^A lost update: pages was \{\}/],
-  ['a write that has come after a copy of its object', 'costs', /^An early read: product was .*reprice\(80\) ran product\.price = 80/],
+  ['a lost update in a package', 'stored', /^A lost update, presumably: .*computed from the old value\.$/],
+  [
+    'a write that has come after a copy of its object',
+    'costs',
+    /^An early read: product was .*reprice\(80\) ran product\.price = 80.* can be intended\.$/,
+  ],
   ['a call of the callback that another call has made', 'mailed', /^A foreign value: .*mail\('Ada'\).*mail\('Grace'\)/],
 ])('tells %s', async (_, output, text) => {
   expect((await why(output)).origins[0].message).toMatch(text);
+});
+
+it('finds a lost update again from its own id', async () => {
+  const [{ id, message }] = (await why('balance')).origins;
+  expect((await askWhy(trace, id)).origins[0].message).toBe(message);
+});
+
+it('prefers the line that is just the text, and leaves the condition of its loop out', async () => {
+  expect((await askWhy(trace, '--output', 'left 1')).title).toMatch(/: count = 1$/);
+  expect((await askWhy(trace, '--output', 'left', '--nth', '1')).title).toMatch(/: count = 11$/);
 });
 
 it('blames no call of a package that had another key', async () => {

@@ -1,4 +1,4 @@
-// Anomalies: the orders in which two calls have used the same state, and that no serial run of the two could have had.
+// Anomalies: the orders in which two calls have used the same state, and that can have changed a value.
 
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import type { Change } from '../../values/places.ts';

@@ -7,7 +7,7 @@ import { ancestorsOf, waitingAt } from '../../values/callTree.ts';
 import { type Change, isFirstValue } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { isSpread } from '../slice/operands.ts';
-import type { Handover, Read, SliceRead } from '../slice/slicer.ts';
+import type { Handover, Read, SliceNode, SliceRead } from '../slice/slicer.ts';
 import type { Anomaly } from './anomaly.ts';
 import { counterpartOf, maxNeighbors, pairOf } from './rivals.ts';
 
@@ -38,22 +38,34 @@ function isNumber(log: ValueLog, row: ValueIndex): boolean {
   return row >= 0 && /^-?\d/.test(log.previewOf(row));
 }
 
-/** The slice has come to this read through a write of the same state, or the read is a part of such a write. */
-export function findLostUpdate(log: ValueLog, read: SliceRead): Found {
+/** The write of the same state through which the slice has come to this read, or of which the read is a part. */
+function writeFrom(log: ValueLog, read: SliceRead): { readonly own: Change | undefined; readonly node: SliceNode } {
   let later = read.node.lastRead;
   for (let count = 0; later !== undefined && later.state !== read.state; count++)
     later = count < maxLaterWrites ? later.node.lastRead : undefined;
-  const end = read.of === 'place' ? log.rowsOfStatement(read.row).at(-1)! : -1;
-  const own = later?.source ?? changesBetween(read, end, end + 1).at(0);
-  if (own === undefined || log.rows.slice[own.row] === log.rows.slice[read.row]) return undefined;
+  if (later !== undefined || read.of === 'object') return { own: later?.source, node: (later ?? read).node };
+  const writeOf = (row: ValueIndex): Change | undefined => {
+    const next = read.changes.at(positionOf(read, row));
+    return row > read.row && (next?.row === row || next?.value === row) ? next : undefined;
+  };
+  for (let [node, count] = [read.node.parent, 0]; node !== undefined && count < maxLaterWrites; node = node.parent, count++)
+    if (writeOf(node.row) !== undefined) return { own: writeOf(node.row), node };
+  return { own: read.of === 'place' ? writeOf(log.rowsOfStatement(read.row).at(-1) ?? -1) : undefined, node: read.node };
+}
+
+export function findLostUpdate(log: ValueLog, read: SliceRead): Found {
+  const { own, node } = writeFrom(log, read);
+  // A package can have read at any time since its call.
+  const from = read.of === 'package' && log.spotOf(read.row).role === 'await' ? log.rows.previous[read.row] : read.row;
+  if (own === undefined || log.rows.slice[own.row] === log.rows.slice[from]) return undefined;
   const writers = new Set(ancestorsOf(log, own.row));
   const call = ancestorsOf(log, read.row).find((frame) => writers.has(frame));
   if (call === undefined || log.functionOf(call).name === topLevelName) return undefined;
   const isLost = (change: Change): boolean =>
     (read.of !== 'object' || change.key === own.key) && !log.isSame(change.value, read.row) && !ancestorsOf(log, change.row).includes(call);
-  const other = changesBetween(read, read.row, own.row).find(isLost);
+  const other = changesBetween(read, from, own.row).find(isLost);
   if (other === undefined) return undefined;
-  const isData = read.node.indirections === (later ?? read).node.indirections;
+  const isData = read.node.indirections === node.indirections;
   return { type: isData ? 'lostUpdate' : 'staleCheck', rank: isData ? 0 : 1, other, own, waiting: waitingAt(log, own.row, other.row) };
 }
 

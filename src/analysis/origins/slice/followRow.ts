@@ -1,6 +1,7 @@
 // Takes one step back from a value, by the kind of its expression.
 
 import { assertUnreachable } from '../../../model/assertUnreachable.ts';
+import { mask } from '../../../model/texts/secrets.ts';
 import type { Spot, ValueIndex } from '../../../model/trace/values.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { placeAt } from '../../values/places.ts';
@@ -66,7 +67,12 @@ function followOperands(log: ValueLog, { row, subject, asOf, sought }: Criterion
   const operands = inputsOf(log, row).filter((each) => log.spotOf(each).index !== holder && log.spotOf(each).index !== keySpot);
   // The value of `count++` is the one before its write.
   const used = operands.flatMap((each) => (log.spotOf(each).role.startsWith('set') ? inputsOf(log, each) : [each]));
-  const same = isDerived ? undefined : [...used, ...operands].findLast((each) => log.isSame(each, row));
+  const isMaskedCopy = (each: ValueIndex): boolean =>
+    role !== 'computed' &&
+    role !== 'literal' &&
+    operands.length === 1 &&
+    [each, row].some((one) => log.previewOf(one).startsWith(`'${mask}`));
+  const same = isDerived ? undefined : [...used, ...operands].findLast((each) => log.isSame(each, row) || isMaskedCopy(each));
   const isMade = role === 'literal' && log.objectOf(row) !== 0;
   if (same !== undefined) slicer.copy(same);
   else if (isMade || operands.length === 0) {

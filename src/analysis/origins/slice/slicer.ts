@@ -72,7 +72,7 @@ export type StepKind =
   | 'constant';
 
 /** The facts of a step, by its type. wording/wordStep.ts has a sentence for each. */
-export type StepFacts =
+type StepFacts =
   | { readonly type: 'equalCopy' | 'equalOutside' | 'unwritten' | 'created' | 'literal' | 'import' | 'loop' | 'argument' | 'result' }
   | { readonly type: 'ended' | 'returned' | 'woken' }
   | { readonly type: 'computed'; readonly operands: readonly ValueIndex[] }

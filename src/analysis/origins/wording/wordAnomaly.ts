@@ -32,12 +32,15 @@ export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
   const title = isRecorded ? name : translatableText('{0}, presumably', name);
   const calls = namesOf(log, type === 'overtaken' ? own!.row : read.row, other.row);
   const lines = linesOf(log, anomaly);
+  const message = translatableText('{0}: {1}', title, sentenceOf(log, anomaly, calls));
+  // A call can test for just such a change, as in `if (current !== mine) return`.
+  const isProven = anomaly.rank === 0 && (type === 'lostUpdate' || anomaly.node.indirections === 0);
   // The place of the step is that of the write that has done the harm.
   const from = type === 'overtaken' || type === 'lostUpdate' || type === 'staleCheck' ? own!.row : other.row;
   const others = lines.filter(({ row }) => row !== from);
   return {
     kind,
-    message: translatableText('{0}: {1}', title, sentenceOf(log, anomaly, calls)),
+    message: isProven ? message : translatableText('{0} That order can be intended.', message),
     from,
     to: type === 'lostUpdate' || type === 'staleCheck' ? other.row : read.row,
     related: others.map(({ call, message, ...place }) => ({ ...place, message: translatableText('{0} {1}', calls[call], message) })),
@@ -54,7 +57,7 @@ function sentenceOf(log: ValueLog, { type, read, other, own, waiting }: Anomaly,
     case 'lostUpdate':
       return translatableText('{0} Then {1}, and {2}, computed from the old value.', start, done, deedOf(log, one, own!));
     case 'staleCheck':
-      return translatableText('{0} Then {1}, and {2}, because of the old value.', start, done, deedOf(log, one, own!));
+      return translatableText('{0} Then {1}, and {2}, after a test of the old value.', start, done, deedOf(log, one, own!));
     case 'overwritten':
       return translatableText('{0} First {1}, but then {2}.', start, deedOf(log, one, own!), done);
     case 'foreign':
