@@ -120,7 +120,8 @@ function subjectsOf(log: ValueLog, step: ValueIndex): readonly ValueIndex[] {
     return isUsed ? inputsOf(log, row).flatMap(open) : [row];
   };
   // The head of a loop runs again after the last statement of its body.
-  const own = log.rowsOfStatement(step).filter((row) => log.spotOf(row).index > log.spotOf(step).index);
+  const { line, column } = log.spotOf(step);
+  const own = log.rowsOfStatement(step).filter((row) => (log.spotOf(row).line - line || log.spotOf(row).column - column) >= 0);
   const all = log
     .outermost(own)
     .flatMap(open)

@@ -4,7 +4,7 @@ import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { askWhy, type Question } from '../../analysis/origins/askWhy.ts';
-import { isOutput, runsOfLine } from '../../analysis/origins/findRows.ts';
+import { isOutput, matcherOf, runsOfLine } from '../../analysis/origins/findRows.ts';
 import type { Limit, OriginKind, Story } from '../../analysis/origins/origin.ts';
 import { findingOfStory } from '../../analysis/origins/wording/wordAnomaly.ts';
 import { nameAt } from '../../analysis/origins/wording/words.ts';
@@ -146,15 +146,16 @@ function fileOf(log: ValueLog, name: string, line: number): string {
   throw new UsageError(printable(`${problem}, such as ${listed}`));
 }
 
-/** A line that is just this text comes before those that contain it. */
+/** A line that is just this text comes first, then one that has it as whole words, and then any that contains it. */
 function outputWith(trace: Trace, text: string, nth = 1): number {
   const { events, strings } = trace;
   const found: number[] = [];
   for (let event = 0; event < events.count; event++)
     if (isOutput(trace, event) && strings[events.name[event]!]!.includes(text)) found.push(event);
   // A parent prints the output of its children once more.
-  const exact = found.filter((event) => strings[events.name[event]!]!.trim() === text);
-  const first = (exact.length > 0 ? exact : found).sort((a, b) => events.timeNs.at(a) - events.timeNs.at(b))[nth - 1];
+  const tests = [(line: string): boolean => line.trim() === text, matcherOf(text)];
+  const best = tests.map((test) => found.filter((event) => test(strings[events.name[event]!]!))).find(({ length }) => length > 0) ?? found;
+  const first = best.sort((a, b) => events.timeNs.at(a) - events.timeNs.at(b))[nth - 1];
   if (first === undefined && found.length > 0)
     throw new UsageError(printable(`fewer than ${nth} lines of output match ${JSON.stringify(text)}`));
   if (first === undefined)

@@ -143,6 +143,10 @@ while (rest > 0) {
   console.log(`left ${count}`);
 }
 
+for (let step = 1.5; step > 0; step -= 0.5) {
+  console.log(`step ${step} done`);
+}
+
 const settings = createSettings();
 async function greet(language) {
   settings.choose(language);

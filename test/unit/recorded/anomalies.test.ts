@@ -85,8 +85,9 @@ it('finds a lost update again from its own id', async () => {
   expect((await askWhy(trace, id)).origins[0].message).toBe(message);
 });
 
-it('prefers the line that is just the text, and leaves the condition of its loop out', async () => {
+it('prefers the line that is just the text, and leaves the head of its loop out', async () => {
   expect((await askWhy(trace, '--output', 'left 1')).title).toMatch(/: count = 1$/);
+  expect((await askWhy(trace, '--output', 'step 1')).title).toMatch(/: step = 1$/);
   expect((await askWhy(trace, '--output', 'left', '--nth', '1')).title).toMatch(/: count = 11$/);
 });
 

@@ -16,7 +16,7 @@ beforeAll(async () => {
 it('puts the write of another request first, from the line of the client that has printed', async () => {
   const { origins } = await why(at('sum'));
   expect(origins[0].message).toBe(
-    `A foreign value: rate.factor was 7 at ${at('answer')}. First GET /2 ran rate.factor = 2 at ${at('factor')}, but then GET /7 ran rate.factor = 7 at ${at('factor')}.`,
+    `A foreign value: rate.factor was 7 at ${at('answer')}. First GET /2 ran rate.factor = 2 at ${at('factor')}, but then GET /7 ran rate.factor = 7 at ${at('factor')}. That order can be intended.`,
   );
   expect(origins[0].related.map(({ place }) => place.line)).toEqual(['factor', 'wait', 'answer'].map(lineOf));
   expect(origins).toContainEqual(step('message', 'answer'));

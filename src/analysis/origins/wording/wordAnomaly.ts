@@ -3,6 +3,7 @@
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
+import { topLevelName } from '../../../model/userCode.ts';
 import { exactNameOf } from '../../activities/exactName.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { callLabel } from '../../values/callLabels.ts';
@@ -33,14 +34,13 @@ export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
   const calls = namesOf(log, type === 'overtaken' ? own!.row : read.row, other.row);
   const lines = linesOf(log, anomaly);
   const message = translatableText('{0}: {1}', title, sentenceOf(log, anomaly, calls));
-  // A call can test for just such a change, as in `if (current !== mine) return`.
-  const isProven = anomaly.rank === 0 && (type === 'lostUpdate' || anomaly.node.indirections === 0);
   // The place of the step is that of the write that has done the harm.
   const from = type === 'overtaken' || type === 'lostUpdate' || type === 'staleCheck' ? own!.row : other.row;
   const others = lines.filter(({ row }) => row !== from);
   return {
     kind,
-    message: isProven ? message : translatableText('{0} That order can be intended.', message),
+    // A call can expect any other order, as with `if (current !== mine) return`.
+    message: type === 'lostUpdate' ? message : translatableText('{0} That order can be intended.', message),
     from,
     to: type === 'lostUpdate' || type === 'staleCheck' ? other.row : read.row,
     related: others.map(({ call, message, ...place }) => ({ ...place, message: translatableText('{0} {1}', calls[call], message) })),
@@ -99,13 +99,14 @@ function linesOf(log: ValueLog, { type, read, other, own, waiting }: Anomaly): S
     read.of === 'service'
       ? translatableText('runs {0}', callText(log, row))
       : translatableText('reads {0}', [nameAt(log, row), valueAt(log, row)].filter(Boolean).join(' → '));
+  const isOwnWait = waiting >= 0 && waiting !== read.row && log.functionOf(log.rows.frame[waiting]).name !== topLevelName;
   const pair = pairOf(log, other.row, read.row);
   const otherRead = type === 'lostUpdate' && pair !== null ? counterpartOf(log, read.row, other.row, pair.isOwn) : -1;
   const otherStart = type === 'early' && pair !== null ? startOf(log, pair.own) : -1;
   return [
     ...line(0, type === 'overtaken' ? -1 : read.row, reads),
     ...(own === undefined ? [] : line(0, own.row, writes(own))),
-    ...line(type === 'early' ? 1 : 0, waiting === read.row ? -1 : waiting, waits),
+    ...line(type === 'early' ? 1 : 0, isOwnWait ? waiting : -1, waits),
     ...line(1, otherStart === waiting ? -1 : otherStart, () => translatableText('is started')),
     ...line(1, otherRead, reads),
     ...line(1, other.row, writes(other)),

@@ -44,7 +44,7 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
         place,
       );
     case 'unwritten':
-      return translatableText('{0} No write of {1} has a record.', start, nameAt(log, from));
+      return translatableText('{0} The writer of {1} is unknown.', start, nameAt(log, from));
     case 'created':
       return translatableText('{0} It was created at {1}, in {2}.', start, place, call);
     case 'literal':
