@@ -97,12 +97,15 @@ describe('values, states and instances', () => {
     await w.prompt('explore ended with 2');
   });
 
-  it('make the invariants that fit them ready to use, also for the shown run in Break This Cluster', async () => {
-    const w = await afterOwnRun({ stateFields: ['Peer.role'] });
+  it.each([
+    [['Peer.role'], 'at most one role=leader'],
+    [['Peer.role', 'term'], 'at most one role=leader per term'],
+  ])('%j make the invariants that fit them ready to use, also for the shown run in Break This Cluster', async (stateFields, first) => {
+    const w = await afterOwnRun({ stateFields });
     void w.execute('breakCluster');
     await w.answer('Select the cluster', 'peer.js');
     const ready = (await w.answer('Invariants of')).labels.filter((label) => /=leader/.test(label) && !label.endsWith('…'));
-    expect(ready).toEqual(['at most one role=leader', 'one role=leader in the end']);
+    expect(ready).toEqual([first, 'one role=leader in the end']);
   });
 
   it('are added at the cursor, and taken back by Undo or by the same command', async () => {

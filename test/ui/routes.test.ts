@@ -16,6 +16,7 @@ it('a route leads to its slowest request, and from there to one of its calls', a
   const routes = page.getByRole('region', { name: 'Routes' });
   await expect.poll(() => routes.innerText()).toMatch(/GET \/report\s+1\s.*\d+% waiting for timers in query/s);
   await routes.getByRole('button', { name: 'GET /report' }).click();
+  await page.getByRole('button', { name: 'All lanes' }).waitFor();
   const calls = page.getByRole('region', { name: 'Its calls' }).getByRole('listitem');
   const rows = () => calls.evaluateAll((items) => items.map((item) => `${item.ariaLevel} ${item.querySelector('button')?.textContent}`));
   await expect.poll(rows).toEqual(['1 report', '2 query', '3 sleep', '2 query', '3 sleep']);

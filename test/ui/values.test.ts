@@ -165,6 +165,8 @@ describe('the page of a trace with values', () => {
       ['reads terms.discount → 0.5 sharedTerms.mjs:9', ''],
     ]);
     await page.getByRole('button', { name: 'All lanes' }).waitFor();
+    const [left, right] = await Promise.all([0, 1].map((at) => current().locator('.race th').nth(at).boundingBox()));
+    expect(right.x).toBeGreaterThanOrEqual(left.x + left.width - 1);
   });
 
   it('shows no numbers of findings among those of the steps', async () => {

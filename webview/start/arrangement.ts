@@ -20,11 +20,16 @@ export function applyArrangement(parts: ViewParts, { sizes, isPanelHidden, zoom 
   parts.frame.element.style.cssText = sizes;
   parts.panels.side.element.hidden = isPanelHidden;
   if (zoom === null) return;
-  store.subscribe(({ story }, before) => {
-    const hasJustEnded = story?.isFinal === true && before.story?.isFinal !== true;
-    if (hasJustEnded && zoom.command === commandOf(parts) && zoom.window.fromNs < navigation.bounds.toNs && !navigation.canRestore('undo'))
-      queueMicrotask(() => navigation.show(zoom.window));
-  });
+  let hasReturned = false;
+  // A short run can have ended before its view is built.
+  const restoreZoom = (): void => {
+    const fits = zoom.command === commandOf(parts) && zoom.window.fromNs < navigation.bounds.toNs;
+    if (hasReturned || store.get().story?.isFinal !== true || !fits || navigation.canRestore('undo')) return;
+    hasReturned = true;
+    queueMicrotask(() => navigation.show(zoom.window));
+  };
+  store.subscribe(restoreZoom);
+  restoreZoom();
 }
 
 function commandOf({ trace: { overview } }: ViewParts): string {

@@ -23,10 +23,11 @@ export function showStory(context: ViewContext, { side: { pages, computed, value
   const card = element('div', { class: 'current-finding', 'aria-live': 'polite' });
   pages.selection.before(card);
   makeRoomFor(card, panel, context);
+  const openRequest: typeof actions.select = (request) => void context.ownLanes.open(request).catch(context.onError);
   const showPages = (state: ViewState): void => {
     const sections = { hint: hint(), wrongResult: values.run, computed: computed.run };
     afterPress(pages.run, () => updatePage(pages.run, ...findingsPage(state, actions, sections)));
-    afterPress(pages.time, () => updatePage(pages.time, ...timePage(state, actions, sections)));
+    afterPress(pages.time, () => updatePage(pages.time, ...timePage(state, actions, sections, openRequest)));
   };
   showPages(store.get());
   const point = createPointing(context);

@@ -24,7 +24,7 @@ interface Subject {
   readonly program: Program;
   /** What its run has recorded or suggests, and the program does not have yet. */
   readonly added: readonly Choice[];
-  /** The names of the states that its nodes are known to have. */
+  /** The names of the states that its nodes are known or presumed to have. */
   readonly states: readonly string[];
 }
 
@@ -63,7 +63,8 @@ async function subjectOfRun({ traces, context }: RunDependencies, trace: vscode.
   const overview = await readOverview(traces, trace);
   const chosen = choicesOf(program, context.workspaceState);
   const added = withRealPaths(choicesOfRun(overview), program.cwd).filter((choice) => !isAmong(chosen, choice));
-  return { program, added, states: [...new Set([...valuesOf([...added, ...chosen], 'node-state'), ...(overview?.fields?.states ?? [])])] };
+  const { states = [], changed = [], presumed = [] } = overview?.fields ?? {};
+  return { program, added, states: [...new Set([...valuesOf([...added, ...chosen], 'node-state'), ...states, ...changed, ...presumed])] };
 }
 
 /** `memory` keeps the answer for the next time. */
@@ -74,6 +75,7 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
   const items: readonly SearchItem[] = [
     ...(file === null ? [] : [{ origin: 'file', label: vscode.workspace.asRelativePath(file), picked: true } as const]),
     ...expectationItems(memory.get(`expectations ${key}`, []), states),
+    ...(added.length === 0 ? [] : [separator(vscode.l10n.t('Nodes and their states'))]),
     ...added.map((choice) => itemOf(choice, program, true)),
     ...(hasFaults ? faultItems(memory.get(`faults ${key}`, [])) : []),
   ];
@@ -104,16 +106,25 @@ function expectationItems(earlier: readonly string[], states: readonly string[])
     vscode.l10n.t('No node has one value while another node has the other'),
   ];
   const fits = (form: string): boolean => parseTypedExpectation(form)!.fields.every((field) => states.map(keyOfField).includes(field));
-  const ready = [...new Set([...earlier, ...expectationForms.filter(fits)])];
+  const [atOnce, perTerm] = expectationForms;
+  // Nodes with terms can be correct and still have two leaders at once.
+  const fitting = expectationForms.filter((form) => fits(form) && !(form === atOnce && fits(perTerm!)));
+  const ready = [...new Set([...earlier, ...fitting])];
+  const meaningOf = (label: string): string => meanings[expectationForms.indexOf(label)] ?? '';
   return [
-    ...ready.map((label) => ({ origin: 'expectation', label, picked: earlier.includes(label) }) as const),
+    ...ready.map((label) => ({ origin: 'expectation', label, description: meaningOf(label), picked: earlier.includes(label) }) as const),
+    separator(vscode.l10n.t('With other variables and values')),
     ...expectationForms.map((form, at) => ({ origin: 'form', label: `${form}…`, description: meanings[at]! }) as const),
   ];
 }
 
+function separator(label: string): SearchItem {
+  return { label, kind: vscode.QuickPickItemKind.Separator };
+}
+
 function faultItems(earlier: readonly FaultKind[]): readonly SearchItem[] {
   return [
-    { label: vscode.l10n.t('Faults (none selected: all except kill)'), kind: vscode.QuickPickItemKind.Separator },
+    separator(vscode.l10n.t('Faults (none selected: all except kill)')),
     ...faultKinds.map((label) => ({ origin: 'fault', label, description: t(faultNames[label]), picked: earlier.includes(label) }) as const),
   ];
 }

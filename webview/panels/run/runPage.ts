@@ -33,11 +33,16 @@ export function findingsPage({ story, pointed }: RunState, actions: StoryActions
   ];
 }
 
-export function timePage({ story, pointed }: RunState, actions: StoryActions, { computed }: RunSections): Child[] {
+export function timePage(
+  { story, pointed }: RunState,
+  actions: StoryActions,
+  { computed }: RunSections,
+  openRequest: StoryActions['select'],
+): Child[] {
   if (story === null) return [element('p', { class: 'dim' }, t('Analyzing the trace'))];
   const [timeSpent, traffic] = timeAndTraffic(story, actions);
   return [
-    routeSection(story.routes, actions),
+    routeSection(story.routes, { ...actions, select: openRequest }),
     timeSpent,
     computed,
     traffic,
