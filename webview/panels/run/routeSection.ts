@@ -38,7 +38,10 @@ function rowsOf({ name, count, failed, medianNs, slowestNs, slowest, largest }: 
 }
 
 function culpritLink({ span, name }: { readonly span: number; readonly name: string }, route: string, links: LinkActions): HTMLElement {
-  const text = name === route ? t('Select the request for which this code ran longest') : t('This code ran longest for {0}', name);
+  const text =
+    name === route
+      ? t('Select the request that kept the thread busy longest')
+      : t('The request that kept the thread busy longest: {0}', name);
   return button({ class: 'link' }, () => links.select({ kind: 'span', index: span }), text);
 }
 
