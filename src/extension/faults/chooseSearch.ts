@@ -110,7 +110,7 @@ function expectationItems(earlier: readonly string[], states: readonly string[])
   // Nodes with terms can be correct and still have two leaders at once.
   const fitting = expectationForms.filter((form) => fits(form) && !(form === atOnce && fits(perTerm!)));
   const ready = [...new Set([...earlier, ...fitting])];
-  const meaningOf = (label: string): string => meanings[expectationForms.findIndex((form) => form === label)] ?? '';
+  const meaningOf = (label: string): string => meanings[(expectationForms as readonly string[]).indexOf(label)] ?? '';
   return [
     ...ready.map((label) => ({ origin: 'expectation', label, description: meaningOf(label), picked: earlier.includes(label) }) as const),
     separator(vscode.l10n.t('With other variables and values')),
