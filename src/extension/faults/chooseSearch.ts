@@ -124,7 +124,7 @@ function separator(label: string): SearchItem {
 
 function faultItems(earlier: readonly FaultKind[]): readonly SearchItem[] {
   return [
-    separator(vscode.l10n.t('Faults (none selected: all except kill)')),
+    separator(vscode.l10n.t('Faults (none selected: the usual ones)')),
     ...faultKinds.map((label) => ({ origin: 'fault', label, description: t(faultNames[label]), picked: earlier.includes(label) }) as const),
   ];
 }
