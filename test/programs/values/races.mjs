@@ -136,6 +136,9 @@ async function append(title) {
 await Promise.all([append('milk and honey'), append('eggs and bacon')]);
 console.log(`stored ${await store.get('titles')}`);
 
+const fetched = await store.get('titles').catch(() => '');
+console.log(`fetched ${fetched}`);
+
 let rest = 11;
 while (rest > 0) {
   const count = rest;

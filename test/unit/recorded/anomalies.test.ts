@@ -91,6 +91,10 @@ it('prefers the line that is just the text, and leaves the head of its loop out'
   expect((await askWhy(trace, '--output', 'left', '--nth', '1')).title).toMatch(/: count = 11$/);
 });
 
+it('names no result of a `get` that is not that of a map, and has no record', async () => {
+  expect(JSON.stringify(await why('fetched'))).not.toMatch(/get\([^)]*\) (?:=|was|gave) undefined/);
+});
+
 it('blames no call of a package that had another key', async () => {
   expect((await why('loaded')).story).toBeUndefined();
 });

@@ -8,7 +8,10 @@ import type { ValueLog } from '../../values/valueLog.ts';
 
 /** The operands that are data. */
 export function inputsOf(log: ValueLog, row: ValueIndex): readonly ValueIndex[] {
-  return log.outermost(log.operandsOf(row)).filter((each) => log.shapeOf(each) !== 'function');
+  // In `store.get(key).catch(…)`, the probe can read only a real map. A receiver that has given a result was not undefined.
+  const isUnread = (each: ValueIndex): boolean =>
+    log.spotOf(each).use === 'holder' && log.previewOf(each) === 'undefined' && log.previewOf(row) !== 'undefined';
+  return log.outermost(log.operandsOf(row)).filter((each) => log.shapeOf(each) !== 'function' && !isUnread(each));
 }
 
 /** The values of a statement that are evaluated up to a row, and wait to be used: the receiver and the arguments of a call. */
