@@ -77,7 +77,7 @@ const inOtherTests = {
   'e2e/cli/sharedValues.test.ts': ['valueLeftOut'],
   'e2e/values/why.test.ts': ['variablesRecorded', 'valueFile', 'spot', 'value'],
   'e2e/tracer/crowds.test.ts': ['limitReached'],
-  'e2e/stops.test.ts': ['processStopped'],
+  'e2e/suspended.test.ts': ['processStopped'],
   'e2e/workerEntry.test.ts': ['moduleEntry'],
   'e2e/tracer/loopWaits.test.ts': ['loopWaits'],
   'e2e/left.test.ts': [

@@ -1,5 +1,4 @@
 // Collects the message records of one thread into the columns that message matching reads. Long because it handles each kind of them.
-// Long because it has one method for each kind of record.
 
 import { firstRows } from '../../model/columns/firstRows.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';
