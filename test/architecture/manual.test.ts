@@ -32,22 +32,30 @@ async function loadSubcommands(): Promise<ReadonlyMap<string, Subcommand>> {
 it('the page of the commands has the help of each', async () => {
   const subcommands = await loadSubcommands();
   const [, list = '', rest = ''] = /^(Record a program\n.*?)\n\n(Options\n.*)/ms.exec(overview) ?? [];
-  const listed = Array.from(list.matchAll(/^ {2}(\w+) +(.*)/gm), ([, name = '', purpose]) => ({ name, purpose }));
-  expect(listed.map(({ name }) => name).sort()).toEqual([...subcommands.keys()].sort());
+  const listed = Array.from(list.matchAll(/^ {2}(\w+) /gm), ([, name = '']) => name);
+  expect(listed.toSorted()).toEqual([...subcommands.keys()].sort());
+  const groups = list.split('\n\n').map((group) => {
+    const links = Array.from(group.matchAll(/^ {2}(\w+)/gm), ([, name]) => `[\`${name}\`](#${name})`);
+    return `- ${group.split('\n')[0]}: ${links.join(', ')}\n`;
+  });
+  // Several commands define TRACE or RUN in the same words, which the page has once.
+  const definition = /^(?:TRACE|RUN) is .*\n.*\n/gm;
+  const helpOf = (name: string): string => subcommands.get(name)?.help ?? '';
+  const definitions = new Set(listed.flatMap((name) => helpOf(name).match(definition) ?? []));
+  const ownHelpOf = (name: string): string => `${helpOf(name).replaceAll(definition, '').replaceAll('\n\n\n', '\n\n').trimEnd()}\n`;
   const page = `${notice('the help texts in src/cli')}
 
 # Commands and options
 
-\`trace-concurrency COMMAND --help\` prints the same texts. [How do I record my application?](../how-to/how-do-i-record-my-app.md) shows the usual commands.
+\`trace-concurrency COMMAND --help\` prints the same texts.
 
-| command | purpose |
-|---|---|
-${listed.map(({ name, purpose }) => `| [\`${name}\`](#${name}) | ${purpose} |\n`).join('')}
+${groups.join('')}
 ## For all commands
 
 \`\`\`text
+${[...definitions].join('\n')}
 ${rest}\`\`\`
-${listed.map(({ name }) => `\n## ${name}\n\n\`\`\`text\n${subcommands.get(name)?.help}\`\`\`\n`).join('')}`;
+${listed.map((name) => `\n## ${name}\n\n\`\`\`text\n${ownHelpOf(name)}\`\`\`\n`).join('')}`;
   await expect(page).toMatchFileSnapshot(join(root, 'docs/reference/commands.md'));
 });
 

@@ -1,4 +1,5 @@
 // Keeps texts within a number of language model tokens, without a tokenizer.
+// The estimate holds for every byte-level tokenizer. That for the words of the help texts holds for `o200k_base` and `cl100k_base`.
 
 import { rules } from '../../analysis/rules/allRules.ts';
 import { formatCount } from '../../text/format.ts';

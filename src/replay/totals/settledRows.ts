@@ -1,6 +1,7 @@
 // Removes tasks and promises that have settled, so that the memory for the totals of a run does not grow with its length.
 //
 // Later records can still refer to a removed promise, for example to await it. For that, it is enough to know that it has settled.
+// If a record needs more than that, or if the thread has stalls, the thread is replayed again, up to three times in all.
 
 import { outcomeCode } from '../../model/codes.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';

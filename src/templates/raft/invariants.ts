@@ -2,6 +2,8 @@
 //
 // Each gets the states of src/annotations.ts, of all servers that are up. An entry is known by its index and term, not by its content.
 // The fifth property, Leader Append-Only, is about two states of one server: test/support/monitor.ts checks it.
+// Each compares two servers at any two times, so neither the moment of a write nor the last records of a killed server cause a false
+// alarm.
 
 interface Server {
   readonly role: string;

@@ -1,4 +1,5 @@
 // Every template as a user gets it: created outside of the repository, installed, type-checked, tested, started and traced.
+// Most of the cost is the start of processes, so the projects share their `node_modules`, and their own suites a compile cache.
 
 import { exec, execFile, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';

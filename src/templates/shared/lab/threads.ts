@@ -1,5 +1,7 @@
 // Replays a simulation with a thread for each node, so that Trace Concurrency can show it.
 // The threads run the real programs and exchange real messages. Only the order and the times of their inputs come from the simulation.
+// The threads take turns by polling a shared counter, because `Atomics.notify` would add causes that the algorithm does not have. A
+// message that is still on its way at the end is not drawn, because it would look lost.
 
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';

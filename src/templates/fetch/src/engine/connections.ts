@@ -1,4 +1,5 @@
 // The connections to all origins: reused, limited in number, and opened a few at a time.
+// Each is an undici `Client`, because a `Pool` could not limit connections across origins, or spread their handshakes over time.
 
 import type { Socket } from 'node:net';
 import { createSecureContext, getCACertificates } from 'node:tls';

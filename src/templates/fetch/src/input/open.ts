@@ -1,4 +1,5 @@
 // Opens the sources that the command line names. A file is checked completely before its first request.
+// Its requests then wait in a temporary file, so what is fetched is what was checked.
 
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';

@@ -1,4 +1,5 @@
 // Fetches with workers on any number of machines: adds ranges to a BullMQ queue, and collects their results.
+// Only the coordinator writes, so Redis may lose all its data. Its bandwidth and its disk therefore limit a run with many workers.
 
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';

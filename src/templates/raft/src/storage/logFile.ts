@@ -1,4 +1,6 @@
 // The file that contains the saved state of a server. It grows until a snapshot replaces it.
+// A snapshot starts a new file. That needs no second format, but writes wait while a large snapshot is saved. The file is closed before it
+// is renamed and synchronized afterwards, because Windows can't replace an open file, and libuv renames without MOVEFILE_WRITE_THROUGH.
 
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,5 @@
 // One schedule: five servers, clients and faults, chosen by a seed. The same seed always leads to the same events.
+// Each schedule uses only a few kinds of faults, because some mistakes need the same fault several times.
 
 import { checkLinearizability } from '../support/linearizability.ts';
 import { storeModel } from '../support/linearizabilityOfStore.ts';
