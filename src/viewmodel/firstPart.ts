@@ -1,4 +1,5 @@
 // What views get first of a recorded run: all of a small one, or the start of each thread of a large one.
+// That start is measured in records, because the first bytes of a thread are mostly names.
 
 import { countRecords, type RecordedRun } from '../model/stored/recordedRun.ts';
 import { excerptOf, type TimeRange } from '../model/trace/excerpt.ts';

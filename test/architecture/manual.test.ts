@@ -38,9 +38,11 @@ it('the page of the commands has the help of each', async () => {
     const links = Array.from(group.matchAll(/^ {2}(\w+)/gm), ([, name]) => `[\`${name}\`](#${name})`);
     return `- ${group.split('\n')[0]}: ${links.join(', ')}\n`;
   });
-  // Several commands define TRACE or RUN in the same words, which the page has once.
+  // The page has only once what several commands say in the same words: the definitions of TRACE and RUN, and the list of tools.
   const definition = /^(?:TRACE|RUN) is .*\n.*\n/gm;
-  const helpOf = (name: string): string => subcommands.get(name)?.help ?? '';
+  const tools = /^Tools and their parameters.*/ms.exec(subcommands.get('mcp')?.help ?? '')?.[0] ?? expect.unreachable('mcp lists no tools');
+  const helpOf = (name: string): string =>
+    (subcommands.get(name)?.help ?? '').replace(tools, name === 'mcp' ? tools : 'The tools and options are those of "mcp".\n');
   const definitions = new Set(listed.flatMap((name) => helpOf(name).match(definition) ?? []));
   const ownHelpOf = (name: string): string => `${helpOf(name).replaceAll(definition, '').replaceAll('\n\n\n', '\n\n').trimEnd()}\n`;
   const page = `${notice('the help texts in src/cli')}

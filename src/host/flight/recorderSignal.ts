@@ -1,4 +1,6 @@
 // What the signal of the flight recorder does, in the process that gets it: a launcher, or the program under `register`.
+// It is SIGURG, because SIGUSR1 opens the inspector, SIGUSR2 ends a process without a handler and restarts nodemon, and terminals send
+// SIGWINCH. The program handles it only if `signal` is a trigger, because it could count the listener.
 
 import type { RecordingLimits } from '../../model/contract/launch.ts';
 import { defaultLookNs } from '../../model/contract/levels.ts';

@@ -1,4 +1,5 @@
 // Forwards the signals that only this process has got to the program.
+// The shell of groupWitness.ts tells which those are. Without `/bin/sh`, a signal to the group can reach the program twice.
 
 import { isatty } from 'node:tty';
 import { consoleSignals, readStat } from '../system/processes.ts';

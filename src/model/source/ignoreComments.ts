@@ -1,4 +1,5 @@
 // Comments that silence rules for the next line or a whole file. They are recorded as sites, so that they apply wherever a trace is read.
+// A reader does not look them up in the source, because a trace must not make it open files.
 
 import type { Site } from '../facts/sites.ts';
 import { siteKinds } from '../facts/sites.ts';
