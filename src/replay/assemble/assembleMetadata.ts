@@ -119,7 +119,7 @@ export function assembleMetadata(
     thread > 0 && header.threadId === 0 && replay.ended === null && !seenToEnd.has(thread);
   const isUpToDate = manifest.ended === undefined ? isRunning(manifest) : !live;
   const silentEnds = known.map((thread, index) => (isUpToDate ? findSilentEnd(thread, ends[index] || durationNs) : null));
-  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, silentEnds, manifest, place });
+  const parts = describeParts({ processes, known, seenToEnd, live, state, durationNs, sampled, ends, silentEnds, manifest, place });
   const gaps = describeGaps(
     manifest,
     known,
@@ -186,6 +186,7 @@ export function latestTime(replays: readonly ThreadReplay[]): number {
 }
 
 interface PartsInput extends Pick<RunMetadata, 'processes' | 'known' | 'live'> {
+  readonly state: RunState;
   readonly seenToEnd: ReadonlySet<number>;
   readonly durationNs: number;
   readonly sampled: SampledThreads;
@@ -200,6 +201,7 @@ function describeParts({
   known,
   seenToEnd,
   live,
+  state,
   durationNs,
   sampled,
   ends,
@@ -214,7 +216,7 @@ function describeParts({
     const lastNs = Math.min(ends[thread] || durationNs, durationNs);
     const stops = spansOfStops([...replay.stops, ...sampled.stopsOf(header.pid)], { fromNs: header.startNs, toNs: lastNs });
     const recorded = stops.length === 0 ? replay.spans : replay.spans.concat(stops);
-    const spans = withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(recorded, own) : recorded, own);
+    const spans = withoutIdleStalls(state === 'growing' && !sampled.isEmpty ? withoutUnsampledStalls(recorded, own) : recorded, own);
     const stall = finalStall(known[thread], stalls.get(header.pid), lastNs);
     const open = [...replay.pauses.openUntil(lastNs), ...stall.spans, ...spanOfSilence(replay, silentEnds[thread])];
     const ranUntilNs = Math.max(replay.state.nowNs, stall.isStillRunning ? lastNs : 0);

@@ -23,7 +23,7 @@ const minSleepNs = 200e6;
 /** Interval of the sampler. Within it, it is unknown when the thread ran. */
 const sampleNs = 50e6;
 
-/** While a program runs: returns the spans without the stalls that the samples do not cover yet, because these may still rule them out. */
+/** While a trace grows: returns the spans without the stalls that the samples do not cover yet, because these may still rule them out. */
 export function withoutUnsampledStalls(spans: readonly ReplayedSpan[], sampled: SampledThread | undefined): readonly ReplayedSpan[] {
   const sampledNs = sampled?.endNs ?? 0;
   return spans.filter(({ kind, endNs }) => kind !== spanCode.stall || endNs + sampleNs <= sampledNs);
@@ -41,7 +41,7 @@ export function withoutIdleStalls(spans: readonly ReplayedSpan[], sampled: Sampl
     const { startNs, endNs, delayed } = span;
     const stoppedNs = stops.reduce((sum, stop) => sum + Math.max(0, Math.min(endNs, stop.endNs) - Math.max(startNs, stop.startNs)), 0);
     const ns = endNs - startNs - stoppedNs;
-    const waitedNs = sampled === undefined ? 0 : Math.min(ns, timeWithin(sampled.runnable, startNs, endNs, 0));
+    const waitedNs = sampled === undefined ? 0 : Math.min(ns, timeWithin(sampled.runnable, startNs, endNs, presumed));
     const busyNs = sampled === undefined ? ns : busyTime(span, ns - waitedNs, sampled.running);
     const minimumNs = Math.max(delayed >= 0 ? minBusyNs : minAloneNs, Math.min(longNs, ns * minShare));
     return busyNs < minimumNs ? [] : [{ ...span, endNs: startNs + busyNs + waitedNs, waitedNs }];
@@ -51,16 +51,25 @@ export function withoutIdleStalls(spans: readonly ReplayedSpan[], sampled: Sampl
 /** Synchronous sleep counts only if it was long and something else had to wait. `ownNs`: the time in which the thread ran or slept. */
 function busyTime({ startNs, endNs, delayed }: ReplayedSpan, ownNs: number, running: SampledSeries): number {
   if (delayed >= 0 && ownNs >= minSleepNs) return ownNs;
-  return Math.min(ownNs, timeWithin(running, startNs - sampleNs, endNs + sampleNs, 1));
+  return Math.min(ownNs, timeWithin(running, startNs - sampleNs, endNs + sampleNs, atMost));
 }
 
-/** The time in [from, to) in which the thread was in this state. `unsampled`: its share where there are no samples. */
-function timeWithin({ fromNs, value, endNs, lastNs }: SampledSeries, from: number, to: number, unsampled: number): number {
+/** The time that a thread was in a state within a part of an interval between two samples. `share` is undefined without samples. */
+type Estimate = (partNs: number, intervalNs: number, share: number | undefined) => number;
+
+const presumed: Estimate = (partNs, _intervalNs, share = 0) => partNs * share;
+/** A sample can be seconds late. All that the thread has run since the one before can then lie within the stall. */
+const atMost: Estimate = (partNs, intervalNs, share = 1) => Math.min(partNs, intervalNs * share);
+
+/** The time in [from, to) in which the thread was in this state. */
+function timeWithin({ fromNs, value, endNs, lastNs }: SampledSeries, from: number, to: number, estimate: Estimate): number {
   const untilNs = Number.isNaN(endNs) ? lastNs : endNs;
-  let sum = unsampled * (Math.max(0, (fromNs[0] ?? to) - from) + Math.max(0, to - untilNs));
+  const unsampledNs = Math.max(0, (fromNs[0] ?? to) - from) + Math.max(0, to - untilNs);
+  let sum = estimate(unsampledNs, unsampledNs, undefined);
   for (let at = Math.max(0, lastAtOrBefore(fromNs, from)); at < fromNs.length && fromNs[at] < to; at++) {
-    const length = Math.min(to, fromNs[at + 1] ?? untilNs) - Math.max(from, fromNs[at]);
-    sum += Math.max(0, length) * value[at] * counterScale.part;
+    const nextNs = fromNs[at + 1] ?? untilNs;
+    const partNs = Math.min(to, nextNs) - Math.max(from, fromNs[at]);
+    if (partNs > 0) sum += estimate(partNs, nextNs - fromNs[at], value[at] * counterScale.part);
   }
   return sum;
 }

@@ -9,9 +9,10 @@ import type { ReplayedSpan } from '../../../src/replay/thread/replayedSpan.ts';
 const ms = 1e6;
 const untilNs = 3000 * ms;
 
-/** A thread in this state for `share` of the whole time. */
-const series = (kind: CounterKind, share: number): SampledSeries => {
-  return { kind, pid: 1, osThread: 1, name: '', fromNs: [0], value: [share * 10_000], lastNs: untilNs, endNs: untilNs };
+/** A thread in this state for `share` of each interval between two samples. */
+const series = (kind: CounterKind, share: number, everyMs = 50): SampledSeries => {
+  const fromNs = Array.from({ length: untilNs / ms / everyMs }, (_, at) => at * everyMs * ms);
+  return { kind, pid: 1, osThread: 1, name: '', fromNs, value: fromNs.map(() => share * 10_000), lastNs: untilNs, endNs: untilNs };
 };
 
 /** A stall that starts after one second. */
@@ -55,6 +56,12 @@ describe('withoutIdleStalls', () => {
 
   it('drops a stall in which the thread mostly waited for a CPU, even if something else had to wait', () => {
     expect(reportedMs(500, 0.2, 0.8, true)).toBe(null);
+  });
+
+  it('keeps a stall whose CPU time a late sample has spread over a long interval', () => {
+    const stall = stallOf(450, false);
+    const sampled = { running: series('running', 0.15, 3000), runnable: series('runnable', 0, 3000), endNs: untilNs };
+    expect(withoutIdleStalls([stall], sampled)).toEqual([stall]);
   });
 
   it('keeps a short stall only if something else had to wait', () => {

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Trace } from '../../../src/model/trace/trace.ts';
-import { codeOf, counterKinds } from '../../../src/model/vocabulary.ts';
+import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.ts';
 import { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../../src/replay/replay.ts';
 import { samplerSegment } from '../../support/counters.ts';
@@ -36,6 +36,19 @@ const endAt =
     records.end(end * ms, 0, 0);
 
 describe('replay, for counters', () => {
+  it('keeps a stall that no sample covers yet in a trace that was saved while the program ran', () => {
+    const stall = codeOf(spanKinds, 'stall');
+    const { ended: _, ...running } = testManifest;
+    const { spans } = replay({ ...running, savedNs: 600 * ms }, [
+      segmentOf({ osThread: 1 }, (records) => records.span(500 * ms, stall, 400 * ms, 400 * ms, '')),
+      samplerSegment([
+        { kind: 'running', pid: 1, osThread: 1, values: [0] },
+        { kind: 'runnable', pid: 1, osThread: 1, values: [0] },
+      ]),
+    ]);
+    expect([...spans.kind.subarray(0, spans.count)]).toContain(stall);
+  });
+
   it('creates counter lanes below their process, by JavaScript thread or name of the OS thread', () => {
     const trace = traceOf(
       segmentOf({ osThread: 1 }, endAt(9)),
