@@ -57,19 +57,24 @@ async function open(root: HTMLElement, first: FirstAnswers | null): Promise<void
   const progress = progressState();
   replaceChildren(root, progress.element);
   progress.show('Unpacking', 0);
-  const { client, started } = startWorker(takeText('worker'));
   let packed: string | Blob = '';
-  async function sendTrace(): Promise<{ readonly reading: Promise<void> }> {
-    await Promise.all([documentParsed(), first && painted()]);
+  async function sendTrace(): Promise<{ readonly client: TimelineClient; readonly reading: Promise<void> }> {
+    const painting = first && painted();
+    await documentParsed();
+    // The script of the worker comes late in the page, so that the first frame does not wait for it to be parsed.
+    const worker = document.getElementById('worker')!;
+    const { client, started } = startWorker(worker.textContent);
+    original.lastElementChild!.append(worker);
+    await painting;
     packed = takeText('trace');
     const reading = client.open(await unpackTrace(packed, (fraction) => progress.show('Unpacking', fraction)));
     // This thread delivers the messages sent to the worker before it started, so it must not be busy until then.
     await Promise.race([started, reading]);
-    return { reading };
+    return { client, reading };
   }
   const sending = sendTrace();
   if (first === null) await sending;
-  const source = forwardSource((call) => sending.then(() => call(client)));
+  const source = forwardSource((call) => sending.then(({ client }) => call(client)));
   const host = createPageHost(() => [pageStart(), traceStartTag, packed, '</script>']);
   // All requests are sent at once, and the view is built while the worker reads the trace.
   const showing = startView(root, source, host, first).then((view) => {
@@ -77,7 +82,7 @@ async function open(root: HTMLElement, first: FirstAnswers | null): Promise<void
     return view;
   });
   const [{ context, notebook }] = await Promise.all([showing, sending.then(({ reading }) => reading)]);
-  await client.whenComplete();
+  await (await sending).client.whenComplete();
   // The browser keeps a blob outside the memory of the page.
   packed = new Blob([packed]);
   if (document.getElementById('order') !== null) await showMarks(context, notebook, { kind: 'marks', prefixes: orderMarks });
@@ -90,7 +95,7 @@ function pageStart(): string {
 
 const embedded = takeFirstAnswers(currentViewHeight());
 const first = embedded !== null && innerHeight <= embedded.maxHeight && linkedView() === null ? embedded : null;
-/** The page up to this script, before it changes anything else. A copy opens with another view, so it needs no first answers. */
+/** The page up to this script, before it changes anything else, and later the worker. A copy opens with another view, so it needs no first answers. */
 const original = document.documentElement.cloneNode(true) as HTMLElement;
 const root = document.getElementById('root')!;
 // The theme also applies to the progress and error pages that precede the view.
