@@ -1,5 +1,6 @@
 // The index from which rows and tiles are built: the rows of a trace by lane, in the order in which they are drawn.
 
+import { continueTrace } from '../analysis/oncePerTrace.ts';
 import type { EventIndex, LaneIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { runOf } from '../model/trace/runs.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
@@ -60,6 +61,7 @@ export class TraceIndex implements TaskIntervals {
    */
   constructor(trace: Trace, earlier?: TraceIndex) {
     const base = earlier?.trace.tasks.revision === trace.tasks.revision ? earlier : undefined;
+    if (base?.trace.threads.every(({ lane }, thread) => lane === trace.threads[thread].lane)) continueTrace(trace, base.trace);
     const { tasks, slices, waits, header } = trace;
     const openEnd = header.durationNs;
     this.trace = trace;

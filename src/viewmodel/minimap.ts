@@ -1,7 +1,6 @@
 // The data of the minimap that needs no analysis: the load of each process over the whole run, and where its window begins.
 
-import { cpuTime, timeByState } from '../analysis/account/threadStates.ts';
-import { lifeOf } from '../layout/threads/threadLives.ts';
+import { cpuTime, visitSteps } from '../analysis/account/threadStates.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { runDuration } from '../model/trace/excerpt.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -23,9 +22,9 @@ function busyByProcess(index: TraceIndex, columns: number): Minimap['series'] {
     const process = lanes[thread.lane].parent;
     const values = busy.get(process) ?? new Float32Array(columns);
     busy.set(process, values);
-    const endNs = lifeOf(index.trace, at).to;
-    for (let column = Math.floor(Math.max(0, thread.startNs) / stepNs); column < columns && column * stepNs < endNs; column++)
-      values[column] += cpuTime(timeByState(index.trace, at, column * stepNs, (column + 1) * stepNs)) / stepNs;
+    visitSteps(index.trace, at, { fromNs: 0, toNs: columns * stepNs, stepNs }, (column, times) => {
+      values[column] += cpuTime(times) / stepNs;
+    });
   });
   const idle = new Float32Array(columns);
   return laneOrder

@@ -9,7 +9,8 @@ import { minimapOf } from '../../src/viewmodel/minimap.ts';
 
 /** Compares both indexes with several row options and zoom levels. Returns a message for each difference. */
 export function compareLiveIndex(index: TraceIndex): readonly string[] {
-  const expected = new TraceIndex(index.trace);
+  // A copy shares no results of analyses with the snapshots.
+  const expected = new TraceIndex({ ...index.trace });
   const problems: string[] = [];
   for (const [name, rowOptions] of rowOptionCases(index)) {
     const layout = layoutRows(index, rowOptions);

@@ -7,6 +7,7 @@ import { threadLife } from '../../model/trace/threadLife.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { counterKinds } from '../../model/vocabulary.ts';
+import { busyTimeUntil } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
 import { splitByWork } from '../time/threadWork.ts';
@@ -23,6 +24,8 @@ export interface Period extends TimeRange {
   readonly sample: Sample | undefined;
   /** At level `watch`: the share of the time outside of slices in which calls without records ran. */
   readonly unrecorded: number;
+  /** The time of all earlier slices. */
+  readonly busyBeforeNs: Nanoseconds;
 }
 
 const [gapsOf, pausesOf, stopsOf] = [spansByThread('gap'), spansByThread('paused'), spansByThread('stopped')];
@@ -42,7 +45,8 @@ export function periodsOf(trace: Trace, thread: ThreadIndex): readonly Period[] 
     const fromNs = limits[at];
     const isStopped = (rangeAt(pauses, fromNs) ?? rangeAt(stops, fromNs)) !== undefined;
     const state = isStopped ? 'stopped' : rangeAt(gaps, fromNs) ? 'unknown' : rangeAt(tracer, fromNs) ? 'tracer' : undefined;
-    return { fromNs, toNs, state, sample: rangeAt(samples, fromNs), unrecorded: Math.min(1, rangeAt(unrecordedWork, fromNs)?.share ?? 0) };
+    const unrecorded = Math.min(1, rangeAt(unrecordedWork, fromNs)?.share ?? 0);
+    return { fromNs, toNs, state, sample: rangeAt(samples, fromNs), unrecorded, busyBeforeNs: busyTimeUntil(trace, thread, fromNs) };
   });
 }
 

@@ -9,10 +9,12 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { threadLife } from '../../model/trace/threadLife.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { busyTime } from '../blocks/blocks.ts';
+import { busyTimeUntil } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { atomicsTime } from './atomicsTime.ts';
 import { type Period, periodsOf, type Sample } from './periods.ts';
@@ -44,11 +46,38 @@ const [kernelTickNs, rounding] = [10e6, 0.001];
 
 /** The states add up to the part of the range in which the thread lived. O(slices + samples) once, then O(log slices). */
 export function timeByState(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): StateTimes {
-  const account = entryOf(accounts(trace), thread, () => createAccount(trace, thread));
-  const [times, earlier] = [timesUntil(trace, thread, account, toNs), timesUntil(trace, thread, account, fromNs)];
-  for (const state of threadStates) times[state] = Math.max(0, times[state] - earlier[state]);
-  times.unsampled -= earlier.unsampled;
-  return times;
+  return timesBetween(timesUntil(trace, thread, fromNs), timesUntil(trace, thread, toNs));
+}
+
+/** Like {@link timeByState}, for each multiple of `stepNs` whose step overlaps both the range and the life of the thread. */
+export function visitSteps(
+  trace: Trace,
+  thread: ThreadIndex,
+  range: TimeRange & { readonly stepNs: Nanoseconds },
+  visit: (step: number, times: StateTimes) => void,
+): void {
+  const [life, { stepNs }] = [threadLife(trace, thread), range];
+  const end = Math.ceil(Math.min(life.toNs, range.toNs) / stepNs);
+  let step = Math.floor(Math.max(life.fromNs, range.fromNs) / stepNs);
+  for (let earlier = timesUntil(trace, thread, step * stepNs); step < end; step++) {
+    const later = timesUntil(trace, thread, (step + 1) * stepNs);
+    visit(step, timesBetween(earlier, later));
+    earlier = later;
+  }
+}
+
+/** The names are written out, because a loop over them is slow, and a tile calls this for each pixel. */
+function timesBetween(earlier: StateTimes, later: StateTimes): StateTimes {
+  return {
+    running: Math.max(0, later.running - earlier.running),
+    cpuWait: Math.max(0, later.cpuWait - earlier.cpuWait),
+    blocked: Math.max(0, later.blocked - earlier.blocked),
+    stopped: Math.max(0, later.stopped - earlier.stopped),
+    tracer: Math.max(0, later.tracer - earlier.tracer),
+    idle: Math.max(0, later.idle - earlier.idle),
+    unknown: Math.max(0, later.unknown - earlier.unknown),
+    unsampled: later.unsampled - earlier.unsampled,
+  };
 }
 
 /** The time on a CPU, as far as it was measured. */
@@ -94,15 +123,18 @@ function sharesOf(trace: Trace, thread: ThreadIndex, sample: Sample | undefined,
   };
 }
 
-function busyUntil(trace: Trace, thread: ThreadIndex, { fromNs, state, unrecorded }: Period, atNs: Nanoseconds): Nanoseconds {
+function busyUntil(trace: Trace, thread: ThreadIndex, period: Period, atNs: Nanoseconds): Nanoseconds {
+  const { fromNs, state, unrecorded, busyBeforeNs } = period;
   if (state === 'tracer') return atNs - fromNs;
-  const recordedNs = busyTime(trace, thread, fromNs, atNs);
+  const recordedNs = busyTimeUntil(trace, thread, atNs) - busyBeforeNs;
+  if (unrecorded === 0) return recordedNs;
   return recordedNs + unrecorded * (atNs - fromNs - recordedNs - atomicsTime(trace, thread, fromNs, atNs));
 }
 
-function timesUntil(trace: Trace, thread: ThreadIndex, account: readonly Entry[], atNs: Nanoseconds): StateTimes {
+function timesUntil(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): StateTimes {
+  const account = entryOf(accounts(trace), thread, () => createAccount(trace, thread));
   const entry = account[countBefore(account.length, (at) => account[at].period.fromNs < atNs) - 1];
-  return entry === undefined ? { ...noTimes } : timesWith(trace, thread, entry, Math.min(atNs, entry.period.toNs));
+  return entry === undefined ? noTimes : timesWith(trace, thread, entry, Math.min(atNs, entry.period.toNs));
 }
 
 /** The sums up to a time within the period of an entry. */

@@ -8,7 +8,7 @@ import { boundOf } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { endingCallsOf } from '../endedByParents.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
+import { oncePerMatching } from '../oncePerTrace.ts';
 import { type Point, pointOfEvent, pointOfTask, threadOfSlice } from './blocks.ts';
 
 /** A block can receive any number of messages, and a path can visit it many times. */
@@ -38,7 +38,7 @@ export function originOf(trace: Trace, arrival: EventIndex): Point | null {
   return point !== null && boundOf(trace, cause) === 'earliest' ? { ...point, atNs: trace.events.timeNs.at(arrival) } : point;
 }
 
-const arrivalsByThread = oncePerTrace((trace) => {
+const arrivalsByThread = oncePerMatching((trace) => {
   const { kind, ranges } = trace.events;
   const arrivals = trace.threads.map((): EventIndex[] => []);
   for (const { first, end, thread } of ranges)

@@ -1,13 +1,14 @@
 // Blocks: the slices at the bottom of a thread's stack. A thread runs one at a time, so they are the nodes of the graph of waits.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { type RowList, sortIntoBuckets } from '../../model/columns/selectRows.ts';
+import { lengthenColumn } from '../../model/columns/lengthenColumn.ts';
+import type { RowList } from '../../model/columns/selectRows.ts';
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { lastSliceBy, lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
+import { growingPerTrace, oncePerTrace } from '../oncePerTrace.ts';
 import { actorOf } from './waitCauses.ts';
 
 /** A microtask or a continuation follows the code that made it ready within this time. */
@@ -19,11 +20,19 @@ export interface Point {
   readonly atNs: Nanoseconds;
 }
 
-/** By thread, in order of time. O(slices); the other functions are binary searches in the result. */
-export const blocksOf: (trace: Trace) => readonly RowList<SliceIndex>[] = oncePerTrace((trace) => {
+/** By thread, in order of time. O(new slices); the other functions are binary searches in the result. */
+export const blocksOf: (trace: Trace) => readonly RowList<SliceIndex>[] = growingPerTrace<readonly Uint32Array[]>((trace, earlier = []) => {
   const { count, depth } = trace.slices;
-  const blocksOfThread = sortIntoBuckets(count, trace.threads.length, (slice) => (depth[slice] === 0 ? threadOfSlice(trace, slice) : -1));
-  return trace.threads.map((_, thread) => blocksOfThread(thread));
+  const first = earlier.reduce((most, own) => Math.max(most, (own.at(-1) ?? -1) + 1), 0);
+  const lengths = trace.threads.map((_, thread) => earlier[thread]?.length ?? 0);
+  const next = [...lengths];
+  for (let slice = first; slice < count; slice++) if (depth[slice] === 0) lengths[threadOfSlice(trace, slice)]++;
+  const blocks = lengths.map((length, thread) => lengthenColumn(earlier[thread] ?? new Uint32Array(), length));
+  for (let slice = first; slice < count; slice++) {
+    const thread = depth[slice] === 0 ? threadOfSlice(trace, slice) : -1;
+    if (thread >= 0) blocks[thread][next[thread]++] = slice;
+  }
+  return blocks;
 });
 
 export function threadOfSlice({ tasks, slices }: Trace, slice: SliceIndex): ThreadIndex {
@@ -90,25 +99,25 @@ export function pointOfEvent(trace: Trace, event: EventIndex): Point | null {
   return task < 0 ? pointOfThread(trace, threadOfEvent(trace, event), atNs) : pointOfTask(trace, task, atNs);
 }
 
-/** By block: how long its thread had run before it. */
-const busyBefore = oncePerTrace((trace) => {
-  const { count, startNs, endNs } = trace.slices;
-  const before = new Float64Array(count);
-  for (const own of blocksOf(trace)) {
-    let sumNs = 0;
-    for (const block of own) {
-      before[block] = sumNs;
-      sumNs += endNs.at(block) - startNs.at(block);
-    }
-  }
-  return before;
+/** In the order of {@link blocksOf}: how long the thread had run before each block. Only the last block of a thread can still grow. */
+const busyBefore = growingPerTrace<readonly Float64Array[]>((trace, earlier = []) => {
+  const { startNs, endNs } = trace.slices;
+  return blocksOf(trace).map((own, thread) => {
+    const before = lengthenColumn(earlier[thread] ?? new Float64Array(), own.length);
+    for (let at = earlier[thread]?.length || 1; at < own.length; at++)
+      before[at] = before[at - 1] + endNs.at(own[at - 1]) - startNs.at(own[at - 1]);
+    return before;
+  });
 });
 
 /** How long a thread ran between two times. */
 export function busyTime(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
-  const until = (atNs: Nanoseconds): Nanoseconds => {
-    const point = pointOfThread(trace, thread, atNs);
-    return point === null ? 0 : busyBefore(trace)[point.block] + point.atNs - trace.slices.startNs.at(point.block);
-  };
-  return until(toNs) - until(fromNs);
+  return busyTimeUntil(trace, thread, toNs) - busyTimeUntil(trace, thread, fromNs);
+}
+
+export function busyTimeUntil(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): Nanoseconds {
+  const { startNs, endNs } = trace.slices;
+  const own = blocksOf(trace)[thread];
+  const last = countBefore(own.length, (at) => startNs.at(own[at]) < atNs) - 1;
+  return last < 0 ? 0 : busyBefore(trace)[thread][last] + Math.min(atNs, endNs.at(own[last])) - startNs.at(own[last]);
 }

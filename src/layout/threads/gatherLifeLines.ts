@@ -1,6 +1,6 @@
 // Collects the lines from the creation of a thread to its start, and from its end to the moment when its creator was notified.
 
-import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
+import { oncePerMatching } from '../../analysis/oncePerTrace.ts';
 import { eventCode } from '../../model/codes.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -14,7 +14,7 @@ import type { ThreadLines } from './threadGeometry.ts';
 const maxLines = 200;
 
 /** The starts and joins that have a cause. O(events), once per trace. */
-const effectsOf = oncePerTrace(({ threads, events }: Trace): readonly EventIndex[] => {
+const effectsOf = oncePerMatching(({ threads, events }: Trace): readonly EventIndex[] => {
   const effects = threads.flatMap((thread) => (thread.eventCount > 0 ? eventAt(thread, 1) : []));
   const { kind, count } = events;
   for (let event = 0; threads.length > 1 && event < count; event++) if (kind[event] === eventCode.join) effects.push(event);

@@ -1,8 +1,7 @@
 // Collects the states of threads for a tile, from the account of time.
 
-import { cpuTime, timeByState } from '../../analysis/account/threadStates.ts';
+import { cpuTime, timeByState, visitSteps } from '../../analysis/account/threadStates.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
-import { threadLife } from '../../model/trace/threadLife.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { FloatColumn } from '../columns.ts';
 import { offsetIn, type TileWindow } from '../tiles/tileWindow.ts';
@@ -21,15 +20,12 @@ export function gatherStates(trace: Trace, threads: readonly ThreadIndex[], capa
     const times = timeByState(trace, thread, window.fromNs, window.toNs);
     return times.blocked + times.cpuWait >= stepNs * minShare;
   });
-  for (const thread of isAffected ? threads : []) {
-    const { fromNs, toNs } = threadLife(trace, thread);
-    for (let at = Math.max(0, Math.floor(fromNs / stepNs) - first); at < count && (first + at) * stepNs < toNs; at++) {
-      const times = timeByState(trace, thread, (first + at) * stepNs, (first + at + 1) * stepNs);
-      running[at] += cpuTime(times);
-      blocked[at] += times.blocked;
-      cpuWait[at] += times.cpuWait;
-    }
-  }
+  for (const thread of isAffected ? threads : [])
+    visitSteps(trace, thread, window, (step, times) => {
+      running[step - first] += cpuTime(times);
+      blocked[step - first] += times.blocked;
+      cpuWait[step - first] += times.cpuWait;
+    });
   const columns = Array.from({ length: 5 }, () => new FloatColumn());
   const fullNs = stepNs * capacity;
   for (let at = 0; at < count; at++) {

@@ -27,6 +27,8 @@ export interface RowTarget extends Pick<Row, 'lane' | 'task' | 'rowInGroup'> {
 
 /** The tracer records no shorter delay of the event loop. */
 const minReadyNs = 500_000;
+/** A narrower wait has no room for the hatching. */
+const minReadyPixels = 4;
 
 export function gatherRow(target: RowTarget): void {
   const { content, index, lane, rowInGroup } = target;
@@ -71,13 +73,14 @@ function gatherWaits(target: RowTarget, track: Track): void {
   const { index, row, hue, window, waits } = target;
   // A wait that never ended doesn't outlast its thread.
   const threadEndNs = lifeOf(index.trace, index.trace.lanes[target.lane].thread).to;
+  const minWaitNs = Math.max(minReadyNs, minReadyPixels * window.stepNs);
   let coveredTo = -Infinity;
   walkTrack(track, window.fromNs, window.toNs, window.stepNs, {
     single(wait, from, end) {
       const to = Math.min(end, threadEndNs);
       if (from < coveredTo && to - coveredTo < window.stepNs) return;
       const start: Nanoseconds = Math.max(from, coveredTo);
-      const readyNs = to - from < minReadyNs ? index.waits.weightFrom.at(wait) : readyFrom(index.trace, wait);
+      const readyNs = to - from < minWaitNs ? index.waits.weightFrom.at(wait) : readyFrom(index.trace, wait);
       const ready: Nanoseconds = readyNs >= from && readyNs < to ? Math.max(start, readyNs) : to;
       if (ready > start) waits.add(row, hue, start, ready, false, wait);
       if (ready < to) waits.add(row, hue, ready, to, true, wait);

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { blocksOf } from '../../../src/analysis/blocks/blocks.ts';
 import { maxGroupRows } from '../../../src/layout/calls/taskPacking.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { slicesOf, taskEnd } from '../../../src/model/trace/taskHistory.ts';
@@ -52,6 +53,26 @@ const source = (records: RecordWriter): void => {
   ]);
   records.string('Timeout');
 };
+
+it('appends to the blocks of the last snapshot, so that an update does not read all slices', () => {
+  const run = new LiveRun(testManifest);
+  let bytes = 0;
+  const [, second, third] = [1, 2, 3].map((calls) => {
+    const all = recordedBytes({}, (records) => {
+      source(records);
+      records.asyncInit(1, 7, 1, 1);
+      for (let call = 1; call <= calls; call++) {
+        records.asyncBefore(10 * call, 7);
+        records.asyncAfter(10 * call + 2, 7);
+      }
+    });
+    run.push(0, [{ payload: all.subarray(bytes) }]);
+    bytes = all.length;
+    return blocksOf(run.grow().trace)[0] as Uint32Array;
+  });
+  expect(third.length).toBe(second.length + 1);
+  expect(third.buffer).toBe(second.buffer);
+});
 
 describe('TraceIndex, for late records', () => {
   it('inserts a reaction that was created before reactions that have already run', () => {
