@@ -12,10 +12,10 @@ import { parseTimes } from './cpuTime.ts';
 export const rounds: number = Number(process.env.BENCH_ROUNDS ?? 5);
 const only = process.env.BENCH_ONLY?.split(',') ?? [];
 
-/** The names that BENCH_ONLY lists; all if it lists none of them. */
-export function selected<Name extends string>(names: readonly Name[]): readonly Name[] {
+/** The names that BENCH_ONLY lists; if it lists none of them, all but the `optional` ones. */
+export function selected<Name extends string>(names: readonly Name[], optional: readonly Name[] = []): readonly Name[] {
   const chosen = names.filter((name) => only.includes(name));
-  return chosen.length > 0 ? chosen : names;
+  return chosen.length > 0 ? chosen : names.filter((name) => !optional.includes(name));
 }
 
 export interface Variant {

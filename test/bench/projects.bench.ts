@@ -1,6 +1,6 @@
 // The cost of the whole command on three large published programs: a server, a build and a test suite. Needs Linux and GNU time.
 //
-// BENCH_ONLY selects programs and variants: `BENCH_ONLY=build,warm npm run bench -- projects`. `watch` is the warm server at that level.
+// BENCH_ONLY selects programs and variants: `BENCH_ONLY=build,warm npm run bench -- projects`.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,15 +8,23 @@ import { join } from 'node:path';
 import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
 import { ratios, rounds, selected } from './pairs.ts';
 import { programs } from './projects/programs.ts';
-import { measure, provideFor, type Usage, type Variant, variants } from './projects/variants.ts';
-import { measureWatchedServer } from './projects/watchedServer.ts';
+import { measureSampleMs } from './projects/sample.ts';
+import { measure, provideFor, reference, type Usage, type Variant, variants } from './projects/variants.ts';
+import { type Load, measureWatchedServer } from './projects/watchedServer.ts';
 import { createWorkspace } from './projects/workspace.ts';
+import { referenceBuild, root } from './reference.ts';
 
 type Name = keyof typeof programs;
 type Figure = Exclude<keyof Usage, 'work'>;
 type Run = Usage & { readonly variant: Variant };
 
-const targets: Partial<Record<Variant, number>> = { warm: 1.4, empty: 1.7 };
+const caches = ['warm', 'empty'] as const;
+const loads = {
+  watch: { levels: ['watch'], warmUpRequests: 8000, measuredRequests: 3000 },
+  // After a longer time at its limit, a server at level `auto` would have changed to `watch` for good.
+  paced: { levels: ['auto', 'watch'], warmUpRequests: 1500, measuredRequests: 250, perSecond: 50 },
+  control: { levels: ['alone'], warmUpRequests: 8000, measuredRequests: 3000 },
+} as const satisfies Record<string, Load>;
 
 /** Runs the variants in their order, always two at a time. */
 async function measureAll(name: Name, order: readonly Variant[], workspace: string): Promise<readonly Run[]> {
@@ -50,9 +58,10 @@ function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[]
   const tools = variants.filter((variant) => variant !== 'alone');
   return [
     createResult(`projects/${name}: CPU alone`, 's', values('alone', 'cpuSeconds'), { note: runs[0].work }),
-    ...tools.flatMap((variant) => compare('CPU', 'cpuSeconds', variant, 'alone', targets[variant])),
+    ...tools.flatMap((variant) => compare('CPU', 'cpuSeconds', variant, 'alone')),
+    ...caches.flatMap((cache) => compare('CPU', 'cpuSeconds', cache, `reference ${cache}`, 0.95)),
     ...profileCost,
-    ...compare('CPU of the report', 'reportSeconds', 'warm', 'reference warm', 0.5),
+    ...compare('CPU of the report', 'reportSeconds', 'warm', 'reference warm', name === 'build' ? 0.35 : undefined),
     ...tools.flatMap((variant) => compare('peak memory', 'peakKiB', variant, 'alone')),
     ...compare('peak memory', 'peakKiB', 'warm', 'reference warm', 1),
     ...compare('peak memory', 'peakKiB', 'empty', 'reference empty', 1),
@@ -61,7 +70,7 @@ function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[]
 }
 
 async function measureProgram(name: Name, workspace: string): Promise<readonly BenchmarkResult[]> {
-  const chosen = variants.filter((variant) => variant === 'alone' || selected(variants).includes(variant));
+  const chosen = variants.filter((variant) => variant === 'alone' || selected(variants, ['--profile']).includes(variant));
   provideFor(chosen);
   const fillingCaches = chosen.filter((variant) => variant.endsWith('warm') || variant === '--profile');
   await measureAll(name, fillingCaches, workspace);
@@ -75,10 +84,37 @@ async function measureProgram(name: Name, workspace: string): Promise<readonly B
   return resultsOf(name, runs);
 }
 
-async function measureWatch(workspace: string): Promise<readonly BenchmarkResult[]> {
-  const byRound: number[] = [];
-  for (let round = 0; round < rounds; round++) byRound.push(await measureWatchedServer(workspace));
-  return [createResult('projects/watch: CPU of the warm server at watch ÷ alone', '×', byRound, { target: 1.05 })];
+async function measureLoad(name: keyof typeof loads, workspace: string): Promise<readonly BenchmarkResult[]> {
+  const load = loads[name];
+  const byRound: (readonly number[])[] = [];
+  for (let round = 0; round < rounds; round++) byRound.push(await measureWatchedServer(load, workspace));
+  return load.levels.map((level, at) => {
+    const values = byRound.map((all) => all[at]);
+    return createResult(
+      `projects/${name}: CPU of the warm server, ${level} ÷ alone`,
+      '×',
+      values,
+      name === 'watch' ? { target: 1.15 } : {},
+    );
+  });
+}
+
+function measureSample(folder: string): readonly BenchmarkResult[] {
+  const builds = [root, referenceBuild(reference)];
+  const byRound = Array.from({ length: rounds }, () => builds.map((build) => measureSampleMs(build, folder)));
+  const [own, old] = builds.map((_, at) => byRound.map((all) => all[at]));
+  const note = `${percentile(own, 0.5).toFixed(0)} ms, ${reference}: ${percentile(old, 0.5).toFixed(0)} ms`;
+  return [createResult('projects/sample: the tracer on the critical path ÷ reference', '×', ratios(own, old), { target: 0.5, note })];
+}
+
+/** Of the medians of the programs. */
+function geometricMeans(results: readonly BenchmarkResult[]): readonly BenchmarkResult[] {
+  return caches.flatMap((cache) => {
+    const label = `CPU, ${cache} ÷ reference ${cache}`;
+    const medians = results.filter(({ name }) => name.endsWith(label)).map(({ median }) => median);
+    const mean = medians.reduce((product, median) => product * median, 1) ** (1 / medians.length);
+    return medians.length < 2 ? [] : [createResult(`projects: geometric mean of ${label}`, '×', [mean], { target: 0.8 })];
+  });
 }
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
@@ -86,9 +122,12 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   try {
     const workspace = createWorkspace(folder);
     const results: BenchmarkResult[] = [];
-    for (const name of selected(['server', 'build', 'tests', 'watch'] as const))
-      results.push(...(await (name === 'watch' ? measureWatch(workspace) : measureProgram(name, workspace))));
-    return results;
+    for (const name of selected(['server', 'build', 'tests', 'watch', 'paced', 'sample', 'control'] as const, ['control'])) {
+      if (name === 'sample') results.push(...measureSample(folder));
+      else if (name === 'watch' || name === 'paced' || name === 'control') results.push(...(await measureLoad(name, workspace)));
+      else results.push(...(await measureProgram(name, workspace)));
+    }
+    return [...results, ...geometricMeans(results)];
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -10,8 +10,8 @@ export const root: string = join(import.meta.dirname, '../..');
 export const referenceName: string = process.env.BENCH_BASE ?? '98e7869a';
 
 /** The folder of the checkout. A commit is built once, in build/reference. */
-export function referenceBuild(): string {
-  const folder = existsSync(join(referenceName, 'dist')) ? resolve(referenceName) : buildCommit(referenceName);
+export function referenceBuild(name: string = referenceName): string {
+  const folder = existsSync(join(name, 'dist')) ? resolve(name) : buildCommit(name);
   // Old commits build without the addon in silence, and then cost something else.
   if (existsSync(join(folder, 'dist/native')) !== existsSync(join(root, 'dist/native')))
     throw new Error(`Only one of ${folder} and this checkout has the native addon.`);

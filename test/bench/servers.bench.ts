@@ -35,6 +35,7 @@ const variants = [
   '--cpu-prof',
   'OpenTelemetry',
   'dd-trace',
+  'control',
 ] as const;
 type Variant = (typeof variants)[number];
 
@@ -80,6 +81,7 @@ function launchOf(variant: Variant, folder: string, agentPort: string): Launch {
     '--cpu-prof': () => [['--cpu-prof', `--cpu-prof-dir=${folder}`], process.env],
     OpenTelemetry: () => peer('openTelemetry.cjs'),
     'dd-trace': () => peer('datadog.cjs', { ...datadog, DD_REMOTE_CONFIGURATION_ENABLED: 'false', DD_TRACE_STARTUP_LOGS: 'false' }),
+    control: () => [[], process.env],
   };
   return launches[variant]();
 }
@@ -105,15 +107,20 @@ async function measurePair(alone: WarmServer, variant: WarmServer): Promise<Pair
   return [perRequest(aloneBefore, alone.usage()), perRequest(variantBefore, variant.usage())];
 }
 
-/** Starts new processes, because two processes of the same program differ by up to 5 %. @returns a pair for each variant */
+/**
+ * Starts new processes, because two processes of the same program differ by up to 5 %. Each variant has its own server alone, because one
+ * that has answered more requests is faster.
+ * @returns a pair for each variant
+ */
 async function measureRound(name: string, folder: string, agentPort: string): Promise<readonly Pair[]> {
   const { file, warmUpRequests } = servers[name];
   const program = join(import.meta.dirname, 'workloads/servers', file);
-  const running = [await startServer([program], process.env, servers[name])];
+  const running: WarmServer[] = [];
   try {
     for (const variant of selected(variants)) {
       const own = mkdtempSync(join(folder, 'ctrace-tmp-'));
       const [nodeArguments, environment] = launchOf(variant, own, agentPort);
+      running.push(await startServer([program], process.env, servers[name]));
       const server = await startServer([...nodeArguments, program], environment, servers[name]);
       running.push(variant === 'closer look' ? withLooks(server, own) : server);
       if (launchVariable in environment && !readdirSync(own).some((each) => each.endsWith('.segment')))
@@ -121,12 +128,13 @@ async function measureRound(name: string, folder: string, agentPort: string): Pr
     }
     for (const server of running) await server.load(warmUpRequests / 50, () => {});
     await sleep(settleMs);
-    const [alone, ...others] = running;
-    await alone.load(warmUpRequests, () => {});
     const pairs: Pair[] = [];
-    // Without a pause after the warm-up, in which the tracer's budgets would fill up.
-    for (const other of others)
+    for (let at = 0; at < running.length; at += 2) {
+      const [alone, other] = running.slice(at);
+      await alone.load(warmUpRequests, () => {});
+      // Without a pause after the warm-up, in which the tracer's budgets would fill up.
       pairs.push(await other.load(warmUpRequests, () => alone.load(warmUpRequests / 50, () => measurePair(alone, other))));
+    }
     return pairs;
   } finally {
     for (const server of running) await server.stop();

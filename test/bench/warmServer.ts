@@ -22,6 +22,7 @@ export interface Client {
 }
 
 export interface WarmServer {
+  readonly port: number;
   /** Keeps the server busy, and calls `whileBusy` after this many responses. */
   load<T>(responses: number, whileBusy: () => Promise<T> | T): Promise<T>;
   usage(): Usage;
@@ -38,10 +39,12 @@ export async function startServer(
   const exited = once(child, 'exit');
   const failure = exited.then(([code]) => Promise.reject(new Error(`${nodeArguments.join(' ')} ended with code ${code}`)));
   const [line] = await Promise.race([once(child.stdout, 'data'), failure]);
+  const port = Number(String(line));
   let responses = 0;
   return {
+    port,
     async load(count, whileBusy) {
-      const sockets = Array.from({ length: connections }, () => keepSending(Number(String(line)), pauseMs, () => responses++));
+      const sockets = Array.from({ length: connections }, () => keepSending(port, pauseMs, () => responses++));
       for (const goal = responses + count; responses < goal; ) await Promise.race([sleep(20), failure]);
       const result = await whileBusy();
       for (const socket of sockets) socket.destroy();

@@ -9,6 +9,8 @@ import { referenceBuild, root } from '../reference.ts';
 import type { Program } from './programs.ts';
 import { ensureTools } from './workspace.ts';
 
+export const reference: string = process.env.BENCH_BASE ?? '8a0aa10a';
+
 /** Neighbors run at about the same time. */
 export const variants = [
   'empty',
@@ -42,7 +44,7 @@ function launchOf(variant: Variant, workspace: string, output: string): Launch {
     const environment = { PEERS: ensureTools('peers'), OTEL_METRICS_EXPORTER: 'none', OTEL_LOGS_EXPORTER: 'none' };
     return [['--require', join(import.meta.dirname, '../peers/openTelemetry.cjs')], environment];
   }
-  const cli = join(variant.startsWith('reference') ? referenceBuild() : root, 'dist/cli.cjs');
+  const cli = join(variant.startsWith('reference') ? referenceBuild(reference) : root, 'dist/cli.cjs');
   const usage = join(import.meta.dirname, '../workloads/projects/launcherUsage.cjs');
   return [
     [
@@ -63,7 +65,7 @@ function launchOf(variant: Variant, workspace: string, output: string): Launch {
 /** Installs and builds what the variants need. During a run, that would block the client of the server for minutes. */
 export function provideFor(chosen: readonly Variant[]): void {
   if (chosen.includes('OpenTelemetry')) ensureTools('peers');
-  if (chosen.some((variant) => variant.startsWith('reference'))) referenceBuild();
+  if (chosen.some((variant) => variant.startsWith('reference'))) referenceBuild(reference);
 }
 
 /** @throws Error if the program fails */
