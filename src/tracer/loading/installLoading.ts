@@ -25,6 +25,7 @@ import { registerOutermostHooks } from './outermostHooks.ts';
 import { prepareSource } from './prepareSource.ts';
 import { installRequireResolution } from './resolution.ts';
 import { visibleProbesNote, watchCoverage } from './skipInstrumentation.ts';
+import type { RawSource } from './sourceFiles.ts';
 import { type SourceDependencies, SourcePipeline } from './sourcePipeline.ts';
 import { noteEarlierCode } from './uninstrumented.ts';
 import { UnsettledAwaits } from './unsettledAwaits.ts';
@@ -33,6 +34,8 @@ import { installUtilCallSites } from './utilCallSites.ts';
 export interface LoadingDependencies extends SourceDependencies {
   /** Gets the source and the path of each file of the user. */
   readonly onSource?: (source: string, path: string) => void;
+  /** Gets the source of each module that Node.js has read itself, also of packages. */
+  readonly onRead?: (url: string, source: RawSource) => void;
   /** Whether the program was running before the tracer was loaded. */
   readonly isAttached?: boolean;
   /** See `LaunchContract.replacesOldNode`. */
@@ -107,6 +110,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
       if (url.startsWith('data:text/javascript') && /\basync\b/.test(url.replaceAll(/%\w\w/g, ' ')))
         pipeline.noteUninstrumented('a module in a data: URL', 'it is not in a file');
     },
+    afterRead: (url, source) => guarded('functions', () => dependencies.onRead?.(url, source)),
     formatOf: (path) => pipeline.formatOf(path),
     hasCustomizationHooks: () => unsettled.hasCustomizationHooks,
   });

@@ -7,7 +7,7 @@ import { isJsxFile, isTypeScriptFile, type ModuleFormat } from '../../model/sour
 import { isInPackage } from '../../model/userCode.ts';
 import type { CompileHook } from './compileHook.ts';
 import type { ModuleSource, SourceFile } from './prepareSource.ts';
-import { readSource, sourceTextOf } from './sourceFiles.ts';
+import { type RawSource, readSource, sourceTextOf } from './sourceFiles.ts';
 
 export interface LoadHookOptions {
   /** See `LaunchContract.replacesTool`. */
@@ -19,6 +19,8 @@ export interface LoadHookOptions {
   prepare(file: SourceFile): ModuleSource | undefined;
   /** Called for every module before it is loaded. Never throws. */
   beforeLoad(url: string): void;
+  /** Gets the source of a module as it is in its file. Never throws. */
+  afterRead(url: string, source: RawSource): void;
   /** The format of a TypeScript file that does not declare one. Never throws. */
   formatOf(path: string): ModuleFormat | undefined;
   /** Whether the program has registered module hooks. Then the tracer doesn't correct the results of `next`. */
@@ -36,6 +38,8 @@ export function createLoadHook(options: LoadHookOptions): LoadHookSync {
     const isPrepared = path !== undefined && (!isInPackage(path) || (options.replacesTool && isTypeScriptFile(path)));
     if (isPrepared && context.importAttributes !== undefined) refuseLikeOldNode(path, options);
     const loaded = isPrepared ? loadUserFile(url, path, context, next, options) : loadNext(url, context, next, options);
+    // A hook of the program may have compiled the file.
+    if (loaded.source && !options.hasCustomizationHooks()) options.afterRead(url, loaded.source as RawSource);
     // Such a file, as in require-from-string, compiles modules itself.
     if (typeof loaded.source === 'string' && loaded.source.includes('._compile(')) options.compileHook.install();
     return isPrepared

@@ -1,6 +1,6 @@
 // A text of a message is recorded only if the program's source spells it.
 
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { serialize } from 'node:v8';
@@ -10,9 +10,8 @@ import { MessageNames, type NameRecorder } from '../../../src/tracer/features/me
 import { nameWrite } from '../../../src/tracer/features/messages/names/nameWrite.ts';
 import { ProgramSource } from '../../../src/tracer/features/messages/names/programSource.ts';
 import { readPublication } from '../../../src/tracer/features/messages/names/publicationNames.ts';
-import { TextHashes } from '../../../src/tracer/features/messages/names/textHashes.ts';
+import { SourceWords } from '../../../src/tracer/features/messages/names/sourceWords.ts';
 import { nameInValue } from '../../../src/tracer/features/messages/names/valueNames.ts';
-import { addCached } from '../../../src/tracer/features/messages/names/wordCache.ts';
 import type { Stream } from '../../../src/tracer/features/messages/stream.ts';
 
 const files = {
@@ -29,8 +28,8 @@ mkdirSync(join(folder, 'node_modules'));
 for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function load(unobserved?: (read: () => void) => void): ProgramSource {
-  const source = new ProgramSource('', unobserved);
+function load(): ProgramSource {
+  const source = new ProgramSource('');
   for (const name of ['deleted.js', ...Object.keys(files)]) source.addModule(join(folder, name));
   return source;
 }
@@ -45,51 +44,41 @@ it('it spells no comment, JSON module, number, part of a word, or new combinatio
   expect(texts.filter((text) => load().spells(text))).toEqual([]);
 });
 
-it('files are read only for a text that is not found yet, and never again for new data', () => {
+it('a text that is there needs one search, and new data soon needs none', () => {
   let searches = 0;
-  const source = load((read) => {
+  const source = new ProgramSource('', (read) => {
     searches++;
     read();
   });
-  expect([searches, source.spells('VOTE'), searches]).toEqual([0, true, 1]);
+  source.addModule(join(folder, 'node_modules/large.js'), Buffer.from(Array.from({ length: 60_000 }, (_, at) => `'word${at}';`).join('')));
+  expect([source.spells('word59999'), source.spells('word59999'), searches]).toEqual([true, true, 1]);
   for (let at = 0; at < 1000; at++) source.spells(`late${at}`);
-  expect(searches).toBe(2);
+  expect([source.spells('word0'), source.spells('word30000'), searches]).toEqual([true, true, 19]);
   source.addModule('data:text/javascript,send(%22late7%22)');
-  expect([source.spells('late7'), searches]).toEqual([true, 3]);
+  expect([source.spells('late7'), searches]).toEqual([true, 20]);
 });
 
-it('a large module is searched once for all runs, and again if it has changed or its entry is damaged', () => {
-  const [file, cache] = [join(folder, 'node_modules/large.js'), mkdtempSync(join(folder, 'cache-'))];
-  const write = (word: string) => writeFileSync(file, Array.from({ length: 3000 }, (_, at) => `'${word}${at}';`).join(''));
-  let reads = 0;
-  const run = (): readonly unknown[] => {
-    const cached = addCached(cache, '');
-    const counted = (read: () => string) => () => {
-      reads++;
-      return read();
-    };
-    const source = new ProgramSource('', undefined, (words, path, stats, read) => cached(words, path, stats, counted(read)));
-    source.addModule(file);
-    source.readAll();
-    return [reads, ...['first0', 'first2999', 'first3000', 'second7'].map((text) => source.spells(text))];
-  };
-  write('first');
-  expect([run(), run()]).toEqual(Array(2).fill([1, true, true, false, false]));
-  for (const name of readdirSync(cache)) writeFileSync(join(cache, name), Buffer.alloc(statSync(join(cache, name)).size));
-  expect(run()).toEqual([2, true, true, false, false]);
-  write('second');
-  expect(run()).toEqual([3, false, false, false, true]);
+it("a large file of the user is indexed while it is loaded, and a large package isn't", () => {
+  const reads: string[] = [];
+  for (const name of ['bundle.js', 'node_modules/bundle.js'])
+    new ProgramSource('', () => reads.push(name)).addModule(join(folder, name), ' '.repeat(3e6));
+  expect(reads).toEqual(['bundle.js']);
 });
 
-it('a set has the members of any number of tables', () => {
-  const all = new TextHashes();
-  const texts = Array.from({ length: 200 }, (_, at) => `word${at}`);
-  for (const text of texts.slice(0, 100)) {
-    const own = new TextHashes();
-    own.add(0, text, 0, text.length);
-    all.addTable(own.table);
-  }
-  expect(texts.filter((text) => all.has(0, text, 0, text.length))).toEqual(texts.slice(0, 100));
+it('a search and an index in parts find what the whole index has', () => {
+  const pieces = ['a', 'b', 'ab', 'n', '1', '-', ' ', '.', "'", '`', '${', '}', '\n', '\n//', '\n /*', '*/', '\\n', '\\\\', '\\x61', ';'];
+  const sources = fc.array(fc.constantFrom(...pieces), { maxLength: 40, size: 'max' }).map((all) => all.join(''));
+  const law = fc.property(sources, fc.nat(40), (source, cut) => {
+    for (const text of ['a', 'ab', 'na', 'a1', 'a-b', 'a b', 'a.', 'x61']) {
+      const [whole, searched, inParts] = [new SourceWords(), new SourceWords(), new SourceWords()];
+      whole.add(source);
+      const next = searched.addPart(source, 0, cut);
+      inParts.addPart(source, inParts.addPart(source, 0, cut), source.length);
+      const found = [searched.has(text) || searched.addIfSpelled(text, source, next), new SourceWords().addIfSpelled(text, source, 0)];
+      expect([...found, inParts.has(text)]).toEqual(Array(3).fill(whole.has(text)));
+    }
+  });
+  fc.assert(law, { numRuns: 300 });
 });
 
 type Send = (names: MessageNames) => unknown;

@@ -1,11 +1,10 @@
 // The parts that name messages and events, for the features that need them. They are undefined if names are not recorded.
 
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { attempt } from '../../../../model/attempt.ts';
 import { factProbes } from '../../../../model/source/factProbes.ts';
 import { guarded } from '../../../base/guard.ts';
 import { Module } from '../../../base/nodeModules.ts';
-import { versionOf } from '../../../loading/lazyBundle.ts';
 import { shared, type Tracer } from '../../../sources/feature.ts';
 import { topicOf } from '../../../sources/topics.ts';
 import { findEarlierScripts } from '../../attach/installAttached.ts';
@@ -14,39 +13,27 @@ import { MessageNames } from './messageNames.ts';
 import { spelledName } from './nameTexts.ts';
 import { ProgramSource } from './programSource.ts';
 import { Senders } from './senders.ts';
-import { addCached } from './wordCache.ts';
 
-/** Starts with the files that were loaded before the tracer, and reads each further one while it is loaded. */
+/** Starts with the files that were loaded before the tracer. */
 const programSourceOf: (tracer: Tracer) => ProgramSource | undefined = shared((tracer) => {
   const { contract, isAttached } = tracer;
   if (!contract.recordsNames) return undefined;
-  // The time of a simulation is virtual, so there a callback can read the few files that it needs.
-  const source = contract.scheduler === undefined ? createCachedSource(tracer) : createSimulatedSource(tracer);
-  const add = (name: string): void => {
-    source.addModule(name);
-    if (contract.scheduler === undefined) source.readAll();
-  };
-  for (const path of Object.keys(Reflect.get(Module, '_cache') as object)) add(path);
-  if (isAttached) for (const name of attempt(findEarlierScripts) ?? []) add(name);
-  topicOf('moduleLoaded').listen('messages', add);
+  const source = new ProgramSource(dirname(contract.preload), (read) => readUnobserved(read, tracer));
+  for (const path of Object.keys(Reflect.get(Module, '_cache') as object)) source.addModule(path);
+  if (isAttached) for (const name of attempt(findEarlierScripts) ?? []) source.addModule(name);
+  topicOf('moduleLoaded').listen('messages', (name) => source.addModule(name));
+  topicOf('moduleRead').listen('messages', (url, text) => source.addModule(url, text));
   return source;
 });
 
 /** Reading the source is neither recorded nor a part of a stall. */
-function createCachedSource({ recorder, contract, stallDetector }: Tracer): ProgramSource {
+function readUnobserved(read: () => void, { recorder, contract, stallDetector }: Tracer): void {
+  // Each reading of the clock advances that of a simulation.
+  if (contract.scheduler !== undefined) return recorder.withoutRecording(read);
   const { clock } = recorder;
-  const bundles = dirname(contract.preload);
-  const unobserved = (read: () => void): void => {
-    const startNs = clock.keepingReading(() => clock.read());
-    recorder.withoutRecording(read);
-    stallDetector.exclude(clock.keepingReading(() => clock.read()) - startNs);
-  };
-  return new ProgramSource(bundles, unobserved, addCached(contract.cache, versionOf(join(bundles, 'tracer.cjs'))));
-}
-
-/** It does not read the clock, because each reading advances that of a simulation. */
-function createSimulatedSource({ recorder, contract }: Tracer): ProgramSource {
-  return new ProgramSource(dirname(contract.preload), (read) => recorder.withoutRecording(read));
+  const startNs = clock.keepingReading(() => clock.read());
+  recorder.withoutRecording(read);
+  stallDetector.exclude(clock.keepingReading(() => clock.read()) - startNs);
 }
 
 export const namesOf: (tracer: Tracer) => MessageNames | undefined = shared((tracer) => {

@@ -1,6 +1,8 @@
 // Answers whether the code that this thread has loaded spells a text. Only such a text of a message can be a name; any other is data.
+//
+// Indexing all words takes about as long as loading the modules, and most programs ask for a few texts that are there. So a text is
+// searched in the source, which is much faster. After a few searches, each also indexes a portion, until no search is needed.
 
-import type { Stats } from 'node:fs';
 import { dirname, isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { attempt } from '../../../../model/attempt.ts';
@@ -9,64 +11,132 @@ import { preserveStatValues } from '../../../base/fstatUnobserved.ts';
 import { readFileSync, statSync } from '../../../base/originalFs.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import { hasRoom, refuse } from '../../../base/refusals.ts';
+import { type RawSource, sourceTextOf } from '../../../loading/sourceFiles.ts';
 import type { Spelling } from './nameTexts.ts';
 import { SourceWords } from './sourceWords.ts';
 
-/** Further modules, and further bytes of user code or of packages, spell nothing. */
+/** Further modules, and further characters of user code or of packages, spell nothing. */
 const maxModules = 50_000;
-const maxBytes = 32e6;
+const maxLength = 32e6;
+const fewSearches = 16;
+/** Indexing this much takes a few milliseconds. */
+const portionLength = 250_000;
+/** A joined text needs the whole index of the user's code. More than this is therefore indexed while it is loaded, not in a callback. */
+const maxWaitingLength = 2e6;
 
-/** Adds the words of a file to `words`. `read` returns its text. */
-export type AddWords = (words: SourceWords, path: string, stats: Stats, read: () => string) => void;
-
-const addUncached: AddWords = (words, _path, _stats, read) => words.add(read());
+interface Module {
+  readonly name: string;
+  /** Undefined until it is known, and empty once it is indexed. V8 keeps the string of a CommonJS module anyway. */
+  source: RawSource | undefined;
+  /** The index has the words before this position. */
+  indexedUntil: number;
+}
 
 /** The modules of the user, or those of packages. */
 class Modules {
   readonly words = new SourceWords();
-  /** Paths and URLs, in the order of loading. */
-  readonly names: string[] = [];
-  readCount = 0;
-  bytes = 0;
+  /** In the order of loading. */
+  readonly all: Module[] = [];
   /** Whether one was too large. */
   isPartial = false;
+  #indexedCount = 0;
+  #searches = 0;
+  #length = 0;
+  #indexedLength = 0;
+
+  get isIndexed(): boolean {
+    return this.#indexedCount === this.all.length;
+  }
+
+  /** Of the sources that are known and not yet indexed. */
+  get waitingLength(): number {
+    return this.#length - this.#indexedLength;
+  }
+
+  setSource(module: Module, source: RawSource): void {
+    const fits = this.#length + source.length <= maxLength;
+    this.isPartial ||= !fits;
+    module.source = fits ? source : '';
+    this.#length += module.source.length;
+  }
+
+  /** Adds `text` to the index if a module spells it. */
+  search(text: string): void {
+    let isFound = false;
+    for (let at = this.#indexedCount; at < this.all.length && !isFound; at++)
+      isFound = this.words.addIfSpelled(text, this.#textOf(this.all[at]!), this.all[at]!.indexedUntil);
+    if (++this.#searches > fewSearches) this.index(portionLength);
+  }
+
+  /** Indexes about this many characters. */
+  index(length: number): void {
+    for (const goal = this.#indexedLength + length; this.#indexedLength < goal && !this.isIndexed; ) {
+      const module = this.all[this.#indexedCount]!;
+      const [source, start] = [this.#textOf(module), module.indexedUntil];
+      module.indexedUntil = this.words.addPart(source, start, start + goal - this.#indexedLength);
+      this.#indexedLength += module.indexedUntil - start;
+      if (module.indexedUntil < source.length) continue;
+      module.source = '';
+      this.#indexedCount++;
+    }
+  }
+
+  #textOf(module: Module): string {
+    if (module.source === undefined) this.setSource(module, attempt(() => this.#read(module.name)) ?? '');
+    if (typeof module.source === 'string') return module.source;
+    const text = sourceTextOf(module.source)!;
+    this.#length += text.length - module.source!.length;
+    module.source = text;
+    return text;
+  }
+
+  #read(name: string): string {
+    if (name.startsWith('data:')) return decodeModule(name);
+    // Reading a pipe, such as /dev/stdin, would take the program's input.
+    const stats = preserveStatValues(() => statSync(name));
+    this.isPartial ||= stats.size > maxLength;
+    return stats.isFile() && stats.size <= maxLength ? readFileSync(name, 'utf8') : '';
+  }
 }
 
-/** A question takes O(1) after {@link readAll}. Otherwise it first reads modules until it has found its text, each at most once. */
 export class ProgramSource implements Spelling {
-  readonly #known = new Set<string>();
+  readonly #known = new Map<string, Module>();
   readonly #own = new Modules();
   readonly #packages = new Modules();
   readonly #bundles: string;
   readonly #unobserved: (read: () => void) => void;
-  readonly #addWords: AddWords;
   #hasEvaluated = false;
 
-  /** `bundles`: the folder of the tracer. `unobserved` runs the reading of files, which must not count as the program's work. */
-  constructor(bundles: string, unobserved: (read: () => void) => void = (read) => read(), addWords: AddWords = addUncached) {
+  /** `bundles`: the folder of the tracer. `unobserved` runs the reading of sources, which must not count as the program's work. */
+  constructor(bundles: string, unobserved: (read: () => void) => void = (read) => read()) {
     this.#bundles = bundles;
     this.#unobserved = unobserved;
-    this.#addWords = addWords;
   }
 
-  /** `name`: a path or a URL. */
-  addModule(name: string): void {
-    if (this.#known.has(name) || !hasRoom(this.#known, maxModules, 'details')) return;
-    if (name.startsWith('file:')) return this.addModule(attempt(() => fileURLToPath(name)) ?? '');
-    if (!isCode(name) || dirname(name) === this.#bundles) return;
-    this.#known.add(name);
-    const { names } = isInPackage(name) ? this.#packages : this.#own;
-    names[names.length] = name;
+  /** `name`: a path or a URL. Unless a call gives the `source`, the file is read when a text is searched. */
+  addModule(name: string, source?: RawSource): void {
+    if (name.startsWith('file:')) return this.addModule(attempt(() => fileURLToPath(name)) ?? '', source);
+    const modules = isInPackage(name) ? this.#packages : this.#own;
+    const module = this.#known.get(name) ?? this.#create(name, modules);
+    if (module === undefined || module.source !== undefined || source === undefined) return;
+    modules.setSource(module, source);
+    const excess = this.#own.waitingLength - maxWaitingLength;
+    if (excess > 0) this.#unobserved(() => this.#own.index(excess + portionLength));
   }
 
-  /** Reads the modules that were added since the last call. */
-  readAll(): void {
-    this.#readUntil(this.#own);
-    this.#readUntil(this.#packages);
+  #create(name: string, { all }: Modules): Module | undefined {
+    if (!isCode(name) || dirname(name) === this.#bundles || !hasRoom(this.#known, maxModules, 'details')) return undefined;
+    const module: Module = { name, source: undefined, indexedUntil: 0 };
+    this.#known.set(name, module);
+    all[all.length] = module;
+    return module;
   }
 
   spells(text: string): boolean {
-    return this.userSpells(text) || this.#own.words.hasJoined(text) || this.#search(this.#packages, text);
+    // A text of a package would otherwise be searched in the user's code each time.
+    if (this.#packages.words.has(text) || this.userSpells(text) || this.#search(this.#packages, text)) return true;
+    if (!this.#own.isIndexed) this.#unobserved(() => this.#own.index(Number.POSITIVE_INFINITY));
+    return this.#own.words.hasJoined(text);
   }
 
   userSpells(text: string): boolean {
@@ -78,32 +148,14 @@ export class ProgramSource implements Spelling {
   }
 
   #search(modules: Modules, text: string): boolean {
-    this.#readUntil(modules, text);
     if (modules.words.has(text)) return true;
+    if (!modules.isIndexed) {
+      this.#unobserved(() => modules.search(text));
+      if (modules.words.has(text)) return true;
+    }
     // A limit matters only if a text is missed.
     if (modules.isPartial || modules.words.hashes.isFull) refuse('details');
     return false;
-  }
-
-  #readUntil(modules: Modules, text?: string): void {
-    const { words, names } = modules;
-    const mustRead = (): boolean => modules.readCount < names.length && (text === undefined || !words.has(text));
-    if (mustRead())
-      this.#unobserved(() => {
-        while (mustRead()) attempt(() => this.#read(modules, names[modules.readCount++]!));
-      });
-  }
-
-  #read(modules: Modules, name: string): void {
-    if (name.startsWith('data:')) return modules.words.add(decodeModule(name));
-    // Reading a pipe, such as /dev/stdin, would take the program's input.
-    const stats = preserveStatValues(() => statSync(name));
-    if (!stats.isFile()) return;
-    const fits = modules.bytes + stats.size <= maxBytes;
-    modules.isPartial ||= !fits;
-    if (!fits) return;
-    modules.bytes += stats.size;
-    this.#addWords(modules.words, name, stats, () => readFileSync(name, 'utf8'));
   }
 }
 

@@ -17,6 +17,10 @@ function classify(unit: string): number {
 
 const asciiClasses = Uint8Array.from({ length: 0x80 }, (_, code) => classify(String.fromCharCode(code)));
 
+function kindAt(source: string, at: number, code: number = source.charCodeAt(at)): number {
+  return code === dollar && source[at + 1] === '{' ? other : code < 0x80 ? asciiClasses[code]! : classify(source[at]!);
+}
+
 export class SourceWords {
   readonly hashes: TextHashes = new TextHashes();
 
@@ -36,10 +40,18 @@ export class SourceWords {
 
   /** Of `'pre-vote ok'`, it adds the words `pre`, `vote` and `ok`, the compound `pre-vote`, and the whole phrase. O(source). */
   add(source: string): void {
-    let word = skipComment(source, 0);
+    this.addPart(source, 0, source.length);
+  }
+
+  /**
+   * Adds the texts from `start` to the first end of a phrase at or after `end`. `start` is 0, or follows a phrase outside of comments.
+   * @returns where the next part starts
+   */
+  addPart(source: string, start: number, end: number): number {
+    let word = start === 0 ? skipComment(source, 0) : start;
     for (let at = word, compound = word, phrase = word; at <= source.length; at++) {
       const code = at < source.length ? source.charCodeAt(at) : 0;
-      const kind = code === dollar && source[at + 1] === '{' ? other : code < 0x80 ? asciiClasses[code]! : classify(source[at]!);
+      const kind = kindAt(source, at, code);
       if (kind >= digit) continue;
       if (word < at) this.#addText(tags.whole, source, word, at);
       if (code !== hyphen && compound < word) this.#addText(tags.whole, source, compound, at);
@@ -49,7 +61,26 @@ export class SourceWords {
       word = at + 1;
       if (code !== hyphen) compound = word;
       if (kind === other) phrase = word;
+      if (kind === other && at >= end && at < source.length) return word;
     }
+    return source.length;
+  }
+
+  /** Adds only the phrases from `start` on that contain `text`, until one spells it. `start`: as for {@link addPart}. */
+  addIfSpelled(text: string, source: string, start: number): boolean {
+    let code = start === 0 ? skipComment(source, 0) : start;
+    let lineEnd = -1;
+    for (let at = source.indexOf(text, code); at >= 0 && at < source.length; at = source.indexOf(text, at + 1)) {
+      if (at + text.length < source.length && kindAt(source, at + text.length) >= digit) continue;
+      if (lineEnd < 0) lineEnd = endOfLine(source, code);
+      for (; lineEnd < at; lineEnd = endOfLine(source, code)) code = skipComment(source, lineEnd + 1);
+      if (at < code) continue;
+      code = this.addPart(source, startOfPhrase(source, at, code), at + text.length);
+      if (this.has(text)) return true;
+      if (code > lineEnd) lineEnd = -1;
+      at = code - 1;
+    }
+    return false;
   }
 
   #addIfLiteral(source: string, start: number, end: number): void {
@@ -66,6 +97,18 @@ export class SourceWords {
   #addText(tag: number, source: string, start: number, end: number): void {
     if (end - start <= maxNameLength && asciiClasses[source.charCodeAt(start)] !== digit) this.hashes.add(tag, source, start, end);
   }
+}
+
+/** It includes the escapes before the phrase, whose letters belong to no word. */
+function startOfPhrase(source: string, within: number, earliest: number): number {
+  let at = within;
+  while (at > earliest && (kindAt(source, at - 1) !== other || source[at - 1] === '\\')) at--;
+  return at;
+}
+
+function endOfLine(source: string, within: number): number {
+  const end = source.indexOf('\n', within);
+  return end < 0 ? source.length : end;
 }
 
 /** Skips the indentation of a line, and a comment that follows it. Comments have prose and examples of data, and no names. */

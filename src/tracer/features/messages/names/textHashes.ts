@@ -2,8 +2,6 @@
 
 /** At most half of the slots are used, and a slot has 8 bytes: a million texts in 16 MiB. Further texts are not added. */
 const maxSlots = 1 << 21;
-/** A text that is no member is looked up in each. Together they have at most as many slots again. */
-const maxTables = 32;
 
 // Captured at startup, because the program may replace them.
 const { imul } = Math;
@@ -13,8 +11,6 @@ const Slots = Int32Array;
 export class TextHashes {
   /** Two numbers for each slot. The second is 0 if the slot is free. */
   #slots = new Slots(16);
-  readonly #tables: Int32Array[] = [];
-  #tableLength = 0;
   #size = 0;
   #low = 0;
   #high = 0;
@@ -30,30 +26,9 @@ export class TextHashes {
     if (this.#size * 4 > this.#slots.length) this.#grow();
   }
 
-  /** The slots of the texts that {@link add} has got. */
-  get table(): Int32Array {
-    return this.#slots;
-  }
-
-  /** Adds the members of another set's {@link table}. O(1) for the first ones, which are kept as they are. */
-  addTable(table: Int32Array): void {
-    if (this.#tables.length < maxTables && this.#tableLength + table.length <= maxSlots * 2) {
-      this.#tables[this.#tables.length] = table;
-      this.#tableLength += table.length;
-      return;
-    }
-    // Hashes in the order of their slots would collide in a smaller set.
-    while (this.#size * 4 + table.length > this.#slots.length && this.#slots.length < maxSlots * 2) this.#grow();
-    for (let at = 0; at < table.length && !this.isFull; at += 2) if (table[at + 1] !== 0) this.#insert(table[at]!, table[at + 1]!);
-  }
-
   has(tag: number, text: string, start: number, end: number): boolean {
     this.#hash(tag, text, start, end);
-    for (let at = -1; at < this.#tables.length; at++) {
-      const slots = at < 0 ? this.#slots : this.#tables[at]!;
-      if (slots[findSlot(slots, this.#low, this.#high) + 1] !== 0) return true;
-    }
-    return false;
+    return this.#slots[this.#find(this.#low, this.#high) + 1] !== 0;
   }
 
   #hash(tag: number, text: string, start: number, end: number): void {
@@ -68,8 +43,17 @@ export class TextHashes {
     this.#high = high | 1;
   }
 
+  /** The slot of this hash, or the free one where it belongs. */
+  #find(low: number, high: number): number {
+    const slots = this.#slots;
+    const mask = slots.length - 2;
+    let at = low & mask;
+    while (slots[at + 1] !== 0 && (slots[at] !== low || slots[at + 1] !== high)) at = (at + 2) & mask;
+    return at;
+  }
+
   #insert(low: number, high: number): void {
-    const at = findSlot(this.#slots, low, high);
+    const at = this.#find(low, high);
     if (this.#slots[at + 1] === 0) this.#size++;
     this.#slots[at] = low;
     this.#slots[at + 1] = high;
@@ -81,12 +65,4 @@ export class TextHashes {
     this.#size = 0;
     for (let at = 0; at < old.length; at += 2) if (old[at + 1] !== 0) this.#insert(old[at]!, old[at + 1]!);
   }
-}
-
-/** The slot of this hash, or the free one where it belongs. */
-function findSlot(slots: Int32Array, low: number, high: number): number {
-  const mask = slots.length - 2;
-  let at = low & mask;
-  while (slots[at + 1] !== 0 && (slots[at] !== low || slots[at + 1] !== high)) at = (at + 2) & mask;
-  return at;
 }
