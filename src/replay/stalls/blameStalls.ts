@@ -13,7 +13,12 @@ export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'count' | '
   for (const stall of stalls) spans.task[stall] = -1;
   /** By thread: the first stall that a slice overlaps, and all slices that overlap stalls. */
   const threads = new Map<number, { readonly firstStall: number; readonly ran: number[] }>();
+  // Most tasks have not run for half of any stall. Their outermost slices take no time from others.
+  const minNs = stalls.reduce((least, stall) => Math.min(least, spans.endNs.at(stall) - spans.startNs.at(stall)), Infinity) / 2;
+  const ranNs = new Float64Array(tasks.count);
+  for (let slice = 0; slice < slices.count; slice++) ranNs[slices.task[slice]] += slices.endNs.at(slice) - slices.startNs.at(slice);
   for (let slice = 0; slice < slices.count; slice++) {
+    if (slices.depth[slice] === 0 && ranNs[slices.task[slice]] < minNs) continue;
     const thread = tasks.thread[slices.task[slice]];
     const at = firstEndingAfter(spans, stalls, thread, slices.startNs.at(slice));
     if (spans.thread[stalls[at]] !== thread || spans.startNs.at(stalls[at]) >= slices.endNs.at(slice)) continue;
@@ -21,7 +26,7 @@ export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'count' | '
     if (known === undefined) threads.set(thread, { firstStall: firstEndingAfter(spans, stalls, thread, -1), ran: [slice] });
     else known.ran.push(slice);
   }
-  const ranNs = new Float64Array(tasks.count);
+  ranNs.fill(0);
   for (const { firstStall, ran } of threads.values()) {
     const blame = new StallBlame(spans, stalls, firstStall, ranNs);
     visitSelfTimes(slices, ran, (task, fromNs, toNs) => blame.add(task, fromNs, toNs));
