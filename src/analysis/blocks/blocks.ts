@@ -1,6 +1,6 @@
 // Blocks: the slices at the bottom of a thread's stack. A thread runs one at a time, so they are the nodes of the graph of waits.
 
-import { countBefore } from '../../model/columns/binarySearch.ts';
+import { countBefore, createFingerSearch } from '../../model/columns/binarySearch.ts';
 import { lengthenColumn } from '../../model/columns/lengthenColumn.ts';
 import type { RowList } from '../../model/columns/selectRows.ts';
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
@@ -13,6 +13,8 @@ import { actorOf } from './waitCauses.ts';
 
 /** A microtask or a continuation follows the code that made it ready within this time. */
 export const maxBreakNs: Nanoseconds = 1e6;
+
+const [countBlocksUpTo, countBlocksBefore] = [createFingerSearch(), createFingerSearch()];
 
 /** A moment within a block. */
 export interface Point {
@@ -63,7 +65,7 @@ export function nextInBlock(trace: Trace, slice: SliceIndex): SliceIndex {
 export function blockOf(trace: Trace, slice: SliceIndex, offset = 0): SliceIndex {
   if (offset === 0 && trace.slices.depth[slice] === 0) return slice;
   const own = blocksOf(trace)[threadOfSlice(trace, slice)];
-  return own[countBefore(own.length, (at) => own[at] <= slice) - 1 + offset] ?? -1;
+  return own[countBlocksUpTo(own.length, (at) => own[at] <= slice) - 1 + offset] ?? -1;
 }
 
 export function endOfBlock({ slices }: Trace, block: SliceIndex): Point | null {
@@ -118,6 +120,6 @@ export function busyTime(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds,
 export function busyTimeUntil(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): Nanoseconds {
   const { startNs, endNs } = trace.slices;
   const own = blocksOf(trace)[thread];
-  const last = countBefore(own.length, (at) => startNs.at(own[at]) < atNs) - 1;
+  const last = countBlocksBefore(own.length, (at) => startNs.at(own[at]) < atNs) - 1;
   return last < 0 ? 0 : busyBefore(trace)[thread][last] + Math.min(atNs, endNs.at(own[last])) - startNs.at(own[last]);
 }

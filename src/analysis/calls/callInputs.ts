@@ -4,6 +4,7 @@ import type { TaskIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { criticalPath } from '../path/criticalPath.ts';
+import type { StepList } from '../path/stepList.ts';
 import { callLabel } from '../values/callLabels.ts';
 import { valueLogOf } from '../values/valueLog.ts';
 
@@ -17,12 +18,12 @@ export function callWithInputs(trace: Trace, task: TaskIndex): string | null {
   return log === null || frame < 0 || log.parametersOf(frame).length === 0 ? null : callLabel(log, frame);
 }
 
-/** Adds inputs to the function that `text` names, if one call of it has spent the time of the critical path at this line. */
-export function withInputsOnPath(trace: Trace, text: string, line: SourceLocation | null): string {
+/** Adds inputs to the function that `text` names, if one call of it has spent the time of the critical path at this line. `path`: if known. */
+export function withInputsOnPath(trace: Trace, text: string, line: SourceLocation | null, path?: StepList): string {
   if (trace.values === undefined || line === null) return text;
   const times = new Map<TaskIndex, number>();
   let totalNs = 0;
-  for (const { location, row, chain, startNs, endNs } of criticalPath(trace)) {
+  for (const { location, row, chain, startNs, endNs } of path ?? criticalPath(trace)) {
     if (location?.file !== line.file || location.line !== line.line) continue;
     const wait = chain?.wait ?? (row?.kind === 'wait' ? row.index : -1);
     const task = row?.kind === 'slice' ? trace.slices.task[row.index] : (trace.waits.task[wait] ?? -1);

@@ -37,9 +37,12 @@ import { timeByCode } from './busyCode.ts';
 import { type Dependency, dependenciesOf } from './dependencies.ts';
 import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, type WaitChain } from './pathSteps.ts';
 import { startOfWaitForTick } from './periodicWork.ts';
+import { StepBin } from './stepBin.ts';
 import { StepList } from './stepList.ts';
 import { splitStep } from './threadWorkSteps.ts';
 
+/** A view can wait for a search of so many blocks. */
+export const quickBlocks = 20_000;
 /** The work of a search is measured in blocks. */
 const costOfStep = 1 / 10;
 const costOfRow = 1 / 1000;
@@ -47,6 +50,8 @@ const costOfRow = 1 / 1000;
 const costBetweenPauses = 1_000;
 /** A path with up to this many steps is never cut because of their number. */
 const minSteps = 100_000;
+/** Beyond so many steps, short ones are joined. */
+const maxSingleSteps = 5_000;
 /** Most blocks have two or three. */
 const maxStepsPerBlock = 4;
 /** Work always starts a little before its `await`. A head start is a step of its own from this time and this part of the wait on. */
@@ -70,6 +75,8 @@ export class PathSearch {
   #chain: WaitChain | null = null;
   #isAhead = false;
   #cost = 0;
+  /** The earliest steps, which are not in the list yet. */
+  #bin: StepBin | null = null;
 
   constructor(trace: Trace, fromNs: Nanoseconds, toNs: Nanoseconds, maxBlocks: number) {
     this.steps = new StepList(trace);
@@ -91,11 +98,14 @@ export class PathSearch {
     else this.#addWait('waited', trace.waits.task[innermost], innermost, last.atNs);
     let pausedAtCost = 0;
     for (let point: Point | null = last; point !== null && this.#mayContinue(); this.#cost++) {
+      const isQuick = this.#cost < quickBlocks;
       point = this.#stepToSender(point.block) ?? this.#stepToDependency(point.block);
+      if (isQuick) this.steps.quickLength = this.steps.length;
       if (this.#cost < pausedAtCost + costBetweenPauses) continue;
       pausedAtCost = this.#cost;
       yield;
     }
+    this.#closeBin();
   }
 
   #mayContinue(): boolean {
@@ -225,7 +235,26 @@ export class PathSearch {
   }
 
   #addSlice(index: SliceIndex, thread: ThreadIndex, sinceNs: Nanoseconds): void {
-    this.#add('ran', labelOfCode(this.#trace, this.#trace.slices.task[index], this.#chain), thread, { kind: 'slice', index }, sinceNs);
+    const startNs = Math.max(sinceNs, this.#fromNs);
+    if (startNs >= this.#nowNs) return this.#dropLaterWaits();
+    const label = labelOfCode(this.#trace, this.#trace.slices.task[index], this.#chain);
+    const bin = this.#bin?.fits(thread, startNs, this.#nowNs) ? this.#bin : this.#openBin(thread, startNs);
+    if (bin === null) return this.#add('ran', label, thread, { kind: 'slice', index }, startNs);
+    bin.add(label, index, this.#chain, this.#isAhead, startNs);
+    this.#nowNs = startNs;
+    this.#dropLaterWaits();
+  }
+
+  #openBin(thread: ThreadIndex, startNs: Nanoseconds): StepBin | null {
+    this.#closeBin();
+    const fromNs = this.#nowNs - Math.min(this.#binNs / 2, maxBreakNs);
+    if (this.steps.length >= maxSingleSteps && startNs >= fromNs) this.#bin = StepBin.open(this.#trace, thread, fromNs, this.#nowNs);
+    return this.#bin;
+  }
+
+  #closeBin(): void {
+    this.#bin?.prependTo(this.steps);
+    this.#bin = null;
   }
 
   /** `blockEndNs`: the end of the block that started the work. An `await` in that block has given it no head start, however slow the block was. */
@@ -236,6 +265,7 @@ export class PathSearch {
       const gap = this.#trace.threads[this.#trace.tasks.thread[task]].gaps.findLast(({ toNs }) => toNs <= this.#nowNs);
       if (gap !== undefined && gap.toNs > sinceNs) this.#fromNs = Math.max(this.#fromNs, gap.toNs);
     }
+    if (sinceNs >= this.#nowNs) return this.#dropLaterWaits();
     const add = (fromNs: Nanoseconds): void =>
       this.#add(what, labelOfWait(this.#trace, task, this.#chain), this.#trace.tasks.thread[task], row, fromNs);
     const awaitedNs = this.#chain === null || this.#chain.wait === wait ? sinceNs : this.#trace.waits.startNs.at(this.#chain.wait);
@@ -269,11 +299,13 @@ export class PathSearch {
   #add(what: PathStep['what'], { name, source }: StepLabel, thread: ThreadIndex, row: PathStep['row'], sinceNs: Nanoseconds): void {
     const startNs = Math.max(sinceNs, this.#fromNs);
     while (startNs < this.#nowNs) {
+      this.#closeBin();
       // The step has a hole wherever a debugger held its thread.
       const hold = lastHoldBefore(this.#trace, thread, this.#nowNs);
       const fromNs = Math.max(startNs, hold?.toNs ?? startNs);
       const step = { what, name, source, thread, startNs: fromNs, endNs: this.#nowNs, row, chain: this.#chain, isAhead: this.#isAhead };
-      if (fromNs < this.#nowNs) for (const part of splitStep(this.#trace, step).toReversed()) this.steps.prepend(part);
+      const parts = fromNs < this.#nowNs ? splitStep(this.#trace, step) : [];
+      for (let at = parts.length - 1; at >= 0; at--) this.steps.prepend(parts[at]);
       this.#nowNs = Math.max(startNs, hold?.fromNs ?? startNs);
     }
     this.#dropLaterWaits();

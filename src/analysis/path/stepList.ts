@@ -14,6 +14,8 @@ export type Label = Pick<PathStep, 'what' | 'name' | 'location'>;
 
 /** Is filled from the end of the path, and read from its start. */
 export class StepList implements Iterable<PathStep> {
+  /** The number of the last steps that a search of `quickBlocks` finds too. */
+  quickLength = 0;
   readonly #trace: Trace;
   /** Index into {@link #labels}. */
   readonly #label = new PagedColumn(Int32Array);

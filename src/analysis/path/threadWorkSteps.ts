@@ -11,8 +11,10 @@ const tracerNames: Readonly<Record<TracerWork, string>> = { start: 'starting', i
 /** In order of time. A wait is not split, because its thread may do anything meanwhile. */
 export function splitStep(trace: Trace, step: NewStep): readonly NewStep[] {
   if (step.what === 'waited' || step.what === 'message') return [step];
+  const pieces = splitByWork(trace, step.thread, step.startNs, step.endNs);
+  if (pieces.length === 1 && pieces[0].kind === 'rest') return [step];
   const calledNs = step.row?.kind === 'slice' ? trace.tasks.createdNs.at(trace.slices.task[step.row.index]) : -Infinity;
-  return splitByWork(trace, step.thread, step.startNs, step.endNs).map((piece): NewStep => {
+  return pieces.map((piece): NewStep => {
     const { startNs, endNs } = piece;
     if (piece.kind === 'stopped') return { ...step, startNs, endNs, what: 'stopped', name: threadName(trace, step.thread), source: 0 };
     if (piece.kind === 'tracer') return { ...step, startNs, endNs, what: 'tracer', name: tracerNames[piece.work], source: 0 };

@@ -31,7 +31,7 @@ export function blockingFunction(trace: Trace, thread: ThreadIndex, fromNs: Nano
   const { startNs, endNs } = trace.spans;
   const stalls = stallsByThread(trace).get(thread) ?? [];
   const stall = stalls[countBefore(stalls.length, (at) => startNs.at(stalls[at]) <= (fromNs + toNs) / 2) - 1];
-  if (stall === undefined) return undefined;
+  if (stall === undefined || toNs - fromNs < (endNs.at(stall) - startNs.at(stall)) * minShare) return undefined;
   const [start, library] = [startNs.at(stall), packageOfStall(trace, stall)];
   // A stall can leave out the time in which its thread slept or was paused. The time of its package includes that.
   const end = Math.max(endNs.at(stall), Math.min(toNs, start + (library?.ns ?? 0)));

@@ -20,12 +20,14 @@ export interface LongCallback {
 export function longCallbackIn(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): LongCallback | undefined {
   const { startNs, endNs, source } = trace.spans;
   const own = callbacksOf(trace)[thread];
+  if (own.length === 0) return undefined;
   const sums = new Map<SourceIndex, Nanoseconds>();
   const first = Math.max(0, countBefore(own.length, (at) => startNs.at(own[at]) < fromNs) - 1);
   for (let at = first; at < own.length && startNs.at(own[at]) < toNs; at++) {
     const ns = Math.min(toNs, endNs.at(own[at])) - Math.max(fromNs, startNs.at(own[at]));
     if (ns > 0) sums.set(source[own[at]], (sums.get(source[own[at]]) ?? 0) + ns);
   }
+  if (sums.size === 0) return undefined;
   const [found] = [...sums].filter(([, ns]) => ns > (toNs - fromNs) * minShare).sort((a, b) => a[1] - b[1]);
   return found && { name: nameOfSource(trace, found[0]), location: sourceLocation(trace, found[0]) };
 }

@@ -90,6 +90,8 @@ function withoutOverlaps(pieces: readonly WorkPiece[]): readonly WorkPiece[] {
 
 /** Returns the parts of `pieces` that lie within `ground`, and the parts of `ground` between them. */
 function cover(pieces: readonly WorkPiece[], ground: WorkPiece): readonly WorkPiece[] {
+  const first = countBefore(pieces.length, (at) => pieces[at].endNs <= ground.startNs);
+  if (ground.startNs < ground.endNs && !(pieces[first]?.startNs < ground.endNs)) return [ground];
   const result: WorkPiece[] = [];
   let atNs = ground.startNs;
   const add = (piece: WorkPiece, endNs: Nanoseconds): void => {
@@ -97,7 +99,6 @@ function cover(pieces: readonly WorkPiece[], ground: WorkPiece): readonly WorkPi
     result.push({ ...piece, startNs: atNs, endNs });
     atNs = endNs;
   };
-  const first = countBefore(pieces.length, (at) => pieces[at].endNs <= ground.startNs);
   for (let at = first; at < pieces.length && pieces[at].startNs < ground.endNs; at++) {
     add(ground, pieces[at].startNs);
     add(pieces[at], Math.min(pieces[at].endNs, ground.endNs));

@@ -149,9 +149,17 @@ export function failedRequestsText({ route, status, count }: FailedRequests): st
   return route === '' ? `${requests} failed without a record of the route` : `${requests} to ${route} failed${status && ` with ${status}`}`;
 }
 
-/** `damage`: why a part of the trace could not be read; null if all of it was. `checkedFromNs`: if earlier excerpts were checked too. */
-export function createCheckReport(trace: Trace, damage: string | null, checkedFromNs?: number): CheckReport {
-  const path = endsArbitrarily(trace) ? [] : condensePath(criticalPath(trace), (step, isShort) => detailOfStep(trace, step, isShort));
+interface CheckOptions {
+  /** Set if earlier excerpts were checked too. */
+  readonly checkedFromNs?: number | undefined;
+  /** False leaves `whatIf` empty. Each prediction simulates the whole run. */
+  readonly predicts?: boolean;
+}
+
+/** `damage`: why a part of the trace could not be read; null if all of it was. */
+export function createCheckReport(trace: Trace, damage: string | null, { checkedFromNs, predicts = true }: CheckOptions = {}): CheckReport {
+  const steps = endsArbitrarily(trace) ? undefined : criticalPath(trace);
+  const path = steps === undefined ? [] : condensePath(steps, (step, isShort) => detailOfStep(trace, step, isShort));
   const stop = handledStopOf(trace);
   const outcome = isSimulated(trace.header)
     ? tellSimulation(trace)
@@ -159,7 +167,7 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
         trace.header,
         path,
         stop,
-        ({ name, location }) => withInputsOnPath(trace, name, location),
+        ({ name, location }) => withInputsOnPath(trace, name, location, steps),
         describeCpuShortage(trace, path)?.text,
       );
   const valuesNote = describeValues(trace);
@@ -193,8 +201,8 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
       ...(detail && { detail }),
     })),
     ...(trace.header.imported && { imported: true }),
-    whatIf: predictLongestWaits(trace, path),
-    ...reportComputed(trace),
+    whatIf: predicts ? predictLongestWaits(trace, path) : [],
+    ...reportComputed(trace, steps),
     ...(memoryGrowth !== null && { memoryGrowth }),
     ...(invariants.length > 0 && { invariants }),
     missing: missingFromAnalysis(trace, damage, trace.header.excerpt === null ? [] : uncheckedTexts(trace.header.excerpt, checkedFromNs)),

@@ -28,7 +28,7 @@ export function checkRun(
     };
   });
   const trace = load(parts.at(-1)!);
-  const last = createCheckReport(trace, run.damage, parts[0]!.manifest.excerpt?.fromNs);
+  const last = createCheckReport(trace, run.damage, { checkedFromNs: parts[0]!.manifest.excerpt?.fromNs });
   if (earlier.length === 0) return { report: last, trace };
   const findings = mergeFindings([...earlier.map((part) => part.findings), reportFindings(trace)]);
   return {

@@ -1,6 +1,7 @@
 // The part of `check` that says which functions computed, or offers `--profile`.
 
 import { needsProfile } from '../../analysis/path/needsProfile.ts';
+import type { StepList } from '../../analysis/path/stepList.ts';
 import { type Computed, computedIn, type FunctionTime, inAllThreads, samplesIn } from '../../analysis/time/computedFunctions.ts';
 import { hasCpuSamples } from '../../analysis/time/cpuSamples.ts';
 import type { CodeOwner } from '../../model/kinds/timeKinds.ts';
@@ -54,8 +55,8 @@ const columns: readonly Column[] = [
   { title: '', align: 'left', cut: 'end' },
 ];
 
-export function reportComputed(trace: Trace): ComputedReport {
-  if (needsProfile(trace)) return { profileOffer: 'This run mostly computes. Record it with --profile to see in which functions.' };
+export function reportComputed(trace: Trace, path?: StepList): ComputedReport {
+  if (needsProfile(trace, path)) return { profileOffer: 'This run mostly computes. Record it with --profile to see in which functions.' };
   if (!hasCpuSamples(trace)) return {};
   const { excerpt } = trace.header;
   const range = excerpt === null ? undefined : { fromNs: excerpt.fromNs, toNs: excerpt.toNs };

@@ -11,3 +11,15 @@ export function countBefore(length: number, isBefore: (index: number) => boolean
   }
   return low;
 }
+
+/** Returns a {@link countBefore} for searches that mostly follow a list step by step. It first tries its last result and the ones beside it. */
+export function createFingerSearch(): typeof countBefore {
+  let finger = 0;
+  return (length, isBefore) => {
+    if (finger >= length) finger = length;
+    if (finger > 0 && !isBefore(finger - 1)) finger = finger === 1 || isBefore(finger - 2) ? finger - 1 : countBefore(length, isBefore);
+    else if (finger < length && isBefore(finger))
+      finger = finger + 1 === length || !isBefore(finger + 1) ? finger + 1 : countBefore(length, isBefore);
+    return finger;
+  };
+}

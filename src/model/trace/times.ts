@@ -73,8 +73,12 @@ export class Times<Row extends number = number> {
     freeColumn(this.#plain);
   }
 
+  /** Short enough for V8 to inline it. A call would allocate its result. */
   at(row: Row): Nanoseconds {
-    if (this.#offset.length === 0) return this.#plain[row]!;
+    return this.#offset.length === 0 ? this.#plain[row]! : this.#unpack(row);
+  }
+
+  #unpack(row: Row): Nanoseconds {
     const base = this.#base[row >> blockBits]!;
     const offset = this.#offset[row]!;
     if (Number.isNaN(base)) return this.#plain[offset * blockRows + (row % blockRows)]!;

@@ -118,7 +118,7 @@ describe('CPU samples', () => {
         observe(tracerMs, 'tracerWork', { work: 'instrument' });
         records.exit(900 * ms, 2);
       });
-    expect([busy(100), busy(800), sampledTrace({}, 2000)].map(needsProfile)).toEqual([true, false, false]);
+    expect([busy(100), busy(800), sampledTrace({}, 2000)].map((trace) => needsProfile(trace))).toEqual([true, false, false]);
   });
 });
 

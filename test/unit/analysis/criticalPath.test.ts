@@ -13,7 +13,7 @@ import { describeOutcome } from '../../../src/report/outcome.ts';
 import { denseKinds } from '../../support/dense/denseKinds.ts';
 import { denseTrace } from '../../support/dense/denseTrace.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
-import { segmentOf, testManifest } from '../../support/recordStream.ts';
+import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 import { segmentsFromText, traceFromText } from '../../support/traceFromText.ts';
 
 const normalExit = { atNs: 1e5, code: 0, signal: null };
@@ -258,10 +258,25 @@ describe('savingIfHalved', () => {
 
 it('the critical path of a block with very many calls starts inside of it, and has no holes', () => {
   const { manifest, threads } = readRun(denseTrace(denseKinds.exitSettle['calls that settle']!, 500_000));
-  const path = [...criticalPath(replay(manifest, threads), { kind: 'run' }, 10)];
-  expect(path.length).toBeLessThanOrEqual(100_000);
-  expect(path.length).toBeGreaterThan(99_000);
-  expect(
-    path.filter((step, at) => step.what !== 'ran' || step.endNs - step.startNs !== 1 || step.startNs !== path[0]!.startNs + at),
-  ).toEqual([]);
+  const path = criticalPath(replay(manifest, threads), { kind: 'run' }, 10);
+  // Each step takes a nanosecond.
+  expect(path.durationNs).toBeLessThanOrEqual(100_000);
+  expect(path.durationNs).toBeGreaterThan(99_000);
+  expect([...path].filter((step, at, steps) => step.what !== 'ran' || step.startNs !== (steps[at - 1]?.endNs ?? step.startNs))).toEqual([]);
+});
+
+it('a long critical path joins short steps, and keeps the total of each function', () => {
+  const calls = 10_000;
+  const thread = segmentOf({}, (records) => {
+    records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('async function', 'g', 2)]);
+    for (let call = 0; call < 2 * calls; call++) {
+      records.enter(100 + 10 * call, 1 + (call % 2));
+      records.exit(100 + 10 * call + (call % 2 === 0 ? 3 : 5), 2 + call);
+    }
+    records.end(100 + 20 * calls, 0, 0);
+  });
+  const path = criticalPath(replay({ ...testManifest, ended: { ...normalExit, atNs: 100 + 20 * calls } }, [thread]));
+  const totalOf = (name: string) => [...path].reduce((sum, step) => sum + (step.name === name ? step.endNs - step.startNs : 0), 0);
+  expect([totalOf('f'), totalOf('g')]).toEqual([3 * calls, 5 * calls]);
+  expect(path.length).toBeLessThan(2 * calls);
 });
