@@ -10,6 +10,7 @@ import { fitText, setFont, textWidth } from './text.ts';
 
 const padding = 8;
 const swatchWidth = 14;
+const lowHeadingHeight = 16;
 
 export interface RowBackground {
   readonly rows: readonly Row[];
@@ -31,14 +32,15 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
   setFont(ctx, `11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   for (let at = first; at < last; at++) {
-    const { kind, rowInGroup, startsBlock, note, legend } = background.rows[at];
+    const { kind, rowInGroup, startsBlock, note, legend, height } = background.rows[at];
     const isSeparated = kind !== 'thread' && rowInGroup === 0 && background.rows[at - 1]?.kind !== 'heading';
     ctx.fillStyle = startsBlock ? theme.gridLine : theme.rowLine;
     if (isSeparated) ctx.fillRect(0, yOf(scale, at) - 1, scale.width, 1);
     ctx.fillStyle = theme.dim;
     if (note !== undefined) ctx.fillText(fitText(ctx, note, scale.width - 2 * padding), padding, middleOf(scale, at));
-    // The labels of a slim strip lie in the heading above it.
-    if (legend === undefined || hasChain || (legend !== 'functions' && isSlim(background.rows[at + 1]))) continue;
+    // The labels of a strip lie on the legend if the strip is slim or the heading is low.
+    const hasLabels = legend !== 'functions' && (isSlim(background.rows[at + 1]) || height <= lowHeadingHeight);
+    if (legend === undefined || hasChain || hasLabels) continue;
     const hue = legend === 'functions' ? legendHue(background.rows, at) : (background.rows[at + 1]?.hue ?? 0);
     drawSwatches(ctx, Math.round(middleOf(scale, at)), swatchesOf(ctx, legend, hue, theme), scale, theme);
   }

@@ -15,6 +15,8 @@ import { tracesIn } from '../../support/vscode/workspaceFiles.ts';
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
 const keepFile = join(workspace, 'keep');
+/** The diagram draws the names of its nodes itself, in about this many pixels. */
+const namesWidth = 100;
 const functions = ['book', 'charge', 'confirm', 'render', 'send', 'close'];
 let workbench: Workbench;
 let timeline: Frame;
@@ -47,9 +49,9 @@ async function expectRoom(): Promise<void> {
   await poll(() => measureRoom(timeline)).toMatchObject({ functions, findingLine: 'shop.mjs:16' });
 }
 
-async function expectRoomInMessages(name: string, ...least: readonly number[]): Promise<void> {
+async function expectRoomInMessages(name: string, width: number, height: number): Promise<void> {
   await timeline.getByRole('button', { name: 'Messages', exact: true }).click();
-  await expectPicture('.diagram', ...least);
+  await expectPicture('.diagram', width + namesWidth, height);
   await workbench.takeScreenshot(name);
   await timeline.getByRole('button', { name: 'Timeline', exact: true }).click();
 }
@@ -131,7 +133,7 @@ it('keeps the zoom on the way to a tab and back, and has 500 × 220 pixels in bo
   await poll(async () => timeline.isDetached()).toBe(true);
   timeline = await workbench.timeline('.status .counts');
   await poll(visibleRange).toBe(range);
-  await expectPicture('.lanes', 500, 220);
+  await expectPicture('.timeline', 500, 220);
   await workbench.takeScreenshot('room-small');
   await expectRoomInMessages('room-small-messages', 500, 220);
 });
