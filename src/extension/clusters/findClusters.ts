@@ -33,12 +33,13 @@ export function clustersOfScripts(
   cwd: string,
 ): readonly ClusterConfiguration[] {
   const single = scripts.filter(([name, line]) => /^[\w:.-]+$/.test(name) && !/[&|;]/.test(line) && !wordsOf(line).includes('--test'));
-  // `node a.js` and `nodemon a.js` are two ways to run one node.
+  const isFile = (word: string): boolean => /\.[cm]?[jt]sx?$/.test(word);
+  // `node a.js` and `nodemon a.js` are two ways to run one node. `example/main.js` and `bench/main.js` are two programs.
   const shapeOf = (line: string): string =>
-    `${wordsOf(line).find((word) => !word.includes('='))} ${wordsOf(line).length} ${subjectOf(wordsOf(line))}`;
+    `${wordsOf(line).find((word) => !word.includes('='))} ${wordsOf(line).length} ${wordsOf(line).find((word) => isFile(word) && !word.includes('='))}`;
   return [...Map.groupBy(single, ([, line]) => shapeOf(line)).values()].flatMap((copies) => {
     const name = subjectOf(wordsOf(copies[0]![1]));
-    if (!/\.[cm]?[jt]sx?$/.test(name) || new Set(copies.map(([, line]) => line)).size < Math.max(2, copies.length)) return [];
+    if (!isFile(name) || new Set(copies.map(([, line]) => line)).size < Math.max(2, copies.length)) return [];
     return { name, start: copies.map(([script]) => `npm run ${script}`), ...(cwd !== '' && { cwd }) };
   });
 }

@@ -20,14 +20,15 @@ interface ClusterItem extends vscode.QuickPickItem {
 /**
  * Resolves to undefined if the user cancels.
  * @param file - a program that may start a cluster by itself, and is offered too
- * @param shown - the program of the run that is shown, which is offered first
+ * @param shown - the program of the run that is shown, which is offered first if it is a cluster, and else after the saved ones
  */
 export async function pickCluster(file?: Program, shown?: Program): Promise<Program | undefined> {
   const packages = await findPackages();
   const items = (await Promise.all((vscode.workspace.workspaceFolders ?? []).map((folder) => itemsOf(folder, packages)))).flat();
   const own = file === undefined ? [] : [{ label: file.name, description: vscode.l10n.t('current file, which starts its nodes'), file }];
-  const first = shown === undefined ? [] : [{ label: shown.name, description: vscode.l10n.t('the run that is shown'), file: shown }];
-  const picked = await vscode.window.showQuickPick([...first, ...items, ...own], {
+  const ofRun = shown === undefined ? [] : [{ label: shown.name, description: vscode.l10n.t('the run that is shown'), file: shown }];
+  const before = shown?.kind === 'cluster' ? [] : items.filter(({ isSaved }) => isSaved);
+  const picked = await vscode.window.showQuickPick([...before, ...ofRun, ...items.filter((item) => !before.includes(item)), ...own], {
     placeHolder: vscode.l10n.t('Select the cluster to run'),
     matchOnDetail: true,
   });
@@ -41,8 +42,17 @@ export async function pickCluster(file?: Program, shown?: Program): Promise<Prog
   return { name: cluster.name, kind: 'cluster', args, cwd: resolve(pathOf(folder.uri), cluster.cwd ?? ''), folder };
 }
 
+/** Whether a saved cluster runs in the folder of this program. */
+export function hasSavedCluster({ folder, cwd }: Program): boolean {
+  return folder !== undefined && savedClusters(folder).some((cluster) => resolve(pathOf(folder.uri), cluster.cwd ?? '') === cwd);
+}
+
+function savedClusters(folder: vscode.WorkspaceFolder): readonly ClusterConfiguration[] {
+  return parseClusters(vscode.workspace.getConfiguration(settingsSection, folder).get('clusters'));
+}
+
 async function itemsOf(folder: vscode.WorkspaceFolder, packages: readonly vscode.Uri[]): Promise<readonly ClusterItem[]> {
-  const saved = parseClusters(vscode.workspace.getConfiguration(settingsSection, folder).get('clusters'));
+  const saved = savedClusters(folder);
   const launch = vscode.workspace.getConfiguration('launch', folder);
   const own = packages.filter((file) => vscode.workspace.getWorkspaceFolder(file)?.index === folder.index);
   const cwdOf = (file: vscode.Uri): string => relative(pathOf(folder.uri), pathOf(vscode.Uri.joinPath(file, '..'))).replaceAll('\\', '/');

@@ -1,12 +1,10 @@
-// Asks what to search: the cluster, unless a run has it, and in one list its invariants, nodes and kinds of faults.
+// Asks what to search: the cluster, unless a run names it, and in one list its invariants, nodes and kinds of faults.
 
 import * as vscode from 'vscode';
 import { expectationForms, keyOfField, parseTypedExpectation } from '../../explore/cluster/expectations.ts';
 import { type FaultKind, faultKinds } from '../../model/kinds/faultKinds.ts';
-import { faultNames } from '../../report/faultSearch.ts';
-import { t } from '../../text/translate.ts';
 import { type Choice, isAmong, valuesOf } from '../choices.ts';
-import { pickCluster } from '../clusters/pickCluster.ts';
+import { hasSavedCluster, pickCluster } from '../clusters/pickCluster.ts';
 import { invariantsFileOfProgram } from '../editor/invariantsFile.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { mayRun } from '../explore/launchSearch.ts';
@@ -29,7 +27,9 @@ interface Subject {
 }
 
 interface SearchItem extends vscode.QuickPickItem {
-  readonly origin?: 'file' | 'expectation' | 'form' | 'fault';
+  readonly origin?: 'file' | 'expectation' | 'fault';
+  /** An invariant whose names the user has yet to enter. */
+  readonly form?: string;
   readonly choice?: Choice;
 }
 
@@ -40,15 +40,18 @@ export async function chooseSearch(
   hasFaults: boolean,
 ): Promise<Search | undefined> {
   if (!mayRun()) return undefined;
-  const subject = await (trace === null ? pickSubject(dependencies) : subjectOfRun(dependencies, trace));
+  const subject = await pickSubject(dependencies, trace);
   return subject && chooseChecks(subject, dependencies.context.workspaceState, hasFaults);
 }
 
-async function pickSubject(dependencies: RunDependencies): Promise<Subject | undefined> {
-  const file = vscode.window.activeTextEditor?.document.uri;
-  const trace = activeTrace() ?? dependencies.panel.trace;
+/** A given run is taken without a question, unless it is a single program whose project has saved a cluster. */
+async function pickSubject(dependencies: RunDependencies, given: vscode.Uri | null): Promise<Subject | undefined> {
+  const file = given === null ? vscode.window.activeTextEditor?.document.uri : undefined;
+  const trace = given ?? activeTrace() ?? dependencies.panel.trace;
   const manifest = trace?.scheme === 'file' ? readRunAt(pathOf(trace))?.manifest : null;
   const shown = manifest?.command.length ? programOf(manifest) : undefined;
+  if (given !== null && (shown === undefined || shown.kind === 'cluster' || !hasSavedCluster(shown)))
+    return subjectOfRun(dependencies, given);
   const program = await pickCluster(file?.scheme === 'file' && /\.[cm]?[jt]sx?$/.test(file.path) ? programOfFile(file) : undefined, shown);
   if (program === undefined) return undefined;
   if (program === shown) return subjectOfRun(dependencies, trace!);
@@ -72,8 +75,9 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
   const { program, added, states } = subject;
   const key = JSON.stringify([program.cwd, ...program.args]);
   const file = invariantsFileOfProgram(program)?.path ?? null;
+  const description = vscode.l10n.t('the functions that this file exports');
   const items: readonly SearchItem[] = [
-    ...(file === null ? [] : [{ origin: 'file', label: vscode.workspace.asRelativePath(file), picked: true } as const]),
+    ...(file === null ? [] : [{ origin: 'file', label: vscode.workspace.asRelativePath(file), description, picked: true } as const]),
     ...expectationItems(memory.get(`expectations ${key}`, []), states),
     ...(added.length === 0 ? [] : [separator(vscode.l10n.t('Nodes and their states'))]),
     ...added.map((choice) => itemOf(choice, program, true)),
@@ -84,7 +88,7 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
     ignoreFocusOut: true,
     matchOnDescription: true,
     title: vscode.l10n.t('Invariants of {0}', program.name),
-    placeHolder: vscode.l10n.t('Select the invariants to check. Uncaught errors always count as failures.'),
+    placeHolder: vscode.l10n.t('Select what must hold. Uncaught errors always count.'),
   });
   const expectations = picked && (await completeExpectations(picked, states));
   if (picked === undefined || expectations === undefined) return undefined;
@@ -96,14 +100,14 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
   return { program, checks, kinds, seed: 0, runs: readSettings(program.folder?.uri).exploreRuns };
 }
 
-/** A form whose variables the nodes have is also offered as it is. */
+/** Lists each form once: as it is if the nodes have its variables, and else with a question for their names. */
 function expectationItems(earlier: readonly string[], states: readonly string[]): readonly SearchItem[] {
   const meanings = [
-    vscode.l10n.t('No two nodes have this value at once'),
-    vscode.l10n.t('At most one node has this value for each value of a second variable, such as one leader per term'),
-    vscode.l10n.t('Exactly one node has this value when the faults are over'),
-    vscode.l10n.t('All nodes agree on this variable when the faults are over'),
-    vscode.l10n.t('No node has one value while another node has the other'),
+    vscode.l10n.t('never two at the same time'),
+    vscode.l10n.t('never two in the same term'),
+    vscode.l10n.t('exactly one when the faults are over'),
+    vscode.l10n.t('all nodes agree when the faults are over'),
+    vscode.l10n.t('never both in one cluster'),
   ];
   const fits = (form: string): boolean => parseTypedExpectation(form)!.fields.every((field) => states.map(keyOfField).includes(field));
   const [atOnce, perTerm] = expectationForms;
@@ -111,10 +115,12 @@ function expectationItems(earlier: readonly string[], states: readonly string[])
   const fitting = expectationForms.filter((form) => fits(form) && !(form === atOnce && fits(perTerm!)));
   const ready = [...new Set([...earlier, ...fitting])];
   const meaningOf = (label: string): string => meanings[(expectationForms as readonly string[]).indexOf(label)] ?? '';
+  const open = expectationForms.filter((form) => !ready.includes(form));
+  const taken = expectationForms.find((form) => ready.includes(form));
   return [
     ...ready.map((label) => ({ origin: 'expectation', label, description: meaningOf(label), picked: earlier.includes(label) }) as const),
-    separator(vscode.l10n.t('With other variables and values')),
-    ...expectationForms.map((form, at) => ({ origin: 'form', label: `${form}…`, description: meanings[at]! }) as const),
+    ...open.map((form) => ({ form, label: `${form}…`, description: meaningOf(form) })),
+    ...(taken === undefined ? [] : [{ form: taken, label: vscode.l10n.t('With other variables or values…') }]),
   ];
 }
 
@@ -123,17 +129,29 @@ function separator(label: string): SearchItem {
 }
 
 function faultItems(earlier: readonly FaultKind[]): readonly SearchItem[] {
+  const meanings: Readonly<Record<FaultKind, string>> = {
+    delay: vscode.l10n.t('a message arrives late'),
+    lose: vscode.l10n.t('a datagram never arrives'),
+    repeat: vscode.l10n.t('a datagram arrives twice'),
+    reset: vscode.l10n.t('a connection breaks with ECONNRESET'),
+    split: vscode.l10n.t('a write arrives in two chunks'),
+    partition: vscode.l10n.t('some nodes are cut off from the others for a while'),
+    pause: vscode.l10n.t('a node does nothing for a while'),
+    crash: vscode.l10n.t('a node is killed, and starts again later'),
+    power: vscode.l10n.t('a node crashes, and loses the writes that were not synced'),
+    kill: vscode.l10n.t('a node is killed, and stays down'),
+  };
   return [
     separator(vscode.l10n.t('Faults (none selected: the usual ones)')),
-    ...faultKinds.map((label) => ({ origin: 'fault', label, description: t(faultNames[label]), picked: earlier.includes(label) }) as const),
+    ...faultKinds.map((label) => ({ origin: 'fault', label, description: meanings[label], picked: earlier.includes(label) }) as const),
   ];
 }
 
 /** Asks for the names in each form. Resolves to undefined if the user cancels. */
 async function completeExpectations(picked: readonly SearchItem[], states: readonly string[]): Promise<readonly string[] | undefined> {
   const expectations = new Set<string>();
-  for (const { origin, label } of picked.filter((item) => item.origin === 'form' || item.origin === 'expectation')) {
-    const text = origin === 'form' ? await enterNames(label.slice(0, -1), states) : label;
+  for (const { form, label } of picked.filter((item) => item.form !== undefined || item.origin === 'expectation')) {
+    const text = form === undefined ? label : await enterNames(form, states);
     if (text === undefined) return undefined;
     expectations.add(text);
   }

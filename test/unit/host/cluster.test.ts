@@ -78,6 +78,8 @@ it('npm scripts that run one file in the same way with other values are a cluste
     two: 'PORT=2 node a.js',
     start: 'node b.js',
     dev: 'nodemon b.js',
+    example: 'node example/main.js',
+    bench: 'node bench/main.js',
     lint: 'biome ci',
     fix: 'biome fix',
   };
