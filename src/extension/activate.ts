@@ -69,7 +69,7 @@ export function activate(context: vscode.ExtensionContext): void {
     connect(trace, place);
     void panel.makeRoom();
   };
-  const panel = new TimelinePanel(traces, connect, context.globalState);
+  const panel = new TimelinePanel(traces, connect, context);
   const dependencies = { activeRuns, traces, panel, problems, output, runFindings, context, log };
   const autoRuns = new AutoRuns(dependencies);
   const debugRuns: DebugRuns = new DebugRuns(panel);
@@ -114,6 +114,7 @@ export function activate(context: vscode.ExtensionContext): void {
       ),
     ),
   );
+  void panel.restore();
   void openWalkthroughOnce(context);
 }
 

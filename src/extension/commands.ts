@@ -7,8 +7,8 @@ import type { CommandHandler } from './commandHandler.ts';
 import { compareCommands } from './compare/compareCommands.ts';
 import type { DebugRuns } from './debug/debugRuns.ts';
 import { exportTrace, openInBrowser } from './editor/exportTrace.ts';
+import { revealRun } from './editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
-import { tabsOf } from './editor/timelineGroups.ts';
 import type { Timelines } from './editor/timelines.ts';
 import { exploreCommands } from './explore/exploreCommands.ts';
 import { faultCommands } from './faults/faultCommands.ts';
@@ -74,9 +74,7 @@ export function commandHandlers(
     async showTimeline() {
       const newest = newestTrace(activeRuns, view);
       if (newest === null) return showNoRuns(dependencies);
-      if (tabsOf(newest).length > 0) return openTimeline(newest);
-      await dependencies.panel.setTrace(newest);
-      await dependencies.panel.reveal(false);
+      await revealRun(newest, dependencies.panel, timelines, false);
     },
     chooseNode: chooseNodeInEditor,
     async openManual() {

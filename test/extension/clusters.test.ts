@@ -5,6 +5,7 @@ import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openCacheFolder } from '../../src/host/files/cacheFolder.ts';
 import { rememberRun } from '../../src/host/traces/runHistory.ts';
+import { raftClients, raftServers, raftTemplate } from '../support/simulatedRuns.ts';
 import { openStored, openWindow } from '../support/standIn/openWindow.ts';
 import { until } from '../support/standIn/prompts.ts';
 import { root } from '../support/standIn/workspace.ts';
@@ -104,8 +105,32 @@ describe('values, states and instances', () => {
     const w = await afterOwnRun({ stateFields });
     void w.execute('breakCluster');
     await w.answer('Select the cluster', 'peer.js');
-    const ready = (await w.answer('Invariants of')).labels.filter((label) => /=leader/.test(label) && !label.endsWith('…'));
-    expect(ready).toEqual([first, 'one role=leader in the end']);
+    const { labels } = await w.answer('Invariants of');
+    expect(labels.filter((label) => /=leader/.test(label) && !label.endsWith('…'))).toEqual([first, 'one role=leader in the end']);
+    expect(labels.filter((label) => labels.includes(`${label}…`))).toEqual([]);
+  });
+
+  it('of an invariant that is ready can be replaced by other ones', async () => {
+    const w = await afterOwnRun({ stateFields: ['Peer.role'] });
+    w.page.send({ kind: 'breakCluster' });
+    await w.answer('Invariants of', ['With other variables or values…']);
+    await w.answer('Replace the variables', 'one role=primary in the end');
+    const search = await w.nextProcess();
+    expect(search.args).toContain('one role=primary in the end');
+    search.end(undefined, 2);
+    await w.prompt('explore ended with 2');
+  });
+
+  it('of a single program give way to a saved cluster, which Break… offers first, as in the template Raft', async () => {
+    const settings = JSON.parse(readFileSync(join(raftTemplate, '.vscode/settings.json'), 'utf8'));
+    const w = await afterOwnRun({ clusters: settings['traceConcurrency.clusters'] });
+    w.page.send({ kind: 'breakCluster' });
+    expect((await w.answer('Select the cluster', 'three servers')).labels).toEqual(['three servers', 'peer.js', 'New Cluster…']);
+    await w.answer('Invariants of three servers', []);
+    const search = await w.nextProcess();
+    expect(search.args.join(' ').split('--faults all ')[1]).toBe([...raftServers, '--', 'node', ...raftClients].join(' '));
+    search.end(undefined, 2);
+    await w.prompt('explore ended with 2');
   });
 
   it('are added at the cursor, and taken back by Undo or by the same command', async () => {
@@ -163,7 +188,7 @@ describe('a simulated cluster', () => {
   it('is broken by a search, whose story leads to the failure in the timeline and to its line', async () => {
     const w = await afterSearch();
     expect(w.result('faults').text).toMatch(/Found a failure in 3 runs.*Each fault is needed.*takeover 0 pauses/s);
-    expect([w.tabs(), w.contexts['completed.break']]).toEqual([[['takeover-failing.ctrace']], true]);
+    expect([w.tabs().flat(), w.contexts.timelineInPanel, w.contexts['completed.break']]).toEqual([[], true, true]);
     await w.press('2.33 s');
     expect(await (await w.timeline()).last('showFault')).toMatchObject({ atNs: 2328e6, isFailure: true });
     await w.press('takeover.cjs:9');
@@ -279,6 +304,6 @@ describe('a simulated cluster', () => {
     expect(String(steps.stdin.read())).toBe('lose 3\ncrash start1\nwait 100ms\nquit \n');
     steps.end({ file: 'saved', trace, nowMs: 339, failure: 'two leaders' });
     await done;
-    expect([w.result('faults').text, w.tabs()]).toEqual([expect.stringMatching(/This run fails.*two leaders/s), [[basename(trace)]]]);
+    expect([w.result('faults').text, w.contexts.timelineInPanel]).toEqual([expect.stringMatching(/This run fails.*two leaders/s), true]);
   });
 });

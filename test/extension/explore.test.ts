@@ -43,16 +43,12 @@ async function afterFailure() {
 }
 
 describe('a failure', () => {
-  it('is explained beside the source and the failing run, and each of its events leads to its line', async () => {
+  it('is explained beside the source and the failing run in the panel, and each of its events leads to its line', async () => {
     const w = await afterFailure();
     expect(w.result('exploration').text).toMatch(
       /It fails in this order:\nreadFile \(bank.js:4\) reads the filewriteFile \(bank.js:5\) writes/,
     );
-    expect([w.tabs(), w.contexts.exploration, w.contexts['completed.flaky']]).toEqual([
-      [['bank.test.js'], ['race-failing.ctrace']],
-      'failure',
-      true,
-    ]);
+    expect([w.tabs(), w.contexts.exploration, w.contexts['completed.flaky']]).toEqual([[['bank.test.js']], 'failure', true]);
     expect((await (await w.timeline()).last('show')).target.kind).toBe('marks');
     await w.press('writeFile');
     expect(w.cursor()).toBe('bank.js:5');

@@ -170,7 +170,7 @@ describe('the place', () => {
     const counts = ['decreaseViewHeight', 'increaseViewHeight', 'toggleMaximizedPanel', 'closePanel'].map(
       (name) => w.calls(`workbench.action.${name}`).length,
     );
-    expect(counts).toEqual([2, 2, 1, 1]);
+    expect(counts).toEqual([3, 3, 1, 1]);
   });
 
   it('in the panel gives way to a timeline that opens in a tab', async () => {
@@ -199,4 +199,18 @@ describe('the place', () => {
     await w.edit('slow.ts');
     await expect.poll(() => Object.values(open)).toEqual([true, true, false]);
   });
+});
+
+it.each([
+  ['shows its trace again', () => undefined, true],
+  ['stays closed', (w) => w.execute('closeTimelinePanel'), false],
+  ['forgets a deleted trace', (_, file: string) => rmSync(file), false],
+])('after a reload of the window, the panel %s', async (_, change, isShown) => {
+  const before = openWindow();
+  const file = addStoredRun(before.folder, 'words');
+  await before.execute('moveTimelineToPanel', before.uri(file));
+  await change(before, file);
+  const w = openWindow({ folders: before.folders, state: before.state });
+  expect(w.contexts.timelineInPanel ?? false).toBe(isShown);
+  if (isShown) expect((await (await (await w.timeline()).read()).overview()).title).toBe('two words.ts');
 });

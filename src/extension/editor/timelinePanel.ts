@@ -1,6 +1,8 @@
 // The timeline as a view in the panel, beside the terminal and the Debug Console. It shows one trace at a time.
 
 import * as vscode from 'vscode';
+import { pathOf } from '../pathOf.ts';
+import { readRunAt } from '../readRun.ts';
 import type { ConnectPage } from './connectPage.ts';
 import { areGroupsSideBySide } from './maximize.ts';
 import type { OpenedTrace, OpenedTraces } from './openedTrace.ts';
@@ -10,15 +12,23 @@ export const timelinePanelId = 'traceConcurrency.timelinePanel';
 
 /** The number of steps by which the panel was enlarged; absent until the page was measured. */
 const enlargedKey = 'panelEnlargedBy';
-/** The page gets what the source and the bars of the window don't need. The limits leave the picture 220 and 350 pixels. */
-const wantedHeight = { reservedPx: 460, minPx: 306, maxPx: 436 };
+/** What the panel of this workspace has shown last; absent if it was closed. */
+const shownKey = 'timelineInPanel';
+/** The page gets what the source and the bars of the window don't need. The limits leave the picture 220 pixels above the details, and 350 beside them. */
+const wantedHeight = { reservedPx: 460, minPx: 380, maxPx: 436 };
 /** By how much VS Code's commands resize a part of the window. */
 const resizeStepPx = 60;
+
+interface Shown {
+  readonly trace: string;
+  readonly isVisible: boolean;
+}
 
 export class TimelinePanel implements vscode.WebviewViewProvider {
   readonly #traces: OpenedTraces;
   readonly #connect: ConnectPage;
   readonly #state: vscode.Memento;
+  readonly #workspaceState: vscode.Memento;
   #trace: OpenedTrace | null = null;
   /** VS Code creates the view when it is first shown. */
   #view: vscode.WebviewView | null = null;
@@ -26,10 +36,11 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
   #closing: vscode.EventEmitter<void> | null = null;
   #removal: Promise<void> | null = null;
 
-  constructor(traces: OpenedTraces, connect: ConnectPage, state: vscode.Memento) {
+  constructor(traces: OpenedTraces, connect: ConnectPage, { globalState, workspaceState }: vscode.ExtensionContext) {
     this.#traces = traces;
     this.#connect = connect;
-    this.#state = state;
+    this.#state = globalState;
+    this.#workspaceState = workspaceState;
   }
 
   get trace(): vscode.Uri | null {
@@ -47,7 +58,23 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
     this.#trace?.dispose();
     this.#trace = uri && this.#traces.acquire(uri);
     this.#connectPage();
+    this.#remember();
     await vscode.commands.executeCommand('setContext', 'traceConcurrency.timelineInPanel', uri !== null);
+  }
+
+  /** Shows the trace again that the panel had when the window was closed or reloaded. */
+  async restore(): Promise<void> {
+    const shown = this.#workspaceState.get<Shown>(shownKey);
+    const trace = shown && vscode.Uri.parse(shown.trace);
+    if (trace?.scheme !== 'file' || readRunAt(pathOf(trace)) === null) return;
+    await this.setTrace(trace);
+    if (shown?.isVisible) await this.reveal(true);
+  }
+
+  #remember(): void {
+    const shown: Shown | undefined =
+      this.#trace === null ? undefined : { trace: this.#trace.uri.toString(), isVisible: this.#view?.visible ?? false };
+    void this.#workspaceState.update(shownKey, shown);
   }
 
   async reveal(preserveFocus: boolean): Promise<void> {
@@ -77,6 +104,8 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
   resolveWebviewView(view: vscode.WebviewView): void {
     this.#disconnect();
     this.#view = view;
+    this.#remember();
+    view.onDidChangeVisibility(() => this.#remember());
     view.onDidDispose(() => {
       if (this.#view !== view) return;
       this.#view = null;

@@ -5,7 +5,9 @@ import { orderMarks } from '../../model/schedule/report.ts';
 import { eventsOf } from '../../report/scheduleSearch.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import type { DebugRuns } from '../debug/debugRuns.ts';
+import { revealRun } from '../editor/moveTimeline.ts';
 import { revealSource } from '../editor/revealSource.ts';
+import type { TimelinePanel } from '../editor/timelinePanel.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { pathOf } from '../pathOf.ts';
 import { currentFile, type Program, programOfFile } from '../program.ts';
@@ -21,6 +23,8 @@ import type { ResultCommand } from './resultPage.ts';
 import { type ExploreRequest, startExploration } from './startExploration.ts';
 import { writeRegressionTest } from './writeRegressionTest.ts';
 
+const decidingEvents = { kind: 'marks', prefixes: orderMarks } as const;
+
 export function exploreCommands(
   dependencies: RunDependencies,
   timelines: Timelines,
@@ -30,7 +34,7 @@ export function exploreCommands(
   const view = new ExplorationView();
   context.subscriptions.push(view);
   const dist = context.asAbsolutePath('dist');
-  const explore = createExplorer(context, view, timelines);
+  const explore = createExplorer(dependencies, view, timelines);
   const exploreChosen = async (program: ExploredProgram | undefined): Promise<void> => program && explore({ program });
   const forFailure =
     (act: (failed: FailedExploration, argument: unknown) => void | Promise<void>): CommandHandler =>
@@ -65,7 +69,7 @@ export function exploreCommands(
   };
 }
 
-function createExplorer(context: vscode.ExtensionContext, view: ExplorationView, timelines: Timelines) {
+function createExplorer({ context, panel }: RunDependencies, view: ExplorationView, timelines: Timelines) {
   return async (request: ExploreRequest): Promise<void> => {
     const exploration = await startExploration(request, context);
     if (exploration === null) return;
@@ -73,18 +77,22 @@ function createExplorer(context: vscode.ExtensionContext, view: ExplorationView,
     await view.show(exploration);
     completeSearchStep('flaky', report);
     void vscode.commands.executeCommand('traceConcurrency.refreshRuns');
-    if (report.kind === 'failure') await showFailingRun(timelines, exploration.program, report.failure.timelines?.failing);
+    if (report.kind === 'failure') await showFailingRun(exploration.program, report.failure.timelines?.failing, panel, timelines);
   };
 }
 
-/** The failing run is in the second column, beside the source. */
-async function showFailingRun(timelines: Timelines, { file }: ExploredProgram, failing: string | null | undefined): Promise<void> {
-  const viewColumn = vscode.ViewColumn.One;
-  const source =
-    vscode.window.visibleTextEditors.find((editor) => editor.viewColumn === viewColumn)?.document ??
-    (await vscode.workspace.openTextDocument(file));
-  await vscode.window.showTextDocument(source, { viewColumn });
-  await showOrder(timelines, failing, vscode.ViewColumn.Two);
+/** The failing run is in the panel, below the source. */
+async function showFailingRun(
+  { file }: ExploredProgram,
+  failing: string | null | undefined,
+  panel: TimelinePanel,
+  timelines: Timelines,
+): Promise<void> {
+  if (vscode.window.visibleTextEditors.length === 0) await vscode.window.showTextDocument(vscode.Uri.file(file));
+  if (!failing) return;
+  const trace = vscode.Uri.file(failing);
+  await revealRun(trace, panel, timelines, true);
+  await timelines.find(trace)?.show(decidingEvents, 1);
 }
 
 async function showBothRuns(timelines: Timelines, { failure }: FailedExploration): Promise<void> {
@@ -97,7 +105,7 @@ async function showOrder(timelines: Timelines, file: string | null | undefined, 
   if (!file) return;
   const trace = vscode.Uri.file(file);
   await openWideTimeline(trace, { viewColumn, preserveFocus: viewColumn !== vscode.ViewColumn.One });
-  await timelines.find(trace)?.show({ kind: 'marks', prefixes: orderMarks }, 1);
+  await timelines.find(trace)?.show(decidingEvents, 1);
 }
 
 /**

@@ -6,8 +6,9 @@ import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { isStepRequest, isVariation } from '../../protocol/simulatedRuns.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import type { DebugRuns } from '../debug/debugRuns.ts';
+import { revealRun } from '../editor/moveTimeline.ts';
 import { revealSource } from '../editor/revealSource.ts';
-import { openTimeline } from '../editor/timelineEditor.ts';
+import type { TimelinePanel } from '../editor/timelinePanel.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { moreRuns } from '../explore/exploration.ts';
 import { ResultView } from '../explore/explorationView.ts';
@@ -28,7 +29,7 @@ export function faultCommands(
   timelines: Timelines,
   debugRuns: DebugRuns,
 ): Readonly<Record<string, CommandHandler>> {
-  const { context } = dependencies;
+  const { context, panel } = dependencies;
   const view = new ResultView<ClusterResult>({
     viewId: 'traceConcurrency.faults',
     commands: faultPageCommands,
@@ -41,7 +42,7 @@ export function faultCommands(
     await vscode.commands.executeCommand('traceConcurrency.closeExploration');
     await view.show(result);
     void vscode.commands.executeCommand('traceConcurrency.refreshRuns');
-    if (opensTrace && result.run?.trace) await openTimeline(vscode.Uri.file(result.run.trace));
+    if (opensTrace && result.run?.trace) await revealRun(vscode.Uri.file(result.run.trace), panel, timelines, false);
   };
   const search = async (wanted: Search | undefined): Promise<void> => wanted && show(await searchFaults(wanted, context));
   const forRun =
@@ -75,7 +76,7 @@ export function faultCommands(
       if (trace instanceof vscode.Uri && isVariation(variation)) await show(await replaySchedule(pathOf(trace), variation, context));
     },
     closeFaults: () => view.close(),
-    showFaultSentence: forRun((run, at, place) => showSentence(run, Number(at), place, timelines)),
+    showFaultSentence: forRun((run, at, place) => showSentence(run, Number(at), place, panel, timelines)),
     debugSimulatedRun: forRun(async (run) => {
       const failed = await asExploration(run, context);
       if (failed !== null) await debugFailure(failed, dependencies, debugRuns);
@@ -99,14 +100,20 @@ async function pickSchedule(): Promise<vscode.Uri | undefined> {
 }
 
 /** Without `place`, selects what the sentence tells of in the Messages view. */
-async function showSentence({ sentences, trace, hasFailed }: ToldRun, at: number, place: unknown, timelines: Timelines): Promise<void> {
+async function showSentence(
+  { sentences, trace, hasFailed }: ToldRun,
+  at: number,
+  place: unknown,
+  panel: TimelinePanel,
+  timelines: Timelines,
+): Promise<void> {
   const sentence = sentences[at];
   if (sentence === undefined) return;
   const uri = trace === null ? null : vscode.Uri.file(trace);
   const location = typeof place === 'number' ? sentence.places[place] : undefined;
   if (location !== undefined) return revealSource(location, uri === null ? undefined : timelines.find(uri)?.place.column());
   if (uri === null) return;
-  await openTimeline(uri);
+  await revealRun(uri, panel, timelines, false);
   timelines.find(uri)?.showFault(sentence.atMs * 1e6, hasFailed && at === sentences.length - 1);
 }
 

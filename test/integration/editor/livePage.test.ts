@@ -1,6 +1,6 @@
 // The timeline's page on live clusters and runs, in a browser, with the extension in the stand-in for VS Code.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
@@ -43,8 +43,11 @@ it('takes a program step by step, loses a message in a replay, and loses it agai
   await page.getByRole('button', { name: 'Replay with a Fault: Lose' }).click();
   await shown('.faults', 'sends beat to Member 2, and it is lost');
   await page.getByRole('heading', { name: 'The invariant "at most one role=leader" is violated.' }).waitFor();
+  const replays = () => readdirSync(w.path('.trace-concurrency')).filter((name) => name.endsWith('.schedule.json')).length;
+  const shownBefore = w.panelView().webview.html;
   await press('Run Again');
-  await expect.poll(() => w.tabs().flat()).toHaveLength(4);
+  await expect.poll(() => w.panelView().webview.html).not.toBe(shownBefore);
+  expect(replays()).toBe(3);
   expect(w.result('faults').text).toMatch(/This run fails.*it is lost/s);
 });
 
