@@ -53,6 +53,16 @@ describe('a debug configuration', () => {
     ]);
   });
 
+  it('with a Node.js that is too old does not start if the user cancels the question', async () => {
+    const w = openWindow({ versionOf: () => 'v20.11.0' });
+    const config = { ...launch, traceConcurrency: true, runtimeExecutable: 'node' };
+    await Promise.all([
+      w.vscode.debug.startDebugging(w.vscode.workspace.workspaceFolders[0], config),
+      w.answer('cannot record a timeline'),
+    ]);
+    expect(w.debug.sessions).toEqual([]);
+  });
+
   it('is made for the active file if there is no launch.json', async () => {
     const w = openWindow({ settings: { arguments: ['a'] } });
     await w.edit('slow.ts');

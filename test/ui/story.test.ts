@@ -53,6 +53,11 @@ it('the first tab counts the findings, and does not list the wait of one again',
   expect((await page.locator('.panel').textContent())!.match(/watchForChanges/g)).toHaveLength(1);
 });
 
+it('the selected tab controls the page that is shown', async () => {
+  const shown = await page.getByRole('tabpanel', { name: 'Findings' }).getAttribute('id');
+  expect(await page.getByRole('tab', { selected: true }).getAttribute('aria-controls')).toBe(shown);
+});
+
 it('the arrow keys change the tab and keep the selection, whose finding leads back to it', async () => {
   const item = page.getByRole('button', { name: '1. Warning' });
   await item.click();

@@ -9,10 +9,13 @@ export interface Tabs<Name extends string> {
   setDisabled(name: Name, isDisabled: boolean): void;
 }
 
-/** The first tab is selected. `choose` has to call `select`. */
-export function createTabs<Name extends string>(titles: Readonly<Record<Name, string>>, choose: (name: Name) => void): Tabs<Name> {
-  const names = Object.keys(titles) as Name[];
-  const buttons = names.map((name) => button({ role: 'tab' }, () => choose(name), titles[name], ' ', element('span', { class: 'count' })));
+/** A tab shows one of its pages at a time. */
+type Tab = readonly [title: string, ...pages: HTMLElement[]];
+
+/** The first tab is selected. `choose` has to call `select`. Names must be unique in the document. */
+export function createTabs<Name extends string>(tabs: Readonly<Record<Name, Tab>>, choose: (name: Name) => void): Tabs<Name> {
+  const names = Object.keys(tabs) as Name[];
+  const buttons = names.map((name) => createTab(`tab-${name}`, tabs[name], () => choose(name)));
   const list = element('div', { class: 'tabs', role: 'tablist' }, ...buttons);
   list.addEventListener('keydown', ({ key, target }) => {
     if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
@@ -38,4 +41,10 @@ export function createTabs<Name extends string>(titles: Readonly<Record<Name, st
     },
     setDisabled: (name, isDisabled) => void buttons[names.indexOf(name)].toggleAttribute('disabled', isDisabled),
   };
+}
+
+function createTab(id: string, [title, ...pages]: Tab, choose: () => void): HTMLButtonElement {
+  for (const [at, page] of pages.entries()) Object.assign(page, { id: `${id}-${at}`, role: 'tabpanel', ariaLabel: title });
+  const attributes = { role: 'tab', 'aria-controls': pages.map((page) => page.id).join(' ') };
+  return button(attributes, choose, title, ' ', element('span', { class: 'count' }));
 }

@@ -111,7 +111,7 @@ function createPanel({ context, trace }: ViewParts, control: DiagramControl): { 
     events.hidden = tab !== 'events';
     names.hidden = tab !== 'names';
   };
-  const tabs = createTabs({ events: t('Events'), names: t('Messages') }, turnTo);
+  const tabs = createTabs({ events: [t('Events'), events], names: [t('Messages'), names] }, turnTo);
   control.store.subscribe(({ focus }, before) => focus !== null && focus.timeNs !== before.focus?.timeNs && turnTo('events'));
   const eventPage = (): readonly Child[] =>
     withSimulation(diagramPage(control, context.store.get().story, actions, trace.overview.isAboutMessages === true), control, simulation);

@@ -43,8 +43,10 @@ export function createSidePanel({ store, selecting, asking }: ViewContext): Side
   const frames = Object.entries(pages).map(([name, page]) =>
     element('div', { class: 'page', 'data-page': name, hidden: name !== 'run' }, page),
   );
-  const titles = { run: t('Findings'), time: t('Time'), selection: t('Selection') };
-  const tabs = createTabs(titles, (tab) => turnTo(tab === 'selection' ? selectedPageOf(store.get())! : tab));
+  const [run, time, ...selected] = frames;
+  const tabs = createTabs({ run: [t('Findings'), run], time: [t('Time'), time], selection: [t('Selection'), ...selected] }, (tab) =>
+    turnTo(tab === 'selection' ? selectedPageOf(store.get())! : tab),
+  );
   const label = document.createTextNode('');
   const goBack = (): void => (shownAnswer(store.get()) === null ? selecting.clear() : asking.back());
   const back = button({ class: 'link back', hidden: true }, goBack, element('span', { 'aria-hidden': 'true' }, '‹ '), label);

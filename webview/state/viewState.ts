@@ -32,6 +32,8 @@ export interface ViewState {
   readonly pair: PairOrder | null;
   /** Null until the trace has been analyzed. */
   readonly story: RunStory | null;
+  /** Whether the program has ended since the story was loaded. */
+  readonly isStoryOutdated: boolean;
   /** The id of the finding that the user went to last. */
   readonly visitedFinding: string | null;
   /** The id of the action that is emphasized on the critical path. */

@@ -9,10 +9,10 @@ import { createAsking } from '../state/asking.ts';
 import { createFrameScheduler } from '../state/frameScheduler.ts';
 import { createNavigation } from '../state/navigation.ts';
 import { createOwnLanes } from '../state/ownLanes.ts';
-import { createPacedLoader } from '../state/pacedLoader.ts';
 import { createRowControl, type RowControl } from '../state/rowControl.ts';
 import { createSelectControl, type SelectControl } from '../state/selecting.ts';
 import { createShowTargets } from '../state/showTargets.ts';
+import { createStoryLoader } from '../state/storyLoader.ts';
 import { createStore, type ViewState } from '../state/viewState.ts';
 import type { LiveUpdates } from './live/followLiveTrace.ts';
 import type { LiveMode } from './live/liveMode.ts';
@@ -50,11 +50,7 @@ export function createViewContext(source: TimelineSource, host: ViewHost, live: 
     }),
     ownLanes: createOwnLanes({ store, source, navigation, rowControl, selecting }),
     showTargets: createShowTargets(source, immediateSelecting, enqueue, (visitedFinding) => store.update({ visitedFinding })),
-    loadStory: createPacedLoader(
-      () => source.runStory(),
-      (story) => store.update({ story }),
-      onError,
-    ),
+    loadStory: createStoryLoader(store, source, onError),
     announcer,
     links: {
       select: (selection) => void selecting.select(selection, { reveal: 'zoom' }).catch(onError),

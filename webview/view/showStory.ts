@@ -34,7 +34,7 @@ export function showStory(context: ViewContext, { side: { pages, computed, value
   store.subscribe((now, before) => {
     const { story, detail } = now;
     if (now.pointed !== null && now.cursorNs !== null && now.cursorNs !== before.cursorNs) point(now.cursorNs);
-    if (now.pointed !== before.pointed || story !== before.story) showPages(now);
+    if (now.pointed !== before.pointed || story !== before.story || now.isStoryOutdated !== before.isStoryOutdated) showPages(now);
     if (story !== before.story || detail !== before.detail) showCard(card, findingCard(now, actions, hint()));
     if (story === null || detail !== null || (story.findingCount === before.story?.findingCount && story.isFinal === before.story.isFinal))
       return;

@@ -24,7 +24,7 @@ const maxRoutes = 8;
 const maxPathsPerRoute = 9;
 const maxBlocks = 500;
 
-/** The routes that took the most time first. Requests without a response have no duration, and are left out. O(spans log spans). */
+/** The routes that took the most time, the slowest request first. Requests without a response have no duration, and are left out. O(spans log spans). */
 export function* routesOf(trace: Trace): Pausable<Routes> {
   const { kind, name, outcome } = trace.spans;
   const isAnswered = (span: SpanIndex): boolean =>
@@ -41,7 +41,7 @@ export function* routesOf(trace: Trace): Pausable<Routes> {
     omittedRequests(trace).count > 0 &&
       t('Not counted: {0} requests without a record. So the medians are unknown.', formatCount(omittedRequests(trace).count)),
   ];
-  return { routes, note: notes.filter(Boolean).join(' ') };
+  return { routes: routes.sort((a, b) => b.slowestNs - a.slowestNs), note: notes.filter(Boolean).join(' ') };
 }
 
 function lengthOf({ spans }: Trace, span: SpanIndex): Nanoseconds {

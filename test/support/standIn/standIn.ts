@@ -64,7 +64,9 @@ function createDebug() {
     const own = (await providers.get(given.type)?.resolveDebugConfiguration?.(folder, given)) ?? given;
     // js-debug replaces this type.
     const config = own.type === 'node' ? { ...own, type: 'pwa-node' } : own;
-    return (await providers.get(config.type)?.resolveDebugConfigurationWithSubstitutedVariables(folder, config)) ?? config;
+    return providers.has(config.type)
+      ? providers.get(config.type).resolveDebugConfigurationWithSubstitutedVariables(folder, config)
+      : config;
   }
   const api = {
     ...events,
@@ -76,6 +78,7 @@ function createDebug() {
     registerDebugAdapterDescriptorFactory: registerIn(adapters),
     async startDebugging(folder, given) {
       const configuration = await resolve(folder, given);
+      if (configuration === undefined) return false;
       const session = { id: `session${sessions.length}`, type: configuration.type, configuration };
       session.adapter = (await adapters.get(session.type)?.createDebugAdapterDescriptor(session))?.implementation;
       sessions.push(session);

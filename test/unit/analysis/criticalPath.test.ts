@@ -118,6 +118,11 @@ describe('criticalPath', () => {
     expect(needsProfile(traceFromText(`${main}\nB: ${idle(301)} b1 ${idle(300)} b2 exit`, { ...normalExit, atNs: 604e6 }))).toBe(true);
   });
 
+  it('asks for no CPU samples if only a thread beside it computes', () => {
+    const main = `A: spawn(B) init(t,Timeout) before(t) after(t) ${idle(1500)} before(t) after(t) exit`;
+    expect(needsProfile(traceFromText(`${main}\nB: ${idle(1)} b1 ${idle(600)} b2 exit`, { ...normalExit, atNs: 1506e6 }))).toBe(false);
+  });
+
   it('does not explain a killed run with a wait that was over', () => {
     const { header } = traceFromText('A: a', { atNs: 3e9, code: null, signal: 'SIGINT' });
     const timer: PathPart = { what: 'waited', name: 'setTimeout', location: { file: '/a.js', line: 1, column: 1 }, ns: 2e9 };

@@ -16,7 +16,7 @@ export function routeSection({ routes, note }: Routes, links: LinkActions): Chil
     'table',
     { class: 'routes' },
     element('thead', {}, element('tr', {}, ...titles)),
-    ...routes.toSorted((a, b) => b.slowestNs - a.slowestNs).map((route) => rowsOf(route, links)),
+    ...routes.map((route) => rowsOf(route, links)),
   );
   return section(t('Routes'), null, table, note === '' ? null : element('p', { class: 'dim' }, note));
 }

@@ -18,7 +18,7 @@ interface RunSections {
   readonly computed: Child;
 }
 
-type RunState = Pick<ViewState, 'story' | 'pointed'>;
+type RunState = Pick<ViewState, 'story' | 'isStoryOutdated' | 'pointed'>;
 
 /** The story is null while the trace is being analyzed. */
 export function findingsPage({ story, pointed }: RunState, actions: StoryActions, { hint, wrongResult }: RunSections): Child[] {
@@ -34,12 +34,12 @@ export function findingsPage({ story, pointed }: RunState, actions: StoryActions
 }
 
 export function timePage(
-  { story, pointed }: RunState,
+  { story, isStoryOutdated, pointed }: RunState,
   actions: StoryActions,
   { computed }: RunSections,
   openRequest: StoryActions['select'],
 ): Child[] {
-  if (story === null) return [element('p', { class: 'dim' }, t('Analyzing the trace'))];
+  if (story === null || isStoryOutdated) return [element('p', { class: 'dim' }, t('Analyzing the trace'))];
   const [timeSpent, traffic] = timeAndTraffic(story, actions);
   return [
     routeSection(story.routes, { ...actions, select: openRequest }),

@@ -79,6 +79,17 @@ it('the routes have their count, median and slowest time, and what they waited f
   expect(routes[1].largest).toMatchObject({ action: { cost: 'waiting for timers in balance' }, share: expect.closeTo(1, 2) });
 });
 
+it('the route with the slowest request is first, even if another one took more time in all', () => {
+  const server = segmentOf({ pid: 1, name: 'shop.ts', startNs: 0 }, (records) => {
+    for (const [at, name] of ['GET /often', 'GET /often', 'GET /slow'].entries()) {
+      records.activityStart(100 * at * ms, at + 1, request, name);
+      records.activityEnd((100 * at + 50 + at) * ms, at + 1, request, name, 0, succeeded, '', 200);
+    }
+  });
+  const { routes } = withoutPauses(routesOf(replay(testManifest, [server])));
+  expect(routes.map(({ name }) => name)).toEqual(['GET /slow', 'GET /often']);
+});
+
 it('the median of a route is unknown if requests have no record', () => {
   const omitted = { kind: 'omittedRequests', count: 5000, failed: 0, timeNs: 0, task: 0, source: 0 } as const;
   const { routes, note } = withoutPauses(routesOf({ ...trace, observations: [omitted] }));

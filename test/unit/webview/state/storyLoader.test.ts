@@ -1,0 +1,22 @@
+// The story of a live trace is outdated from the end of its program until the last one has arrived.
+
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { createStoryLoader } from '../../../../webview/state/storyLoader.ts';
+import { createStore } from '../../../../webview/state/viewState.ts';
+
+it('a story that was requested while the program ran stays outdated, even if it arrives after the end', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const store = createStore({ story: null, isStoryOutdated: false });
+  const answers = [];
+  const load = createStoryLoader(store, { runStory: () => new Promise((answer) => answers.push(answer)) }, expect.unreachable);
+  const after = async (act: () => void) => {
+    act();
+    await vi.runAllTimersAsync();
+    return store.get().isStoryOutdated;
+  };
+  const steps = [() => load(true), () => load(false), () => answers[0]('live'), () => answers[1]('final')];
+  const outdated = [];
+  for (const step of steps) outdated.push(await after(step));
+  expect(outdated).toEqual([false, true, true, false]);
+});
