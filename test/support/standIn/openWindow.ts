@@ -115,6 +115,7 @@ export function openWindow({ files, settings = {}, isLive = false, onEnd = onTes
   onEnd(async () => {
     const errors = standIn.unseen.filter(({ kind }) => kind === 'error').map(({ text }) => text);
     await vscode.commands.executeCommand('workbench.action.closeAllEditors');
+    if (context.subscriptions.length > 0) await vscode.commands.executeCommand('traceConcurrency.closeTimelinePanel');
     deactivate();
     await Promise.all(exits);
     unload();

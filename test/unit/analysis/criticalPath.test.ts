@@ -120,7 +120,7 @@ describe('criticalPath', () => {
 
   it('asks for no CPU samples if only a thread beside it computes', () => {
     const main = `A: spawn(B) init(t,Timeout) before(t) after(t) ${idle(1500)} before(t) after(t) exit`;
-    expect(needsProfile(traceFromText(`${main}\nB: ${idle(1)} b1 ${idle(600)} b2 exit`, { ...normalExit, atNs: 1506e6 }))).toBe(false);
+    expect(needsProfile(traceFromText(`${main}\nB: ${idle(1)} b1 ${idle(1000)} b2 exit`, { ...normalExit, atNs: 1506e6 }))).toBe(false);
   });
 
   it('does not explain a killed run with a wait that was over', () => {
