@@ -4,7 +4,7 @@ import type { Node, NodeOf, NodeType } from './syntax.ts';
 
 /** Fields without runtime code: types, comments, positions. */
 const notChildren: ReadonlySet<string> = new Set([
-  ...['type', 'start', 'end', 'loc', 'extra', 'leadingComments', 'trailingComments', 'innerComments', 'comments', 'tokens', 'errors'],
+  ...['type', 'start', 'end', 'extra', 'leadingComments', 'trailingComments', 'innerComments', 'comments', 'tokens', 'errors'],
   ...['typeAnnotation', 'returnType', 'typeParameters', 'typeArguments', 'superTypeParameters', 'implements', 'predicate', 'directives'],
 ]);
 
@@ -73,7 +73,7 @@ export function forEachChild(node: Node, visit: (child: Node) => void): void {
   const nameField = nameFields.get(node.type);
   for (const field in fields) {
     const value = fields[field];
-    if (typeof value !== 'object' || value === null || field === 'loc' || notChildren.has(field) || field === nameField) continue;
+    if (typeof value !== 'object' || value === null || notChildren.has(field) || field === nameField) continue;
     if (Array.isArray(value)) {
       for (let at = 0; at < value.length; at++) if (isNode(value[at])) visit(value[at]);
     } else if (isNode(value)) visit(value);

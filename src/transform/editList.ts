@@ -4,33 +4,35 @@ import type { Site, SiteFacts, SiteKind } from '../model/facts/sites.ts';
 import { siteKinds } from '../model/facts/sites.ts';
 import type { Edit, Instrumentation, SkippedFunction } from '../model/source/edits.ts';
 import { codeOf } from '../model/vocabulary.ts';
+import type { LineIndex } from './lineIndex.ts';
 import { is, type Node } from './syntax.ts';
 
 /** A source map may have no entry for the start of `(0, module.name)(…)`, which a compiler has added. */
-function startOf(node: Node): Node['loc']['start'] {
+function startOf(node: Node): number {
   if (is(node, 'CallExpression')) return startOf(node.callee);
   if (is(node, 'MemberExpression')) return startOf(node.object);
   return is(node, 'ParenthesizedExpression') && is(node.expression, 'SequenceExpression')
-    ? node.expression.expressions.at(-1)!.loc.start
-    : node.loc.start;
+    ? node.expression.expressions.at(-1)!.start
+    : node.start;
 }
 
 /** Accepts edits at any offset, in any order. Texts at the same offset keep the order of the calls. */
 export class EditList {
   readonly #source: string;
+  readonly #lines: LineIndex;
   readonly #edits: Edit[] = [];
   readonly #moved = new Map<number, number>();
   readonly #sites: Site[] = [];
   readonly #skipped: SkippedFunction[] = [];
 
-  constructor(source: string) {
+  constructor(source: string, lines: LineIndex) {
+    this.#lines = lines;
     this.#source = source;
   }
 
   /** Adds a site. @returns its index, to be passed to {@link insert} */
   site(kind: SiteKind, name: string, at: Node, facts?: Omit<Site, 'kind' | 'name' | 'line' | 'column'>): number {
-    const { line, column } = startOf(at);
-    return this.#sites.push({ kind: codeOf(siteKinds, kind), name, line, column: column + 1, ...facts }) - 1;
+    return this.#sites.push({ kind: codeOf(siteKinds, kind), name, ...this.#lines.positionAt(startOf(at)), ...facts }) - 1;
   }
 
   /** Adds facts to a site. */
@@ -39,8 +41,8 @@ export class EditList {
   }
 
   /** Reports an async function that gets no probes. */
-  skip(name: string, { loc: { start } }: Node, reason: string): void {
-    this.#skipped.push({ name, line: start.line, column: start.column + 1, reason });
+  skip(name: string, { start }: Node, reason: string): void {
+    this.#skipped.push({ name, ...this.#lines.positionAt(start), reason });
   }
 
   /** Each `\0` in `text` is a placeholder for the number of the next of `sites`. */

@@ -3,6 +3,7 @@
 import type { FindTest, TestLocation } from '../model/source/testLocation.ts';
 import { testCalls } from '../model/testRunners.ts';
 import { forEachChild } from './children.ts';
+import { LineIndex } from './lineIndex.ts';
 import { lastSegment } from './names.ts';
 import { parse } from './parse.ts';
 import { is, type Node } from './syntax.ts';
@@ -14,9 +15,10 @@ const placeholder = /%[\w#$%]|\$[\w.#]+/;
 
 export const findTest: FindTest = (source, fileName, line) => {
   let found: TestLocation | null = null;
+  const lines = new LineIndex(source);
   const visit = (node: Node, outerTitles: TestLocation['titles']): void => {
-    if (line < node.loc.start.line || line > node.loc.end.line) return;
-    const test = toTest(node, outerTitles);
+    if (line < lines.lineAt(node.start) || line > lines.lineAt(node.end)) return;
+    const test = toTest(node, lines, outerTitles);
     found = test ?? found;
     // Runners can't select a part of a test.
     if (test?.isSuite !== false) forEachChild(node, (child) => visit(child, test?.titles ?? outerTitles));
@@ -25,14 +27,14 @@ export const findTest: FindTest = (source, fileName, line) => {
   return found;
 };
 
-function toTest(node: Node, outerTitles: TestLocation['titles']): TestLocation | null {
+function toTest(node: Node, lines: LineIndex, outerTitles: TestLocation['titles']): TestLocation | null {
   if (!is(node, 'CallExpression') || node.arguments.length < 2) return null;
   const callee = calleePath(node.callee);
   const isSuite = suiteCall.test(callee);
   if (!isSuite && !testCall.test(callee)) return null;
   const texts = fixedTextsOf(node.arguments[0]!);
   const title = /\.(?:each|for)$/.test(callee) ? texts.flatMap((text) => text.split(placeholder)) : texts;
-  return { line: node.loc.start.line, isSuite, titles: [...outerTitles, title] };
+  return { line: lines.lineAt(node.start), isSuite, titles: [...outerTitles, title] };
 }
 
 /** `it.only.each` for `it.only.each(rows)`. */

@@ -16,6 +16,7 @@ const otherReceivers = /^(?:res|response|reply|stdout|stderr)$/;
 /** O(calls + the code of the functions that send). */
 export function planLateSendProbes(walk: Walk): void {
   if (walk.isDebugged) return;
+  const { lines } = walk;
   const sends = walk.tree.all('CallExpression').filter(({ node, isErased }) => !isErased && isSend(node));
   for (const [sender, calls] of Map.groupBy(sends, asyncOwnerOf)) {
     if (sender === undefined || !forwards(sender, walk)) continue;
@@ -27,7 +28,7 @@ export function planLateSendProbes(walk: Walk): void {
     const site = walk.edits.site('call', '', first);
     planProbe(first, 'senderCalled', site, taskVariable, walk);
     for (const { node } of late)
-      planProbe(node.arguments[0]!, 'senderResumed', site, `${taskVariable},${node.loc.start.line},${node.loc.end.line}`, walk);
+      planProbe(node.arguments[0]!, 'senderResumed', site, `${taskVariable},${lines.lineAt(node.start)},${lines.lineAt(node.end)}`, walk);
   }
 }
 

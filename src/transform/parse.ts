@@ -4,7 +4,7 @@ import { type ParserOptions, parse as parseWithBabel } from '@babel/parser';
 import type { SourceFormat } from '../model/source/edits.ts';
 import type { NodeOf } from './syntax.ts';
 
-/** The tree has nodes for parentheses. @throws SyntaxError if the source does not parse */
+/** The tree has nodes for parentheses, and offsets but no lines. @throws SyntaxError if the source does not parse */
 export function parse(source: string, fileName: string, format: SourceFormat): NodeOf<'Program'> {
   const typescript = /\.[cm]?tsx?$/.test(fileName);
   const dialect: NonNullable<ParserOptions['plugins']> = typescript ? ['typescript'] : [];
@@ -28,6 +28,7 @@ export function parse(source: string, fileName: string, format: SourceFormat): N
 function options(sourceType: SourceFormat): ParserOptions {
   // With `commonjs` Babel always allows these two, and rejects them as options.
   const topLevelSyntax = sourceType === 'unambiguous' ? { allowReturnOutsideFunction: true, allowNewTargetOutsideFunction: true } : {};
+  const tree = { attachComment: false, locations: false, createParenthesizedExpressions: true };
   // An exported name can be a type that this parser doesn't see declared, such as a global one.
-  return { sourceType, attachComment: false, createParenthesizedExpressions: true, allowUndeclaredExports: true, ...topLevelSyntax };
+  return { sourceType, ...tree, allowUndeclaredExports: true, ...topLevelSyntax };
 }

@@ -5,8 +5,6 @@ export interface Node {
   /** UTF-16 offsets in the source. */
   readonly start: number;
   readonly end: number;
-  /** `line` from 1, `column` from 0. */
-  readonly loc: Readonly<Record<'start' | 'end', { readonly line: number; readonly column: number }>>;
 }
 
 type Maybe<T> = T | null | undefined;

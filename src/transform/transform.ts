@@ -17,6 +17,7 @@ import { addPassingProbes } from './instances/passingProbes.ts';
 import { planKeptPromiseProbes } from './keptPromises.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { planLateSendProbes } from './lateSends.ts';
+import { LineIndex } from './lineIndex.ts';
 import { visitWithLockProbes } from './locks/lockProbes.ts';
 import { planLockProbes } from './locks/planLockProbes.ts';
 import { type RunOptional, withOptionalAnalyses } from './optionalAnalyses.ts';
@@ -68,10 +69,13 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   const helpers = findCompilerHelpers(parsed, source);
   const compiled = restoreAsyncFunctions(parsed, helpers);
   const tree = compiled.restored.size === 0 ? parsed : new TreeIndex(program);
-  const isLibrary = (node: Node): boolean =>
-    helpers?.contains(node) === true || isLibraryAt?.(node.loc.start.line, node.loc.start.column + 1) === true;
+  const lines = new LineIndex(source);
+  const isLibrary = (node: Node): boolean => {
+    const { line, column } = lines.positionAt(node.start);
+    return helpers?.contains(node) === true || isLibraryAt?.(line, column) === true;
+  };
   const walk = createWalk(
-    { source, tree, compiled, isLibrary, desugar: typescript, isModule, isDebugged, holdsMessages: request.holdsMessages },
+    { source, lines, tree, compiled, isLibrary, desugar: typescript, isModule, isDebugged, holdsMessages: request.holdsMessages },
     optional,
   );
   const { instances } = request;
@@ -107,13 +111,16 @@ function hasModuleSyntax(program: NodeOf<'Program'>): boolean {
   });
 }
 
-type Settings = Pick<Walk, 'source' | 'tree' | 'compiled' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged' | 'holdsMessages'>;
+type Settings = Pick<
+  Walk,
+  'source' | 'lines' | 'tree' | 'compiled' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged' | 'holdsMessages'
+>;
 
 function createWalk(settings: Settings, optional: RunOptional): Walk {
   const { source, tree } = settings;
   const bindings = findBindings(tree);
   const hasMembers = settings.desugar && /\b(?:enum|namespace)\b/.test(source);
-  const edits = new EditList(source);
+  const edits = new EditList(source, settings.lines);
   const startsWithoutProbe = (node: Node): boolean => settings.isLibrary(node) || settings.compiled.restored.has(node);
   const unlessDebugged: RunOptional = settings.isDebugged ? () => undefined : optional;
   const walk: Walk = {

@@ -9,6 +9,7 @@ import type { AwaitRole } from './awaits/independentAwaits.ts';
 import type { Bindings } from './bindings.ts';
 import type { CompiledFunctions } from './compiledAsync.ts';
 import type { EditList } from './editList.ts';
+import type { LineIndex } from './lineIndex.ts';
 import type { MayProbe } from './probePlaces.ts';
 import type { Code, StatementProbes } from './sharedState/statementProbes.ts';
 import { is, type Node, type NodeOf } from './syntax.ts';
@@ -58,6 +59,7 @@ interface Wrapper {
 
 export interface Walk {
   readonly source: string;
+  readonly lines: LineIndex;
   readonly tree: TreeIndex;
   readonly edits: EditList;
   readonly statements: StatementProbes;

@@ -57,7 +57,7 @@ function addSpot(path: IndexedPath, { role, facts: own }: Found, facts: Facts, {
   const at = is(node, 'CallExpression') ? node.callee : node;
   const hasSecret = isSecret || own?.isSecret === true || namesSecretValue(own?.key ?? '');
   // In a chain of calls, each has a line of its own.
-  return region.add(role, is(at, 'MemberExpression') && at.loc.end.line > at.loc.start.line ? at.property : node, {
+  return region.add(role, is(at, 'MemberExpression') && walk.lines.lineAt(at.end) > walk.lines.lineAt(at.start) ? at.property : node, {
     ...(name && { name }),
     ...(packageName && { packageName }),
     ...own,

@@ -50,7 +50,8 @@ export class Region {
     this.#walk = walk;
     this.#site = walk.edits.site('call', '', node);
     this.add('enter', node, facts);
-    this.add('exit', node, { line: node.loc.end.line, column: node.loc.end.column });
+    const { line, column } = walk.lines.positionAt(node.end);
+    this.add('exit', node, { line, column: column - 1 });
   }
 
   /** The index of the next spot. */
@@ -58,8 +59,8 @@ export class Region {
     return this.spots.length;
   }
 
-  add(role: SpotRole, { loc: { start } }: Node, facts: Facts = {}): Draft {
-    const spot: Draft = { index: this.next, role, use: 'operand', line: start.line, column: start.column + 1, first: this.next, ...facts };
+  add(role: SpotRole, { start }: Node, facts: Facts = {}): Draft {
+    const spot: Draft = { index: this.next, role, use: 'operand', ...this.#walk.lines.positionAt(start), first: this.next, ...facts };
     if (spot.name?.includes('__vi')) spot.name = withoutViteNames(spot.name, this.#walk.bindings);
     this.spots.push(spot);
     return spot;

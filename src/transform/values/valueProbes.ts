@@ -31,7 +31,7 @@ export function planValueProbes(walk: Walk): void {
   const isWrapper = statements.every(({ type }) => type === 'ExpressionStatement' || type === 'EmptyStatement');
   const id = isWrapper ? lastId : `${G}v0`;
   const region = new Region(statements[0]!.node, { name: topLevelName }, id, walk);
-  region.spots[exitSpot]!.line = statements.at(-1)!.node.loc.end.line;
+  region.spots[exitSpot]!.line = walk.lines.lineAt(statements.at(-1)!.node.end);
   const enter = `${probe('o')}(\0,0)`;
   walk.statements.add('before', statements[0]!, region.code(`var ${isWrapper ? emptyDeclarator(enter) : `${temporary},${id}=${enter}`};`));
   planStatement(root, { walk, region, id, scopes: new Map(isWrapper ? [] : [[root.node, id]]), isSecret: false, planInner });

@@ -52,7 +52,7 @@ export function bindingProbes(role: SpotRole, pattern: Node, at: Path, facts: Fa
     const isSecret = namesSecretValue(name) || namesSecretValue(memberKey);
     const spot = context.region.add(role, target, {
       ...variable.facts,
-      ...extentOf(scopeOf(name, at)),
+      ...extentOf(scopeOf(name, at), context),
       ...(memberKey && { memberKey }),
       isSecret,
       ...facts,
@@ -61,10 +61,10 @@ export function bindingProbes(role: SpotRole, pattern: Node, at: Path, facts: Fa
   });
 }
 
-function extentOf(block: Path | undefined): Facts {
+function extentOf(block: Path | undefined, { walk: { lines } }: Context): Facts {
   if (block?.parent === undefined || isFunction(block.node) || isFunction(block.parent.node)) return {};
-  const { start, end } = block.node.loc;
-  return { fromLine: start.line, fromColumn: start.column + 1, toLine: end.line, toColumn: end.column };
+  const [start, end] = [lines.positionAt(block.node.start), lines.positionAt(block.node.end)];
+  return { fromLine: start.line, fromColumn: start.column, toLine: end.line, toColumn: end.column - 1 };
 }
 
 /** The context for the value that a name gets. */
