@@ -8,7 +8,7 @@ import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
 import { canceledLine, noFailureLine } from './scheduleSearch.ts';
 
 const maxListed = 12;
-export const faultNames: Readonly<Record<FaultKind, string>> = {
+const faultNames: Readonly<Record<FaultKind, string>> = {
   delay: translatable('delays'),
   lose: translatable('lost datagrams'),
   repeat: translatable('repeated datagrams'),
