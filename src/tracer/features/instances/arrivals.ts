@@ -4,8 +4,8 @@ import { functionTraits, rebuiltParameter } from '../../../model/source/instance
 import { hasFieldsOf, isJsonText } from './contents.ts';
 import { findSender, hasCopy, isOwnMessage, someIn, unknownSender } from './findSender.ts';
 import { type Frame, noFacts, routeOf, type Sender } from './frame.ts';
-import type { Handovers } from './handovers.ts';
 import { outside, unknownDeparture, unknownNode } from './instance.ts';
+import type { MessageFlow } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
 import { replyName } from './replies.ts';
 
@@ -13,13 +13,13 @@ const { hasEffects, isAsync, isCallback, isGenerator, keepsArguments } = functio
 
 export class Arrivals {
   readonly #parts: InstanceParts;
-  readonly #handovers: Handovers;
+  readonly #messageFlow: MessageFlow;
   /** How many frames on the stack have a `look`. */
   looks = 0;
 
-  constructor(parts: InstanceParts, handovers: Handovers) {
+  constructor(parts: InstanceParts, messageFlow: MessageFlow) {
     this.#parts = parts;
-    this.#handovers = handovers;
+    this.#messageFlow = messageFlow;
   }
 
   /** `frame` is code of a node, and its caller is not code of the same node. `outer`: the call that has created the function. */
@@ -39,7 +39,7 @@ export class Arrivals {
     if (isOfEnvelope && receiver?.owner === to && receiver.site !== frame.site) return;
     const name = this.#parts.callNames.ofContent(frame.facts, values);
     const isCopyOfDriver = sender.from === outside && sender.departure === undefined && hasCopy(values, this.#parts);
-    if (isCopyOfDriver && (name !== '' || this.#parts.custody.isKept(values))) sender = unknownSender;
+    if (isCopyOfDriver && (name !== '' || this.#parts.copies.isKept(values))) sender = unknownSender;
     // The entry that was just taken from a queue may have been decoded and taken apart.
     if (sender.from === outside && name !== '' && isRemoved && !receiver && departure!.from !== outside) sender = unknownSender;
     if (sender.from === outside && name === '' && (frame.facts.name === '' || caller.callSite === 0)) return;
@@ -82,20 +82,20 @@ export class Arrivals {
     if (caller!.node !== undefined || !caller!.usesResult) return false;
     const { isRemoved, departure, route } = caller!.transit.envelope ?? {};
     if (isRemoved && departure === sender.departure && (route === undefined || route === routeOf(caller!))) return false;
-    return this.#parts.parcels.of(values[0])?.isKnownTo(owner!) === true;
+    return this.#parts.histories.of(values[0])?.isKnownTo(owner!) === true;
   }
 
   /** The call of a node can make its transport deliver what that has kept for this node. */
   #isReleased({ caller, facts, owner }: Frame, values: readonly unknown[]): boolean {
     if (facts.name === '') return false;
-    const { custody, callNames, parcels } = this.#parts;
-    const parcel = parcels.of(values[0]);
-    if (parcel?.isKnownTo(owner!)) return false;
-    const origin = custody.originOf(caller!, values);
+    const { copies, callNames, histories } = this.#parts;
+    const history = histories.of(values[0]);
+    if (history?.isKnownTo(owner!)) return false;
+    const origin = copies.originOf(caller!, values);
     if (origin === 'carrier') return false;
     return (
       callNames.ofContent(facts, values) !== '' ||
-      (origin === 'kept' && (parcel !== undefined || hasCopy(values, this.#parts) || isJsonText(values[0])))
+      (origin === 'kept' && (history !== undefined || hasCopy(values, this.#parts) || isJsonText(values[0])))
     );
   }
 
@@ -107,7 +107,7 @@ export class Arrivals {
     if (sender.from === unknownNode || !isOwnMessage(caller!, sender, values, this.#parts)) return;
     const name = this.#parts.callNames.ofContent(facts, values);
     if (name === '' && (facts.name === '' || !frame.has(hasEffects | isAsync))) return;
-    const { from: to, way, departure = this.#handovers.departureOf(caller!)! } = sender;
+    const { from: to, way, departure = this.#messageFlow.departureOf(caller!)! } = sender;
     this.#parts.deliveries.record({ departure, to, way, name: name || facts.name, isReply: false, site, facts, values });
   }
 
@@ -115,10 +115,10 @@ export class Arrivals {
     const { caller, site, facts, owner: to = outside } = frame;
     const { deliveries, replies } = this.#parts;
     this.noteEffect(caller);
-    const { consignment, envelope } = caller!.transit;
-    if (consignment?.isKept) consignment.departure ??= this.#handovers.departureOf(caller!);
+    const { sendCall, envelope } = caller!.transit;
+    if (sendCall?.isKept) sendCall.departure ??= this.#messageFlow.departureOf(caller!);
     const isDriven = sender.from === outside && (ownName === '' || sender.departure === undefined);
-    const departure = isDriven ? unknownDeparture : (sender.departure ?? this.#handovers.departureOf(caller!)!);
+    const departure = isDriven ? unknownDeparture : (sender.departure ?? this.#messageFlow.departureOf(caller!)!);
     const name = ownName || facts.name || 'message';
     // An object without a known sender may be that of the driver too.
     const drivenAt = sender.from === outside || (sender.from === unknownNode && caller!.node === undefined) ? caller!.callSite : undefined;

@@ -126,13 +126,13 @@ export class AsyncWork {
 
   /** A timer that repeats, that a library has set, or that sets itself again may deliver the messages of any node. */
   #transitFor(site: number, repeats: boolean): Transit {
-    const { top, handovers, parts } = this.#stack;
+    const { top, messageFlow, parts } = this.#stack;
     const { transit } = top;
     if (site === 0) return transit.fromHandle ? { fromHandle: transit.fromHandle } : noTransit;
     if (repeats || transit.scheduledAt === site) return { scheduledAt: site };
-    const { consignment, envelope, flow, given, fromHandle } = transit;
-    parts.custody.seal(consignment);
-    return { departure: handovers.departureOf(top), scheduledAt: site, consignment, envelope, flow, given, fromHandle };
+    const { sendCall, envelope, flow, given, fromHandle } = transit;
+    parts.copies.seal(sendCall);
+    return { departure: messageFlow.departureOf(top), scheduledAt: site, sendCall, envelope, flow, given, fromHandle };
   }
 }
 

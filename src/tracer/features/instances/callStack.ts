@@ -4,11 +4,11 @@ import { callTraits, type FunctionFacts, functionTraits } from '../../../model/s
 import { util } from '../../base/nodeUtil.ts';
 import type { Operand } from '../sharedState/operands.ts';
 import { Arrivals, restoreArguments } from './arrivals.ts';
-import { completeBirth, findOwner } from './births.ts';
+import { completeConstruction, findOwner } from './construction.ts';
 import { isData } from './contents.ts';
 import { Frame, noFacts, noTransit, type Request } from './frame.ts';
-import { Handovers } from './handovers.ts';
 import type { Instance } from './instance.ts';
+import { MessageFlow } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
 
 const { hasEffects, assigns, isAsync, isCallback, hasThunks } = functionTraits;
@@ -17,7 +17,7 @@ const { isPromise } = util.types;
 export class CallStack {
   top: Frame = new Frame(0, noFacts, undefined);
   readonly parts: InstanceParts;
-  readonly handovers: Handovers;
+  readonly messageFlow: MessageFlow;
   readonly arrivals: Arrivals;
   /** A node answers a request with a promise. */
   onPromisedReply: (promise: object, request: Request) => void = () => {};
@@ -26,8 +26,8 @@ export class CallStack {
 
   constructor(parts: InstanceParts) {
     this.parts = parts;
-    this.handovers = new Handovers(parts);
-    this.arrivals = new Arrivals(parts, this.handovers);
+    this.messageFlow = new MessageFlow(parts);
+    this.arrivals = new Arrivals(parts, this.messageFlow);
   }
 
   push(site: number, facts: FunctionFacts): Frame {
@@ -38,7 +38,7 @@ export class CallStack {
   /** `outer`: the call that has created the function. `target`: `new.target`. */
   enter(frame: Frame, outer: Frame | null, self: unknown, values: unknown[], target: object | undefined): void {
     const owner = findOwner(frame, self, target, this.parts) ?? outer?.owner;
-    if (frame.caller!.lent !== undefined) this.parts.custody.settle(frame.caller!, restoreArguments(frame, values));
+    if (frame.caller!.lent !== undefined) this.parts.copies.settle(frame.caller!, restoreArguments(frame, values));
     if (owner === undefined) this.#enterTransport(frame, outer, values);
     else this.#enterNode(frame, owner, outer, values);
   }
@@ -48,7 +48,7 @@ export class CallStack {
     const caller = frame.caller ?? this.top;
     const { owner, result, request } = frame;
     this.top = caller;
-    if (frame.isBirth) completeBirth(frame, this.parts);
+    if (frame.createsNode) completeConstruction(frame, this.parts);
     else if (request !== undefined && result !== undefined) this.#reply(frame, request, caller);
     if (frame.look !== undefined) this.arrivals.looks--;
     if (owner === undefined) this.#leaveTransport(frame, caller);
@@ -56,7 +56,7 @@ export class CallStack {
       if (this.parts.replies.carried !== undefined && caller.usesResult) this.parts.replies.deliver(caller.owner, result, caller.callSite);
       if (owner !== undefined && frame.look !== undefined) this.#noteLook(caller.owner, result);
     } else if (owner !== undefined && caller.owner === undefined && caller.base?.owner !== owner && caller.usesResult)
-      this.handovers.passResult(frame);
+      this.messageFlow.passResult(frame);
     frame.release();
   }
 
@@ -64,7 +64,7 @@ export class CallStack {
   call(site: number, traits: number, value: unknown, queue?: Operand): void {
     const frame = this.top;
     if (frame.callSite !== site) {
-      this.parts.custody.settle(frame);
+      this.parts.copies.settle(frame);
       frame.passed = frame.passedText = undefined;
     }
     frame.callSite = site;
@@ -74,18 +74,18 @@ export class CallStack {
     frame.callTraits = traits;
     if (frame.owner !== undefined) this.parts.replies.carried = undefined;
     if (traits & callTraits.queues && !(traits & callTraits.isDropped)) this.arrivals.noteEffect(frame);
-    this.handovers.pass(frame, traits, value, queue);
-    this.parts.custody.lend(frame, traits, value);
+    this.messageFlow.pass(frame, traits, value, queue);
+    this.parts.copies.lend(frame, traits, value);
   }
 
   suspend(frame: Frame): void {
     const { caller, owner, base } = frame;
     if (caller === undefined) return;
     this.top = caller;
-    if (frame.isBirth) completeBirth(frame, this.parts);
-    this.parts.custody.settle(frame);
-    this.parts.custody.seal(frame.transit.consignment);
-    if (owner === undefined && base !== undefined) frame.transit = { ...frame.transit, departure: this.handovers.departureOf(frame) };
+    if (frame.createsNode) completeConstruction(frame, this.parts);
+    this.parts.copies.settle(frame);
+    this.parts.copies.seal(frame.transit.sendCall);
+    if (owner === undefined && base !== undefined) frame.transit = { ...frame.transit, departure: this.messageFlow.departureOf(frame) };
     if (owner !== undefined) this.parts.replies.carried = undefined;
     frame.release();
   }
@@ -100,7 +100,7 @@ export class CallStack {
       this.parts.deliveries.onActive?.(frame.owner);
       this.onRun(frame.owner);
     }
-    if (frame.owner === undefined || !replies.deliver(frame.owner, value, site)) this.handovers.see(frame, value, site, true);
+    if (frame.owner === undefined || !replies.deliver(frame.owner, value, site)) this.messageFlow.see(frame, value, site, true);
   }
 
   #enterNode(frame: Frame, owner: Instance, outer: Frame | null, values: unknown[]): void {
@@ -110,9 +110,9 @@ export class CallStack {
     frame.owner = frame.node = owner;
     frame.base = frame;
     frame.transit = noTransit;
-    frame.isSetup = frame.isBirth || (isOwnCall && caller.isSetup);
+    frame.isSetup = frame.createsNode || (isOwnCall && caller.isSetup);
     frame.handling = outer?.handling ?? (isOwnCall ? caller.handling : undefined);
-    if (frame.isBirth) {
+    if (frame.createsNode) {
       this.parts.nodeNames.readArguments(owner, frame.facts, values);
       this.parts.deliveries.noteReceipt(owner, values, caller.node === undefined ? 0 : undefined);
     } else if (isOwnCall) {
@@ -120,7 +120,7 @@ export class CallStack {
         this.arrivals.noteEffect(caller);
         caller.scheduled = undefined;
       }
-      for (let at = 0; at < values.length; at++) this.handovers.see(frame, values[at], frame.site);
+      for (let at = 0; at < values.length; at++) this.messageFlow.see(frame, values[at], frame.site);
     } else {
       const { departure, fromHandle } = caller.transit;
       fromHandle?.(owner);
@@ -143,23 +143,23 @@ export class CallStack {
       frame.transit = takesPart ? noTransit : { ...frame.transit, given: values };
       if (takesPart) frame.node = undefined;
     }
-    this.parts.custody.enter(frame, frame.caller!.owner === undefined ? values : restoreArguments(frame, values));
-    for (let at = 0; at < values.length; at++) this.handovers.see(frame, values[at], frame.site);
+    this.parts.copies.enter(frame, frame.caller!.owner === undefined ? values : restoreArguments(frame, values));
+    for (let at = 0; at < values.length; at++) this.messageFlow.see(frame, values[at], frame.site);
   }
 
   /** Otherwise, its own timer or promise runs the function, and knows better for whom. */
   #isRunByOtherCode({ transit, caller }: Frame, outer: Frame): boolean {
     if (transit.scheduledAt === undefined) return true;
-    const { consignment } = outer.transit;
-    return caller!.site !== 0 && consignment?.isKept === true && consignment !== transit.consignment && !this.parts.custody.isWaived();
+    const { sendCall } = outer.transit;
+    return caller!.site !== 0 && sendCall?.isKept === true && sendCall !== transit.sendCall && !this.parts.copies.usesLegacySenderRules();
   }
 
   #leaveTransport(frame: Frame, caller: Frame): void {
-    this.parts.custody.settle(frame);
-    if (frame.has(hasThunks)) this.parts.custody.seal(frame.transit.consignment);
-    if (frame.result !== undefined && !frame.has(isAsync)) this.handovers.passUp(frame, caller);
+    this.parts.copies.settle(frame);
+    if (frame.has(hasThunks)) this.parts.copies.seal(frame.transit.sendCall);
+    if (frame.result !== undefined && !frame.has(isAsync)) this.messageFlow.passUp(frame, caller);
     if (!frame.has(hasThunks) || frame.base?.isSetup === true) frame.transit = noTransit;
-    else if (frame.base !== undefined) frame.transit = { ...frame.transit, departure: this.handovers.departureOf(frame) };
+    else if (frame.base !== undefined) frame.transit = { ...frame.transit, departure: this.messageFlow.departureOf(frame) };
   }
 
   #reply(frame: Frame, request: Request, caller: Frame): void {

@@ -118,12 +118,12 @@ export class Deliveries {
   }
 
   #noteContent(node: Instance, value: unknown, depth: number, drivenAt: number | undefined): boolean {
-    const { parcels, owners } = this.#evidence;
+    const { histories, owners } = this.#evidence;
     if (!isData(value) || owners.instanceOf(value)) return false;
     if (depth < 2 && owners.ownerOf(value) !== node) owners.share(value);
-    const parcel = parcels.open(value);
-    parcel.noteReceipt(node, this.#departures);
-    parcel.drivenAt = drivenAt ?? parcel.drivenAt;
+    const history = histories.open(value);
+    history.noteReceipt(node, this.#departures);
+    history.drivenAt = drivenAt ?? history.drivenAt;
     return --this.#room <= 0 || (depth < maxDepth && someField(value, (part) => this.#noteContent(node, part, depth + 1, drivenAt)));
   }
 

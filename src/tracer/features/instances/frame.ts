@@ -30,7 +30,7 @@ export interface Flow {
 }
 
 /** What a node has handed to code outside of the nodes in one call. */
-export interface Consignment {
+export interface SendCall {
   readonly from: Instance;
   /** The arguments, until that call returns, or as long as its work goes on if `needsValues` is set. */
   values: readonly unknown[] | undefined;
@@ -58,7 +58,7 @@ export interface Transit {
   /** The line that has scheduled the callback. */
   readonly scheduledAt?: number;
   readonly envelope?: Envelope | undefined;
-  readonly consignment?: Consignment | undefined;
+  readonly sendCall?: SendCall | undefined;
   readonly flow?: Flow | undefined;
   /** The arguments of a callback of the driver. It works for the calling node only where it passes them on. */
   readonly given?: readonly unknown[] | undefined;
@@ -111,7 +111,7 @@ export class Frame {
   /** An argument of that call that has not reached a function with probes yet. Only for a transport. */
   lent: unknown;
   /** Is set if a node's call enters the transport with this frame. */
-  consignment: Consignment | undefined;
+  sendCall: SendCall | undefined;
   hasArguments = true;
   /** Whether that call has no arguments, as `resume()`, and a stream emits data. That data has waited in the stream. */
   isFlushing = false;
@@ -128,7 +128,7 @@ export class Frame {
   /** Whether it has run for a call that creates its node. */
   isSetup = false;
   /** Whether its end completes the creation of its node. */
-  isBirth = false;
+  createsNode = false;
   /** `new.target` of a constructor whose `super` has not returned. */
   constructs: object | undefined;
   result: unknown;
@@ -158,13 +158,13 @@ export class Frame {
   /** The closures of a call keep its frame, which must not keep the program's values. */
   release(): void {
     this.caller = this.base = this.passed = this.passedText = this.look = this.result = this.constructs = this.scheduled = undefined;
-    if (this.consignment?.needsValues === false) this.consignment.values = undefined;
-    this.flow = this.spread = this.lent = this.consignment = this.passedBefore = undefined;
+    if (this.sendCall?.needsValues === false) this.sendCall.values = undefined;
+    this.flow = this.spread = this.lent = this.sendCall = this.passedBefore = undefined;
   }
 }
 
 /** The node whose message the running code is passing on, unless an envelope or an object says otherwise. */
-export function carrierOf({ base, transit }: Frame): Instance | undefined {
+export function actingNodeOf({ base, transit }: Frame): Instance | undefined {
   return base?.owner ?? transit.departure?.from;
 }
 

@@ -16,9 +16,9 @@ import { isData } from './contents.ts';
 import type { Delivery } from './deliveries.ts';
 import type { Frame } from './frame.ts';
 import { type Attempt, Catches } from './holdCatches.ts';
+import { Offers } from './holdOffers.ts';
 import { Queues } from './holdQueues.ts';
 import { Readers } from './holdReaders.ts';
-import { Tickets } from './holdTickets.ts';
 import { outside, unknownNode } from './instance.ts';
 
 interface Held {
@@ -36,11 +36,11 @@ export function withHolding(probes: object, stack: CallStack, { link, recorder }
   const { e: enter } = probes as { readonly e: (...operands: unknown[]) => Frame };
   const { deliveries } = stack.parts;
   const holder = new Holder(stack, link, recorder);
-  const { tickets, catches } = holder;
-  const queues = new Queues(tickets, new Readers(holder.transports, link), link);
+  const { offers, catches } = holder;
+  const queues = new Queues(offers, new Readers(holder.transports, link), link);
   deliveries.simulation = holder;
   // A schedule of version 3 numbers its messages by presumed senders.
-  stack.parts.custody.isWaived = () => link.offerMessage !== undefined && link.offerEntry === undefined;
+  stack.parts.copies.usesLegacySenderRules = () => link.offerMessage !== undefined && link.offerEntry === undefined;
   link.findInstance = () => {
     const { node } = stack.top;
     return node && (() => deliveries.nameOf(node));
@@ -52,7 +52,7 @@ export function withHolding(probes: object, stack: CallStack, { link, recorder }
       const frame = apply(enter, undefined, operands) as Frame;
       holder.isEntering = false;
       holder.transports.noteEntry(frame);
-      if (frame.isBirth && frame.owner !== unknownNode) tickets.nodes.push(frame.owner!);
+      if (frame.createsNode && frame.owner !== unknownNode) offers.nodes.push(frame.owner!);
       return frame;
     },
     w: (): boolean => holder.held !== undefined,
@@ -63,7 +63,7 @@ export function withHolding(probes: object, stack: CallStack, { link, recorder }
       if (link.offerEntry !== undefined) guarded('instances', () => queues.beforeRead(stack.top, site, attempt(operand) ?? [], traits));
     },
     u(_site: number, entry: unknown): unknown {
-      if (isData(entry)) tickets.silent.add(entry);
+      if (isData(entry)) offers.silent.add(entry);
       return entry;
     },
   };
@@ -75,7 +75,7 @@ class Holder {
   /** Set if that function has to wait. */
   held: Held | undefined;
   readonly transports = new Transports();
-  readonly tickets: Tickets;
+  readonly offers: Offers;
   readonly catches: Catches;
   /** The async functions that have got a held message from their latest `await`. */
   readonly #awaiting = new SafeWeakMap<Frame, Held>();
@@ -86,7 +86,7 @@ class Holder {
   readonly #bound: Record<string, true> = createObject(null);
 
   constructor(stack: CallStack, link: TracerLink, recorder: Recorder) {
-    this.tickets = new Tickets(stack, link, recorder);
+    this.offers = new Offers(stack, link, recorder);
     this.catches = new Catches(stack);
     this.#stack = stack;
     this.#link = link;
@@ -99,12 +99,12 @@ class Holder {
 
   record(delivery: Delivery, fields: FieldsOf<'delivery'>): void {
     const { departure, to, way, name, site } = delivery;
-    const ticket = this.tickets.redeem(delivery);
-    if (ticket !== undefined) {
-      this.#recorder.observe('simulatedDelivery', 0, { nth: ticket.nth, isHeld: false, isAwaited: ticket.isAwaited });
+    const offer = this.offers.takeFor(delivery);
+    if (offer !== undefined) {
+      this.#recorder.observe('simulatedDelivery', 0, { nth: offer.nth, isHeld: false, isAwaited: offer.isAwaited });
       return void this.#recorder.observe('delivery', site, fields);
     }
-    if ((way === 'call' || way === 'scheduled') && departure.from !== outside) this.tickets.called.add(to);
+    if ((way === 'call' || way === 'scheduled') && departure.from !== outside) this.offers.called.add(to);
     const pair = `${fields.from} ${fields.node}`;
     const use = way === 'driven' || way === 'result' ? undefined : this.#findUse(delivery, pair);
     if (use !== 'awaited' && use !== 'dropped') {

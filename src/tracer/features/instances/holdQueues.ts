@@ -5,22 +5,22 @@ import { readTraits } from '../../../model/source/holdProbes.ts';
 import { isProxy } from '../../base/intrinsics.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
 import type { Frame } from './frame.ts';
+import type { Offer, Offers, Read } from './holdOffers.ts';
 import type { Readers } from './holdReaders.ts';
-import type { Read, Ticket, Tickets } from './holdTickets.ts';
 
 /** No time passes while a driver works, so endless traffic would keep a message late forever. */
 const maxOvertakes = 100;
 
 export class Queues {
-  readonly #tickets: Tickets;
+  readonly #offers: Offers;
   readonly #readers: Readers;
   readonly #link: TracerLink;
   /** By mailbox: the entries that are out of it until the running callback has ended, and those that were left in it. */
   readonly #hidden = new Map<unknown[], { readonly hidden: readonly unknown[]; readonly shown: ReadonlySet<unknown> }>();
 
-  constructor(tickets: Tickets, readers: Readers, link: TracerLink) {
+  constructor(offers: Offers, readers: Readers, link: TracerLink) {
     this.#readers = readers;
-    this.#tickets = tickets;
+    this.#offers = offers;
     this.#link = link;
     link.restoreQueues = () => {
       for (const queue of this.#hidden.keys()) this.#restore(queue);
@@ -42,17 +42,17 @@ export class Queues {
     const { queue } = read;
     this.#restore(queue);
     const hidden: unknown[] = [];
-    const late: Ticket[] = [];
+    const late: Offer[] = [];
     let isBlocked = false;
     for (const entry of queue.splice(0)) {
-      const ticket = this.#tickets.of(entry, read);
-      if (ticket?.state === 'lost') {
-        this.#tickets.drop(ticket);
+      const offer = this.#offers.of(entry, read);
+      if (offer?.state === 'lost') {
+        this.#offers.drop(offer);
         continue;
       }
-      isBlocked ||= ticket === undefined && late.length > 0;
-      const isLate = ticket !== undefined && mustWait(ticket, late);
-      if (isLate) late.push(ticket);
+      isBlocked ||= offer === undefined && late.length > 0;
+      const isLate = offer !== undefined && mustWait(offer, late);
+      if (isLate) late.push(offer);
       (isLate || isBlocked ? hidden : queue).push(entry);
     }
     if (hidden.length > 0) this.#hidden.set(queue, { hidden, shown: new Set(queue) });
@@ -71,14 +71,14 @@ export class Queues {
   #bringForward(read: Read, start: number): void {
     const { queue } = read;
     while (start < queue.length) {
-      const late: Ticket[] = [];
-      let ticket = this.#tickets.of(queue[start], read);
-      while (ticket !== undefined && mustWait(ticket, late)) ticket = this.#tickets.of(queue[start + late.push(ticket)], read);
-      if (ticket === undefined && late.length === 0) return;
-      if (ticket === undefined || (late.length > 0 && late[0]!.overtakes++ >= maxOvertakes)) this.#link.waitForMessages!();
-      else if (ticket.state === 'lost' && (read.allowsEmpty || queue.length > 1)) {
+      const late: Offer[] = [];
+      let offer = this.#offers.of(queue[start], read);
+      while (offer !== undefined && mustWait(offer, late)) offer = this.#offers.of(queue[start + late.push(offer)], read);
+      if (offer === undefined && late.length === 0) return;
+      if (offer === undefined || (late.length > 0 && late[0]!.overtakes++ >= maxOvertakes)) this.#link.waitForMessages!();
+      else if (offer.state === 'lost' && (read.allowsEmpty || queue.length > 1)) {
         queue.splice(start + late.length, 1);
-        this.#tickets.drop(ticket);
+        this.#offers.drop(offer);
       } else {
         for (const { name } of late) this.#link.onUnheld!('arrangedQueue', name);
         return void (late.length > 0 && queue.splice(start, 0, ...queue.splice(start + late.length, 1)));
@@ -87,8 +87,7 @@ export class Queues {
   }
 }
 
-function mustWait(ticket: Ticket, late: readonly Ticket[]): boolean {
-  const isBehind = ({ from, to, isCertain }: Ticket): boolean =>
-    from === ticket.from && (to === ticket.to || !isCertain || !ticket.isCertain);
-  return ticket.state === 'held' || late.some(isBehind);
+function mustWait(offer: Offer, late: readonly Offer[]): boolean {
+  const isBehind = ({ from, to, isCertain }: Offer): boolean => from === offer.from && (to === offer.to || !isCertain || !offer.isCertain);
+  return offer.state === 'held' || late.some(isBehind);
 }

@@ -13,7 +13,7 @@ import { CallStack } from './callStack.ts';
 import type { Frame } from './frame.ts';
 import { withHolding } from './holdMessages.ts';
 import { createParts } from './parts.ts';
-import { followChunks } from './streamChunks.ts';
+import { followChunks } from './streams.ts';
 
 const part = 'instances';
 
@@ -139,19 +139,19 @@ function createFrameProbes(stack: CallStack, frames: Map<number, Frame>): object
 
 /** See transform/instances/passingProbes.ts. Each has a site, by which `toString` finds the source of a function. */
 function createPassingProbes(stack: CallStack): object {
-  const { handovers, parts } = stack;
+  const { messageFlow, parts } = stack;
   const call = stack.call.bind(stack);
-  const take = (value: unknown, site: number, queue?: Operand): void => handovers.take(stack.top, value, site, queue);
-  const create = (value: unknown): void => handovers.create(stack.top, value);
+  const take = (value: unknown, site: number, queue?: Operand): void => messageFlow.take(stack.top, value, site, queue);
+  const create = (value: unknown): void => messageFlow.create(stack.top, value);
   const see = (site: number, values: readonly unknown[], list?: Operand): void => {
-    handovers.endPass(stack.top, site, list === undefined);
-    for (let at = 0; at < values.length; at++) handovers.see(stack.top, values[at], site, false, list);
+    messageFlow.endPass(stack.top, site, list === undefined);
+    for (let at = 0; at < values.length; at++) messageFlow.see(stack.top, values[at], site, false, list);
   };
   const noteSpread = (site: number, operand: Operand, traits: number, queue?: Operand): void => {
     stack.top.spread = evaluate(operand);
     if (queue === undefined) return;
     call(site, traits, undefined);
-    handovers.passAll(stack.top, traits, operand, queue);
+    messageFlow.passAll(stack.top, traits, operand, queue);
   };
   const peek = (site: number, operand: Operand, isLast: boolean): void => {
     const queue = evaluate(operand);

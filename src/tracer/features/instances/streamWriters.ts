@@ -1,8 +1,8 @@
 // Remembers who has written to each stream, because the write of one node can release what the stream has kept of another.
 
 import { carries, isData } from './contents.ts';
-import type { Custody } from './custody.ts';
-import { carrierOf, type Flow, type Frame } from './frame.ts';
+import type { Copies } from './copies.ts';
+import { actingNodeOf, type Flow, type Frame } from './frame.ts';
 import { createHiddenField } from './hiddenField.ts';
 import { type Instance, unknownNode } from './instance.ts';
 
@@ -21,11 +21,11 @@ export function noteCreator({ node }: Frame, stream: object): void {
 }
 
 /** The latest call of the frame is about to write to the stream, or to end it. */
-export function noteWrite(frame: Frame, stream: object, chunk: unknown, custody: Custody): void {
-  const isProven = (frame.owner ?? frame.flow) !== undefined || custody.originOf(frame, [chunk]) === 'carrier';
+export function noteWrite(frame: Frame, stream: object, chunk: unknown, copies: Copies): void {
+  const isProven = (frame.owner ?? frame.flow) !== undefined || copies.originOf(frame, [chunk]) === 'carrier';
   const flow = isProven ? flowOf(frame) : { chunk: undefined, isMixed: true };
   const isOwn = !flow.isMixed || carries(chunk, flow.chunk);
-  const writer = (isOwn && carrierOf(frame)) || unknownNode;
+  const writer = (isOwn && actingNodeOf(frame)) || unknownNode;
   const state = writes.of(stream) ?? writes.set(stream, { writer, kept: 0 });
   if (state.writer !== writer) state.writer = unknownNode;
   const isMixed = state.writer === unknownNode;
@@ -34,7 +34,7 @@ export function noteWrite(frame: Frame, stream: object, chunk: unknown, custody:
 
 /** The stream is about to emit the chunk, during the latest call of the frame. */
 export function noteData(frame: Frame, stream: object, chunk: unknown): void {
-  const [flow, state, carrier] = [flowOf(frame), writes.of(stream), carrierOf(frame)];
+  const [flow, state, carrier] = [flowOf(frame), writes.of(stream), actingNodeOf(frame)];
   if (state !== undefined && state.kept > 0) state.kept--;
   if (carrier === undefined) return;
   const isSame = flow.isBehind ? isData(chunk) && chunk === flow.chunk : carries(chunk, flow.chunk);

@@ -1,8 +1,8 @@
 // Gives each instance of `--instances` its own fields of `--node-state`, and finds the instance that an assignment is about.
 
 import { SafeWeakMap } from '../../base/intrinsics.ts';
-import { findOwner } from '../instances/births.ts';
 import type { CallStack } from '../instances/callStack.ts';
+import { findOwner } from '../instances/construction.ts';
 import { Frame, noFacts } from '../instances/frame.ts';
 import { type Instance, unknownNode } from '../instances/instance.ts';
 import type { Assignment } from './followedField.ts';

@@ -4,10 +4,10 @@ import { callTraits, functionTraits } from '../../../model/source/instanceProbes
 import { hasRoom } from '../../base/refusals.ts';
 import { includes, isData, isJsonText, someField } from './contents.ts';
 import { fingerprintOf } from './fingerprints.ts';
-import { type Consignment, carrierOf, type Frame, noTransit } from './frame.ts';
+import { actingNodeOf, type Frame, noTransit, type SendCall } from './frame.ts';
 import { type Instance, unknownNode } from './instance.ts';
 import type { Owners } from './owners.ts';
-import type { Parcels } from './parcels.ts';
+import type { SendHistories } from './sendHistory.ts';
 
 const maxKeptFields = 500_000;
 const anySite = -1;
@@ -15,11 +15,11 @@ const anySite = -1;
 /** `kept`: it looks like what a transport has kept of another call. `unproven`: its content tells nothing. */
 export type Origin = 'carrier' | 'kept' | 'unproven';
 
-export class Custody {
+export class Copies {
   /** Whether the carrier counts as the sender without proof. */
-  isWaived: () => boolean = () => false;
+  usesLegacySenderRules: () => boolean = () => false;
   readonly #owners: Owners;
-  readonly #parcels: Parcels;
+  readonly #histories: SendHistories;
   /** By the hash of a field: who has left it in a transport, or `unknownNode` for several. A delivery leaves it, as it can be repeated. */
   readonly #kept = new Map<number, Instance>();
   /** The same for all fields together. */
@@ -28,18 +28,18 @@ export class Custody {
   readonly #keptAt: number[] = [];
   #isFull = false;
 
-  constructor(owners: Owners, parcels: Parcels) {
+  constructor(owners: Owners, histories: SendHistories) {
     this.#owners = owners;
-    this.#parcels = parcels;
+    this.#histories = histories;
   }
 
   /** A function outside of the nodes starts. */
   enter(frame: Frame, values: readonly unknown[]): void {
-    const from = carrierOf(frame);
+    const from = actingNodeOf(frame);
     if (from === undefined) return;
-    if (frame.transit.consignment?.from !== from) {
+    if (frame.transit.sendCall?.from !== from) {
       const isForeign = this.#isFromPackage(frame.caller!, values);
-      frame.consignment = {
+      frame.sendCall = {
         from,
         values,
         fields: undefined,
@@ -51,17 +51,17 @@ export class Custody {
         hasContent: this.#hasContent(values),
         hasDecoded: false,
       };
-      const { consignment, transit } = frame;
-      frame.transit = transit === noTransit ? { consignment } : { ...transit, consignment };
+      const { sendCall, transit } = frame;
+      frame.transit = transit === noTransit ? { sendCall } : { ...transit, sendCall };
     }
-    frame.transit.consignment!.hasContent ||= frame.has(functionTraits.encodes);
-    frame.transit.consignment!.hasDecoded ||= frame.has(functionTraits.decodes);
+    frame.transit.sendCall!.hasContent ||= frame.has(functionTraits.encodes);
+    frame.transit.sendCall!.hasDecoded ||= frame.has(functionTraits.decodes);
     if (frame.has(functionTraits.stores)) this.#keep(frame, anySite);
   }
 
   /** The value is an argument of a transport's next call, which may keep it. A text that gets a result is presumed to be a key. */
   lend(frame: Frame, traits: number, value: unknown): void {
-    if (frame.transit.consignment === undefined) return;
+    if (frame.transit.sendCall === undefined) return;
     if (traits & callTraits.emits) return;
     if (traits & callTraits.copies && !(traits & callTraits.isDropped)) return;
     // A closure can hold the message.
@@ -79,28 +79,28 @@ export class Custody {
   }
 
   /** To be called before the call of the node returns, if work goes on after it. */
-  seal(consignment: Consignment | undefined): void {
-    if (consignment === undefined) return;
+  seal(sendCall: SendCall | undefined): void {
+    if (sendCall === undefined) return;
     // Most programs keep no copies, and never need a fingerprint.
-    if (this.#keeper === undefined) consignment.needsValues = true;
-    else this.#fieldsOf(consignment);
+    if (this.#keeper === undefined) sendCall.needsValues = true;
+    else this.#fieldsOf(sendCall);
   }
 
-  #fieldsOf(consignment: Consignment): readonly number[] {
-    consignment.fields ??= fingerprintOf(consignment.values ?? [], this.#owners);
-    return consignment.fields;
+  #fieldsOf(sendCall: SendCall): readonly number[] {
+    sendCall.fields ??= fingerprintOf(sendCall.values ?? [], this.#owners);
+    return sendCall.fields;
   }
 
   /** Of the values that the frame passes on. */
   originOf(frame: Frame, values: readonly unknown[]): Origin {
-    if (this.isWaived()) return 'carrier';
-    const { consignment } = frame.transit;
-    if (consignment === undefined) return this.#isFromPackage(frame, values) ? 'unproven' : 'carrier';
-    const { from, entry, isForeign, isEmpty, hasContent, hasDecoded } = consignment;
+    if (this.usesLegacySenderRules()) return 'carrier';
+    const { sendCall } = frame.transit;
+    if (sendCall === undefined) return this.#isFromPackage(frame, values) ? 'unproven' : 'carrier';
+    const { from, entry, isForeign, isEmpty, hasContent, hasDecoded } = sendCall;
     // What a transport decodes without having got or encoded it, was put there by other code.
     if (isForeign || (hasDecoded && !hasContent)) return 'unproven';
     if (this.#keeper === undefined || this.#keeper === from || this.#areOriginals(values, from)) return 'carrier';
-    const [passed, fields] = [this.#fieldsOf(consignment), fingerprintOf(values, this.#owners)];
+    const [passed, fields] = [this.#fieldsOf(sendCall), fingerprintOf(values, this.#owners)];
     const keptAt = this.#keptAt[entry];
     // The queue that gets the values is not where they come from.
     const keepsNothing = keptAt === undefined || (keptAt === frame.callSite && (frame.callTraits & callTraits.queues) !== 0);
@@ -124,13 +124,13 @@ export class Custody {
     return fields.length > 0 && !someField(fields, (field) => this.#kept.get(field as number) === undefined);
   }
 
-  #keep({ transit: { consignment }, base }: Frame, site: number): void {
-    if (consignment === undefined) return;
-    const { from, entry, isKept } = consignment;
+  #keep({ transit: { sendCall }, base }: Frame, site: number): void {
+    if (sendCall === undefined) return;
+    const { from, entry, isKept } = sendCall;
     this.#keptAt[entry] = (this.#keptAt[entry] ?? site) === site ? site : anySite;
     if (isKept) return;
-    consignment.isKept = true;
-    const fields = this.#fieldsOf(consignment);
+    sendCall.isKept = true;
+    const fields = this.#fieldsOf(sendCall);
     // A constructor registers its node with the transport.
     if (fields.length > 0 && !base?.isSetup) this.#keeper = (this.#keeper ?? from) === from ? from : unknownNode;
     for (let at = 0; at < fields.length; at++) {
@@ -152,8 +152,8 @@ export class Custody {
   /** Whether each content is the very object that the node has passed, or a wrapper around that. */
   #areOriginals(values: readonly unknown[], from: Instance): boolean {
     const isOriginal = (value: unknown): boolean => {
-      const parcel = this.#parcels.of(value);
-      return parcel?.isOriginal === true && parcel.isKnownTo(from);
+      const history = this.#histories.of(value);
+      return history?.isOriginal === true && history.isKnownTo(from);
     };
     let isFound = false;
     for (let at = 0; at < values.length; at++) {
@@ -171,7 +171,7 @@ export class Custody {
     for (let at = 0; at < values.length; at++) {
       const value = values[at];
       if (!this.#isContent(value)) continue;
-      if (value === passed || value === passedText || this.#parcels.of(value)?.isKnownTo(owner)) return false;
+      if (value === passed || value === passedText || this.#histories.of(value)?.isKnownTo(owner)) return false;
       if (passed !== undefined && someField(value, (part) => part === passed)) return false;
       if (someField(spread, (part) => part === value) || someField(passed, (part) => part === value)) return false;
       isFound ||= fingerprintOf([value], this.#owners).length > 0;

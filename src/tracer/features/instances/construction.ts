@@ -14,7 +14,7 @@ export function findOwner(frame: Frame, self: unknown, target: object | undefine
   const known = owners.ownerOf(self);
   const isFactory = frame.has(functionTraits.isChosen) && target === undefined && !owners.instanceOf(self);
   if (known !== undefined && !isFactory) {
-    frame.isBirth = target !== undefined && caller.owner !== known;
+    frame.createsNode = target !== undefined && caller.owner !== known;
     return known;
   }
   const prototype = target === undefined ? isData(self) && !isProxy(self) && getPrototypeOf(self) : prototypeOf(target);
@@ -25,8 +25,8 @@ export function findOwner(frame: Frame, self: unknown, target: object | undefine
   let owner = isContinued || target !== undefined ? caller.owner : undefined;
   if (!isContinued && (className !== '' || isFactory)) {
     owner = owners.create(className || frame.facts.name);
-    frame.isBirth = target !== undefined || isFactory;
-    if (frame.isBirth) owner.creator = creatorOf(caller);
+    frame.createsNode = target !== undefined || isFactory;
+    if (frame.createsNode) owner.creator = creatorOf(caller);
   }
   if (self === null) frame.constructs = target;
   else if (owner !== undefined && (className !== '' || !isFactory)) owners.bind(self, owner);
@@ -35,7 +35,7 @@ export function findOwner(frame: Frame, self: unknown, target: object | undefine
 }
 
 /** The call that creates a node has returned or is suspended. */
-export function completeBirth({ owner, result, site }: Frame, { owners, deliveries }: InstanceParts): void {
+export function completeConstruction({ owner, result, site }: Frame, { owners, deliveries }: InstanceParts): void {
   // A constructor that is called without `new` may only call itself again.
   if ((owners.instanceOf(result) ?? owner) !== owner) return;
   if (isData(result)) owners.represent(result, owner!);
@@ -44,7 +44,7 @@ export function completeBirth({ owner, result, site }: Frame, { owners, deliveri
 
 /** A chosen function that is called without `new` may only pass the call on, and is then no node. */
 function creatorOf({ base }: Frame): Instance | undefined {
-  return base?.isBirth && base.owner!.self === undefined && base.has(functionTraits.isChosen) ? base.owner!.creator : base?.owner;
+  return base?.createsNode && base.owner!.self === undefined && base.has(functionTraits.isChosen) ? base.owner!.creator : base?.owner;
 }
 
 function prototypeOf(target: object): unknown {

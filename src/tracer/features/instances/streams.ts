@@ -11,7 +11,7 @@ export function followChunks(stack: CallStack): Listening {
   return {
     emitterCreated: (_resource, emitter) => noteCreator(stack.top, emitter),
     calling(_resource, stream, method, args) {
-      if (method === 'write' || method === 'end') noteWrite(stack.top, stream, args[0], stack.parts.custody);
+      if (method === 'write' || method === 'end') noteWrite(stack.top, stream, args[0], stack.parts.copies);
     },
     chunkAdded: (stream, method) => noteWaitingChunk(stream, method, stack),
     emitting(_resource, emitter, event, args) {
@@ -24,12 +24,13 @@ export function followChunks(stack: CallStack): Listening {
 }
 
 /** `write` or `push` has returned. The call of a node can also move the chunks of others, so only its own argument counts. */
-function noteWaitingChunk(stream: object, method: 'write' | 'push', { top: frame, handovers, parts: { parcels } }: CallStack): void {
+function noteWaitingChunk(stream: object, method: 'write' | 'push', { top: frame, messageFlow, parts: { histories } }: CallStack): void {
   if (frame.owner === undefined) return;
   const chunk = method === 'push' ? lastIn(dataProperty(dataProperty(stream, '_readableState'), 'buffer')) : lastWritten(stream);
   if (!isBytes(chunk)) return;
-  const isOwn = chunk === frame.passed || (frame.passedText !== undefined && !parcels.of(chunk) && decodeUtf8(chunk) === frame.passedText);
-  if (isOwn) parcels.open(chunk).add(handovers.departureOf(frame)!, true, true);
+  const isOwn =
+    chunk === frame.passed || (frame.passedText !== undefined && !histories.of(chunk) && decodeUtf8(chunk) === frame.passedText);
+  if (isOwn) histories.open(chunk).add(messageFlow.departureOf(frame)!, true, true);
 }
 
 function lastWritten(stream: object): unknown {

@@ -22,7 +22,7 @@ export interface Read {
 }
 
 /** An entry that the simulation knows as its `nth` message. */
-export interface Ticket {
+export interface Offer {
   readonly entry: object;
   readonly name: string;
   readonly queue: unknown[];
@@ -36,7 +36,7 @@ export interface Ticket {
   overtakes: number;
 }
 
-export class Tickets {
+export class Offers {
   /** All instances, the oldest first. */
   readonly nodes: Instance[] = [];
   /** The entries whose `push` has woken nobody. */
@@ -47,7 +47,7 @@ export class Tickets {
   readonly #link: TracerLink;
   readonly #recorder: Recorder;
   /** By entry, which can be in several queues. */
-  readonly #tickets = new SafeWeakMap<object, readonly Ticket[]>();
+  readonly #offers = new SafeWeakMap<object, readonly Offer[]>();
   readonly #addressees = new SafeWeakMap<object, Addressees>();
   readonly #predictions = new SafeWeakMap<object, { readonly addressees: Addressees; readonly candidates: Candidates }>();
 
@@ -58,41 +58,41 @@ export class Tickets {
   }
 
   /** Offers the entry if it is new. Undefined if it is no message that can be held. */
-  of(entry: unknown, read: Read): Ticket | undefined {
+  of(entry: unknown, read: Read): Offer | undefined {
     const known = this.#all(entry).find(({ queue }) => queue === read.queue);
     if (known !== undefined || read.reader === undefined || !isData(entry)) return known;
     const { owner } = this.#stack.top;
-    const parcel = this.#stack.parts.parcels.of(entry);
-    const presumed = parcel?.departureTo(owner, owner !== undefined);
-    const departure = presumed && (parcel!.placedIn(idOfArray(read.queue)) ?? (parcel!.isShared ? undefined : presumed));
+    const history = this.#stack.parts.histories.of(entry);
+    const presumed = history?.departureTo(owner, owner !== undefined);
+    const departure = presumed && (history!.placedIn(idOfArray(read.queue)) ?? (history!.isShared ? undefined : presumed));
     if (departure === undefined || departure.from === unknownNode || departure.from === outside) return undefined;
     if (read.reader === 'poller' && (!read.allowsEmpty || !this.silent.has(entry) || this.called.has(owner!))) return undefined;
     const to = owner ?? this.#predict(entry, read, departure.from);
     return to === undefined || to === departure.from || to === unknownNode ? undefined : this.#offer(entry, read, departure, to);
   }
 
-  /** The ticket of the entry that this delivery is from, which it uses up. */
-  redeem({ way, values, departure, to }: Delivery): Ticket | undefined {
+  /** The offer of the entry that this delivery is from, which it uses up. */
+  takeFor({ way, values, departure, to }: Delivery): Offer | undefined {
     const envelope = this.#stack.top.caller?.transit.envelope;
     const entries = way === 'taken' ? values : way === 'queued' ? [envelope?.departure === departure && envelope.value, ...values] : [];
     for (const entry of entries.filter(isData)) {
       const prediction = this.#predictions.get(entry);
       prediction?.addressees.learn(prediction.candidates, to);
-      const ticket = this.#all(entry).find((each) => each.to === to);
-      if (ticket === undefined) continue;
-      this.drop(ticket);
-      return ticket;
+      const offer = this.#all(entry).find((each) => each.to === to);
+      if (offer === undefined) continue;
+      this.drop(offer);
+      return offer;
     }
     return undefined;
   }
 
-  drop(ticket: Ticket): void {
-    const others = this.#all(ticket.entry).filter((each) => each !== ticket);
-    this.#tickets.set(ticket.entry, others);
+  drop(offer: Offer): void {
+    const others = this.#all(offer.entry).filter((each) => each !== offer);
+    this.#offers.set(offer.entry, others);
   }
 
-  #all(entry: unknown): readonly Ticket[] {
-    return (isData(entry) && this.#tickets.get(entry)) || [];
+  #all(entry: unknown): readonly Offer[] {
+    return (isData(entry) && this.#offers.get(entry)) || [];
   }
 
   #predict(entry: object, { queue, holder }: Read, from: Instance): Instance | undefined {
@@ -103,25 +103,25 @@ export class Tickets {
     return addressees.predict(candidates, from);
   }
 
-  #offer(entry: object, { queue, site, allowsEmpty, reader }: Read, departure: Departure, to: Instance): Ticket {
+  #offer(entry: object, { queue, site, allowsEmpty, reader }: Read, departure: Departure, to: Instance): Offer {
     const [recorder, { top, parts }, name, isAwaited] = [this.#recorder, this.#stack, this.#nameOf(entry), !allowsEmpty];
     const ends = { from: parts.deliveries.nameOf(departure.from), to: parts.deliveries.nameOf(to) };
     const message = { ...ends, name, isOrdered: true, isAwaited, sentMs: departure.timeNs / 1e6 };
     const { nth, isHeld } = this.#link.offerEntry!(message, (isLost) => {
-      ticket.state = isLost ? 'lost' : 'arrived';
+      offer.state = isLost ? 'lost' : 'arrived';
     });
     const isCertain = top.owner !== undefined || this.#addressees.get(queue)!.isConfirmed;
     const state = isHeld ? 'held' : 'arrived';
-    const ticket: Ticket = { entry, name, queue, from: departure.from, to, isCertain, nth, isAwaited, state, overtakes: 0 };
-    this.#tickets.set(entry, [...this.#all(entry), ticket]);
+    const offer: Offer = { entry, name, queue, from: departure.from, to, isCertain, nth, isAwaited, state, overtakes: 0 };
+    this.#offers.set(entry, [...this.#all(entry), offer]);
     if (reader === 'driver') this.#link.onUnheld!('drivenMessage', name);
-    if (!isHeld) return ticket;
+    if (!isHeld) return offer;
     const names = { node: recorder.intern(message.to), from: recorder.intern(message.from), name: recorder.intern(name) };
     const values = parts.callNames.valuesOf(noFacts, [entry], false);
     recorder.observe('simulatedDelivery', 0, { nth, isHeld, isAwaited });
     recorder.observe('delivery', site, { ...names, departure: departure.id, way: 'queued', isReply: false, values });
     recorder.requestFlush();
-    return ticket;
+    return offer;
   }
 
   #nameOf(entry: object): string {

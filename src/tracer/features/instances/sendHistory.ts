@@ -19,7 +19,7 @@ interface Pass {
   isGiven: boolean;
 }
 
-export class Parcel {
+export class SendHistory {
   #passes: Pass[] = [];
   /** By node: the id of the thread's latest departure when it has received the object. */
   #received: Map<Instance, number> | undefined;
@@ -114,7 +114,7 @@ export class Parcel {
     this.wasQueued = pass.hasQueued = true;
   }
 
-  /** `value` is the object of this parcel, which the array is about to get. */
+  /** `value` is the object of this history, which the array is about to get. */
   place(array: unknown, value: object, departure: Departure): void {
     this.#placements ??= new Placements(departure.from, array);
     this.#placements.put(array, value, departure, this.drivenAt >= 0);
@@ -229,31 +229,31 @@ export class Parcel {
   }
 }
 
-export class Parcels {
-  readonly #ofObjects = createHiddenField<Parcel>();
+export class SendHistories {
+  readonly #ofObjects = createHiddenField<SendHistory>();
   /** A text has no identity, so it is known by its content, and only while it is in an array. */
-  readonly #ofTexts = new Map<string, Parcel>();
+  readonly #ofTexts = new Map<string, SendHistory>();
 
-  of(value: unknown): Parcel | undefined {
+  of(value: unknown): SendHistory | undefined {
     return isData(value) ? this.#ofObjects.of(value) : undefined;
   }
 
-  open(value: object | string): Parcel {
+  open(value: object | string): SendHistory {
     const known = typeof value === 'string' ? this.#ofTexts.get(value) : this.#ofObjects.of(value);
     if (known !== undefined) return known;
-    const parcel = new Parcel();
+    const history = new SendHistory();
     if (typeof value === 'string') {
       makeRoom(this.#ofTexts, maxQueuedTexts, 'details');
-      this.#ofTexts.set(value, parcel);
-    } else this.#ofObjects.set(value, parcel);
-    return parcel;
+      this.#ofTexts.set(value, history);
+    } else this.#ofObjects.set(value, history);
+    return history;
   }
 
-  /** See {@link Parcel.take}. */
+  /** See {@link SendHistory.take}. */
   takeText(text: string, taker: Instance | undefined): Departure | undefined {
-    const parcel = this.#ofTexts.get(text);
-    const departure = parcel?.take(taker);
-    if (parcel?.isQueued === false) this.#ofTexts.delete(text);
+    const history = this.#ofTexts.get(text);
+    const departure = history?.take(taker);
+    if (history?.isQueued === false) this.#ofTexts.delete(text);
     return departure;
   }
 }
