@@ -53,6 +53,7 @@ export function createTracer(launch: Launch, scope: ModuleScope, link: TracerLin
   };
   const flushTimer = startFlushTimer(recorder, {
     afterActivity(hasTurned) {
+      resources.endJoined();
       const awaitsTurn = recorder.hasFullDetail && stallDetector.endIdleTurn();
       const hasMore = readStates('turn', resources.callbacks);
       return topicOf('afterActivity').publish(hasTurned) || awaitsTurn || hasMore;
@@ -68,6 +69,7 @@ export function createTracer(launch: Launch, scope: ModuleScope, link: TracerLin
   resources.own.hideTimer(flushTimer);
   recorder.endLastTurn = () => stallDetector.endTurn();
   recorder.beforeEnd = () => {
+    resources.endJoined();
     turns?.endTurn(recorder.clock.time);
     readStates('exit');
     topicOf('beforeEnd').publish();

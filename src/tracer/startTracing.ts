@@ -43,6 +43,7 @@ import { retainers } from './features/retainers/retainers.ts';
 import { serviceCommands } from './features/services/installServices.ts';
 import { fileAccesses } from './features/synchronization/fileAccessMarks.ts';
 import { testRunners } from './features/tests/installTests.ts';
+import { runnerProcess } from './features/tests/runnerProcess.ts';
 import { levelChanges } from './features/watch/installLevels.ts';
 import type { ModuleScope } from './loading/moduleScope.ts';
 import { recordOwnWork } from './recording/ownWork.ts';
@@ -98,6 +99,7 @@ const features: readonly Feature[] = [
   identity,
   annotations,
   testRunners,
+  runnerProcess,
   failures,
   garbageCollections,
   childSource,

@@ -78,6 +78,7 @@ const inOtherTests = {
   'e2e/values/why.test.ts': ['variablesRecorded', 'valueFile', 'spot', 'value'],
   'e2e/tracer/crowds.test.ts': ['limitReached'],
   'e2e/suspended.test.ts': ['processStopped'],
+  'e2e/projects/runnerProcess.test.ts': ['ticksJoined'],
   'e2e/workerEntry.test.ts': ['moduleEntry'],
   'e2e/tracer/loopWaits.test.ts': ['loopWaits'],
   'e2e/left.test.ts': [

@@ -387,6 +387,8 @@ const rows = {
   moduleEntry: {},
   /** A process was stopped for `ns`, until `agoNs` before now. The launcher gives its `pid`; a thread means its own, and writes 0. */
   processStopped: { pid: 'number', ns: 'number', agoNs: 'number' },
+  /** While `isJoined`, promises have no records, and a callback includes the ticks and reactions that follow it. */
+  ticksJoined: { isJoined: 'flag' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -31,6 +31,12 @@ export class RecordedResources {
   readonly #types: ResourceTypeTable;
   /** Pending ticks whose creation was recorded. */
   readonly #ticks = new PendingTicks();
+  /** Whether the ticks that follow a callback get no records, and count as part of it. Its record then ends with {@link endJoined}. */
+  joinsTicks = false;
+  readonly #joinedTicks = new PendingTicks();
+  #runningJoinedTick = 0;
+  /** The callback that has returned while its record is still open; 0 if there is none. */
+  #returnedId = 0;
   readonly own: OwnResources = new OwnResources();
   /** Is called at the end of each callback, and before each one for the sake of the promise reactions that have run in between. */
   betweenCallbacks: (() => void) | undefined;
@@ -78,6 +84,8 @@ export class RecordedResources {
 
   /** Undoes {@link enable}, and ends the record of the running callback. If the program starts without the hook, call this first. */
   disable(): void {
+    this.joinsTicks = false;
+    this.endJoined();
     if (this.#depth > 0) this.#after(executionAsyncId());
     this.#turns?.endTurn(this.isEnabled ? this.#recorder.clock.time : 0);
     apply(disable, this.#hook, []);
@@ -159,6 +167,7 @@ export class RecordedResources {
     const recorder = this.#recorder;
     if (this.own.claim(asyncId, type, resource, recorder.isSuppressed)) return;
     this.lastAsyncId = asyncId;
+    if (this.joinsTicks && type === 'TickObject' && this.#depth > 0 && this.#joinedTicks.add(asyncId)) return;
     const { nameId, listeners } = this.#types.get(type === 'Timeout' && isInternalTimeout(resource) ? 'InternalTimeout' : type);
     const { clock, creationSite } = recorder;
     clock.read();
@@ -177,6 +186,12 @@ export class RecordedResources {
 
   #before(asyncId: number): void {
     if (this.#isHidden(asyncId)) return;
+    if (this.#joinedTicks.take(asyncId)) {
+      this.#runningJoinedTick = asyncId;
+      return;
+    }
+    // The event loop calls no `AsyncResource` itself, so that runs in a tick or a reaction.
+    if (this.#returnedId !== 0 && !(executionAsyncResource() instanceof AsyncResource)) this.endJoined();
     const recorder = this.#recorder;
     const clock = recorder.clock;
     const lastActive = clock.time;
@@ -221,10 +236,24 @@ export class RecordedResources {
 
   #after(asyncId: number): void {
     if (this.#isHidden(asyncId)) return;
+    const { clock } = this.#recorder;
+    if (asyncId === this.#runningJoinedTick) return void clock.read();
     this.betweenCallbacks?.();
     this.follower?.after();
-    const clock = this.#recorder.clock;
     clock.read();
+    if (this.joinsTicks && this.#depth === 1) this.#returnedId = asyncId;
+    else this.#recordEnd(asyncId);
+  }
+
+  /** To be called when the ticks and reactions after a callback are over, before the clock is read again. */
+  endJoined(): void {
+    if (this.#returnedId === 0 || this.#depth !== 1) return;
+    this.#recordEnd(this.#returnedId);
+    this.#returnedId = 0;
+  }
+
+  #recordEnd(asyncId: number): void {
+    const { clock } = this.#recorder;
     this.#recorder.begin().at(clock).asyncAfterNow(asyncId);
     if (this.#depth > 0 && --this.#depth === 0) clock.ran = ranSinceReading.microtasks;
   }
