@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import type { ThingStep } from '../../../model/kinds/thingKinds.ts';
 import { Budget } from '../../base/budget.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
-import { dataProperty } from '../../base/properties.ts';
+import { dataProperty, isObject } from '../../base/properties.ts';
 import { hasRoom } from '../../base/refusals.ts';
 import type { EmitterClass } from '../../resources/emitterClass.ts';
 import type { Resource } from '../../resources/resource.ts';
@@ -56,21 +56,33 @@ export const streamHistory: Feature = {
       },
       emitting(resource, emitter, event, args) {
         recordEvent(historyOf(resource), emitter, event, args[2]);
-        const line = event === 'data' || event === 'pipe' || event === 'unpipe' ? undefined : resource.listenerLines?.get(event);
-        if (line !== undefined) (historyOf(registry.of(args[1])) ?? historyOf(registry.of(args[2])))?.handOver(line, event, resource);
+        const line = resource.listenerLines?.get(event);
+        if (line === undefined) return;
+        const { bareEvents } = classOf(emitter);
+        if (isObject(args[1]) || isObject(args[2]))
+          (historyOf(registry.of(args[1])) ?? historyOf(registry.of(args[2])))?.handOver(line, event, resource);
+        else if (hasRoom(bareEvents, maxListenerLines, 'details')) bareEvents.set(event, true);
       },
       listening(resource, emitter, event) {
-        const frame = stacks.capture(classOf(emitter).listened.of(event))?.[0];
+        const type = classOf(emitter);
+        const reader = event === 'data' || event === 'readable' ? historyOf(resource) : undefined;
+        const frame = reader !== undefined || canHandOver(type, event) ? stacks.capture(type.listened.of(event))?.[0] : undefined;
         if (frame === undefined) return;
+        if (reader !== undefined) return reader.step('listen', frame, event);
         const owner = registry.add(emitter);
         if (owner.listenerLines === undefined || !hasRoom(owner.listenerLines, maxListenerLines, 'details'))
           owner.listenerLines = new ByEvent();
         owner.listenerLines.set(event, frame);
-        if (event === 'data' || event === 'readable') historyOf(resource)?.step('listen', frame, event);
       },
     };
   },
 };
+
+/** Whether the event may pass a stream to its listeners, whose line is then needed. Those of a stream's own life don't. */
+function canHandOver({ family, bareEvents }: EmitterClass, event: string): boolean {
+  if (event === 'data' || event === 'pipe' || event === 'unpipe' || bareEvents.get(event)) return false;
+  return family === undefined || stepsByEvent[event] === undefined;
+}
 
 function recordEvent(history: History | undefined, emitter: object, event: string, signal: unknown): void {
   const step = history && (event === 'data' && !history.hasBeenRead ? 'read' : stepsByEvent[event]);
