@@ -389,6 +389,8 @@ const rows = {
   processStopped: { pid: 'number', ns: 'number', agoNs: 'number' },
   /** While `isJoined`, promises have no records, and a callback includes the ticks and reactions that follow it. */
   ticksJoined: { isJoined: 'flag' },
+  /** So many more calls of the function at the site have no records. With 0, its calls only contain folded work. */
+  callsFolded: { count: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -36,6 +36,8 @@ export abstract class TaskRecorder {
   isRootWaiting = false;
   /** Set at level `watch`: has the steps of the calls in progress, which precede the next record. */
   sampler: SamplerOfRecorder | undefined;
+  /** Set while calls are folded: has their steps, which precede the next record. */
+  fold: { write(): void } | undefined;
   /** True while the tracer itself works on the program's thread. Promises and async resources created meanwhile are not recorded. */
   isSuppressed = false;
   #pending: PendingKind = pendingKinds.nothing;
@@ -70,9 +72,15 @@ export abstract class TaskRecorder {
 
   /** The writer, with room for one record whose texts have `textUnits` UTF-16 units. */
   begin(textUnits = 0): RecordWriter {
-    this.sampler?.write();
+    this.writeHeld();
     this.#ensureRoom(textUnits * 3);
     return this.#writerAfterPending();
+  }
+
+  /** Records the steps that are held back. To be called before the state of a call or a promise is read or changed. */
+  writeHeld(): void {
+    this.sampler?.write();
+    this.fold?.write();
   }
 
   #ensureRoom(textBytes: number): void {
@@ -105,6 +113,7 @@ export abstract class TaskRecorder {
 
   /** Number of promise ids assigned so far. */
   get promises(): number {
+    this.fold?.write();
     return this.#pending === pendingKinds.promise ? this.writer.promises + 1 : this.writer.promises;
   }
 
