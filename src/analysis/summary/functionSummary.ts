@@ -9,7 +9,7 @@ export interface FunctionSummary extends TaskTotals {
   readonly kind: TaskKind;
   readonly source: SourceLocation | null;
   /** How many of its `tasks` were only counted. Their time is that of the calls above them. */
-  readonly folded: number;
+  readonly folded?: number;
 }
 
 /** Longest running time first, then longest waiting time. Merges the same function in several threads. O(groups log groups). */
@@ -27,7 +27,7 @@ export function functionSummaries(totals: RunTotals): readonly FunctionSummary[]
 function rowOf(totals: RunTotals, group: GroupTotals): FunctionSummary {
   const { tasks, runningNs, waitingNs, readyNs, pending, rejected } = group;
   const identity = { name: totals.strings[group.name], kind: taskKinds[group.kind], source: sourceLocation(totals, group.source) };
-  return { ...identity, tasks, runningNs, waitingNs, readyNs, pending, rejected, folded: 0 };
+  return { ...identity, tasks, runningNs, waitingNs, readyNs, pending, rejected };
 }
 
 function foldedRows(totals: RunTotals): readonly FunctionSummary[] {
@@ -46,6 +46,6 @@ function addSummaries(one: FunctionSummary, other: FunctionSummary): FunctionSum
     readyNs: one.readyNs + other.readyNs,
     pending: one.pending + other.pending,
     rejected: one.rejected + other.rejected,
-    folded: one.folded + other.folded,
+    ...(other.folded !== undefined && { folded: (one.folded ?? 0) + other.folded }),
   };
 }

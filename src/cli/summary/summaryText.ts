@@ -123,7 +123,7 @@ function functionSection(title: string, functions: readonly FunctionSummary[], m
 }
 
 function foldedLines(functions: readonly FunctionSummary[], style: TextStyle): readonly string[] {
-  const folded = functions.reduce((sum, row) => sum + row.folded, 0);
+  const folded = functions.reduce((sum, row) => sum + (row.folded ?? 0), 0);
   const text = `${formatCount(folded)} of these calls never waited, and were only counted. Their time is that of their callers. --level full records them all.`;
   return folded === 0 ? [] : indented(text, style).map(style.colors.dim);
 }

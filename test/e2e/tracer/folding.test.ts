@@ -55,7 +55,7 @@ describe('folding', () => {
   it('keeps the numbers of calls, failures and pending calls exact', () => {
     const countsOf = ({ byName }) => ['evaluate', 'leaf'].map((name) => [byName[name].tasks, byName[name].rejected, byName[name].pending]);
     expect(countsOf(auto)).toEqual(countsOf(full));
-    expect([auto.byName.leaf.folded > 0, full.byName.leaf.folded]).toEqual([true, 0]);
+    expect([auto.byName.leaf.folded > 0, full.byName.leaf.folded]).toEqual([true, undefined]);
   });
 
   it('records the call that waits with its cause, and the one that prints', () => {
@@ -84,6 +84,6 @@ describe('folding', () => {
   });
 
   it('keeps every call of a small program', async () => {
-    expect((await recordAt('auto', 60)).byName.leaf.folded).toBe(0);
+    expect((await recordAt('auto', 60)).byName.leaf.folded).toBeUndefined();
   });
 });
