@@ -1,4 +1,4 @@
-// Searches a critical path backwards: from each block to its latest dependency.
+// Searches a critical path backwards: from each block to its latest dependency. Long because all kinds of steps move one position.
 //
 //     main     [a1: calls b and c, awaits both]                          [a2]
 //     b            [b1]···· timer ····[b2]                                ↑ needs b2 and c2; c2 is later

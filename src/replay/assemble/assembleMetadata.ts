@@ -16,11 +16,11 @@ import { tooManyRows } from '../rows/rowBudget.ts';
 import { finalStall, withoutIdleStalls, withoutUnsampledStalls } from '../stalls/busyStalls.ts';
 import { endsInCallback, findSilentEnd, type SilentEnd, spanOfSilence, withSilentStall } from '../stalls/silentEnds.ts';
 import { spansOfStops } from '../stalls/stops.ts';
-import { combineLevels } from '../thread/levels.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
 import type { RunPlace, SharedLists } from './assembleLanes.ts';
 import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
+import { describeRun, isRunning } from './describeRun.ts';
 import { describeUserCode } from './describeUserCode.ts';
 import { countLosses, describeGaps } from './gaps.ts';
 import { describeUnmatchedFields } from './unmatchedFields.ts';
@@ -267,35 +267,4 @@ function describeThreads(
 /** Whether no records are missing. Only the thread's last record proves that: a killed thread may have failed to write before. */
 function isComplete({ replay, damage, cutBytes }: KnownThread): boolean {
   return replay.ended !== null && damage === null && cutBytes === 0 && !replay.gaps.hasAny;
-}
-
-function isRunning({ ended, savedNs, trigger, excerpt }: RunManifest): boolean {
-  return ended === undefined && (savedNs ?? trigger) !== undefined && excerpt?.toNs === excerpt?.runNs;
-}
-
-function describeRun(
-  manifest: RunManifest,
-  threads: readonly KnownThread[],
-  durationNs: number,
-): Omit<TraceHeader, 'lost' | 'lostAtMost' | 'dropped' | 'gaps' | 'hasUnreadRecords' | 'processes' | 'sampler'> {
-  return {
-    runId: manifest.runId,
-    startedAt: manifest.startedAt,
-    durationNs,
-    clockErrorNs: threads.reduce((most, { header }) => Math.max(most, header.clockErrorNs), 0),
-    records: threads.reduce((sum, { replay }) => sum + replay.records, 0),
-    bytes: threads.reduce((sum, { replay }) => sum + replay.bytes, 0),
-    command: manifest.command,
-    cwd: manifest.cwd,
-    level: combineLevels(threads.map(({ replay }) => replay.levels)),
-    machine: manifest.machine,
-    ended: manifest.ended === undefined ? null : { code: manifest.ended.code, signal: manifest.ended.signal },
-    ...(manifest.ended?.stoppedNs !== undefined && { stoppedNs: manifest.ended.stoppedNs }),
-    ...(isRunning(manifest) && { isRunning: true }),
-    ...(manifest.endlessStalls === undefined ? {} : { endlessStalls: manifest.endlessStalls }),
-    ...(manifest.trigger === undefined ? {} : { trigger: manifest.trigger }),
-    excerpt: manifest.excerpt ?? null,
-    ...(manifest.imported && { imported: manifest.imported }),
-    ...(manifest.convertedFrom === undefined ? {} : { convertedFrom: manifest.convertedFrom }),
-  };
 }

@@ -60,10 +60,7 @@ export const asyncCalls: Feature = {
 function canFold({ contract, isAttached }: Tracer): boolean {
   const { level, isDebugged, scheduler, instances, stateFields, variablesIn } = contract;
   return (
-    level === 'auto' &&
-    !isDebugged &&
-    !isAttached &&
-    [scheduler, instances, stateFields, variablesIn].every((each) => each === undefined)
+    level === 'auto' && !isDebugged && !isAttached && [scheduler, instances, stateFields, variablesIn].every((each) => each === undefined)
   );
 }
 
