@@ -1,6 +1,6 @@
 // Finds the configuration that applies to a file, and the command with which its project runs it.
 
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { dirname, extname, join, relative, resolve } from 'node:path';
 import { createFilesMatcher, getTsconfig, parseTsconfig, type TsConfigResult } from 'get-tsconfig';
 import type { CompilerOptions, Project } from '../model/source/typeScript.ts';
@@ -22,18 +22,33 @@ const configs = new Map<string, TsConfigResult | null>();
 export function configOf(folder: string): TsConfigResult | null {
   if (!configs.has(folder)) {
     const nearest = getTsconfig(folder, 'tsconfig.json', files);
-    const candidates = nearest?.config.references === undefined ? [] : [nearest, ...referencesOf(nearest)];
-    configs.set(folder, candidates.find((config) => createFilesMatcher(config)(join(folder, 'index.ts')) !== undefined) ?? nearest);
+    const isOwn = nearest?.config.references === undefined || includes(nearest, folder);
+    configs.set(folder, isOwn ? nearest : (findReference(nearest, folder) ?? nearest));
   }
   return configs.get(folder) ?? null;
 }
 
-function referencesOf({ path, config }: TsConfigResult): readonly TsConfigResult[] {
-  return (config.references ?? []).flatMap((reference) => {
+function includes(config: TsConfigResult, folder: string): boolean {
+  return createFilesMatcher(config)(join(folder, 'index.ts')) !== undefined;
+}
+
+function findReference({ path, config }: TsConfigResult, folder: string): TsConfigResult | undefined {
+  for (const reference of config.references ?? []) {
     const target = resolve(dirname(path), reference.path);
     const file = target.endsWith('.json') ? target : join(target, 'tsconfig.json');
-    return statSync(file, { throwIfNoEntry: false }) === undefined ? [] : [{ path: file, config: parseTsconfig(file, files) }];
-  });
+    if (statSync(file, { throwIfNoEntry: false }) === undefined || !mayInclude(file, folder)) continue;
+    const found = { path: file, config: parseTsconfig(file, files) };
+    if (includes(found, folder)) return found;
+  }
+  return undefined;
+}
+
+/** Parsing takes a millisecond for each project, and most include only files below their own folder. */
+function mayInclude(file: string, folder: string): boolean {
+  if (!relative(dirname(file), folder).startsWith('..')) return true;
+  const text = readFileSync(file, 'utf8');
+  const patterns = /^\s*"include"\s*:\s*\[([^\]]*)\]/m.exec(text)?.[1];
+  return patterns === undefined || /\.\.|"\/|:/.test(patterns) || text.includes('"files"');
 }
 
 /** @throws Error if the tsconfig.json can't be read */

@@ -20,6 +20,9 @@ const files = {
   'src/both/index.ts': '',
   'src/real.js': '',
   'src/real.ts': '',
+  'many/tsconfig.json': '{ "files": [], "references": [{ "path": "broken" }, { "path": "config" }] }',
+  'many/broken/tsconfig.json': '{ "extends": "./gone.json",\n"include": ["src"] }',
+  'many/config/tsconfig.json': '{\n"include": ["../app"] }',
 };
 
 let root: string;
@@ -58,4 +61,8 @@ it.each([
 
 it('projectOf includes the options of an extended tsconfig', () => {
   expect(projectOf(join(root, 'src')).options).toMatchObject({ jsx: 'react-jsx', experimentalDecorators: true });
+});
+
+it('projectOf finds a referenced project in another folder, and parses none that includes only its own', () => {
+  expect(projectOf(join(root, 'many/app')).tsconfig).toBe(join(root, 'many/config/tsconfig.json'));
 });
