@@ -25,7 +25,6 @@ import { registerOutermostHooks } from './outermostHooks.ts';
 import { prepareSource } from './prepareSource.ts';
 import { installRequireResolution } from './resolution.ts';
 import { visibleProbesNote, watchCoverage } from './skipInstrumentation.ts';
-import type { RawSource } from './sourceFiles.ts';
 import { type SourceDependencies, SourcePipeline } from './sourcePipeline.ts';
 import { noteEarlierCode } from './uninstrumented.ts';
 import { UnsettledAwaits } from './unsettledAwaits.ts';
@@ -35,7 +34,7 @@ export interface LoadingDependencies extends SourceDependencies {
   /** Gets the source and the path of each file of the user. */
   readonly onSource?: (source: string, path: string) => void;
   /** Gets the source of each module that Node.js has read itself, also of packages. */
-  readonly onRead?: (url: string, source: RawSource) => void;
+  readonly onRead?: (path: string, source: string | Uint8Array) => void;
   /** Whether the program was running before the tracer was loaded. */
   readonly isAttached?: boolean;
   /** See `LaunchContract.replacesOldNode`. */
@@ -110,7 +109,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
       if (url.startsWith('data:text/javascript') && /\basync\b/.test(url.replaceAll(/%\w\w/g, ' ')))
         pipeline.noteUninstrumented('a module in a data: URL', 'it is not in a file');
     },
-    afterRead: (url, source) => guarded('functions', () => dependencies.onRead?.(url, source)),
+    afterRead: (path, source) => guarded('functions', () => dependencies.onRead?.(path, source)),
     formatOf: (path) => pipeline.formatOf(path),
     hasCustomizationHooks: () => unsettled.hasCustomizationHooks,
   });

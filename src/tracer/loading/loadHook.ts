@@ -5,9 +5,10 @@ import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isJsxFile, isTypeScriptFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import { isInPackage } from '../../model/userCode.ts';
+import { util } from '../base/nodeUtil.ts';
 import type { CompileHook } from './compileHook.ts';
 import type { ModuleSource, SourceFile } from './prepareSource.ts';
-import { type RawSource, readSource, sourceTextOf } from './sourceFiles.ts';
+import { readSource, sourceTextOf } from './sourceFiles.ts';
 
 export interface LoadHookOptions {
   /** See `LaunchContract.replacesTool`. */
@@ -20,12 +21,14 @@ export interface LoadHookOptions {
   /** Called for every module before it is loaded. Never throws. */
   beforeLoad(url: string): void;
   /** Gets the source of a module as it is in its file. Never throws. */
-  afterRead(url: string, source: RawSource): void;
+  afterRead(path: string, source: string | Uint8Array): void;
   /** The format of a TypeScript file that does not declare one. Never throws. */
   formatOf(path: string): ModuleFormat | undefined;
   /** Whether the program has registered module hooks. Then the tracer doesn't correct the results of `next`. */
   hasCustomizationHooks(): boolean;
 }
+
+const { isUint8Array } = util.types;
 
 type Next = Parameters<LoadHookSync>[2];
 
@@ -39,7 +42,8 @@ export function createLoadHook(options: LoadHookOptions): LoadHookSync {
     if (isPrepared && context.importAttributes !== undefined) refuseLikeOldNode(path, options);
     const loaded = isPrepared ? loadUserFile(url, path, context, next, options) : loadNext(url, context, next, options);
     // A hook of the program may have compiled the file.
-    if (loaded.source && !options.hasCustomizationHooks()) options.afterRead(url, loaded.source as RawSource);
+    const isFromFile = path !== undefined && !options.hasCustomizationHooks();
+    if (isFromFile && (typeof loaded.source === 'string' || isUint8Array(loaded.source))) options.afterRead(path, loaded.source);
     // Such a file, as in require-from-string, compiles modules itself.
     if (typeof loaded.source === 'string' && loaded.source.includes('._compile(')) options.compileHook.install();
     return isPrepared

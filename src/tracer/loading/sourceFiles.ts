@@ -3,9 +3,6 @@
 import type { LoadFnOutput } from 'node:module';
 import { readFileSync } from '../base/originalFs.ts';
 
-/** As Node.js reads it: the source of an imported file is UTF-8. */
-export type RawSource = string | Uint8Array;
-
 /** Undefined if the file can't be read. */
 export function readSource(path: string): string | undefined {
   try {

@@ -26,7 +26,7 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     includedPaths: contract.includedPaths,
     onSource: (source, path) => topicOf('userSourceLoaded').publish(source, path),
     onModule: (name) => topicOf('moduleLoaded').publish(name),
-    onRead: (url, source) => topicOf('moduleRead').publish(url, source),
+    onRead: (path, source) => topicOf('moduleRead').publish(path, source),
     onFile: (isInstrumented) => topicOf('fileLoaded').publish(isInstrumented),
     defineSourceFile: (path, sites) => {
       const first = recorder.sourceFile(path, sites);

@@ -35,7 +35,7 @@ export interface Events {
   sitesAdded: [first: number, sites: readonly Site[]];
   userSourceLoaded: [source: string, path: string];
   moduleLoaded: [name: string];
-  moduleRead: [url: string, source: string | Uint8Array];
+  moduleRead: [path: string, source: string | Uint8Array];
   fileLoaded: [isInstrumented: boolean];
 
   /** A class has its first instance. */

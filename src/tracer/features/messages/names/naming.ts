@@ -22,7 +22,7 @@ const programSourceOf: (tracer: Tracer) => ProgramSource | undefined = shared((t
   for (const path of Object.keys(Reflect.get(Module, '_cache') as object)) source.addModule(path);
   if (isAttached) for (const name of attempt(findEarlierScripts) ?? []) source.addModule(name);
   topicOf('moduleLoaded').listen('messages', (name) => source.addModule(name));
-  topicOf('moduleRead').listen('messages', (url, text) => source.addModule(url, text));
+  topicOf('moduleRead').listen('messages', (path, text) => source.addModule(path, text));
   return source;
 });
 

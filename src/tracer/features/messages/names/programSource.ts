@@ -11,7 +11,6 @@ import { preserveStatValues } from '../../../base/fstatUnobserved.ts';
 import { readFileSync, statSync } from '../../../base/originalFs.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import { hasRoom, refuse } from '../../../base/refusals.ts';
-import { type RawSource, sourceTextOf } from '../../../loading/sourceFiles.ts';
 import type { Spelling } from './nameTexts.ts';
 import { SourceWords } from './sourceWords.ts';
 
@@ -23,6 +22,9 @@ const fewSearches = 16;
 const portionLength = 250_000;
 /** A joined text needs the whole index of the user's code. More than this is therefore indexed while it is loaded, not in a callback. */
 const maxWaitingLength = 2e6;
+
+/** Node.js reads an imported file as bytes. */
+type RawSource = string | Uint8Array;
 
 interface Module {
   readonly name: string;
@@ -84,7 +86,7 @@ class Modules {
   #textOf(module: Module): string {
     if (module.source === undefined) this.setSource(module, attempt(() => this.#read(module.name)) ?? '');
     if (typeof module.source === 'string') return module.source;
-    const text = sourceTextOf(module.source)!;
+    const text = attempt(() => Buffer.from(module.source!).toString()) ?? '';
     this.#length += text.length - module.source!.length;
     module.source = text;
     return text;
