@@ -9,7 +9,7 @@ import type { Feature, Tracer } from '../../sources/feature.ts';
 import { installPromiseHooks } from '../../tasks/promiseHooks.ts';
 
 export const runnerProcess: Feature = {
-  name: 'tests',
+  name: 'the test runner',
   level: 'full',
   start(tracer) {
     if (!onlyStartsTests(tracer)) return;
