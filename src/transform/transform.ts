@@ -75,7 +75,18 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
     return helpers?.contains(node) === true || isLibraryAt?.(line, column) === true;
   };
   const walk = createWalk(
-    { source, lines, tree, compiled, isLibrary, desugar: typescript, isModule, isDebugged, holdsMessages: request.holdsMessages },
+    {
+      source,
+      lines,
+      tree,
+      compiled,
+      isLibrary,
+      desugar: typescript,
+      isModule,
+      isDebugged,
+      isOfPackage: request.isOfPackage,
+      holdsMessages: request.holdsMessages,
+    },
     optional,
   );
   const { instances } = request;
@@ -113,7 +124,7 @@ function hasModuleSyntax(program: NodeOf<'Program'>): boolean {
 
 type Settings = Pick<
   Walk,
-  'source' | 'lines' | 'tree' | 'compiled' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged' | 'holdsMessages'
+  'source' | 'lines' | 'tree' | 'compiled' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged' | 'isOfPackage' | 'holdsMessages'
 >;
 
 function createWalk(settings: Settings, optional: RunOptional): Walk {

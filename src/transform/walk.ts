@@ -101,6 +101,7 @@ export interface Walk {
   readonly bodyProbes: Map<Node, Wrapper>;
   /** See `TransformRequest`. */
   readonly holdsMessages: boolean | undefined;
+  readonly isOfPackage: boolean | undefined;
   /** By async function: the statements to run when it throws. See duties/. */
   readonly onThrow: Map<Node, Code>;
   readonly imports: NodeOf<'ImportDeclaration'>[];

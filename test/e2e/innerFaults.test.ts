@@ -17,6 +17,7 @@ import type { Invariant } from '../../src/model/trace/nodes.ts';
 import { formatDuration } from '../../src/text/format.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { lockstepPrograms, printedBy, usualRules, withSession } from '../support/simulatedRuns.ts';
+import { byEffort } from '../support/thorough.ts';
 import { count, late, ofInstances, pause, simulate } from './support/innerNodes.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { makeFolder } from './support/runs.ts';
@@ -45,6 +46,27 @@ it.each([
   expect(doubtsOf({ invariants: null, expectations: [], fields: {} }, evidence).map((doubt) => translateText(doubt))).toEqual([
     expect.stringContaining('no message that a fault can hit'),
   ]);
+});
+
+it.each([
+  ['timer', late, '1 later 2 3'],
+  ...byEffort(
+    [],
+    [
+      ['timer', { ...late, kind: 'lose' }, '1 3 later'],
+      ['timer', { ...pause, kind: 'partition' }, '1 later 2 3'],
+      ...['immediate', 'microtask', 'promise', 'awaited'].map((way) => [way, late, '1 later 2 3']),
+    ],
+  ),
+] as [string, Fault, string][])('a call that the sender defers with its own %s gets the fault %j', async (way, fault, printed) => {
+  expect(await simulate(`deferred.cjs ${way}`, [fault])).toMatchObject({ printed, doubts: [] });
+});
+
+it('a timer that changes its node and then calls a peer is no network', async () => {
+  expect(await simulate('deferred.cjs working', [late])).toMatchObject({
+    printed: '1 2 3 later',
+    doubts: [expect.stringContaining('synchronously')],
+  });
 });
 
 it('an invariant gets the state of each instance, with an enum by its number or its name', async () => {

@@ -230,6 +230,28 @@ const clusters = {
       write(message) { this.last = message; } }
     const [a, b] = [new Stepper(1), new Stepper(2)];
     for (const [from, to] of [[a, b], [b, a]]) { const messages = from.read(); for (const message of messages) to.write(message); }`,
+  Planner: `function plan(state) { const notes = []; state.round = [state.id]; notes.push({ type: 'beat', id: state.id }); return notes; }
+    class Planner { outbox = [];
+      constructor(id) { this.id = id; }
+      tick() { const notes = plan({ id: this.id }); this.outbox.push(...notes); }
+      take(note) { this.last = note; } }
+    const [a, b] = [new Planner(1), new Planner(2)];
+    for (const [from, to] of [[a, b], [b, a]]) { from.tick(); to.take(from.outbox.shift()); }`,
+  Machine: `function run(memory, host) { memory.last = host; const effect = { type: 'save' }; host.apply(effect); host.apply({ type: 'log' }); }
+    class Machine {
+      constructor(id) { this.id = id; }
+      step(peer) { run({}, this); peer?.apply({ type: 'done' }); }
+      apply(effect) { this.last = effect; } }
+    const [a, b] = [new Machine(1), new Machine(2)];
+    a.step(b);
+    b.step();`,
+  Spawned: `const cells = {};
+    class Cell { constructor(id, act) { this.act = act; cells[id] = this; } put(note) { setImmediate(() => this.act(note)); } }
+    const build = (id, act) => void new Cell(id, act);
+    function Spawned(id, act) { build(id, act); }
+    Spawned(1, (_note) => cells[2].put({ type: 'nudge' }));
+    Spawned(2, () => {});
+    cells[1].put(1);`,
   Mailbox: `class Mailbox { inbox = [];
       tell() { for (const cell of cells) cell.inbox.push({ type: 'ask' }); this.inbox.push({ type: 'chore' }); }
       read() { while (this.inbox.length > 0) this.last = this.inbox.shift(); } }
@@ -293,7 +315,7 @@ describe('senders', () => {
       .map((arrow) => arrow.split(/:? /)))
       senders[to] = [...(senders[to] ?? []), from];
     expect(senders).toEqual({
-      unchanged: ['ann', 'bob'],
+      unchanged: ['ann', '?'],
       slow: ['ann', 'bob'],
       separate: ['ann', 'bob'],
       lagging: ['?'],
@@ -323,7 +345,45 @@ describe('senders', () => {
     expect(arrowsOfClass('Stepper')).toEqual(['Stepper 1 -> Stepper 2: beat', 'Stepper 2 -> Stepper 1: beat']);
   });
 
+  it('what the helper of a node builds does not arrive at that node', () => {
+    expect(arrowsOfClass('Planner')).toEqual(['Planner 1 -> Planner 2: beat', 'Planner 2 -> Planner 1: beat']);
+    expect(arrowsOfClass('Machine')).toEqual(['Machine 1 -> Machine 2: done']);
+  });
+
+  it('what a helper constructs during the construction of a node is a part of it', () => {
+    expect(arrowsOfClass('Spawned')).toEqual(['Spawned 1 -> Spawned 2: nudge']);
+  });
+
   it('a node sends to itself through its mailbox, but not by keeping an entry there', () => {
     expect(arrowsOfClass('Mailbox')).toEqual(['Mailbox #1 -> Mailbox #1: ask', 'Mailbox #1 -> Mailbox #2: ask']);
   });
+});
+
+it('a reply that is under way at the exit is for the instance that has asked', async () => {
+  const source = `import http from 'node:http';
+    function openDesk(id, peer) {
+      const server = http.createServer((_, response) => response.end('', () => process.exit(0)));
+      if (peer) http.get({ host: '127.0.0.1', port: peer.address().port, path: '/ask' });
+      else server.listen(0, '127.0.0.1', () => openDesk(2, server));
+    }
+    openDesk(1);`;
+  const { graph } = await recordSource(source, ['--instances', 'openDesk']);
+  expect(arrowsOf(graph).at(-1)).toBe('openDesk 1 ~> openDesk 2: 200 for GET /ask');
+});
+
+it('a refused connection starts at the port of the server that has dialed', async () => {
+  const source = `import net from 'node:net';
+    const listen = (serve) => new Promise((done) => { const server = net.createServer(serve).listen(0, '127.0.0.1', () => done(server)); });
+    const gone = await listen();
+    const [closed, ports] = [gone.address().port, []];
+    let left = 3;
+    const serve = (at) => (socket) => socket.once('data', () => {
+      net.connect(closed, '127.0.0.1').on('error', () => left-- ? call((at + 1) % 3) : process.exit(0));
+    });
+    const call = (at) => net.connect(ports[at], '127.0.0.1').write('{"type":"go"}');
+    for (const at of [0, 1, 2]) ports.push((await listen(serve(at))).address().port);
+    gone.close(() => call(0));`;
+  const { messages, nodes } = (await recordSource(source, [])).graph;
+  const dialers = [...messages.from].filter((_, at) => messages.receive[at] < 0);
+  expect(dialers.map((from) => nodes[from].name)).toEqual(Array(4).fill(expect.stringMatching(/ :\d+$/)));
 });

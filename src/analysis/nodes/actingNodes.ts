@@ -6,6 +6,7 @@ import { portOf } from '../../model/texts/socketKeys.ts';
 import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { unmatchedReasons } from '../../model/vocabulary.ts';
 import { observationsOf } from '../observations.ts';
 import { hasTests } from './aboutMessages.ts';
 import type { InstanceNodes } from './addInstances.ts';
@@ -47,13 +48,40 @@ export function findActingNodes(trace: Trace, nodeOf: Int32Array, inner: Instanc
     const key = `${host} ${receiveSocket[row]}`;
     listeners.set(key, (listeners.get(key) ?? node) === node ? node : host);
   }
+  const clientOf = findClients(trace, (row) => ofRecord(send[row], ports.from[row]));
   const ofEnd: ActingNodes['ofEnd'] = (host, row, end) => {
     const event = end === 'from' ? send[row] : receive[row];
     if (event >= 0) return ofRecord(event, ports[end][row]);
     if (end === 'from') return host;
+    const client = clientOf(row);
+    if (client !== undefined) return client;
     // A simulation has one machine, so a port of the sender's own thread is the receiver.
     const known = host < 0 && isSimulated(trace.header) ? nodeOf[threadOfEvent(trace, send[row])] : host;
     return listeners.get(`${known} ${portOf(trace.strings[peer[row]])}`) ?? host;
   };
   return { at, isOfRunner, ofEnd };
+}
+
+/** The function returns the node that a server's unread message is for; −1 if several have called there, and undefined if none has. */
+function findClients(trace: Trace, senderOf: (row: MessageIndex) => number): (row: MessageIndex) => number | undefined {
+  const { count, send, receive, sendSocket, receiveSocket, peer, serverPort } = trace.messages;
+  /** By server, the only node that has sent to it. By the socket of a client, the last one that has used it. */
+  const senders = new Map<string, number>();
+  /** By the address of a client: its socket. */
+  const sockets = new Map<number, string>();
+  for (let row = 0; row < count; row++) {
+    if (send[row] < 0 || receive[row] < 0) continue;
+    const receiver = `${threadOfEvent(trace, receive[row])} ${receiveSocket[row]}`;
+    if (receiveSocket[row] < 0 && sendSocket[row] > 0) sockets.set(peer[row], receiver);
+    if (receiveSocket[row] <= 0 || sendSocket[row] >= 0) continue;
+    const node = senderOf(row);
+    senders.set(receiver, (senders.get(receiver) ?? node) === node ? node : -1);
+    senders.set(`${threadOfEvent(trace, send[row])} ${sendSocket[row]}`, node);
+  }
+  return (row) => {
+    const server = `${threadOfEvent(trace, send[row])} ${serverPort[row]}`;
+    return serverPort[row] > 0 && unmatchedReasons[trace.messages.reason[row]] !== 'peerNotTraced'
+      ? senders.get(sockets.get(peer[row]) ?? server)
+      : undefined;
+  };
 }

@@ -112,5 +112,9 @@ function findEnds(trace: Trace, threads: ReadonlySet<ThreadIndex>): Ends {
     if (isRequest) owners.set(key, portAt(event));
     ports[row] = owners.get(key)!;
   }
+  // A refused connection has no socket.
+  for (let row = 0; row < count; row++)
+    if (send[row] >= 0 && sendSocket[row] === 0 && transport[row] === transportCode.tcp && threads.has(threadOfEvent(trace, send[row])))
+      from[row] = portAt(send[row]);
   return { from, to };
 }

@@ -81,6 +81,7 @@ export class Coordinator implements LifeListener {
       fatalNames: fatalNamesOf(plan.faults),
       plannedNames: plannedNamesOf(plan.faults),
       holdsPlainCallsOnly: rules.holdsPlainCallsOnly === true,
+      holdsNoCallsOfNodes: rules.holdsNoCallsOfNodes === true,
       namesByShape: rules.namesByShape === true,
     } satisfies Start);
   }

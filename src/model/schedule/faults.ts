@@ -48,6 +48,8 @@ export interface RunRules {
   readonly untilMs?: number;
   /** Set for schedules before version 4, whose events lack the messages of instances in queues, promises and `try`. */
   readonly holdsPlainCallsOnly?: boolean;
+  /** Set for schedules before version 6, whose events lack the calls from a node's own timer or promise, and those of actors. */
+  readonly holdsNoCallsOfNodes?: boolean;
   /** Set for schedules of release 7, in whose events any text with the shape of a word is a name. */
   readonly namesByShape?: boolean;
 }

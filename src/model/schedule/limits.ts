@@ -26,7 +26,8 @@ export type UnheldKind =
   | 'unknownSender'
   | 'packageCall'
   | 'drivenMessage'
-  | 'arrangedQueue';
+  | 'arrangedQueue'
+  | 'actorMessage';
 export type Limit = readonly [kind: LimitKind, name: string];
 
 /** All threads of a run append to this file in the folder of its logs. Each line is a {@link Limit} as JSON. */
@@ -80,6 +81,8 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
       'Faults have moved these messages within the program’s own queue: {0}. A failure presumes that this queue stands for a network. If code relies on its order, as by reading its first entry or setting a clock from each entry, the program can’t fail in this way.',
       names,
     ),
+  actorMessage: (names) =>
+    translatableText('Faults have held these messages between actors: {0}. A failure presumes that a network can lie between them.', names),
   unknownSender: (names) => translatableText('No fault can hit these messages, because their sender is not certain: {0}.', names),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };

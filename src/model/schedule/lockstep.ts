@@ -79,6 +79,7 @@ export interface Start {
   readonly plannedNames: readonly string[];
   /** See `RunRules`. */
   readonly holdsPlainCallsOnly: boolean;
+  readonly holdsNoCallsOfNodes: boolean;
   readonly namesByShape: boolean;
   /** The ids of the streams behind its stdin and its further descriptors. */
   readonly descriptors: readonly (readonly [fd: number, id: string])[];
@@ -285,6 +286,8 @@ export interface TracerLink {
   offerMessage?: (message: InnerMessage, release: () => void) => { readonly nth: number; readonly isHeld: boolean };
   /** For a message that stays in its queue. `settle` runs no code of the program. It is absent with `holdsPlainCallsOnly`. */
   offerEntry?: (message: InnerMessage, settle: (isLost: boolean) => void) => { readonly nth: number; readonly isHeld: boolean };
+  /** See `RunRules.holdsNoCallsOfNodes`. */
+  holdsCallsOfNodes?: boolean;
   /** Blocks the thread until it has an input, such as the release of an entry. */
   waitForMessages?: () => void;
   /** To be called between callbacks. */

@@ -11,8 +11,8 @@ import { stepTraits } from './stepKinds.ts';
 
 /** Version 1 has the steps of threads. The later ones have the faults of a simulated cluster instead; see docs/format.md. */
 export const scheduleFileVersion = 1;
-export const clusterScheduleVersion = 5;
-const clusterVersions: readonly unknown[] = [2, 3, 4, clusterScheduleVersion];
+export const clusterScheduleVersion = 6;
+const clusterVersions: readonly unknown[] = [2, 3, 4, 5, clusterScheduleVersion];
 export const scheduleExtension = '.schedule.json';
 
 interface SavedCommand {
@@ -157,6 +157,7 @@ const clusterFile = fields({
     failOn: list(oneOf(failureKinds)),
     untilMs: optional(number),
     holdsPlainCallsOnly: optional(boolean),
+    holdsNoCallsOfNodes: optional(boolean),
     namesByShape: optional(boolean),
   }),
   invariants: optional(text, null),
@@ -188,8 +189,8 @@ export function problemOfFault(value: unknown): string | null {
 }
 
 /** The lowest version that has these rules, so that earlier releases can replay what they understand. */
-export function versionFor({ namesByShape }: RunRules): number {
-  return namesByShape ? clusterScheduleVersion : 4;
+export function versionFor({ rules, fields }: Pick<ClusterScheduleFile, 'rules' | 'fields'>): number {
+  return fields.instances !== undefined ? clusterScheduleVersion : rules.namesByShape ? 5 : 4;
 }
 
 export function isOfCluster(schedule: ScheduleFile | ClusterScheduleFile): schedule is ClusterScheduleFile {
@@ -213,6 +214,7 @@ function rulesOf({ version, rules, fields, failure }: ClusterScheduleFile): RunR
   return {
     ...rules,
     ...(version < 4 && fields.instances !== undefined && { holdsPlainCallsOnly: true }),
+    ...(version < 6 && fields.instances !== undefined && { holdsNoCallsOfNodes: true }),
     ...(version === 2 && failure && !/^#[\da-z]+$/.test(failure.signature) && { namesByShape: true }),
   };
 }

@@ -67,6 +67,8 @@ export interface TransformRequest {
   readonly instances?: readonly string[] | undefined;
   /** Whether the file gets the probes of `--variables`. */
   readonly recordsVariables?: boolean | undefined;
+  /** Whether the file is in an included package. */
+  readonly isOfPackage?: boolean | undefined;
   /** Whether a simulation can hold the messages between the instances. */
   readonly holdsMessages?: boolean | undefined;
   /** Whether the code at a position of a bundle comes from a library. Its functions and calls get no probes. Counts from 1. */

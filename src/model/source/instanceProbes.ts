@@ -22,6 +22,8 @@ export const functionTraits = {
   /** It calls a function such as `JSON.stringify`, or one such as `JSON.parse`. */
   encodes: 1024,
   decodes: 2048,
+  /** It is in an included package. */
+  isOfPackage: 4096,
 } as const;
 
 /** The bits of what is known about a call, and about one of its arguments. */

@@ -111,6 +111,7 @@ function findEdits(
     transform({
       source,
       fileName,
+      isOfPackage: path.includes('node_modules'),
       format,
       typescript: typescript && request.keepsSyntax !== true,
       removesUnusedImports,

@@ -61,8 +61,8 @@ function encodeEntry(json: string): string {
 export function cacheTransform(transform: Transform, folder: string, version: string): Transform {
   const cache = new ResultCache(folder);
   return (request) => {
-    const { source, fileName, format, typescript, removesUnusedImports = false, recordsVariables = false } = request;
-    return cache.get([version, format, typescript, removesUnusedImports, recordsVariables, extname(fileName), source], () =>
+    const { source, fileName, format, typescript, removesUnusedImports = false, recordsVariables = false, isOfPackage = false } = request;
+    return cache.get([version, format, typescript, removesUnusedImports, recordsVariables, isOfPackage, extname(fileName), source], () =>
       transform(request),
     );
   };

@@ -66,7 +66,7 @@ function nameOf(path: FunctionPath, source: string): string {
   return name === anonymous ? (factsOfCallback(path.node, parent, source).event ?? '') : name.slice(name.lastIndexOf('.') + 1);
 }
 
-function traitsOfHead(path: FunctionPath, { compiled }: Walk): number {
+function traitsOfHead(path: FunctionPath, { compiled, isOfPackage }: Walk): number {
   const { node } = path;
   // An async function that was compiled to ES5 returns at once, and its steps are an inner function.
   const isAsync = node.async && !compiled.restored.get(node);
@@ -74,6 +74,7 @@ function traitsOfHead(path: FunctionPath, { compiled }: Walk): number {
     (isAsync ? functionTraits.isAsync : 0) |
     (node.generator ? functionTraits.isGenerator : 0) |
     (node.kind === 'constructor' ? functionTraits.isConstructor : 0) |
+    (isOfPackage ? functionTraits.isOfPackage : 0) |
     (isArgument(path) ? functionTraits.isCallback : 0)
   );
 }

@@ -2,12 +2,14 @@
 
 import { callTraits } from '../../../model/source/instanceProbes.ts';
 import { dataProperty } from '../../base/properties.ts';
+import { noteEffect } from './arrivals.ts';
 import type { CallStack } from './callStack.ts';
 import { isData, someField } from './contents.ts';
 import { type Frame, noFacts, noTransit, type Request, type Transit } from './frame.ts';
 import { HandleOwners } from './handleOwners.ts';
 import { createHiddenField } from './hiddenField.ts';
 import type { Instance } from './instance.ts';
+import { departureOf } from './messageFlow.ts';
 import { type Reply, unknownValue } from './replies.ts';
 
 /** What a callback inherits from the code that has scheduled it. */
@@ -51,8 +53,8 @@ export class AsyncWork {
 
   /** `site`: the user's call that creates the resource; 0 if a library does. */
   resourceCreated(resource: object, type: string, site: number, asyncId: number, trigger: number): void {
-    const { top, parts, arrivals } = this.#stack;
-    arrivals.noteEffect(top);
+    const { top, parts } = this.#stack;
+    noteEffect(top, parts);
     if (carriesMessages(type)) {
       const handle = handleOf(resource, type);
       this.handles.created(handle, type, asyncId, trigger);
@@ -105,7 +107,13 @@ export class AsyncWork {
     const work = works.of(resource);
     // The frame of the top-level code lasts, and must not keep a message alive.
     if (stack.top.caller === undefined) stack.top.transit = noTransit;
-    stack.top.passed = stack.top.passedBefore = stack.top.passedText = stack.top.flow = undefined;
+    stack.top.passed =
+      stack.top.passedBefore =
+      stack.top.passedText =
+      stack.top.stream =
+      stack.top.literal =
+      stack.top.returned =
+        undefined;
     const frame = stack.push(0, noFacts);
     frame.base = undefined;
     frame.node = work?.node;
@@ -126,13 +134,11 @@ export class AsyncWork {
 
   /** A timer that repeats, that a library has set, or that sets itself again may deliver the messages of any node. */
   #transitFor(site: number, repeats: boolean): Transit {
-    const { top, messageFlow, parts } = this.#stack;
+    const { top, parts } = this.#stack;
     const { transit } = top;
     if (site === 0) return transit.fromHandle ? { fromHandle: transit.fromHandle } : noTransit;
     if (repeats || transit.scheduledAt === site) return { scheduledAt: site };
-    const { sendCall, envelope, flow, given, fromHandle } = transit;
-    parts.copies.seal(sendCall);
-    return { departure: messageFlow.departureOf(top), scheduledAt: site, sendCall, envelope, flow, given, fromHandle };
+    return { ...transit, departure: departureOf(top, parts), scheduledAt: site };
   }
 }
 

@@ -3,12 +3,12 @@
 import { callTraits, type FunctionFacts, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { util } from '../../base/nodeUtil.ts';
 import type { Operand } from '../sharedState/operands.ts';
-import { Arrivals, restoreArguments } from './arrivals.ts';
+import { arrive, arriveOutside, noteEffect, restoreArguments } from './arrivals.ts';
 import { completeConstruction, findOwner } from './construction.ts';
 import { isData } from './contents.ts';
 import { Frame, noFacts, noTransit, type Request } from './frame.ts';
 import type { Instance } from './instance.ts';
-import { MessageFlow } from './messageFlow.ts';
+import { departureOf, pass, passResult, passUp, see } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
 
 const { hasEffects, assigns, isAsync, isCallback, hasThunks } = functionTraits;
@@ -17,8 +17,6 @@ const { isPromise } = util.types;
 export class CallStack {
   top: Frame = new Frame(0, noFacts, undefined);
   readonly parts: InstanceParts;
-  readonly messageFlow: MessageFlow;
-  readonly arrivals: Arrivals;
   /** A node answers a request with a promise. */
   onPromisedReply: (promise: object, request: Request) => void = () => {};
   /** The code of a node that exists already is entered or resumed. */
@@ -26,8 +24,6 @@ export class CallStack {
 
   constructor(parts: InstanceParts) {
     this.parts = parts;
-    this.messageFlow = new MessageFlow(parts);
-    this.arrivals = new Arrivals(parts, this.messageFlow);
   }
 
   push(site: number, facts: FunctionFacts): Frame {
@@ -50,13 +46,13 @@ export class CallStack {
     this.top = caller;
     if (frame.createsNode) completeConstruction(frame, this.parts);
     else if (request !== undefined && result !== undefined) this.#reply(frame, request, caller);
-    if (frame.look !== undefined) this.arrivals.looks--;
+    if (frame.look !== undefined) this.parts.looks--;
     if (owner === undefined) this.#leaveTransport(frame, caller);
     if (caller.owner !== undefined && caller.owner !== owner && result !== undefined && !frame.has(isAsync)) {
       if (this.parts.replies.carried !== undefined && caller.usesResult) this.parts.replies.deliver(caller.owner, result, caller.callSite);
       if (owner !== undefined && frame.look !== undefined) this.#noteLook(caller.owner, result);
     } else if (owner !== undefined && caller.owner === undefined && caller.base?.owner !== owner && caller.usesResult)
-      this.messageFlow.passResult(frame);
+      passResult(frame, this.parts);
     frame.release();
   }
 
@@ -65,16 +61,14 @@ export class CallStack {
     const frame = this.top;
     if (frame.callSite !== site) {
       this.parts.copies.settle(frame);
-      frame.passed = frame.passedText = undefined;
+      frame.passed = frame.passedBefore = frame.passedText = undefined;
     }
     frame.callSite = site;
-    frame.hasArguments = (value ?? frame.passed ?? frame.passedText) !== undefined;
-    frame.isFlushing = false;
-    frame.flow = undefined;
+    frame.stream = undefined;
     frame.callTraits = traits;
     if (frame.owner !== undefined) this.parts.replies.carried = undefined;
-    if (traits & callTraits.queues && !(traits & callTraits.isDropped)) this.arrivals.noteEffect(frame);
-    this.messageFlow.pass(frame, traits, value, queue);
+    if (traits & callTraits.queues && !(traits & callTraits.isDropped)) noteEffect(frame, this.parts);
+    pass(frame, traits, value, queue, this.parts);
     this.parts.copies.lend(frame, traits, value);
   }
 
@@ -84,8 +78,7 @@ export class CallStack {
     this.top = caller;
     if (frame.createsNode) completeConstruction(frame, this.parts);
     this.parts.copies.settle(frame);
-    this.parts.copies.seal(frame.transit.sendCall);
-    if (owner === undefined && base !== undefined) frame.transit = { ...frame.transit, departure: this.messageFlow.departureOf(frame) };
+    if (owner === undefined && base !== undefined) frame.transit = { ...frame.transit, departure: departureOf(frame, this.parts) };
     if (owner !== undefined) this.parts.replies.carried = undefined;
     frame.release();
   }
@@ -100,7 +93,7 @@ export class CallStack {
       this.parts.deliveries.onActive?.(frame.owner);
       this.onRun(frame.owner);
     }
-    if (frame.owner === undefined || !replies.deliver(frame.owner, value, site)) this.messageFlow.see(frame, value, site, true);
+    if (frame.owner === undefined || !replies.deliver(frame.owner, value, site)) see(frame, value, site, this.parts, undefined, true);
   }
 
   #enterNode(frame: Frame, owner: Instance, outer: Frame | null, values: unknown[]): void {
@@ -117,17 +110,17 @@ export class CallStack {
       this.parts.deliveries.noteReceipt(owner, values, caller.node === undefined ? 0 : undefined);
     } else if (isOwnCall) {
       if (frame.has(hasEffects)) {
-        this.arrivals.noteEffect(caller);
+        noteEffect(caller, this.parts);
         caller.scheduled = undefined;
       }
-      for (let at = 0; at < values.length; at++) this.messageFlow.see(frame, values[at], frame.site);
+      for (let at = 0; at < values.length; at++) see(frame, values[at], frame.site, this.parts);
     } else {
       const { departure, fromHandle } = caller.transit;
       fromHandle?.(owner);
       this.onRun(owner);
       const isCourier = caller.site === 0 && values.length === 0 && frame.has(isCallback) && !frame.has(assigns);
       if (isCourier && departure?.from === owner) frame.scheduled = departure;
-      this.arrivals.arrive(frame, outer, values);
+      arrive(frame, outer, values, this.parts);
     }
   }
 
@@ -139,27 +132,26 @@ export class CallStack {
       frame.node = outer.node;
       frame.base = undefined;
     } else if (frame.node !== undefined && outer?.node === undefined && frame.has(isCallback)) {
-      const takesPart = this.arrivals.arriveOutside(frame, values);
+      const takesPart = arriveOutside(frame, values, this.parts);
       frame.transit = takesPart ? noTransit : { ...frame.transit, given: values };
       if (takesPart) frame.node = undefined;
     }
     this.parts.copies.enter(frame, frame.caller!.owner === undefined ? values : restoreArguments(frame, values));
-    for (let at = 0; at < values.length; at++) this.messageFlow.see(frame, values[at], frame.site);
+    for (let at = 0; at < values.length; at++) see(frame, values[at], frame.site, this.parts);
   }
 
   /** Otherwise, its own timer or promise runs the function, and knows better for whom. */
   #isRunByOtherCode({ transit, caller }: Frame, outer: Frame): boolean {
     if (transit.scheduledAt === undefined) return true;
-    const { sendCall } = outer.transit;
-    return caller!.site !== 0 && sendCall?.isKept === true && sendCall !== transit.sendCall && !this.parts.copies.usesLegacySenderRules();
+    const { send } = outer.transit;
+    return caller!.site !== 0 && send?.isKept === true && send !== transit.send && !this.parts.copies.usesLegacySenderRules();
   }
 
   #leaveTransport(frame: Frame, caller: Frame): void {
     this.parts.copies.settle(frame);
-    if (frame.has(hasThunks)) this.parts.copies.seal(frame.transit.sendCall);
-    if (frame.result !== undefined && !frame.has(isAsync)) this.messageFlow.passUp(frame, caller);
+    if (frame.result !== undefined && !frame.has(isAsync)) passUp(frame, caller, this.parts);
     if (!frame.has(hasThunks) || frame.base?.isSetup === true) frame.transit = noTransit;
-    else if (frame.base !== undefined) frame.transit = { ...frame.transit, departure: this.messageFlow.departureOf(frame) };
+    else if (frame.base !== undefined) frame.transit = { ...frame.transit, departure: departureOf(frame, this.parts) };
   }
 
   #reply(frame: Frame, request: Request, caller: Frame): void {

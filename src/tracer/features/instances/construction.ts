@@ -22,7 +22,7 @@ export function findOwner(frame: Frame, self: unknown, target: object | undefine
   if (className === '' && isFactory) owners.noteMatch(frame.facts.name);
   // A base class runs its constructor, and may call methods, before the derived one knows its object.
   const isContinued = caller.constructs !== undefined && prototypeOf(caller.constructs) === prototype;
-  let owner = isContinued || target !== undefined ? caller.owner : undefined;
+  let owner = isContinued ? caller.owner : target && (caller.owner ?? nodeUnderConstruction(caller));
   if (!isContinued && (className !== '' || isFactory)) {
     owner = owners.create(className || frame.facts.name);
     frame.createsNode = target !== undefined || isFactory;
@@ -40,6 +40,11 @@ export function completeConstruction({ owner, result, site }: Frame, { owners, d
   if ((owners.instanceOf(result) ?? owner) !== owner) return;
   if (isData(result)) owners.represent(result, owner!);
   deliveries.nameOf(owner!, site);
+}
+
+/** What a helper constructs during the construction of a node is a part of that node. */
+function nodeUnderConstruction({ base }: Frame): Instance | undefined {
+  return base?.isSetup ? base.owner : undefined;
 }
 
 /** A chosen function that is called without `new` may only pass the call on, and is then no node. */

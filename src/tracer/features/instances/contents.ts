@@ -72,14 +72,11 @@ export function decode(value: unknown): unknown {
   return isJsonText(text) && text.length <= maxDecodedLength ? (attempt(() => parse(text) as unknown) ?? text) : text;
 }
 
-/** Whether the value is what was sent, a copy of that, or a wrapper around it, also in another encoding. */
-export function carries(value: unknown, sent: unknown): boolean {
-  if (sent === undefined || value === sent) return sent !== undefined;
-  const part = decode(sent);
-  return !isView(part) && contains(decode(value), part);
+export function someValue<Value>(values: readonly Value[], test: (value: Value) => boolean | undefined): boolean {
+  for (let at = 0; at < values.length; at++) if (test(values[at]!)) return true;
+  return false;
 }
 
 export function includes(values: readonly unknown[], value: unknown): boolean {
-  for (let at = 0; at < values.length; at++) if (values[at] === value) return true;
-  return false;
+  return someValue(values, (each) => each === value);
 }

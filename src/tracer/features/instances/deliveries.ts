@@ -7,9 +7,10 @@ import { createObject } from '../../base/intrinsics.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { CallNames } from './callNames.ts';
 import { isBytes, isData, someField } from './contents.ts';
-import type { Evidence } from './findSender.ts';
 import { type Departure, type Instance, outside, unknownDeparture, unknownNode } from './instance.ts';
 import type { InstanceNames } from './instanceNames.ts';
+import type { Owners } from './owners.ts';
+import { openHistory } from './sendHistory.ts';
 
 /** So many objects within a message are known to its receiver afterwards. */
 const maxContents = 200;
@@ -38,7 +39,7 @@ export class Deliveries {
   onActive: ((node: Instance) => void) | undefined;
   onNamed: ((node: Instance, site: number) => void) | undefined;
   readonly #recorder: Recorder;
-  readonly #evidence: Evidence;
+  readonly #owners: Owners;
   readonly #nodeNames: InstanceNames;
   readonly #callNames: CallNames;
   readonly #seenNames: Record<string, true> = createObject(null);
@@ -47,9 +48,9 @@ export class Deliveries {
   /** The name of all messages so far; null if they have several. */
   #soleName: string | null | undefined;
 
-  constructor(recorder: Recorder, evidence: Evidence, nodeNames: InstanceNames, callNames: CallNames) {
+  constructor(recorder: Recorder, owners: Owners, nodeNames: InstanceNames, callNames: CallNames) {
     this.#recorder = recorder;
-    this.#evidence = evidence;
+    this.#owners = owners;
     this.#nodeNames = nodeNames;
     this.#callNames = callNames;
   }
@@ -118,10 +119,10 @@ export class Deliveries {
   }
 
   #noteContent(node: Instance, value: unknown, depth: number, drivenAt: number | undefined): boolean {
-    const { histories, owners } = this.#evidence;
+    const owners = this.#owners;
     if (!isData(value) || owners.instanceOf(value)) return false;
     if (depth < 2 && owners.ownerOf(value) !== node) owners.share(value);
-    const history = histories.open(value);
+    const history = openHistory(value);
     history.noteReceipt(node, this.#departures);
     history.drivenAt = drivenAt ?? history.drivenAt;
     return --this.#room <= 0 || (depth < maxDepth && someField(value, (part) => this.#noteContent(node, part, depth + 1, drivenAt)));

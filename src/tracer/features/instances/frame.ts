@@ -10,45 +10,35 @@ export interface Envelope {
   readonly departure: Departure;
   readonly isRemoved: boolean;
   /** The loop that has found it in the very array into which that node has put it. */
-  readonly placedAt?: number;
+  readonly loop?: number;
   /** The call to which it was last delivered. */
   receiver?: Frame;
   /** The calls that have first delivered or queued it. See {@link routeOf}. */
   route?: number;
 }
 
-/** How far the data of the calling node can be followed through streams. */
-export interface Flow {
-  /** The latest form of it that is certain. */
-  readonly chunk: unknown;
-  /** Whether any other value may be from another node. */
-  readonly isMixed: boolean;
-  /** The stream to which it was last written. */
-  readonly stream?: object | undefined;
-  /** Whether that stream may have kept an equal chunk of another node. */
-  readonly isBehind?: boolean;
-}
+/** Whether the streams that a call has reached hold only data of its node. */
+export type StreamUse = 'own' | 'shared';
 
 /** What a node has handed to code outside of the nodes in one call. */
 export interface SendCall {
   readonly from: Instance;
-  /** The arguments, until that call returns, or as long as its work goes on if `needsValues` is set. */
-  values: readonly unknown[] | undefined;
-  needsValues: boolean;
+  readonly values: readonly unknown[];
   /** Their fingerprint, once it is needed. */
-  fields: readonly number[] | undefined;
+  fields?: readonly number[];
   /** The function that the node has called, which stands for the transport. */
   readonly entry: number;
   /** Whether the transport may have kept a copy. */
   isKept: boolean;
   /** Is set at the first delivery of a transport that keeps copies, after which the node may have further events. */
   departure?: Departure | undefined;
-  readonly isEmpty: boolean;
   /** Whether the arguments come from a package that the node has called. */
   readonly isForeign: boolean;
   /** Whether the node has passed a content, or the transport has encoded one since. */
   hasContent: boolean;
   hasDecoded: boolean;
+  /** The latest value that is known to be the node's: what its handler has built, or what its own stream emits. */
+  proven?: unknown;
 }
 
 /** What the code of a transport knows about the message that it carries. Its calls and callbacks inherit it. */
@@ -58,8 +48,8 @@ export interface Transit {
   /** The line that has scheduled the callback. */
   readonly scheduledAt?: number;
   readonly envelope?: Envelope | undefined;
-  readonly sendCall?: SendCall | undefined;
-  readonly flow?: Flow | undefined;
+  readonly send?: SendCall | undefined;
+  readonly stream?: StreamUse | undefined;
   /** The arguments of a callback of the driver. It works for the calling node only where it passes them on. */
   readonly given?: readonly unknown[] | undefined;
   /** Is set if a handle has started the callback, whose messages have records of their own. It learns which node gets them. */
@@ -73,6 +63,12 @@ export interface Sender {
   readonly way: DeliveryWay;
   /** Undefined for a direct call, which departs when it is recorded. */
   readonly departure: Departure | undefined;
+}
+
+export interface Arrival {
+  readonly sender: Sender;
+  readonly values: readonly unknown[];
+  readonly name: string;
 }
 
 /** A message that a node has received. */
@@ -110,17 +106,16 @@ export class Frame {
   passedBefore: object | undefined;
   /** An argument of that call that has not reached a function with probes yet. Only for a transport. */
   lent: unknown;
-  /** Is set if a node's call enters the transport with this frame. */
-  sendCall: SendCall | undefined;
-  hasArguments = true;
-  /** Whether that call has no arguments, as `resume()`, and a stream emits data. That data has waited in the stream. */
-  isFlushing = false;
   /** Is set once that call has reached a stream. */
-  flow: Flow | undefined;
+  stream: StreamUse | undefined;
+  /** The latest object that it has built. */
+  literal: unknown;
+  /** What its latest call has taken out of a mailbox and returned. It does not take that again. */
+  returned: unknown;
   /** For a node's own callback that has done nothing yet but pass older values on: when it was scheduled. */
   scheduled: Departure | undefined;
   /** Another node has called it. That becomes a message as soon as it has an effect. */
-  look: { readonly sender: Sender; readonly values: readonly unknown[]; readonly name: string } | undefined;
+  look: Arrival | undefined;
   /** The message that has started it. */
   request: Request | undefined;
   /** The message that its node is handling, also in the callbacks that follow from it. */
@@ -141,7 +136,7 @@ export class Frame {
     this.caller = caller;
     this.node = caller?.node;
     this.base = caller?.base;
-    this.transit = caller?.flow === undefined ? (caller?.transit ?? noTransit) : { ...caller.transit, flow: caller.flow };
+    this.transit = caller?.stream === undefined ? (caller?.transit ?? noTransit) : { ...caller.transit, stream: caller.stream };
   }
 
   has(traits: number): boolean {
@@ -158,8 +153,7 @@ export class Frame {
   /** The closures of a call keep its frame, which must not keep the program's values. */
   release(): void {
     this.caller = this.base = this.passed = this.passedText = this.look = this.result = this.constructs = this.scheduled = undefined;
-    if (this.sendCall?.needsValues === false) this.sendCall.values = undefined;
-    this.flow = this.spread = this.lent = this.sendCall = this.passedBefore = undefined;
+    this.stream = this.spread = this.lent = this.literal = this.returned = this.passedBefore = undefined;
   }
 }
 

@@ -3,6 +3,7 @@
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty, ownerOf } from '../../base/properties.ts';
 import type { Listening } from '../../sources/feature.ts';
+import { noteEffect } from './arrivals.ts';
 import type { CallStack } from './callStack.ts';
 import type { Transit } from './frame.ts';
 import { type Instance, outside } from './instance.ts';
@@ -56,7 +57,7 @@ export class HandleOwners {
   listeners(): Listening {
     const stack = this.#stack;
     const act = (node: Instance = stack.top.node ?? outside, timeNs?: number): void => {
-      stack.arrivals.noteEffect(stack.top);
+      noteEffect(stack.top, stack.parts);
       stack.parts.deliveries.noteActing(node, timeNs);
     };
     return {

@@ -9,44 +9,32 @@ import { type Frame, noFacts } from './frame.ts';
 /** A `try` statement. With an error, only its `catch` runs. */
 export type Attempt = (thrown?: readonly [error: unknown]) => unknown;
 
-export class Catches {
-  readonly #stack: CallStack;
-  readonly #latest = new SafeWeakMap<Frame, Attempt>();
+export const latestAttempts: SafeWeakMap<Frame, Attempt> = new SafeWeakMap();
 
-  constructor(stack: CallStack) {
-    this.#stack = stack;
+/** `body`: that of the frame, which is still on the stack. From a caller that awaits on, the promise carries the error. */
+export function surroundWithCatches(frame: Frame, body: () => unknown, stack: CallStack): () => unknown {
+  let [run, isPassedUp] = [body, true];
+  for (let at = frame.caller!; at.site !== 0; at = at.caller!) {
+    if (at.callTraits & holdTraits.isCaught) run = catching(run, at, stack);
+    if (isPassedUp && at.callTraits & (holdTraits.isAwaited | holdTraits.isAwaitedIndirectly)) break;
+    isPassedUp &&= (at.callTraits & callTraits.isReturned) !== 0;
   }
+  return run;
+}
 
-  note(attempt: Attempt): Attempt {
-    this.#latest.set(this.#stack.top, attempt);
-    return attempt;
-  }
-
-  /** `body`: that of the frame, which is still on the stack. From a caller that awaits on, the promise carries the error. */
-  surround(frame: Frame, body: () => unknown): () => unknown {
-    let [run, isPassedUp] = [body, true];
-    for (let at = frame.caller!; at.site !== 0; at = at.caller!) {
-      if (at.callTraits & holdTraits.isCaught) run = this.#catching(run, at);
-      if (isPassedUp && at.callTraits & (holdTraits.isAwaited | holdTraits.isAwaitedIndirectly)) break;
-      isPassedUp &&= (at.callTraits & callTraits.isReturned) !== 0;
-    }
-    return run;
-  }
-
-  #catching(run: () => unknown, caller: Frame): () => unknown {
-    const [stack, attempt, { site, owner, node, transit }] = [this.#stack, this.#latest.get(caller)!, caller];
-    return () => {
+function catching(run: () => unknown, caller: Frame, stack: CallStack): () => unknown {
+  const [attempt, { site, owner, node, transit }] = [latestAttempts.get(caller)!, caller];
+  return () => {
+    try {
+      return run();
+    } catch (error) {
+      const frame = Object.assign(stack.push(site, noFacts), { owner, node, transit });
+      frame.base = owner && frame;
       try {
-        return run();
-      } catch (error) {
-        const frame = Object.assign(stack.push(site, noFacts), { owner, node, transit });
-        frame.base = owner && frame;
-        try {
-          return attempt([error]);
-        } finally {
-          stack.top = frame.caller!;
-        }
+        return attempt([error]);
+      } finally {
+        stack.top = frame.caller!;
       }
-    };
-  }
+    }
+  };
 }

@@ -4,13 +4,13 @@ import type { TracerLink } from '../../../model/schedule/lockstep.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { CallStack } from './callStack.ts';
+import type { Reader } from './canHold.ts';
 import { isData, someField } from './contents.ts';
 import type { Delivery } from './deliveries.ts';
 import { noFacts } from './frame.ts';
 import { Addressees, type Candidates, findCandidates } from './holdAddressees.ts';
-import type { Reader } from './holdReaders.ts';
 import { type Departure, type Instance, outside, unknownNode } from './instance.ts';
-import { idOfArray } from './placements.ts';
+import { historyOf, idOfMailbox } from './sendHistory.ts';
 
 export interface Read {
   readonly queue: unknown[];
@@ -62,9 +62,9 @@ export class Offers {
     const known = this.#all(entry).find(({ queue }) => queue === read.queue);
     if (known !== undefined || read.reader === undefined || !isData(entry)) return known;
     const { owner } = this.#stack.top;
-    const history = this.#stack.parts.histories.of(entry);
+    const history = historyOf(entry);
     const presumed = history?.departureTo(owner, owner !== undefined);
-    const departure = presumed && (history!.placedIn(idOfArray(read.queue)) ?? (history!.isShared ? undefined : presumed));
+    const departure = presumed && (history!.sentTo(idOfMailbox(read.queue)) ?? (history!.isShared ? undefined : presumed));
     if (departure === undefined || departure.from === unknownNode || departure.from === outside) return undefined;
     if (read.reader === 'poller' && (!read.allowsEmpty || !this.silent.has(entry) || this.called.has(owner!))) return undefined;
     const to = owner ?? this.#predict(entry, read, departure.from);

@@ -4,22 +4,20 @@ import type { TracerLink } from '../../../model/schedule/lockstep.ts';
 import { readTraits } from '../../../model/source/holdProbes.ts';
 import { isProxy } from '../../base/intrinsics.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
+import { findReader } from './canHold.ts';
 import type { Frame } from './frame.ts';
 import type { Offer, Offers, Read } from './holdOffers.ts';
-import type { Readers } from './holdReaders.ts';
 
 /** No time passes while a driver works, so endless traffic would keep a message late forever. */
 const maxOvertakes = 100;
 
 export class Queues {
   readonly #offers: Offers;
-  readonly #readers: Readers;
   readonly #link: TracerLink;
   /** By mailbox: the entries that are out of it until the running callback has ended, and those that were left in it. */
   readonly #hidden = new Map<unknown[], { readonly hidden: readonly unknown[]; readonly shown: ReadonlySet<unknown> }>();
 
-  constructor(offers: Offers, readers: Readers, link: TracerLink) {
-    this.#readers = readers;
+  constructor(offers: Offers, link: TracerLink) {
     this.#offers = offers;
     this.#link = link;
     link.restoreQueues = () => {
@@ -31,7 +29,7 @@ export class Queues {
   beforeRead(frame: Frame, site: number, operand: Operand, traits: number): void {
     const queue = evaluate(operand);
     if (isProxy(queue) || !Array.isArray(queue) || (traits & readTraits.storesField && frame.owner === undefined)) return;
-    const reader = this.#readers.find(frame, queue.length === 0);
+    const reader = findReader(frame, queue.length === 0, this.#link);
     const read = { queue, holder: evaluate(operand.slice(0, -1)), site, allowsEmpty: (traits & readTraits.allowsEmpty) !== 0, reader };
     if (read.reader === 'poller' && read.allowsEmpty) this.#hide(read);
     else for (let at = 0; at < queue.length && (at === 0 || traits & readTraits.takesAll); at++) this.#bringForward(read, at);

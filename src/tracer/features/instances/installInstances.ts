@@ -12,6 +12,7 @@ import { AsyncWork } from './asyncWork.ts';
 import { CallStack } from './callStack.ts';
 import type { Frame } from './frame.ts';
 import { withHolding } from './holdMessages.ts';
+import { create, endPass, passAll, see, take } from './messageFlow.ts';
 import { createParts } from './parts.ts';
 import { followChunks } from './streams.ts';
 
@@ -139,24 +140,22 @@ function createFrameProbes(stack: CallStack, frames: Map<number, Frame>): object
 
 /** See transform/instances/passingProbes.ts. Each has a site, by which `toString` finds the source of a function. */
 function createPassingProbes(stack: CallStack): object {
-  const { messageFlow, parts } = stack;
+  const { parts } = stack;
   const call = stack.call.bind(stack);
-  const take = (value: unknown, site: number, queue?: Operand): void => messageFlow.take(stack.top, value, site, queue);
-  const create = (value: unknown): void => messageFlow.create(stack.top, value);
-  const see = (site: number, values: readonly unknown[], list?: Operand): void => {
-    messageFlow.endPass(stack.top, site, list === undefined);
-    for (let at = 0; at < values.length; at++) messageFlow.see(stack.top, values[at], site, false, list);
+  const seeAll = (site: number, values: readonly unknown[], list?: Operand): void => {
+    endPass(stack.top, site, list === undefined);
+    for (let at = 0; at < values.length; at++) see(stack.top, values[at], site, parts, list);
   };
   const noteSpread = (site: number, operand: Operand, traits: number, queue?: Operand): void => {
     stack.top.spread = evaluate(operand);
     if (queue === undefined) return;
     call(site, traits, undefined);
-    messageFlow.passAll(stack.top, traits, operand, queue);
+    passAll(stack.top, traits, operand, queue, parts);
   };
   const peek = (site: number, operand: Operand, isLast: boolean): void => {
     const queue = evaluate(operand);
     const length = dataProperty(queue, 'length');
-    if (typeof length === 'number') take(dataProperty(queue, isLast ? length - 1 : 0), site, operand);
+    if (typeof length === 'number') take(stack.top, dataProperty(queue, isLast ? length - 1 : 0), site, operand, parts);
   };
   return {
     a(site: number, traits: number, value?: unknown): unknown {
@@ -169,15 +168,15 @@ function createPassingProbes(stack: CallStack): object {
     },
     c: (_: undefined, result: unknown): unknown => result,
     t(_: undefined, queue: Operand, value: unknown): unknown {
-      guarded(part, take, value, stack.top.callSite, queue);
+      guarded(part, take, stack.top, value, stack.top.callSite, queue, parts);
       return value;
     },
     i(site: number, entry: unknown): unknown {
-      if (stack.top.owner === undefined) guarded(part, see, site, [entry]);
+      if (stack.top.owner === undefined) guarded(part, seeAll, site, [entry]);
       return entry;
     },
     m(_site: number, value: unknown): unknown {
-      guarded(part, create, value);
+      guarded(part, create, stack.top, value, parts);
       return value;
     },
     k(_site: number, key: string, name: string, value: unknown): unknown {
@@ -187,6 +186,6 @@ function createPassingProbes(stack: CallStack): object {
     p: (site: number, operand: Operand, isLast: boolean): void => guarded(part, peek, site, operand, isLast),
     S: (site: number, operand: Operand, traits: number = 0, queue?: Operand): void =>
       guarded(part, noteSpread, site, operand, traits, queue),
-    v: (site: number, values: readonly unknown[], list?: Operand): void => guarded(part, see, site, values, list),
+    v: (site: number, values: readonly unknown[], list?: Operand): void => guarded(part, seeAll, site, values, list),
   };
 }
