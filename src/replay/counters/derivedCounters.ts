@@ -39,10 +39,9 @@ export function activityOf(tables: RowTables, durationNs: number): Activity {
       }
     },
     eachWait(visit) {
-      for (let task = 0; task < tasks.count; task++) {
-        if (!callbackKinds.has(tasks.kind[task])) continue;
-        for (let wait = tasks.lastWait[task]; wait >= 0; wait = waits.previous[wait])
-          visit(tasks.thread[task], waits.readyNs.at(wait), waits.endNs.at(wait));
+      for (let wait = 0; wait < waits.count; wait++) {
+        const task = waits.task[wait];
+        if (callbackKinds.has(tasks.kind[task])) visit(tasks.thread[task], waits.readyNs.at(wait), waits.endNs.at(wait));
       }
     },
   };

@@ -38,6 +38,8 @@ export abstract class TaskRecorder {
   sampler: SamplerOfRecorder | undefined;
   /** Set while calls are folded: has their steps, which precede the next record. */
   fold: { write(): void } | undefined;
+  /** How many steps were dropped. They cost about half as much as their records. */
+  foldedSteps = 0;
   /** True while the tracer itself works on the program's thread. Promises and async resources created meanwhile are not recorded. */
   isSuppressed = false;
   #pending: PendingKind = pendingKinds.nothing;

@@ -29,13 +29,9 @@ export class CallPatterns {
     return this.#streaks[site] === minStreak;
   }
 
-  forget(site: number): void {
-    this.#streaks[site] = 0;
-  }
-
   started(task: number, site: number): void {
     const slot = task % slots;
-    if (this.#tasks[slot] !== 0) this.forget(this.#sites[slot]!);
+    if (this.#tasks[slot] !== 0) this.#streaks[this.#sites[slot]!] = 0;
     this.#tasks[slot] = task;
     this.#sites[slot] = site;
     this.#callbacks[slot] = this.#loop.callbacks;
@@ -48,7 +44,7 @@ export class CallPatterns {
     this.#tasks[slot] = 0;
     const site = this.#sites[slot]!;
     const hasWaited = this.#callbacks[slot] !== this.#loop.callbacks || this.#clock.time - this.#startNs[slot]! > tickNs;
-    if (hasFailed || hasWaited) this.forget(site);
+    if (hasFailed || hasWaited) this.#streaks[site] = 0;
     else if (!this.neverWaits(site)) this.#streaks[site]!++;
   }
 }

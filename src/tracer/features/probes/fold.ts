@@ -26,9 +26,8 @@ type Phase = (typeof phases)[keyof typeof phases];
 
 const maxSteps = 8192;
 
-export type Outcome = 'folded' | 'written' | 'slow';
 /** `sites`: that of the root, and then those of the `calls` below it. */
-type FoldListener = (outcome: Outcome, steps: number, sites: readonly number[], calls: number) => void;
+type FoldListener = (isDropped: boolean, steps: number, sites: readonly number[], calls: number) => void;
 
 /** Each method that takes a step returns whether it has held it. If not, the fold has ended, and the caller must record the step. */
 export class Fold {
@@ -157,14 +156,14 @@ export class Fold {
   }
 
   /** Ends the fold, and records its steps. Those up to the last check get its time, so the root has the time before. */
-  write(outcome: Outcome = 'written'): false {
+  write(): false {
     requireStack();
     const steps = this.#steps;
     const { time } = this.#recorder.clock;
     this.#recorder.fold = undefined;
     steps.run(0, this.#checkedSteps, this.#checkedNs);
     steps.run(this.#checkedSteps, steps.count, time);
-    this.#end(outcome);
+    this.#end(false);
     return false;
   }
 
@@ -174,7 +173,7 @@ export class Fold {
     // The promise of the running microtask settles at its end.
     if (this.#openCalls !== 0 || this.#phase === phases.caller || this.#pendingPromises !== (reaction === undefined ? 0 : 1))
       return this.write();
-    if (recorder.now() - this.#startNs > tickNs) return this.write('slow');
+    if (recorder.now() - this.#startNs > tickNs) return this.write();
     recorder.fold = undefined;
     recorder.clock.ran = ranSinceReading.instant;
     this.#probes.x(this.#root);
@@ -184,24 +183,24 @@ export class Fold {
       recorder.startReaction(reaction);
       recorder.markReactionAsContinuation();
     }
-    this.#end('folded');
+    this.#end(true);
     return true;
   }
 
   #checkTime(next: Phase): void {
     this.#phase = next;
     const timeNs = this.#recorder.now();
-    if (timeNs - this.#startNs > tickNs) return void this.write('slow');
+    if (timeNs - this.#startNs > tickNs) return void this.write();
     this.#checkedNs = timeNs;
     this.#checkedSteps = this.#steps.count;
   }
 
-  #end(outcome: Outcome): void {
+  #end(isDropped: boolean): void {
     const { count } = this.#steps;
     this.#steps.clear();
     while (this.#promiseCount > 0) this.#promises[--this.#promiseCount] = undefined;
     this.#reaction = undefined;
-    this.#onEnd(outcome, count, this.#sites, this.#calls);
+    this.#onEnd(isDropped, count, this.#sites, this.#calls);
   }
 
   /** Nearly always one of the last few. */

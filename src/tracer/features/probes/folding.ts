@@ -5,7 +5,7 @@ import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import type { PromiseHooks } from '../../tasks/promiseHooks.ts';
 import { CallPatterns, maxSites } from './callPatterns.ts';
-import { Fold, type Outcome } from './fold.ts';
+import { Fold } from './fold.ts';
 import type { Probes } from './probes.ts';
 
 /** A thread with fewer records keeps every call. */
@@ -119,13 +119,13 @@ export class Folding {
     return false;
   }
 
-  #onEnd(outcome: Outcome, steps: number, sites: readonly number[], calls: number): void {
-    if (outcome !== 'folded' || steps < minSavedSteps) this.#resting[sites[0]!] = restingCalls;
-    for (let at = 0; at <= calls; at++) {
-      if (outcome === 'slow') this.#patterns.forget(sites[at]!);
-      // The root has its record. Its function is listed all the same, because its waits are left out.
-      else if (outcome === 'folded') this.#count(sites[at]!, at === 0 ? 0 : 1);
-    }
+  #onEnd(isDropped: boolean, steps: number, sites: readonly number[], calls: number): void {
+    // A root that was slow, or has waited, is then recorded, and loses its pattern if that happens again.
+    if (!isDropped || steps < minSavedSteps) this.#resting[sites[0]!] = restingCalls;
+    if (!isDropped) return;
+    this.#recorder.foldedSteps += steps;
+    // The root has its record. Its function is listed all the same, because its waits are left out.
+    for (let at = 0; at <= calls; at++) this.#count(sites[at]!, at === 0 ? 0 : 1);
   }
 
   #count(site: number, calls: number): void {
