@@ -127,7 +127,7 @@ function createEditorHost(live: LiveSource | null, opened: EditorMessage & { kin
       showValues: (values) => post({ kind: 'showValues', values }),
       runWithProfile: () => post({ kind: 'runWithProfile' }),
       actOnNode: (action, start) => post({ kind: 'actOnNode', action, start }),
-      showInstances: (nodes) => post({ kind: 'showInstances', ...nodes }),
+      findNodes: () => post({ kind: 'findNodes' }),
       debugRecording: (start) => post({ kind: 'debugRecording', ...start }),
     },
     simulation,

@@ -150,14 +150,3 @@ export function purposeOf(name: string): Purpose {
   if (startsWithWord(name, 'setup')) return 'setup';
   return startsWithWord(name, 'change') || endsWithWord(owner, 'database') ? 'change' : 'unknown';
 }
-
-/** The names in the code of a node. They only add to the signs from its structure: see transform/hints/. */
-export const nodeWords: Readonly<Record<'id' | 'peers' | 'sends' | 'receives' | 'transport' | 'topic', RegExp>> = {
-  id: /^_?(?:my|node|process|server|peer|replica|site)?_?(?:[pu]?id|name|port|address|index|rank)$/i,
-  peers: /peer|neighbo|replicas|quorum|leader|ballot|gossip|cluster|network|transport|mailbox|inbox|participants|acceptors|successor/i,
-  sends: /^[_#]?(?:send|broadcast|multicast|publish|gossip)|^(?:tell|ask|post|deliver)$/i,
-  receives: /^[_#]?(?:on_?)?(?:rec(?:ei|ie)?ve?|deliver)|^[_#]?(?:on|handle|process)\w*(?:message|msg|vote|rpc|prepare)/i,
-  transport: /(?:network|cluster|simulat(?:or|ion)|bus|transport|system|scheduler|channel|link|socket|connection|queue|mailbox|^main)$/i,
-  /** The source of a program without any of these is not parsed. */
-  topic: /peer|neighbo|replica|leader|vote|gossip|broadcast|rec(?:ei|ie)?v|deliver|participant|(?<!f)actor|\.emit\(|\.listen\(|\bsend/i,
-};

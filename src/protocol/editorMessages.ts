@@ -40,12 +40,7 @@ export type ViewMessage =
   /** Repeats a simulated run with one more fault. */
   | { readonly kind: 'vary'; readonly variation: Variation }
   | { readonly kind: 'takeStep'; readonly request: StepRequest }
-  | {
-      readonly kind: 'showInstances';
-      readonly instances: readonly string[];
-      readonly state: readonly string[];
-      readonly include: readonly string[];
-    }
+  | { readonly kind: 'findNodes' }
   | { readonly kind: 'compare' }
   | { readonly kind: 'lookCloser' }
   | ({ readonly kind: 'debugRecording' } & RecordingStart)
@@ -134,7 +129,7 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   takeStep: shape({ request: isStepRequest }),
   runAgainWith: isRecord,
   breakCluster: isRecord,
-  showInstances: shape({ instances: listOf(text()), state: listOf(text()), include: listOf(text()) }),
+  findNodes: isRecord,
   compare: isRecord,
   lookCloser: isRecord,
   debugRecording: isRecordingStart,

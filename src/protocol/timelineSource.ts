@@ -15,7 +15,6 @@ import type { TraceLevel } from '../model/contract/levels.ts';
 import type { Trigger } from '../model/contract/triggers.ts';
 import type { LaneIndex, MessageIndex } from '../model/trace/indexes.ts';
 import type { TraceFields } from '../model/trace/nodes.ts';
-import type { SuggestedNodes } from '../model/trace/sourceHints.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Standstill } from '../model/trace/standstills.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -232,8 +231,6 @@ export interface Overview {
   readonly activities?: Readonly<Record<TableKind, number>>;
   /** Set if the headline of the run counts its messages. */
   readonly isAboutMessages?: true;
-  /** Set if its nodes seem to share a thread, and have no rows. */
-  readonly suggestedNodes?: SuggestedNodes;
   /** Set if the trace holds values or states, or has seen fields of messages. */
   readonly fields?: TraceFields;
   /** Set if the run was recorded with `--variables`. `none`: the loaded part has no values all the same. */

@@ -34,6 +34,7 @@ import { socketMessages } from './features/messages/socketMessages.ts';
 import { changedFields } from './features/nodes/changedFields.ts';
 import { identity } from './features/nodes/followIdentity.ts';
 import { annotations } from './features/nodes/installAnnotations.ts';
+import { instanceLabels } from './features/nodes/instanceLabels.ts';
 import { traits } from './features/process/readVariables.ts';
 import { runFacts } from './features/process/runFacts.ts';
 import { cpuProfile } from './features/profile/cpuProfile.ts';
@@ -90,6 +91,7 @@ const features: readonly Feature[] = [
   // It says which node acts before a message or a line of output gets its record.
   instanceHandles,
   changedFields,
+  instanceLabels,
   traits,
   runFacts,
   userChanges,

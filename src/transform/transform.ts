@@ -41,7 +41,6 @@ import { moduleScope, visitWithWrappers, type Walk } from './walk.ts';
 import { planWatchProbes } from './watchCalls.ts';
 
 export { findTest } from './findTest.ts';
-export { findSourceHints } from './hints/sourceHints.ts';
 export { findModuleFacts } from './moduleFacts.ts';
 
 /**
@@ -91,7 +90,7 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   );
   const { instances } = request;
   const endFrames = instances && optional('the nodes of --instances', () => addFrameProbes(instances, walk));
-  if (instances) optional('the nodes of --instances', () => addPassingProbes(walk));
+  if (instances) optional('the nodes of --instances', () => addPassingProbes(instances, walk));
   if (request.recordsVariables) optional('the values of --variables', () => planValueProbes(walk));
   const flows = optional('the shared state and the async contexts', () => findFlows(walk));
   if (flows !== undefined) {

@@ -12,7 +12,6 @@ import type { LaneKind } from '../model/vocabulary.ts';
 import type { Overview } from '../protocol/timelineSource.ts';
 import { endingOf } from '../report/ending.ts';
 import { describeEnd } from '../report/outcome.ts';
-import { suggestNodes } from '../report/suggestNodes.ts';
 import { titleOfRun } from '../text/runTitle.ts';
 import { t } from '../text/translate.ts';
 import { countActivities } from './table/tableSpans.ts';
@@ -39,7 +38,6 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     ...(header.changedFields && { changed: header.changedFields.toSorted((a, b) => Number(isRoleName(b)) - Number(isRoleName(a))) }),
     ...(header.sourceHints && { presumed: header.sourceHints.changed.filter((name) => !header.changedFields?.includes(name)) }),
   };
-  const suggestedNodes = isPartial ? undefined : suggestNodes(trace, true);
   const activities = countActivities(trace.spans);
   return {
     title: opening?.title ?? titleOfRun(header),
@@ -67,7 +65,6 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     ...(opensInMessages(trace) && { opensInMessages: true }),
     ...(Object.values(fields).some((names) => names.length > 0) && { fields }),
     ...(header.hasVariables && { values: trace.values === undefined ? 'none' : 'recorded' }),
-    ...(suggestedNodes && { suggestedNodes }),
     trigger: header.trigger ?? null,
     isPartial,
     numbering,

@@ -54,21 +54,7 @@ it('run and check name the chosen fields that nothing had', async () => {
   expect(loadTrace(join(cwd, 'run.ctrace')).trace.header).toMatchObject({ gaps: { length: 3 }, unmatchedOptions: 3 });
 });
 
-it('a state that matched nothing, or that is an object, gets a name that works', async () => {
+it('a state that is an object gets the advice to name one of its fields', async () => {
   const app = "function vote(n) { if (n.job?.step !== 'a' && n.job?.step !== 'b') n.job = { step: 'b' } } vote({})";
-  expect((await runFiles({ 'app.js': app }, '--node-state=step', 'app.js')).stderr).toMatch(/mean\s+job\.step/);
-  expect((await runFiles({ 'app.js': app }, '--node-state=job', 'app.js')).stderr).toMatch(/--node-state\s+job\.step/);
-});
-
-it('a class is suggested although its ports have rows', async () => {
-  const app = `const dgram = require('node:dgram'), all = [];
-    class Peer {
-      constructor(id) {
-        this.socket = dgram.createSocket('udp4', () => (id === 0 ? process.exit() : this.send(id + 1)));
-        this.socket.bind(0, '127.0.0.1', () => id === 2 && all[0].send(1));
-      }
-      send(to) { this.socket.send('GO', all[to % 3].socket.address().port, '127.0.0.1'); }
-    }
-    for (const id of [0, 1, 2]) all.push(new Peer(id));`;
-  expect((await runFiles({ 'app.js': app }, 'app.js')).stderr).toContain('--instances Peer');
+  expect((await runFiles({ 'app.js': app }, '--node-state=job', 'app.js')).stderr).toMatch(/--node-state\s+job\.FIELD/);
 });

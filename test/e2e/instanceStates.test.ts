@@ -9,9 +9,8 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { labelStates } from '../../src/layout/diagram/bandLabels.ts';
 import type { Invariant } from '../../src/model/trace/nodes.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
-import { launchHere } from './support/launchHere.ts';
 import { record } from './support/record.ts';
-import { commandLine, makeFolder, programs, run } from './support/runs.ts';
+import { programs } from './support/runs.ts';
 
 let trace: Trace;
 
@@ -42,17 +41,6 @@ it('each instance has the band of its own field, variable or replaced state', ()
 it('an invariant gets the instances by name, and an enum as its number', () => {
   const invariant: Invariant = { name: 'oneServes', holds: (nodes) => nodes['Desk 7']?.role !== 1 || nodes['Desk 8']?.role !== 1 };
   expect(checkInvariants({ ...trace, invariants: [invariant] })).toMatchObject([{ result: 'violated' }]);
-});
-
-it('the report has a command that shows the nodes, and that run needs no advice', async () => {
-  const cwd = join(programs, 'nodes');
-  const given = ['--json', '--out', join(makeFolder(), 'run.ctrace'), 'runners.cjs'];
-  // The command repeats the arguments of its process.
-  const first = await run(process.execPath, [commandLine, 'run', '--instances', 'Runer', ...given], { cwd });
-  const { command } = JSON.parse(first.stderr).suggestedNodes;
-  expect(command).toMatch(/^trace-concurrency run --instances Runner --node-state phase --json --out .* runners.cjs$/);
-  const { suggestedNodes, gaps } = JSON.parse((await launchHere(cwd, [...command.split(' ').slice(1, 6), ...given])).stderr);
-  expect([suggestedNodes, gaps]).toEqual([undefined, []]);
 });
 
 it('with a message from an unknown sender, no other order of the instances counts as possible', () => {

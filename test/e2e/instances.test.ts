@@ -129,10 +129,9 @@ describe('transports between instances', () => {
     expect(arrowsFrom(/Seat/)).toEqual(['Seat 1 -> Seat 1: propose', 'Seat 1 -> Seat 2: propose']);
   });
 
-  it('the fields that have changed, also for a while, are offered apart from those that only the source changes', () => {
-    const { changed, presumed } = overviewOf(trace, { damage: null }).fields;
+  it('the fields that have changed, also for a while, are offered', () => {
+    const { changed } = overviewOf(trace, { damage: null }).fields;
     expect(changed).toEqual(['phase', 'rounds']);
-    expect(presumed.filter((name) => name === 'spare' || changed.includes(name))).toEqual(['spare']);
     expect(readFileSync(file, 'latin1')).not.toContain('hunter');
   });
 });

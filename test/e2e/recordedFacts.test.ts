@@ -97,7 +97,7 @@ const inOtherTests = {
   'e2e/profile.test.ts': ['tracerWork', 'loading', 'sampledFunction', 'cpuSamples', 'externalMemory'],
   'e2e/nodes.test.ts': ['annotation'],
   'e2e/instances.test.ts': ['instancesMatched', 'instance', 'departure', 'delivery', 'nodeActs', 'fieldChanged', 'deliveryText'],
-  'e2e/instanceStates.test.ts': ['userFile', 'sourceHints'],
+  'e2e/findNodes.test.ts': ['candidate', 'visit', 'instanceLabel'],
   'e2e/innerFaults.test.ts': ['simulatedDelivery'],
   'e2e/messageNames.test.ts': ['messageField'],
   'e2e/serviceCommands.test.ts': ['command', 'answerHandled', 'serviceOpened'],
@@ -105,7 +105,7 @@ const inOtherTests = {
   'e2e/timeFacts.test.ts': ['busyTurn', 'timerOverdue', 'handleEnded', 'callConnected'],
   'e2e/asideMessages.test.ts': ['chosenField'],
   'e2e/cluster.test.ts': ['trait'],
-  'e2e/faults.test.ts': ['simulatedNode', 'simulatedSend', 'simulatedReceive', 'fault', 'verdict'],
+  'e2e/faults.test.ts': ['userFile', 'simulatedNode', 'simulatedSend', 'simulatedReceive', 'fault', 'verdict'],
   'e2e/version.test.ts': ['tracerVersion'],
   'e2e/projects/include.test.ts': ['pathIncluded', 'fileLoaded'],
   'integration/packages/runners.test.ts': ['testFile'],
@@ -122,7 +122,7 @@ const inOtherTests = {
   ],
 };
 
-const onlyInOlderTraces = ['unfinishedWrite'];
+const onlyInOlderTraces = ['unfinishedWrite', 'sourceHints'];
 
 const fileOf = (program: string): string => join(corpusFolder, program);
 

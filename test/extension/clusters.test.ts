@@ -77,23 +77,20 @@ describe('values, states and instances', () => {
     expect((await w.nextRun()).args).toEqual(['--node-state', 'handovers', '--instances', 'Runner', 'peer.js']);
   });
 
-  it('that an empty Messages view suggests are recorded at once, and change no setting', async () => {
+  it('are found by the button of an empty Messages view, which changes no setting', async () => {
     const w = await afterOwnRun({ instances: ['OfAnotherProgram'] });
-    w.page.send({ kind: 'showInstances', instances: ['Runner'], state: ['phase'], include: ['/etc'] });
-    expect((await w.nextRun()).args).toEqual(['--node-state', 'phase', '--instances', 'Runner', 'peer.js']);
+    w.page.send({ kind: 'findNodes' });
+    expect((await w.nextRun()).args).toEqual(['--instances', 'auto', 'peer.js']);
     expect(w.settings[w.folder]).toEqual({});
   });
 
-  it.each([
-    ['runners', '--node-state phase --instances Runner'],
-    ['instances', '--node-state phase --instances Runner'],
-  ])('of the run %s are those that Break… searches, after one question', async (trace, options) => {
-    const w = await afterOwnRun({}, 'peer.js', trace);
+  it('of a run are those that Break… searches, after one question', async () => {
+    const w = await afterOwnRun({}, 'peer.js', 'instances');
     w.page.send({ kind: 'breakCluster' });
     const list = await w.prompt('Invariants of peer.js');
     list.answer([...list.items.filter(({ picked }) => picked).map(({ label }) => label), 'pause']);
     const search = await w.nextProcess();
-    expect(search.args.join(' ').split('--faults ')[1]).toBe(`pause ${options} peer.js`);
+    expect(search.args.join(' ').split('--faults ')[1]).toBe('pause --node-state phase --instances Runner peer.js');
     search.end(undefined, 2);
     await w.prompt('explore ended with 2');
   });

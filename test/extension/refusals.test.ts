@@ -30,9 +30,11 @@ it.each([
 });
 
 it('Run Again saves and runs nothing if there are too many nodes', async () => {
-  const w = await openStored('words');
-  w.page.send({ kind: 'showInstances', instances: Array.from({ length: 17 }, (_, at) => `Node${at}`), state: [], include: [] });
+  const w = await openStored('instances', { settings: { instances: Array.from({ length: 16 }, (_, at) => `Node${at}`) } });
+  w.page.send({ kind: 'runAgainWith' });
   await w.answer('may come from another machine', 'Run');
+  const list = await w.prompt('Select what the runs');
+  list.answer([...list.items.filter(({ picked }) => picked).map(({ label }) => label), 'Runner']);
   await w.prompt('Choose at most 16 values');
   expect([[...w.state.workspace.keys()].filter((key) => key.startsWith('choices')), w.vscode.window.terminals]).toEqual([[], []]);
 });

@@ -188,16 +188,16 @@ it('replays a simulated run with one more fault, and has the buttons of a run th
     .toMatchObject([{ kind: 'lose', node: 'start0', nth: 1 }, { kind: 'next' }, { kind: 'wait', ms: 100 }, { kind: 'quit' }]);
 });
 
-it('offers the likely class in an empty Messages view, and runs the program again with it', async () => {
+it('offers Find Nodes in an empty Messages view, and runs the program again for that', async () => {
   const w = await openRun('runners');
   await press('Messages');
-  await shown('.node-offer code', /^--instances Runner --node-state phase$/);
+  await shown('.node-offer button', 'Find Nodes');
   await shown('.page:visible', 'matched nothing');
   await page.getByRole('tab', { name: 'Messages' }).click();
   await shown('.page:visible', 'To take it back, clear it in Choose values…');
   await page.locator('.node-offer button').click();
   await w.answer('may come from another machine', 'Run');
-  expect((await w.nextRun()).args).toEqual(expect.arrayContaining(['--instances', 'Runner']));
+  expect((await w.nextRun()).args).toEqual(expect.arrayContaining(['--instances', 'auto']));
 });
 
 it('offers to record a field that has changed', async () => {

@@ -1,7 +1,6 @@
 // The interface between a view and the page or editor that embeds it.
 
 import type { NodeAction } from '../../src/model/contract/cluster.ts';
-import type { SuggestedNodes } from '../../src/model/trace/sourceHints.ts';
 import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import type { NoteChange, RunNotes } from '../../src/protocol/notes.ts';
@@ -68,7 +67,7 @@ export interface ViewHost {
     runWithProfile(): void;
     actOnNode(action: NodeAction, start: number): void;
     /** Runs the program again with these nodes, and remembers them for it. */
-    showInstances(nodes: SuggestedNodes): void;
+    findNodes(): void;
     debugRecording(start: RecordingStart): void;
   } | null;
   /** Absent if the host can't run anything. */

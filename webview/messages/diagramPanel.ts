@@ -66,7 +66,7 @@ function runSections(
         { class: 'dim' },
         ...withWholeOptions(
           t(
-            'For nodes that are objects in one thread, use --instances, or right-click their class in VS Code and choose Show Instances as Nodes.',
+            'To choose the class of the nodes yourself, use --instances NAME, or right-click it in VS Code and choose Show Instances as Nodes.',
           ),
         ),
       ),

@@ -71,7 +71,7 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   const paint = (): void => context.frames.request(paintNow);
   control.store.subscribe((now, before) => {
     paint();
-    if (!offer.hasChildNodes()) offer.append(...nodeOffer(parts.trace.overview.suggestedNodes, editor));
+    if (now.diagram !== before.diagram) offer.replaceChildren(...nodeOffer(now.diagram, parts.trace.overview, editor));
     const { nodes = [], starts = [] } = editor !== null && isRunning() && !now.diagram?.simulation ? (now.diagram ?? {}) : {};
     showMenus(nodes.map((name, row) => ({ name, start: starts[row] })));
     if (now.diagram !== before.diagram || now.focus !== before.focus) showPages();

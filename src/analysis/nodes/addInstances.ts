@@ -4,7 +4,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import { nameInnerNodes } from '../../model/texts/innerNames.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { labelOfValues } from '../../model/trace/messageLabels.ts';
-import type { Delivery } from '../../model/trace/nodes.ts';
+import type { Delivery, RecordedInstance } from '../../model/trace/nodes.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { livesOf } from '../threadNames.ts';
@@ -23,10 +23,11 @@ const maxDrivenMarks = 3;
 export function addInstances(trace: Trace, draft: GraphDraft, nodeOf: Int32Array): InstanceNodes {
   const { ports } = presumedPortsOf(trace);
   const inner = trace.threads.map(
-    ({ node }, thread) => node?.instances ?? ports.get(thread)?.map((port) => ({ name: `:${port}`, event: -1, creator: '' })) ?? [],
+    ({ node }, thread): readonly RecordedInstance[] =>
+      node?.instances ?? ports.get(thread)?.map((port) => ({ name: `:${port}`, event: -1, creator: '' })) ?? [],
   );
   const names = nameInnerNodes(
-    inner.map((own, thread) => ({ name: draft.nodes[nodeOf[thread]].name, inner: own.map(({ name }) => name) })),
+    inner.map((own, thread) => ({ name: draft.nodes[nodeOf[thread]].name, inner: own.map(({ name, label }) => label || name) })),
   );
   return trace.threads.map((thread, index) => {
     const [own, nodes] = [nodeOf[index], new Map<string, number>()];

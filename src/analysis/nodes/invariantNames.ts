@@ -38,6 +38,7 @@ export function nameNodesFor(trace: Trace, lattice: Lattice, invariant: Invarian
     threads.slice(0, 1).map((first) => [first, ownNodeName(trace, first)] as const),
   );
   const holderOf = new Map([...aliasesOf(trace), ...ownNames].map(([thread, alias]) => [alias, nodeName(trace, thread)]));
+  for (const { name, label } of trace.threads.flatMap(({ node }) => node?.instances ?? [])) if (label) holderOf.set(name, label);
   const aliasOf = Map.groupBy(
     [...holderOf.keys()].filter((alias) => !numberOf.has(alias) && !shownOf.has(alias)),
     (alias) => holderOf.get(alias),

@@ -53,7 +53,8 @@ and each run has other faults. The report has the faults that a failure needs.
   --invariants F   Check the functions that the file F exports
   --instances NAME Make a node of each instance of this class, or each call of
                    this function. Their own transport loses a message only if
-                   --faults names lose.
+                   --faults names lose. "auto" first runs the program without
+                   the simulation, to find the class.
   --include PATH   Treat the files below PATH as your code, so that faults hit
                    the messages that a package delivers between instances
   --node-state NAMES

@@ -14,7 +14,7 @@ import { watchCancelation } from '../explore/cancelation.ts';
 import { explorationMarkdown, explorationText } from '../explore/explorationText.ts';
 import { type ExploreRequest, exploreCommand } from '../explore/exploreCommand.ts';
 import { type BreakRequest, breakCluster } from '../explore/faults/breakCluster.ts';
-import { clusterOptions, readChecks, readFailOn, readKinds, readRules } from '../explore/faults/options.ts';
+import { clusterOptions, readChecks, readFailOn, readKinds, readRules, withFoundNodes } from '../explore/faults/options.ts';
 import { stepCluster } from '../explore/faults/stepCluster.ts';
 import { exploreHelp } from '../explore/help.ts';
 import { readCount, readMs } from '../explore/optionValues.ts';
@@ -55,9 +55,15 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
     onProgress: (progress: ExplorationProgress) => printProgress(progress, flags),
     onRealFiles: printWarning,
   };
-  const cluster = readCluster(parsed);
+  const given = readCluster(parsed);
   const failsOnDoubt = readFailOn(parsed).includes('doubt');
   const signal = await watchCancelation();
+  const checks = given && (await withFoundNodes(given.checks, { ...request, ...installation, signal }));
+  const cluster = given && checks && { ...given, checks };
+  if (given !== null && cluster === null) {
+    process.exitCode = exitCodes.canceled;
+    return;
+  }
   if (cluster !== null && flags.has('step')) {
     const { hasFailed, hasDoubt } = await stepCluster({ ...request, ...cluster, signal }, installation, flags.has('json'));
     if (hasFailed || (failsOnDoubt && hasDoubt)) process.exitCode = exitCodes.commandFailed;

@@ -19,6 +19,7 @@ import { exitLike } from '../../host/system/endings.ts';
 import { asShortWork } from '../../host/system/shortWork.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { runOptions } from '../../model/contract/runOptions.ts';
+import { isAuto } from '../../model/trace/survey.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import { readOtlpUrl } from '../arguments/otlpReceiver.ts';
 import { readProgramWithVariables } from '../arguments/readProgram.ts';
@@ -44,8 +45,10 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
   const html = parsed.values.get('html');
   const request = createRequest(parsed, installation);
   if (html !== undefined) checkWritable(html);
-  const stopProgress = parsed.flags.has('progress') ? showProgress(process.stderr) : undefined;
   const lifeline = await takeLifeline(process.env);
+  const found = isAuto(request.instances) ? await (await import('../findNodes.ts')).findNodes({ ...request, lifeline }) : undefined;
+  if (found === null) return exitLike({ code: null, signal: 'SIGINT' });
+  const stopProgress = parsed.flags.has('progress') ? showProgress(process.stderr) : undefined;
   const isQuiet = parsed.flags.has('quiet');
   const killed = isQuiet || request.out === undefined ? null : findUnpackedRun(request.out);
   if (killed?.isRunning === false)
@@ -56,13 +59,13 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
     // Loaded while the program runs.
     if (!isQuiet) void import('../summary/runReport.ts');
   };
-  const { trace, ...result } = await runTraced({ ...request, lifeline, onStart });
+  const { trace, ...result } = await runTraced({ ...request, ...found?.options, lifeline, onStart });
   stopProgress?.stop();
   // Later errors are printed, but do not change the exit code.
   if (result.failure !== null) printNotice(result.failure);
   if (trace !== null) {
     const page = html === undefined ? null : await tryExportPage(html, trace, installation);
-    if (!isQuiet) await tryReport({ ...result, trace }, page, parsed);
+    if (!isQuiet) await tryReport({ ...result, trace, found }, page, parsed);
   }
   exitLike(result.ended);
 }

@@ -22,6 +22,7 @@ import { failedRequestLines, memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
 import { leftAfterRun } from '../check/leftText.ts';
+import type { FoundNodes } from '../findNodes.ts';
 import { printable } from '../terminal/printable.ts';
 import { indent, indented, moreLines, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
 import { suggestionLines, suggestRun } from './suggestedRun.ts';
@@ -39,7 +40,7 @@ const maxMissing = 2;
 const maxFailedRoutes = 2;
 const maxComputed = 3;
 
-export type RunWithTrace = PackedRun & { readonly trace: string };
+export type RunWithTrace = PackedRun & { readonly trace: string; readonly found?: FoundNodes | undefined };
 
 /**
  * Writes the report as text, or the summary as one line of JSON.
@@ -61,7 +62,7 @@ export function reportRun(
     ...header.gaps,
     ...result.stillRunning.map((pid) => `Process ${pid} was still running when the trace was written. Its later records are missing.`),
   ];
-  const suggestedNodes = options && suggestRun(trace, process.argv.slice(3), options.positionals.length);
+  const suggestedNodes = options && result.found && suggestRun(result.found, header, process.argv.slice(3), options.positionals.length);
   if (json) {
     const fields = {
       trace: result.trace,

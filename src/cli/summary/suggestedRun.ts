@@ -1,35 +1,44 @@
-// The command that repeats a run with the suggested `--instances`.
+// The command that repeats a run with the nodes that `--instances auto` has found, and with their role as a state.
 
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
-import { currentName, deprecatedNames } from '../../model/deprecatedNames.ts';
+import { isRoleName } from '../../model/source/factProbes.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
-import { optionsOf, type SuggestedNodes } from '../../model/trace/sourceHints.ts';
-import type { Trace } from '../../model/trace/trace.ts';
-import { suggestNodes } from '../../report/suggestNodes.ts';
+import type { NodeChoice } from '../../model/trace/survey.ts';
+import type { TraceHeader } from '../../model/trace/trace.ts';
+import { type FoundNodes, optionsOf } from '../findNodes.ts';
 import { printable } from '../terminal/printable.ts';
 import { indent, type TextStyle, wrap } from '../terminal/style.ts';
 
-export interface SuggestedRun extends SuggestedNodes {
+export interface SuggestedRun extends NodeChoice {
+  /** The fields that have changed in the nodes, the role first. Empty if the run has had states. */
+  readonly state: readonly string[];
+  readonly runnersUp: readonly NodeChoice[];
   readonly command: string;
 }
 
+/** More values would not fit beside the line of a node. */
+const maxStates = 3;
+
 /** `given`: the arguments after `run`. The last `programWords` are the program's. Secrets are masked, because reports get into logs. */
-export function suggestRun(trace: Trace, given: readonly string[], programWords: number): SuggestedRun | undefined {
-  const nodes = suggestNodes(trace);
-  if (nodes === undefined) return undefined;
+export function suggestRun(
+  { chosen, runnersUp }: Pick<FoundNodes, 'chosen' | 'runnersUp'>,
+  { changedFields = [], stateFields }: Pick<TraceHeader, 'changedFields' | 'stateFields'>,
+  given: readonly string[],
+  programWords: number,
+): SuggestedRun | undefined {
+  if (chosen === undefined) return undefined;
+  const byRole = changedFields.toSorted((a, b) => Number(isRoleName(b)) - Number(isRoleName(a)));
+  const state = stateFields === undefined ? byRole.slice(0, maxStates) : [];
   const own = given.slice(0, given.length - programWords);
-  // The end of a long run does not show its instances.
-  if (own.some((word) => word.replace('--instances=', '') === nodes.instances.join()) && nodes.include.length === 0) return undefined;
-  const isReplaced = (word = ''): boolean =>
-    word === '--instances' ||
-    (word.startsWith('--') && currentName(deprecatedNames.options, word.slice(2)) === 'node-state' && nodes.state.length > 0);
-  const kept = own.filter((word, at) => !isReplaced(word.split('=')[0]) && !isReplaced(own[at - 1]));
-  const words = ['trace-concurrency', 'run', ...optionsOf(nodes), ...maskCommand([...kept, ...given.slice(own.length)])];
-  return { ...nodes, command: words.map((word) => quoteForShell(word)).join(' ') };
+  const kept = own.filter((word, at) => word.split('=')[0] !== '--instances' && own[at - 1] !== '--instances');
+  const added = [...optionsOf(chosen), ...(state.length === 0 ? [] : ['--node-state', state.join()])];
+  const words = ['trace-concurrency', 'run', ...added, ...maskCommand([...kept, ...given.slice(own.length)])];
+  return { ...chosen, state, runnersUp, command: words.map((word) => quoteForShell(word)).join(' ') };
 }
 
 export function suggestionLines(suggested: SuggestedRun | undefined, { width }: TextStyle): readonly string[] {
   if (suggested === undefined) return [];
-  const text = `Each ${suggested.instances.join(' or ')} may be a node. To see their messages, run:`;
+  const purpose = suggested.state.length === 0 ? 'To record them in one run' : 'To record them in one run, with their states';
+  const text = `Each ${suggested.instances.join(' and each ')} is a node. ${purpose}:`;
   return [...wrap(text, width - indent.length), indent + printable(suggested.command)].map((line) => indent + line);
 }

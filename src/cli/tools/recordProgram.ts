@@ -9,6 +9,7 @@ import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { maskUrls } from '../../model/texts/secrets.ts';
 import { defaultTimeoutSeconds, type ToolInputs } from '../../protocol/agentTools.ts';
+import { findNodes } from '../findNodes.ts';
 import type { Installation } from '../installation.ts';
 import { visible } from '../output/markdownText.ts';
 import { fitList, shorten } from '../output/tokenBudget.ts';
@@ -23,6 +24,8 @@ interface Recording {
   readonly path: string;
   readonly isTimedOut: boolean;
   readonly stillRunning: readonly number[];
+  /** What `--instances auto` has done and chosen. */
+  readonly notes: readonly string[];
   /** A Markdown code block; empty if the program wrote nothing. */
   readonly output: string;
 }
@@ -35,12 +38,16 @@ const maxLineTokens = 300;
 export async function recordProgram(input: ToolInputs['record'], options: ToolOptions): Promise<Recording> {
   const { timeoutSeconds = defaultTimeoutSeconds } = input;
   const command = commandOf(input);
-  const lifeline = withTimeLimit(await takeLifeline(process.env), timeoutSeconds * 1000);
+  const [caller, notes] = [await takeLifeline(process.env), [] as string[]];
+  const found = await findNodes({ ...options, ...command, lifeline: caller }, (note) => notes.push(note));
+  if (found === null) throw new UsageError('the search for nodes was canceled');
+  const lifeline = withTimeLimit(caller, timeoutSeconds * 1000);
   let output = '';
   const { trace, failure, stillRunning } = await runTraced({
     takesHeapSnapshot: true,
     ...options,
     ...command,
+    ...found?.options,
     ...variablesOf(input, options),
     lifeline,
     onOutput: (text) => {
@@ -48,7 +55,7 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
     },
   });
   if (trace === null) throw new HostError('OUTPUT_UNWRITABLE', failure!);
-  return { path: trace, isTimedOut: lifeline.isTimedOut(), stillRunning, output: outputBlock(output) };
+  return { path: trace, isTimedOut: lifeline.isTimedOut(), stillRunning, notes, output: outputBlock(output) };
 }
 
 /** @throws HostError if the folder does not exist */

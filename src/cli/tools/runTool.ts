@@ -55,10 +55,11 @@ export async function runTool<Name extends ToolName>(name: Name, json: string, o
 }
 
 async function record(input: ToolInputs['record'], options: ToolOptions): Promise<string> {
-  const { path, isTimedOut, stillRunning, output } = await recordProgram(input, options);
+  const { path, isTimedOut, stillRunning, notes, output } = await recordProgram(input, options);
   const { text, trace } = listFindings(path, 0, options);
   return joinBlocks(
     isTimedOut ? 'The program was stopped at the time limit. If it only needs more time, increase timeoutSeconds.' : '',
+    ...notes,
     describeEmptyRun(trace) ?? '',
     stillRunning.length === 0 ? '' : `The program left processes running: ${stillRunning.join(', ')}.`,
     text,

@@ -121,8 +121,8 @@ export function connectPage(
       case 'runAgainWith':
       case 'breakCluster':
         return void vscode.commands.executeCommand(`traceConcurrency.${message.kind}`, trace.uri);
-      case 'showInstances':
-        return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri, message);
+      case 'findNodes':
+        return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri, '--instances');
       case 'compare':
         return void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace.uri);
       case 'findHolders':

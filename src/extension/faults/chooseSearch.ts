@@ -65,7 +65,7 @@ async function subjectOfRun({ traces, context }: RunDependencies, trace: vscode.
   if (program === null) return undefined;
   const overview = await readOverview(traces, trace);
   const chosen = choicesOf(program, context.workspaceState);
-  const added = withRealPaths(choicesOfRun(overview), program.cwd).filter((choice) => !isAmong(chosen, choice));
+  const added = withRealPaths(choicesOfRun(overview, chosen), program.cwd).filter((choice) => !isAmong(chosen, choice));
   const { states = [], changed = [], presumed = [] } = overview?.fields ?? {};
   return { program, added, states: [...new Set([...valuesOf([...added, ...chosen], 'node-state'), ...states, ...changed, ...presumed])] };
 }

@@ -5,8 +5,7 @@ import * as vscode from 'vscode';
 import { recordingOptions } from '../../model/contract/runOptions.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { maxNameLength, maxValueFields } from '../../model/trace/nodes.ts';
-import { isPackageFolder, type SuggestedNodes } from '../../model/trace/sourceHints.ts';
-import { type Choice, choose, isAmong, recordingOf, valuesOf } from '../choices.ts';
+import { type Choice, isAmong, recordingOf, valuesOf } from '../choices.ts';
 import type { Program } from '../program.ts';
 import { readSettings, settingsSection, showWithSetting, withRealPaths } from '../settings.ts';
 
@@ -58,8 +57,4 @@ export function canRecord(all: readonly Choice[], added: readonly Choice[], fold
       vscode.l10n.t('Choose at most {0} values and {0} states, with names of up to {1} characters.', maxValueFields, maxNameLength),
     );
   return obstacle === undefined && !invalid.some(isNew);
-}
-
-export function choicesOfSuggestion({ instances, state, include }: SuggestedNodes): readonly Choice[] {
-  return [...choose('instances', instances), ...choose('node-state', state), ...choose('include', include.filter(isPackageFolder))];
 }

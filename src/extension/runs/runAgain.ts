@@ -8,11 +8,10 @@ import { findRecordedCommand } from '../../host/traces/runHistory.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
 import { mask } from '../../model/texts/secrets.ts';
-import type { SuggestedNodes } from '../../model/trace/sourceHints.ts';
-import { isRecord } from '../../protocol/checks.ts';
+import { autoInstances } from '../../model/trace/survey.ts';
 import { isFurtherValues } from '../../protocol/values.ts';
-import { choose, recordingOf } from '../choices.ts';
-import { type ChoiceChange, changeChoices, choicesOf, choicesOfSuggestion } from '../fields/programChoices.ts';
+import { type Choice, choose, recordingOf } from '../choices.ts';
+import { type ChoiceChange, changeChoices, choicesOf } from '../fields/programChoices.ts';
 import { pathOf } from '../pathOf.ts';
 import { type Program, programOf } from '../program.ts';
 import { type ListedRun, readRunAt } from '../readRun.ts';
@@ -51,11 +50,10 @@ export async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDepe
   await startRun(program, dependencies);
 }
 
-/** `added`: what a button of the page asks for. Suggested nodes replace the instances of the settings, which have matched nothing. */
-export function changeOfButton({ folder }: Program, added: unknown): ChoiceChange {
-  if (!isRecord(added) || !('instances' in added)) return { on: added === '--profile' ? choose('profile') : [] };
-  const off = readSettings(folder?.uri).choices.filter(({ option }) => option === 'instances');
-  return { on: choicesOfSuggestion(added as unknown as SuggestedNodes), off };
+/** `added`: what a button of the page asks for. Find Nodes replaces the chosen instances, which have shown nothing. */
+export function changeOfButton(chosen: readonly Choice[], added: unknown): ChoiceChange {
+  if (added !== '--instances') return { on: added === '--profile' ? choose('profile') : [] };
+  return { on: choose('instances', [autoInstances]), off: chosen.filter(({ option }) => option === 'instances') };
 }
 
 /** The files that `further` names replace the globs of the setting, so that the budget of values lasts for them. */

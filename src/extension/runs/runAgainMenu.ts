@@ -7,10 +7,11 @@ import { attempt } from '../../model/attempt.ts';
 import { canChoose } from '../../model/contract/chosenFields.ts';
 import { recordingOptions } from '../../model/contract/runOptions.ts';
 import { isPackageFolder } from '../../model/trace/sourceHints.ts';
+import { isAuto } from '../../model/trace/survey.ts';
 import type { Overview } from '../../protocol/timelineSource.ts';
 import { type Choice, choose, isAmong, valuesOf } from '../choices.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
-import { type ChoiceChange, choicesOfSuggestion } from '../fields/programChoices.ts';
+import type { ChoiceChange } from '../fields/programChoices.ts';
 import { readRepeatedly } from '../findings/followFindings.ts';
 import type { Program } from '../program.ts';
 import { withRealPaths } from '../settings.ts';
@@ -68,7 +69,7 @@ function listOffers({ cwd }: Program, chosen: readonly Choice[], overview: Overv
   return [
     ...choose('profile'),
     ...choose('variables'),
-    ...choicesOfRun(overview),
+    ...choicesOfRun(overview, chosen),
     ...choose('node-state', [...changed, ...presumed]),
     ...choose('message-fields', seen),
     ...choose('include', dependencies.map((name) => `node_modules/${name}`).filter(isPackageFolder)),
@@ -88,10 +89,11 @@ function withOrigin(item: ChoiceItem, overview: Overview | null): ChoiceItem {
   return presumed.includes(item.label) ? { ...item, description: vscode.l10n.t('state of a node, presumed from the source') } : item;
 }
 
-/** The nodes, states and values that a run has recorded, also if the command line has started it, and the nodes that it suggests. */
-export function choicesOfRun(overview: Overview | null): readonly Choice[] {
+/** The nodes, states and values that a run has recorded, also if the command line has started it. */
+export function choicesOfRun(overview: Overview | null, chosen: readonly Choice[]): readonly Choice[] {
   const { instances = [], followed = [], values = [] } = overview?.fields ?? {};
-  const nodes = overview?.suggestedNodes ? choicesOfSuggestion(overview.suggestedNodes) : choose('instances', instances);
+  // With another name beside it, `auto` would no longer look for the package of the nodes.
+  const nodes = isAuto(valuesOf(chosen, 'instances')) ? [] : choose('instances', instances);
   return [...nodes, ...choose('node-state', followed), ...choose('message-fields', values)].filter(isValid);
 }
 

@@ -46,7 +46,11 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
     }),
     runAgain: forRun(({ run }) => runAgainFromTrace(vscode.Uri.file(run.file), dependencies)),
     runAgainFromTrace: async (trace, added) =>
-      trace instanceof vscode.Uri ? runAgainFromTrace(trace, dependencies, (program) => changeOfButton(program, added)) : undefined,
+      trace instanceof vscode.Uri
+        ? runAgainFromTrace(trace, dependencies, (program) =>
+            changeOfButton(choicesOf(program, dependencies.context.workspaceState), added),
+          )
+        : undefined,
     runAgainWith: (target) =>
       runAgainWith(target, async (program, trace) => {
         const run = readRunAt(pathOf(trace));

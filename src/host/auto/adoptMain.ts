@@ -1,8 +1,7 @@
 // The process that adopts an announced run. It continues when the editor is closed, and ends with the program.
 
-import { dirname } from 'node:path';
 import { adoptRun } from '../launch/adoptRun.ts';
 import { readAnnouncement } from './inbox.ts';
 
 const { folder, file, program, limits } = readAnnouncement(process.argv[2]!);
-void adoptRun({ folder, file }, program, limits, { dist: dirname(process.argv[1]!) });
+void adoptRun({ folder, file }, program, limits);

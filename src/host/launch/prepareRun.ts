@@ -28,7 +28,10 @@ import { rememberRun } from '../traces/runHistory.ts';
 export interface RecordingOptions
   extends Pick<RunManifest, 'command' | 'cwd' | 'adopted'>,
     ChosenFields,
-    Pick<LaunchContract, 'isDebugged' | 'takesHeapSnapshot' | 'replacesTool' | 'replacesOldNode' | 'thresholds' | 'includedPaths'> {
+    Pick<
+      LaunchContract,
+      'isDebugged' | 'isSurvey' | 'takesHeapSnapshot' | 'replacesTool' | 'replacesOldNode' | 'thresholds' | 'includedPaths'
+    > {
   readonly environment: NodeJS.ProcessEnv;
   readonly level: LaunchContract['level'];
   /** Default: `mapped`, or `buffered` where that is not supported. */
@@ -96,6 +99,7 @@ export function prepareRun(
     limits: options.limits ?? defaultLimits,
     ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),
     ...(options.thresholds === undefined ? {} : { thresholds: options.thresholds }),
+    ...(options.isSurvey && { isSurvey: true }),
     ...(options.isDebugged === true ? { isDebugged: true } : {}),
     ...(options.takesHeapSnapshot === true && options.limits?.saveOn === undefined && options.isDebugged !== true
       ? { takesHeapSnapshot: true }

@@ -1,7 +1,7 @@
 // Runs a program with the tracer and writes its trace file.
 
 import { readFileSync, statSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { attempt } from '../../model/attempt.ts';
 import { clusterOf } from '../../model/contract/cluster.ts';
@@ -58,8 +58,7 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
   }
   const paths = makeFolder(request, cluster === null ? request.command[0] : subjectOf(wordsOf(maskText(cluster.starts[0]!))));
   const { manifest, program } = await start(request, paths, line);
-  const saving = { ...request.saving, dist: dirname(request.preload) };
-  const { finish, noteStop } = superviseRun(paths, manifest, request.limits ?? defaultLimits, program.pid, saving);
+  const { finish, noteStop } = superviseRun(paths, manifest, request.limits ?? defaultLimits, program.pid, request.saving);
   if (program.cluster !== undefined) program.cluster.onStop = noteStop;
   try {
     request.onStart?.(paths);

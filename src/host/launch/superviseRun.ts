@@ -23,7 +23,6 @@ import { chooseTracePath, fileVersion } from '../traces/tracePath.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { Pace } from './pace.ts';
 import { RunMonitor } from './runMonitor.ts';
-import { writeSourceHints } from './writeSourceHints.ts';
 
 interface RunExit {
   readonly code: number | null;
@@ -46,8 +45,6 @@ export interface PackedRun {
 export interface SaveOptions extends SaveListener {
   /** Whether the last trace is only written if it has a trigger. It is then named and limited like the traces of other triggers. */
   readonly needsTrigger?: boolean;
-  /** The folder of the bundles. With it, the trace gets hints from the source of the program. */
-  readonly dist?: string;
 }
 
 export interface Supervision {
@@ -139,14 +136,9 @@ function pack(
   monitor: RunMonitor,
   packer: EarlyPacker,
   stillRunning: readonly number[],
-  { onProgress, dist }: SaveOptions,
+  { onProgress }: SaveOptions,
 ): PackedRun {
   try {
-    // A live view stops reading when the manifest has an end.
-    if (dist !== undefined)
-      valueOrNull(() =>
-        writeSourceHints(paths.folder, { ...readRunFolder(paths.folder, undefined, packer.finalSegments), manifest }, dist),
-      );
     const endlessStalls = readEndlessStalls(paths.folder, stillRunning);
     writeManifest(paths.folder, { ...manifest, ...(endlessStalls.length === 0 ? {} : { endlessStalls }) });
     const run = readRunFolder(paths.folder, (thread) => monitor.endOf(thread), packer.finalSegments);

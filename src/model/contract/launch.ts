@@ -55,6 +55,8 @@ export interface LaunchContract extends ChosenFields {
   readonly recordsArguments?: boolean;
   /** The real, absolute paths of `--include`. The files below them are user code, also inside `node_modules`. */
   readonly includedPaths?: readonly string[];
+  /** Whether this is the first run of `--instances auto`, which records candidates instead of nodes. */
+  readonly isSurvey?: boolean;
   /** Whether a process takes a heap snapshot when it ends or is stopped while calls wait. Absent means only on request. */
   readonly takesHeapSnapshot?: boolean;
   /** Whether each thread records V8's CPU samples. Absent means no. */

@@ -104,7 +104,7 @@ export const recordingOptions: OptionTable = {
     several: 'names',
     setting: 'instances',
     field: 'instances',
-    help: 'Make a node of each instance of this class, or of each call of this function, for a cluster in one process',
+    help: 'Make a node of each instance of this class, or of each call of this function, for a cluster in one process. "auto" finds the class, and runs the program twice for that',
   },
   'record-arguments': {
     group: 'content',

@@ -361,9 +361,9 @@ const rows = {
   nodeActs: { node: 'text', sinceNs: 'time' },
   /** The next `delivery` is the `nth` message of its simulated thread. One that is held is recorded again when it arrives. */
   simulatedDelivery: { nth: 'number', isHeld: 'flag', isAwaited: 'flag' },
-  /** The thread loads this file of the user. Only its first files have a record. */
+  /** The thread loads this file of the user. Only its first file has a record. */
   userFile: { path: 'text' },
-  /** See `SourceHints`. The launcher writes it into a segment of its own. Commas separate the names. */
+  /** See `SourceHints`. Only releases up to 0.12.0 write it. Commas separate the names. */
   sourceHints: { instances: 'text', role: 'text', changed: 'text', include: 'text', guess: 'text' },
   /** In the stall from `stallNs`, user code ran for `ns` outside of the innermost named function of its frames. */
   stallShared: { stallNs: 'time', ns: 'number' },
@@ -391,6 +391,22 @@ const rows = {
   ticksJoined: { isJoined: 'flag' },
   /** So many more calls of the function at the site have no records. With 0, its calls only contain folded work. */
   callsFolded: { count: 'number' },
+  /** See `Candidate` of a survey. `owner` and `creator` count the candidates of the thread from 1. */
+  candidate: { name: 'text', isClass: 'flag', isStream: 'flag', owner: 'number', creator: 'number', packageFolder: 'text' },
+  /** See `Visit` of a survey. `cause` and `origin` count the visits of the thread from 1. */
+  visit: {
+    candidate: 'number',
+    cause: 'number',
+    origin: 'number',
+    isBirth: 'flag',
+    isLater: 'flag',
+    isAsync: 'flag',
+    hasContent: 'flag',
+    port: 'number',
+    packageFolder: 'text',
+  },
+  /** See `RecordedInstance.label`. The last one of an instance counts. */
+  instanceLabel: { node: 'text', label: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

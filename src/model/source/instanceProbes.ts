@@ -54,7 +54,7 @@ export const callTraits = {
 
 export interface FunctionFacts {
   readonly traits: number;
-  /** The parameter on which it has a `switch`, if any. */
+  /** The variable on which it has a `switch`. After a dot, the name of another variable or field on which it branches. */
   readonly selector?: string;
   /** For a listener, its event. Empty for any other anonymous function. */
   readonly name: string;

@@ -69,6 +69,8 @@ export interface RecordedInstance {
   readonly name: string;
   /** Its creation; −1 if that has no record. */
   readonly event: EventIndex;
+  /** Is shown instead of a name such as `Judge #1`: its class with the value that tells it from its peers. */
+  readonly label?: string;
   /** The name of the instance that has created it, or empty. */
   readonly creator: string;
 }
@@ -86,7 +88,7 @@ export interface Delivery {
   readonly isReply: boolean;
   /** The fields of `--message-fields` as JSON, or empty. */
   readonly values: string;
-  /** If it is named after the receiving function: the name in its bytes, or its text as far as the source spells it. */
+  /** The value on which its receiver branches. If it is named after that function, also the name in its bytes, or its text as far as the source spells it. */
   readonly text?: string;
   /** Set if a simulation can hold it. See `InnerMessage`. */
   readonly simulated?: { readonly nth: number; readonly isAwaited: boolean };

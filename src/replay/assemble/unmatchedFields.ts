@@ -4,11 +4,12 @@ import type { ChosenFields } from '../../model/contract/chosenFields.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { suggest } from '../../model/texts/suggest.ts';
 import { maxSeenFields } from '../../model/trace/nodes.ts';
+import { autoInstances } from '../../model/trace/survey.ts';
 import type { KnownThread } from '../processes/processes.ts';
 
 /** One sentence or two for each name. None while the run goes on, or if the records that would show a match may be missing. */
 export function describeUnmatchedFields(
-  { ended, excerpt, expired }: RunManifest,
+  { ended, excerpt, expired, adopted }: RunManifest,
   threads: readonly KnownThread[],
   offered: readonly string[] = [],
 ): readonly string[] {
@@ -45,10 +46,13 @@ export function describeUnmatchedFields(
           `--message-fields ${name} matched nothing: no number, flag or short text was found in such a field of a message.${hint(name)}`,
       ),
     ...chosen('instances')
-      .filter((name) => !replays.some(({ node }) => node.inner.matched.has(name)))
-      .map(
-        (name) =>
-          `--instances ${name} matched nothing: no class or function of this name ran in your code. For one of a package, add --include.`,
+      .filter(
+        (name, _, { length }) => !replays.some(({ node }) => node.inner.matched.has(name)) && (name !== autoInstances || length === 1),
+      )
+      .map((name) =>
+        name === autoInstances
+          ? describeNoNodes(adopted !== undefined)
+          : `--instances ${name} matched nothing: no class or function of this name ran in your code. For one of a package, add --include.`,
       ),
     ...(hosts.length > 0 &&
     hosts.every(({ node, messages }) => !node.inner.hasDeliveries && messages.length === 0 && node.mentioned.size === 0)
@@ -62,4 +66,10 @@ export function describeUnmatchedFields(
         (name) => `--node-state ${name} matched nothing: no assignment to a variable or field of this name was followed.${stateHint(name)}`,
       ),
   ];
+}
+
+function describeNoNodes(isAdopted: boolean): string {
+  return isAdopted
+    ? '--instances auto has to start the program twice, so it needs "trace-concurrency run". Name a class instead.'
+    : '--instances auto found no cluster: no objects of one thread were seen to exchange messages.';
 }

@@ -50,6 +50,9 @@ export class InstanceFacts {
     } else if (observation.kind === 'instance') {
       const name = this.#clean(textOf(observation.node));
       this.#addInstance(name, this.#addEvent(observation, name), this.#clean(textOf(observation.creator)));
+    } else if (observation.kind === 'instanceLabel') {
+      const instance = this.instances.get(this.#clean(observation.node));
+      if (instance !== undefined) this.instances.set(instance.name, { ...instance, label: this.#clean(observation.label) });
     } else if (observation.kind !== 'instancesMatched') return false;
     else if (this.matched.size < maxValueFields) this.matched.add(observation.name);
     return true;

@@ -9,7 +9,7 @@ import type { TracerLimit } from '../../model/kinds/tracerLimits.ts';
 import { parseValues } from '../../model/trace/messageLabels.ts';
 import { type Annotation, annotationSteps, maxNameLength, maxSeenFields, maxValueFields, type Opening } from '../../model/trace/nodes.ts';
 import { partitionGroups } from '../../model/trace/partitionGroups.ts';
-import { isPackageFolder, type SourceHints } from '../../model/trace/sourceHints.ts';
+import type { SourceHints } from '../../model/trace/sourceHints.ts';
 import { maxIncludedPaths } from '../../model/userCode.ts';
 import { InstanceFacts } from './instanceFacts.ts';
 import type { ThreadTasks } from './threadTasks.ts';
@@ -187,17 +187,8 @@ export class NodeFacts {
 
   /** Takes the observation `sourceHints`. Its names get into commands and settings, so only identifiers are accepted. */
   readHints(values: readonly StoredValue[]): void {
-    const namesAt = (at: number, choice: keyof ChosenFields): readonly string[] =>
-      textIn(values[at])
-        .split(',', maxValueFields)
-        .filter((name) => canChoose(choice, [name]));
-    this.hints = {
-      instances: namesAt(0, 'instances'),
-      role: namesAt(1, 'stateFields')[0] ?? '',
-      changed: namesAt(2, 'stateFields'),
-      include: isPackageFolder(textIn(values[3])) ? textIn(values[3]) : '',
-      guess: namesAt(4, 'instances')[0] ?? '',
-    };
+    const names = textIn(values[2]).split(',', maxValueFields);
+    this.hints = { changed: names.filter((name) => canChoose('stateFields', [name])) };
   }
 
   #addNames(to: Set<string>, names: readonly string[], max: number): void {

@@ -16,6 +16,7 @@ import { Folding } from './probes/folding.ts';
 import { createFullProbes } from './probes/fullProbes.ts';
 import { createLevelProbes } from './probes/levelProbes.ts';
 import { installProbes } from './probes/probes.ts';
+import { withSurvey } from './survey/surveyProbes.ts';
 import type { LockProbe } from './synchronization/lockProbe.ts';
 import { ForeignTimers } from './timers/foreignTimers.ts';
 import { withValues } from './values/valueProbes.ts';
@@ -34,7 +35,7 @@ export const asyncCalls: Feature = {
     const ofLevel = createLevelProbes(recorder, folding?.probes ?? full, levels?.createProbes(suspended) ?? full);
     const probes = withInstances({ ...ofLevel, l: guarded('calls', createFactProbe, tracer, ofLevel.l) ?? ofLevel.l }, tracer);
     const debugging = contract.isDebugged ? createDebugging(tracer, probes) : undefined;
-    installProbes(debugging?.probes ?? withValues(probes, tracer), loading?.instrumentBundled);
+    installProbes(debugging?.probes ?? withValues(withSurvey(probes, tracer), tracer), loading?.instrumentBundled);
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
       statesRead() {

@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path';
 import type { LaunchContract } from '../../model/contract/launch.ts';
+import { autoInstances } from '../../model/trace/survey.ts';
 import { guarded } from '../base/guard.ts';
 import { installLoading, type Loading } from '../loading/installLoading.ts';
 import type { ModuleScope } from '../loading/moduleScope.ts';
@@ -16,7 +17,7 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     cache: contract.cache,
     isDebugged: contract.isDebugged === true,
     stateFields: contract.stateFields,
-    instances: contract.instances,
+    instances: contract.isSurvey ? [autoInstances] : contract.instances,
     // A debugger would stop in these probes.
     variables: contract.variablesIn && !contract.isDebugged && !isAttached ? new VariableFiles(contract.variablesIn, recorder) : undefined,
     holdsMessages: contract.instances !== undefined && contract.scheduler !== undefined,

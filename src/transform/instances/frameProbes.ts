@@ -7,12 +7,12 @@ import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { encodeFunctionFacts, functionTraits, rebuiltParameter } from '../../model/source/instanceProbes.ts';
 import { canBeBlock } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
-import { anonymous, factsOfCallback, nameOfNode } from '../names.ts';
+import { anonymous, factsOfCallback, lastSegment, nameOfNode } from '../names.ts';
 import { canReadArguments, isArgument, outermost } from '../probePlaces.ts';
 import { type FunctionNode, is, isFunction, type Node } from '../syntax.ts';
 import { bodyOf, type IndexedPath, inSubtree } from '../treeIndex.ts';
 import { type Walk, wrapExpression } from '../walk.ts';
-import { findBodyTraits } from './functionTraits.ts';
+import { findBodyTraits, rootOf } from './functionTraits.ts';
 import { holdProbeOf } from './holdProbes.ts';
 
 type FunctionPath = IndexedPath<FunctionNode>;
@@ -94,9 +94,20 @@ function operandsOf(path: FunctionPath, name: string, traits: number, probed: Re
   return escapeNonAscii(`${facts},${outerFrameOf(path, probed)},${hasOwnThis(path) ? 'this' : 'null'},[${values}]${target}`);
 }
 
+/** The value of its first `switch`, or else one that it compares with several texts. */
 function selectorOf(path: FunctionPath, { tree }: Walk): string {
   const value = inSubtree(tree.all('SwitchStatement'), path).find(({ owner }) => owner === path)?.node.discriminant;
-  return is(value, 'Identifier') ? value.name : '';
+  if (is(value, 'Identifier')) return value.name;
+  const compared = inSubtree(tree.all('BinaryExpression'), path).flatMap(({ node, owner }) =>
+    owner === path && node.operator.startsWith('==') && node.right.type === 'StringLiteral' ? fieldOf(node.left) : [],
+  );
+  return (value && fieldOf(value)) || (compared.find((field, at) => field !== '' && compared.indexOf(field) < at) ?? '');
+}
+
+/** `.step` for `message.step` and for `step`. The state of the receiver is no field of a message. */
+function fieldOf(value: Node): string {
+  const name = is(rootOf(value), 'Identifier') ? lastSegment(value)?.name : undefined;
+  return name === undefined ? '' : `.${name}`;
 }
 
 /** The default of a parameter does not see the variables of its function's body. */

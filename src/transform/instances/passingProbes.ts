@@ -2,6 +2,7 @@
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { callTraits } from '../../model/source/instanceProbes.ts';
+import { isAuto } from '../../model/trace/survey.ts';
 import { boundNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { calleeName, lastSegment } from '../names.ts';
@@ -17,13 +18,14 @@ import { useOf } from './useOf.ts';
 /** These globals deliver nothing. */
 const withoutDelivery = /^(?:console|JSON|Math|Object|Array|Date|String|Number|structuredClone|require)$/;
 
-export function addPassingProbes(walk: Walk): void {
+export function addPassingProbes(chosen: readonly string[], walk: Walk): void {
   const { tree, mayProbe } = walk;
   addHoldProbes(walk);
   for (const path of tree.all('VariableDeclarator').filter(mayProbe)) probeVariable(path, walk);
   for (const path of tree.all('ForOfStatement').filter(mayProbe)) probeLoop(path, walk);
   for (const path of tree.all('CallExpression', 'OptionalCallExpression').filter(mayProbe)) probeCall(path, walk);
   for (const path of tree.all('ObjectProperty').filter(mayProbe)) probeConstant(path, walk);
+  for (const path of tree.all('NewExpression').filter(mayProbe)) probeHolder(path, chosen, walk);
 }
 
 function isLeftAlone({ callee, arguments: [first] }: CallNode): boolean {
@@ -141,4 +143,17 @@ function probeConstant({ node: { key, value, computed, shorthand }, parent }: In
   if (computed || shorthand || parent!.type !== 'ObjectExpression' || !is(key, 'Identifier') || !is(root, 'Identifier')) return;
   if (name !== undefined && /^[A-Z]/.test(name) && canWrap(parent!))
     wrapExpression(value, escapeNonAscii(`${G}.n.k(\0,"${key.name}","${name}",`), [walk.edits.site('call', '', value)], walk);
+}
+
+/** `new Peer()` tells which class a chosen variable holds. A survey asks for each variable. */
+function probeHolder(path: IndexedPath<NodeOf<'NewExpression'>>, chosen: readonly string[], walk: Walk): void {
+  const name = lastSegment(path.node.callee)?.name ?? '';
+  const operand = (chosen.includes(name) || isAuto(chosen)) && canWrap(path) && operandOf(path.node.callee, path);
+  if (operand)
+    wrapExpression(
+      path.node,
+      `${G}.n.c(${G}.n.N(\0,"${escapeNonAscii(name)}",${operand}),`,
+      [walk.edits.site('call', '', path.node)],
+      walk,
+    );
 }

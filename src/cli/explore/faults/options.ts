@@ -3,6 +3,8 @@
 import { relative } from 'node:path';
 import { expectationForms, keyOfField, parseExpectation, parseTypedExpectation } from '../../../explore/cluster/expectations.ts';
 import type { CheckedInvariant } from '../../../explore/cluster/judge.ts';
+import { type CommandRequest, Slots } from '../../../host/explore/slots.ts';
+import { lifelineOf } from '../../../host/launch/lifeline.ts';
 import type { OptionKinds, ParsedOptions } from '../../../host/options/parseOptions.ts';
 import { readChosenFields, readIncludedPaths } from '../../../host/options/readRecording.ts';
 import { UsageError } from '../../../host/options/usageError.ts';
@@ -10,7 +12,9 @@ import { type ChosenFields, canChoose } from '../../../model/contract/chosenFiel
 import { type FailureKind, type FaultKind, failureKinds, faultKinds } from '../../../model/kinds/faultKinds.ts';
 import { defaultDurationMs, type RunRules } from '../../../model/schedule/faults.ts';
 import { suggest } from '../../../model/texts/suggest.ts';
+import { isAuto } from '../../../model/trace/survey.ts';
 import { invariantsOption } from '../../arguments/invariantsOption.ts';
+import { findNodes } from '../../findNodes.ts';
 import { readMs } from '../optionValues.ts';
 
 export const clusterOptions: OptionKinds = {
@@ -78,6 +82,19 @@ export function readChecks(parsed: ParsedOptions): Checks {
   const { stateFields = [] } = followingExpected(checks, new Set()).fields;
   if (!canChoose('stateFields', stateFields)) throw new UsageError('--expect and --node-state name too many variables');
   return checks;
+}
+
+/** Replaces `--instances auto`, so that a schedule has the names. Resolves to null if the user stops the search for them. */
+export async function withFoundNodes(checks: Checks, command: CommandRequest): Promise<Checks | null> {
+  const { instances, ...fields } = checks.fields;
+  if (instances === undefined || !isAuto(instances)) return checks;
+  const slots = new Slots(command);
+  const request = { instances, includedPaths: readIncludedPaths(checks.included ?? []), lifeline: lifelineOf(command.signal) };
+  const found = await slots.use((slot) => findNodes({ ...slots.requestIn(slot), ...request })).finally(() => slots.dispose());
+  if (!found) return found === null ? null : checks;
+  if (found.chosen === undefined) return { ...checks, fields };
+  const included = [...(checks.included ?? []), ...found.chosen.include];
+  return { ...checks, fields: { ...fields, instances: found.chosen.instances }, ...(included.length > 0 && { included }) };
 }
 
 /** Adds the variables of `--expect` to those of `--node-state`, except for those that the program publishes. @throws UsageError */

@@ -3,7 +3,7 @@
 import type { FunctionFacts } from '../../../model/source/instanceProbes.ts';
 import { maxNameLength } from '../../../model/trace/nodes.ts';
 import { createObject, isProxy } from '../../base/intrinsics.ts';
-import { classNameOf } from '../../base/properties.ts';
+import { classNameOf, dataProperty } from '../../base/properties.ts';
 import { noRank } from '../messages/names/fields.ts';
 import { type MessageNames, places } from '../messages/names/messageNames.ts';
 import { isDigit, isLetter, isSeparator, KnownNames } from '../messages/names/nameTexts.ts';
@@ -54,6 +54,15 @@ export class CallNames {
     }
     names.begin();
     return this.#constants[found] || found;
+  }
+
+  /** The text in the argument or field on which the receiver branches. Empty unless the source spells it. */
+  ofBranch({ selector = '', parameters }: FunctionFacts, values: readonly unknown[]): string {
+    for (let at = 0, key = selector.slice(selector.indexOf('.') + 1); at < values.length && key !== ''; at++) {
+      const value = parameters[at] === key ? values[at] : !this.#owners.instanceOf(values[at]) && dataProperty(values[at], key);
+      if (typeof value === 'string' && this.#names.keywords.accepts(value)) return value;
+    }
+    return '';
   }
 
   /** The fields of `--message-fields` as JSON; empty if there are none. `isFirst`: the keys of the fields are recorded, for the editor to offer. */

@@ -61,6 +61,7 @@ export class Deliveries {
     node.name = this.#nodeNames.choose(node);
     this.#recorder.observe('instance', site, { node: this.#idOf(node), creator: this.#idOf(node.creator ?? outside) });
     this.simulation?.onInstance(node.name);
+    this.#nodeNames.onRecorded?.(node);
     this.onNamed?.(node, site);
     return node.name;
   }
@@ -91,9 +92,9 @@ export class Deliveries {
     const json = this.#callNames.valuesOf(facts, shown, !this.#seenNames[name]);
     this.#seenNames[name] = true;
     const [from, node] = [this.#idOf(departure.from), this.#idOf(to)];
-    const fields = { node, from, departure: departure.id, name: this.#recorder.intern(name), way, isReply, values: json };
     // The faults of a simulation refer to a message by the name that it has here.
-    if (this.simulation === undefined && way !== 'driven' && departure.from !== outside) this.#recordText(delivery);
+    const shownName = this.simulation === undefined && way !== 'driven' && departure.from !== outside ? this.#refineName(delivery) : name;
+    const fields = { node, from, departure: departure.id, name: this.#recorder.intern(shownName), way, isReply, values: json };
     if (this.simulation === undefined || isToItself) this.#recorder.observe('delivery', site, fields);
     else this.simulation.record(delivery, fields);
     this.#recorder.requestFlush();
@@ -111,11 +112,15 @@ export class Deliveries {
     for (let at = 0; at < values.length; at++) this.#noteContent(node, values[at], 0, drivenAt);
   }
 
-  #recordText({ departure, to, name, way, facts, values }: Delivery): void {
+  /** Records a text that can replace a name that all messages share, and returns the name to record. */
+  #refineName({ departure, to, name, way, facts, values }: Delivery): string {
     if (departure.from !== to) this.#soleName = this.#soleName === undefined || this.#soleName === name ? name : null;
     const isUnnamed = name === facts.name || name === 'message' || (way === 'taken' && isBytes(values[0]));
-    const text = this.#soleName !== null && isUnnamed ? this.#callNames.textOf(values) : '';
+    const branch = isUnnamed || this.#soleName !== null ? this.#callNames.ofBranch(facts, values) : '';
+    if (isUnnamed && branch !== '') return branch;
+    const text = this.#soleName !== null && isUnnamed ? this.#callNames.textOf(values) : branch === name ? '' : branch;
     if (text !== '') this.#recorder.observe('deliveryText', 0, { text: this.#recorder.intern(text) });
+    return name;
   }
 
   #noteContent(node: Instance, value: unknown, depth: number, drivenAt: number | undefined): boolean {

@@ -131,6 +131,7 @@ function createFrameProbes(stack: CallStack, frames: Map<number, Frame>): object
       if (frame.task !== 0) frames.delete(frame.task);
       guarded(part, leave, frame);
     },
+    N: (_site: number, name: string, made: Operand): void => guarded(part, () => stack.parts.owners.noteHolder(name, evaluate(made))),
     b(self: unknown): unknown {
       guarded(part, bind, self);
       return self;

@@ -11,6 +11,8 @@ export class Instance {
   creator: Instance | undefined;
   /** Empty until it has its first record. */
   name = '';
+  /** See `RecordedInstance.label`. */
+  label = '';
   /** Those since its last event in the running callback. A line that runs again uses its departure again. */
   departures: Departure[] | undefined;
 

@@ -16,6 +16,9 @@ const keyWords = ['name', 'id', 'pid', 'uid', 'index', 'port', 'address'];
 const maxDigits = 5;
 
 export class InstanceNames {
+  /** Both are for labels. The second gets the arguments of a constructor, and each object of options. */
+  onRecorded: ((node: Instance) => void) | undefined;
+  onFields: ((node: Instance, fields: unknown) => void) | undefined;
   readonly #spelling: Spelling;
   readonly #owners: Owners;
   /** By class. */
@@ -48,13 +51,14 @@ export class InstanceNames {
     return this.#uses[name] === 1 ? name : `${name} ${ordinalOf(this.#uses[name])}`;
   }
 
-  #keyIn(owner: unknown, { className }: Instance): Instance['key'] {
+  #keyIn(owner: unknown, node: Instance): Instance['key'] {
+    if (owner !== node.self?.deref()) this.onFields?.(node, owner);
     let [key, rank]: [Instance['key'], number] = [undefined, keyWords.length];
     someField(owner, (value, field) => {
       const name = `${field}`.toLowerCase().replaceAll('_', '');
       for (let at = 0; at < rank; at++) {
         const prefix = name.endsWith(keyWords[at]!) ? name.slice(0, -keyWords[at]!.length) : '?';
-        if (!(prefix === 'my' || prefix === 'node' || className.toLowerCase().includes(prefix)) || !this.#isName(value)) continue;
+        if (!(prefix === 'my' || prefix === 'node' || node.className.toLowerCase().includes(prefix)) || !this.isName(value)) continue;
         key = keyWords[at] === 'port' ? `:${value}` : value;
         rank = at;
       }
@@ -64,7 +68,7 @@ export class InstanceNames {
   }
 
   /** Whether it consists of short numbers, and of words that the source spells: `3`, `node-3` or `127.0.0.1:7001`, but no UUID. */
-  #isName(value: unknown): value is string | number {
+  isName(value: unknown): value is string | number {
     const text = typeof value === 'number' ? `${value}` : value;
     if (typeof text !== 'string' || text === '' || text.length > maxNameLength) return false;
     if (this.#spelling.userSpells(text)) return true;

@@ -4,6 +4,7 @@ import { maxInstances } from '../../../model/trace/nodes.ts';
 import { createObject, getOwnPropertyDescriptor, getPrototypeOf, isProxy, SafeWeakMap, SafeWeakRef } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import { peek } from '../sharedState/operands.ts';
 import { isData } from './contents.ts';
 import { Instance, unknownNode } from './instance.ts';
 
@@ -46,6 +47,14 @@ export class Owners {
     const className = isChosen || inherited !== '' ? name || inherited : '';
     this.#classes.set(prototype, className);
     return className;
+  }
+
+  /** The program is about to call `new` on the value of a variable with this name. */
+  noteHolder(name: string, made: unknown): void {
+    const prototype = peek(made, 'prototype');
+    if (!isData(prototype) || !this.#chosen.includes(name)) return;
+    if (this.classOf(prototype) === '') this.#classes.set(prototype, name);
+    this.noteMatch(name);
   }
 
   /** The report names those of `--instances` that have matched nothing. */

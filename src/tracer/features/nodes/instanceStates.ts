@@ -107,8 +107,11 @@ export class InstanceStates {
         if (node.name === '') member.early = change;
         else this.#sink.change(change, node.name);
       },
-      note: this.#sink.note,
-      nameOfPeer: (value) => this.#stack.parts.owners.instanceOf(value)?.name,
+      note: (text) => this.#sink.note(text.replace(' is unknown,', ' is unknown in some instances,')),
+      nameOfPeer: (value) => {
+        const peer = this.#stack.parts.owners.instanceOf(value);
+        return peer?.label || peer?.name;
+      },
     });
     const member: Member = { node, follower, early: undefined, hasRun: false };
     this.#members.set(node, member);

@@ -1,6 +1,5 @@
 // Records the version of the tracer, which code counts as the user's, and whether any of it was instrumented.
 
-import { maxHintFiles } from '../../../model/trace/sourceHints.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import type { Feature } from '../../sources/feature.ts';
 
@@ -21,7 +20,7 @@ export const runFacts: Feature = {
     return {
       checkpoint: record,
       userSourceLoaded(_source, path) {
-        if (recordsNames && !isInPackage(path) && files++ <= maxHintFiles)
+        if (recordsNames && !isInPackage(path) && files++ === 0)
           recorder.observe('userFile', 0, { path: recorder.recordedPath(path) }, true);
       },
       // A file that needs no probes counts as instrumented. Those that an attached process has loaded before are unknown.

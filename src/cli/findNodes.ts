@@ -1,0 +1,44 @@
+// `--instances auto`: says that the program runs twice, and what the first run has found.
+
+import { relative } from 'node:path';
+import type { RunRequest } from '../host/launch/runTraced.ts';
+import type { Ranking } from '../host/survey/chooseNodes.ts';
+import { maxSurveySeconds, needsSurvey, type SurveyRequest, surveyNodes } from '../host/survey/surveyNodes.ts';
+import type { NodeChoice } from '../model/trace/survey.ts';
+import { printNotice } from './terminal/warnings.ts';
+
+/** The folders of its choices are relative to the working directory. */
+export interface FoundNodes extends Ranking {
+  /** What changes for the second run. */
+  readonly options: Pick<RunRequest, 'instances' | 'includedPaths'>;
+}
+
+/**
+ * @returns undefined if the request names its classes, and null if the user has stopped the first run
+ * @throws HostError if the program can't be started
+ */
+export async function findNodes(request: SurveyRequest, say: (text: string) => void = printNotice): Promise<FoundNodes | null | undefined> {
+  if (!needsSurvey(request)) return undefined;
+  say(
+    `--instances auto runs the program twice. The first run finds the nodes, takes up to ${maxSurveySeconds} seconds, and has no input or output.`,
+  );
+  const survey = await surveyNodes(request);
+  if (survey === null || survey.isNameTaken) return survey && undefined;
+  const shorten = (choice: NodeChoice): NodeChoice => ({ ...choice, include: choice.include.map((path) => relative('.', path)) });
+  const ranking = { chosen: survey.chosen && shorten(survey.chosen), runnersUp: survey.runnersUp.map(shorten) };
+  say(describeRanking(ranking));
+  const { instances, include = [] } = survey.chosen ?? {};
+  const includedPaths = [...(request.includedPaths ?? []), ...include];
+  return { ...ranking, options: { ...(instances && { instances }), ...(includedPaths.length > 0 && { includedPaths }) } };
+}
+
+export function optionsOf({ instances, include }: NodeChoice): readonly string[] {
+  return ['--instances', instances.join(), ...include.flatMap((path) => ['--include', path])];
+}
+
+function describeRanking({ chosen, runnersUp }: Ranking): string {
+  const others = runnersUp.map((choice) => optionsOf(choice).join(' ')).join(', or ');
+  if (chosen === undefined) return `Found no cluster within a thread.${others && ` To see plain calls between objects, use ${others}`}`;
+  const included = chosen.include.length === 0 ? '' : ` The run includes ${chosen.include.join(' and ')} for that.`;
+  return `Each ${chosen.instances.join(' and each ')} is a node.${included}${others && ` Runners-up: ${others}`}`;
+}

@@ -1,0 +1,104 @@
+// Records the candidates and the visits of a survey. `model/trace/survey.ts` defines both.
+
+import type { Recorder } from '../../recording/recorder.ts';
+import { decode, isData, someField } from '../instances/contents.ts';
+
+export interface Candidate {
+  readonly name: string;
+  readonly isClass: boolean;
+  isStream: boolean;
+  readonly site: number;
+  readonly owner: Candidate | undefined;
+  readonly creator: Candidate | undefined;
+  /** By the site of a function: how often it has run with an effect. */
+  readonly runs: Map<number, number>;
+  /** Set when it is recorded. */
+  id?: number;
+}
+
+export interface Visit {
+  readonly candidate: Candidate | undefined;
+  readonly site: number;
+  readonly cause: Visit | undefined;
+  readonly origin: Visit | undefined;
+  readonly isBirth: boolean;
+  readonly isLater: boolean;
+  readonly isAsync: boolean;
+  readonly port: number;
+  /** The texts and numbers in its arguments. They are compared, and never recorded. */
+  readonly scalars: readonly unknown[];
+  id?: number;
+}
+
+/** Bounds the time that the launcher needs for its choice. */
+const maxVisits = 20_000;
+/** Further calls of one function of a candidate say nothing new, and a busy helper would use up the visits. */
+const maxRuns = 20;
+const maxScalars = 32;
+
+export class VisitLog {
+  readonly #recorder: Recorder;
+  readonly #packageOf: (site: number) => string;
+  #candidates = 0;
+  #visits = 0;
+
+  constructor(recorder: Recorder, packageOf: (site: number) => string) {
+    this.#recorder = recorder;
+    this.#packageOf = packageOf;
+  }
+
+  get isFull(): boolean {
+    return this.#visits >= maxVisits;
+  }
+
+  /** A visit is recorded once it has an effect, together with those that have led to it. */
+  noteEffect(visit: Visit): void {
+    if (visit.id !== undefined || visit.candidate === undefined) return;
+    const runs = visit.candidate.runs.get(visit.site) ?? 0;
+    visit.candidate.runs.set(visit.site, runs + 1);
+    if (runs < maxRuns) this.#recordVisit(visit, 0);
+  }
+
+  #recordVisit(visit: Visit | undefined, depth: number): number {
+    if (visit === undefined || visit.id !== undefined || depth > maxRuns) return visit?.id ?? 0;
+    const { site, isBirth, isLater, isAsync, port } = visit;
+    const [cause, origin] = [this.#recordVisit(visit.cause, depth + 1), this.#recordVisit(visit.origin, depth + 1)];
+    const [candidate, hasContent] = [this.recordCandidate(visit.candidate), visit.scalars.some(isWord)];
+    const fields = { candidate, cause, origin, isBirth, isLater, isAsync, hasContent, port, packageFolder: this.#packageOf(site) };
+    this.#recorder.observe('visit', site, fields);
+    this.#recorder.requestFlush();
+    visit.id = ++this.#visits;
+    return visit.id;
+  }
+
+  recordCandidate(candidate: Candidate | undefined, depth = 0): number {
+    if (candidate === undefined || candidate.id !== undefined || depth > maxRuns) return candidate?.id ?? 0;
+    const { name, isClass, isStream, site } = candidate;
+    const [owner, creator] = [this.recordCandidate(candidate.owner, depth + 1), this.recordCandidate(candidate.creator, depth + 1)];
+    this.#recorder.observe('candidate', 0, { name, isClass, isStream, owner, creator, packageFolder: this.#packageOf(site) });
+    candidate.id = ++this.#candidates;
+    return candidate.id;
+  }
+}
+
+/** Those in the values and in two levels of their fields. `isOpaque`: an object whose fields are no content. */
+export function scalarsIn(values: readonly unknown[], isOpaque: (value: object) => boolean): readonly unknown[] {
+  const scalars: unknown[] = [];
+  const read = (value: unknown, depth: number): boolean => {
+    if (typeof value === 'string' || typeof value === 'number') scalars.push(value);
+    else if (depth < 2 && isData(value) && !isOpaque(value)) someField(value, (field) => read(field, depth + 1), maxScalars / 4);
+    return scalars.length >= maxScalars;
+  };
+  values.some((value) => read(decode(value), 0));
+  return scalars;
+}
+
+/** Whether a call only passes on what its caller has got. A transport can add numbers and ids to the words of a message. */
+export function isPassedOn(scalars: readonly unknown[], got: readonly unknown[]): boolean {
+  const compared = scalars.some(isWord) ? scalars.filter(isWord) : scalars;
+  return compared.length > 0 && compared.every((each) => got.includes(each));
+}
+
+function isWord(value: unknown): boolean {
+  return typeof value === 'string' && !/\d/.test(value);
+}

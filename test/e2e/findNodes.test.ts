@@ -1,0 +1,136 @@
+// `--instances auto`, and the names that nodes and messages get from what differs between them.
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, it } from 'vitest';
+import { checkInvariants } from '../../src/analysis/nodes/checkInvariants.ts';
+import { graphOf } from '../../src/analysis/nodes/graphOf.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { recordSource } from './support/instanceArrows.ts';
+import { commandLine, makeFolder, run } from './support/runs.ts';
+
+const countsRuns = `require('node:fs').appendFileSync('runs', '.'); console.log('printed');\n`;
+
+async function runAuto(files: Readonly<Record<string, string>>) {
+  const cwd = makeFolder();
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(cwd, name)), { recursive: true });
+    writeFileSync(join(cwd, name), name === 'main.cjs' ? countsRuns + text : text);
+  }
+  const args = ['run', '--instances', 'auto', '--json', '--out', 'run.ctrace', 'main.cjs'];
+  const { stdout, stderr } = await run(process.execPath, [commandLine, ...args], { cwd });
+  const notices = stderr.trim().split('\n');
+  const [report, runs] = [JSON.parse(notices.pop()!), readFileSync(join(cwd, 'runs'), 'utf8').length];
+  return { stdout, notices, report, runs, arrows: arrowsOf(graphOf(loadTrace(join(cwd, 'run.ctrace')).trace)) };
+}
+
+function arrowsOf({ messages, nodes, names }): readonly string[] {
+  const all = Array.from({ length: messages.count }, (_, at) => [messages.from[at], messages.to[at], names[messages.name[at]]]);
+  return all.flatMap(([from, to, { text, aside }]) => (aside ? [] : `${nodes[from]?.name} -> ${nodes[to]?.name}: ${text}`));
+}
+
+it('chooses the classes at both ends of a queue of copies, but not the queue, a logger or a part, and shows the output once', async () => {
+  const { stdout, notices, report, runs, arrows } = await runAuto({
+    'main.cjs': `
+      class Diary { write(line) { this.last = line; } }
+      class Counter { add() { this.count = (this.count ?? 0) + 1; } }
+      class Tube {
+        waiting = [];
+        post(to, letter) { this.waiting.push({ to, letter }); }
+        empty() { while (this.waiting.length > 0) { const { to, letter } = this.waiting.shift(); to.take(structuredClone(letter)); } }
+      }
+      class Chair {
+        constructor(name) { this.name = name; this.phase = 'asking'; }
+        open() { for (const to of members) tube.post(to, { type: 'motion' }); }
+        take(letter) { diary.write(letter.type); this.phase = 'done'; }
+      }
+      class Member {
+        constructor(id) { this.id = id; this.heard = new Counter(); }
+        take(letter) { diary.write(letter.type); this.heard.add(); tube.post(chair, { type: 'aye', id: this.id }); }
+      }
+      const [diary, tube, chair, members] = [new Diary(), new Tube(), new Chair('chair'), [1, 2].map((id) => new Member(id))];
+      chair.open();
+      tube.empty();`,
+  });
+  expect([stdout, runs]).toEqual(['printed\n', 2]);
+  expect(notices).toEqual([
+    expect.stringContaining('runs the program twice'),
+    expect.stringContaining('Each Chair and each Member is a node'),
+  ]);
+  expect(report.suggestedNodes).toMatchObject({ instances: ['Chair', 'Member'], state: ['phase'], include: [] });
+  expect(report.suggestedNodes.command).toContain('--node-state phase --json --out run.ctrace main.cjs');
+  expect(arrows.slice(0, 2)).toEqual(['chair -> Member 1: motion', 'chair -> Member 2: motion']);
+});
+
+it('finds the actors of a package whose class has no name, and says that it includes the package', async () => {
+  const { notices, report, arrows } = await runAuto({
+    'node_modules/troupe/index.js': `const Player = (module.exports = function (name, act) { this.name = name; this.act = act; });
+      Player.prototype.cue = function (line) { setImmediate(() => this.act(line)); };`,
+    'main.cjs': `const Performer = require('troupe');
+      const left = new Performer('left', ({ type }) => { if (type === 'begin') right.cue({ type: 'call' }); });
+      const right = new Performer('right', () => { left.cue({ type: 'answer' }); });
+      left.cue({ type: 'begin' });`,
+  });
+  expect(notices[1]).toContain(`Each Performer is a node. The run includes ${join('node_modules', 'troupe')}`);
+  expect([report.gaps, arrows]).toEqual([[], ['left -> right: call', 'right -> left: answer']]);
+});
+
+it('finds the nodes that talk through sockets', async () => {
+  const { report } = await runAuto({
+    'main.cjs': `const all = [];
+      class Peer {
+        constructor(id) {
+          this.socket = require('node:dgram').createSocket('udp4', () => { if (id === 0) process.exit(); else this.send(0); });
+          this.socket.bind(0, '127.0.0.1', () => id === 1 && all[0].send(1));
+        }
+        send(to) { this.socket.send('GO', all[to].socket.address().port, '127.0.0.1'); }
+      }
+      for (const id of [0, 1]) all.push(new Peer(id));`,
+  });
+  expect(report.suggestedNodes.instances).toEqual(['Peer']);
+});
+
+it('tells a program with a tree, a pipeline and callbacks that it has no cluster', async () => {
+  const { notices, report } = await runAuto({
+    'main.cjs': `const { Readable, Transform } = require('node:stream');
+      class Twig { grow() { if (this.next) this.next.grow(); else this.next = new Twig(); } }
+      class Stage extends Transform { _transform(chunk, _, done) { done(null, chunk); } }
+      function retry(left, done) { setImmediate(() => { if (left > 0) retry(left - 1, (error) => { done(error); }); else done(null); }); }
+      const root = new Twig();
+      for (let year = 0; year < 4; year++) root.grow();
+      Readable.from(['a', 'b']).pipe(new Stage()).pipe(new Stage()).resume();
+      retry(3, () => {});`,
+  });
+  expect(notices[1]).toMatch(/Found no cluster within a thread\.$/);
+  expect([report.suggestedNodes, report.gaps]).toEqual([undefined, [expect.stringContaining('found no cluster')]]);
+});
+
+it('a class that is named auto keeps its meaning, and its program runs once', async () => {
+  const { notices, runs, arrows } = await runAuto({
+    'main.cjs': `class auto { honk(other) { other.hear(); } hear() { this.heard = true; } }\nnew auto().honk(new auto());`,
+  });
+  expect([notices, runs, arrows]).toEqual([[], 1, ['auto #1 -> auto #2: hear']]);
+});
+
+it('a node is named by the argument that differs, and a message by the field on which its receiver branches, but neither by data', async () => {
+  const source = `class Seat {
+      constructor(size, pin, row) { this.asked = 0; }
+      ask(peer, step) { peer.take({ type: 'request', step }); }
+      take(letter) { switch (letter.step) { case 'hold': this.asked++; break; case 'free': this.asked--; } }
+    }
+    const [a, b] = [0, 1].map((row) => new Seat(2, 4711 + row, row));
+    for (const step of ['hold', 'free', 'hun'.concat('ter')]) a.ask(b, step);`;
+  const { graph, trace } = await recordSource(source, ['--instances', 'Seat', '--node-state', 'asked']);
+  expect(arrowsOf(graph)).toEqual(['hold', 'free', 'request'].map((name) => `Seat 0 -> Seat 1: ${name}`));
+  const invariant = { name: 'byNumber', holds: (nodes) => nodes['Seat #2']?.asked !== 1 };
+  expect(checkInvariants({ ...loadTrace(trace).trace, invariants: [invariant] })).toMatchObject([{ result: 'violated' }]);
+});
+
+it('a state that is an object in one instance is not called unknown in all', async () => {
+  const source = `class Lamp { constructor(id, mode) { this.id = id; this.set(mode); } set(mode) { this.mode = mode; } }
+    new Lamp(1, 'on'); new Lamp(2, { blinking: true });`;
+  const { trace } = await recordSource(source, ['--instances', 'Lamp', '--node-state', 'mode']);
+  expect(loadTrace(trace).trace.header.gaps).toContainEqual(
+    expect.stringContaining('--node-state mode is unknown in some instances, because'),
+  );
+});
