@@ -34,6 +34,12 @@ const cases = [
   ['a later line of the driver', 'a.post(); b.receive(a.outbox.shift()); b.post(); c.receive(b.outbox[0]);', '?'],
   ['a check of a log', 'a.keep(); a.send(c); c.step(); for (const m of a.log) if (!c.has(m)) throw m;', 'a'],
   [
+    'a check after a delivery',
+    'a.create(); a.post(); c.receive(a.outbox.shift()); a.keep(); for (const m of a.log) if (!c.has(m)) throw m;',
+    'a',
+  ],
+  ["a check of the driver's object", 'c.inbox.push(a.last); c.step(); a.keep(); for (const m of a.log) if (!c.has(m)) throw m;', ''],
+  [
     'a loop whose array is replaced',
     'a.send(c); a.send(c); b.last = a.last; for (const m of c.inbox) { c.inbox = []; c.receive(m); b.send(c); }',
     'a?',

@@ -229,13 +229,14 @@ const clusters = {
       write(message) { this.last = message; } }
     const [a, b] = [new Stepper(1), new Stepper(2)];
     for (const [from, to] of [[a, b], [b, a]]) { const messages = from.read(); for (const message of messages) to.write(message); }`,
-  Planner: `function plan(state) { const notes = []; state.round = [state.id]; notes.push({ type: 'beat', id: state.id }); return notes; }
+  Planner: `function plan(state) { const notes = []; state.round = [state.id]; notes.push({ type: 'beat' }, noteOf(state)); return notes; }
+    const noteOf = ({ id }) => ({ type: 'beat', id });
     class Planner { outbox = [];
       constructor(id) { this.id = id; }
       tick() { const notes = plan({ id: this.id }); this.outbox.push(...notes); }
       take(note) { this.last = note; } }
     const [a, b] = [new Planner(1), new Planner(2)];
-    for (const [from, to] of [[a, b], [b, a]]) { from.tick(); to.take(from.outbox.shift()); }`,
+    for (const [from, to] of [[a, b], [b, a]]) { from.tick(); to.take(from.outbox.pop()); }`,
   Machine: `function run(memory, host) { memory.last = host; const effect = { type: 'save' }; host.apply(effect); host.apply({ type: 'log' }); }
     class Machine {
       constructor(id) { this.id = id; }

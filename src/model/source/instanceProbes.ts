@@ -24,6 +24,8 @@ export const functionTraits = {
   decodes: 2048,
   /** It is in an included package. */
   isOfPackage: 4096,
+  /** Each of its results is an object literal. */
+  builds: 8192,
 } as const;
 
 /** The bits of what is known about a call, and about one of its arguments. */

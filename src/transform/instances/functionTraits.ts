@@ -10,7 +10,7 @@ import { is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
 import { useOf } from './useOf.ts';
 
-const { hasEffects, assigns, hasThunks, keepsArguments, stores, encodes, decodes } = functionTraits;
+const { hasEffects, assigns, hasThunks, keepsArguments, stores, encodes, decodes, builds } = functionTraits;
 
 /** `a` for `a.b[c]`. */
 export function rootOf(expression: Node): Node {
@@ -21,7 +21,11 @@ export function rootOf(expression: Node): Node {
 
 /** By function: its bits of `functionTraits` that depend on its body. O(program × depth). */
 export function findBodyTraits(tree: TreeIndex): ReadonlyMap<Node, number> {
-  const traits = new Map<Node, number>(tree.all('Function').map(({ node }) => [node, keepsArguments]));
+  const traits = new Map<Node, number>(
+    tree
+      .all('Function')
+      .map(({ node }) => [node, keepsArguments | (!node.body || is(node.body, 'BlockStatement') || isLiteral(node.body) ? builds : 0)]),
+  );
   const add = ({ owner }: IndexedPath, bits: number): unknown => owner && traits.set(owner.node, traits.get(owner.node)! | bits);
   const isScratch = findScratchVariables(tree, (value) => is(value, 'ObjectExpression', 'ArrayExpression', 'NewExpression'));
   const isCopy = findScratchVariables(tree, makesCopy);
@@ -40,12 +44,20 @@ export function findBodyTraits(tree: TreeIndex): ReadonlyMap<Node, number> {
     const isLoop = path.node.arguments.length === 1 && isFunction(path.node.arguments[0]!);
     if (useOf(path) === callTraits.isDropped && !isLoop && !isScratch(rootOf(path.node.callee), path)) add(path, hasEffects);
   }
+  for (const { node, owner } of tree.all('ReturnStatement'))
+    if (owner && node.argument && !isLiteral(node.argument)) traits.set(owner.node, traits.get(owner.node)! & ~builds);
   for (const path of tree.all('Function')) if (path.node.params.length === 0) add(path, hasThunks);
   for (const path of tree.all('Identifier')) {
     const scope = mayPassOn(path) ? scopeOf(path.node.name, path)?.node : undefined;
     if (scope !== undefined && isFunction(scope)) traits.set(scope, traits.get(scope)! & ~keepsArguments);
   }
   return traits;
+}
+
+/** Whether it makes an object that copies no other. */
+export function isLiteral(expression: Node): boolean {
+  const value = unwrap(expression);
+  return is(value, 'NewExpression') || (is(value, 'ObjectExpression') && value.properties.every(({ type }) => type !== 'SpreadElement'));
 }
 
 export function makesCopy(value: Node): boolean {

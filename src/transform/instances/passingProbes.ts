@@ -11,7 +11,7 @@ import { canWrap, outermost } from '../probePlaces.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childrenOf, type IndexedPath } from '../treeIndex.ts';
 import { type Walk, wrapExpression } from '../walk.ts';
-import { isLocal, makesCopy, rootOf } from './functionTraits.ts';
+import { isLiteral, isLocal, makesCopy, rootOf } from './functionTraits.ts';
 import { addHoldProbes, holdTraitsOf } from './holdProbes.ts';
 import { useOf } from './useOf.ts';
 
@@ -95,10 +95,6 @@ function isThis(node: Node, { bindings }: Walk): boolean {
 function traitsOfArgument(value: Node): number {
   if (isLiteral(value)) return callTraits.isLiteral;
   return is(value, 'MemberExpression') && is(rootOf(value), 'ThisExpression') ? callTraits.readsThis : 0;
-}
-
-function isLiteral(value: Node): boolean {
-  return is(value, 'NewExpression') || (is(value, 'ObjectExpression') && value.properties.every(({ type }) => type !== 'SpreadElement'));
 }
 
 /** The statement of a declarator, unless it is the head of a loop or an export. */

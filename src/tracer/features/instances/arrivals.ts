@@ -64,8 +64,9 @@ export function noteEffect(frame: Frame | undefined, parts: InstanceParts): void
 
 /** Whether a driver asks a node about an object that it has already, as in `assert(node.has(entry))`. */
 function isCheck({ caller, owner }: Frame, { sender, values }: Arrival): boolean {
-  const { isRemoved, departure } = caller!.transit.envelope ?? {};
-  if (caller!.node !== undefined || !caller!.usesResult || (isRemoved && departure === sender.departure)) return false;
+  const { isRemoved, departure, route } = caller!.transit.envelope ?? {};
+  const isDelivery = isRemoved && departure === sender.departure && (route === undefined || route === routeOf(caller!));
+  if (caller!.node !== undefined || !caller!.usesResult || isDelivery) return false;
   return historyOf(values[0])?.isKnownTo(owner!) === true;
 }
 

@@ -11,7 +11,7 @@ import type { Instance } from './instance.ts';
 import { departureOf, pass, passResult, passUp, see } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
 
-const { hasEffects, assigns, isAsync, isCallback, hasThunks } = functionTraits;
+const { hasEffects, assigns, isAsync, isCallback, hasThunks, builds } = functionTraits;
 const { isPromise } = util.types;
 
 export class CallStack {
@@ -149,6 +149,7 @@ export class CallStack {
 
   #leaveTransport(frame: Frame, caller: Frame): void {
     this.parts.copies.settle(frame);
+    if (frame.has(builds) && frame.transit.envelope === undefined) caller.literal = frame.result;
     if (frame.result !== undefined && !frame.has(isAsync)) passUp(frame, caller, this.parts);
     if (!frame.has(hasThunks) || frame.base?.isSetup === true) frame.transit = noTransit;
     else if (frame.base !== undefined) frame.transit = { ...frame.transit, departure: departureOf(frame, this.parts) };

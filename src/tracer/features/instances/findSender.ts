@@ -75,7 +75,8 @@ function byDriver(call: Call, parts: InstanceParts): Sender | undefined {
   const isAside = envelope?.isRemoved || (given !== undefined && !someIn(given, values));
   const hasNoNode = caller.node === undefined || (caller.node !== to && (caller.node === unknownNode || values.length === 0));
   if (isAside ? passesOwnObject(call) : actingNodeOf(caller) !== undefined || fromHandle || !hasNoNode) return undefined;
-  if (caller.stream !== undefined && values[0] !== undefined) return undefined;
+  // A call such as `resume()` releases what has waited in a stream.
+  if (caller.stream && caller.callSite !== 0 && (caller.passed ?? caller.passedText) === undefined && values.length > 0) return undefined;
   // The entry that was just taken from a mailbox may have been decoded and taken apart.
   if (name !== '' && envelope?.isRemoved && !envelope.receiver && envelope.departure.from !== outside) return undefined;
   return hasCopy(values, parts) && (isAside || name !== '' || parts.copies.isKept(values)) ? undefined : driver;
@@ -120,7 +121,7 @@ function passesOwnObject({ caller, to, values }: Call): boolean {
 /** A loop can deliver one envelope to many. Another line can have the same object from a node that has got it meanwhile. */
 export function isOutdated({ route, departure }: Envelope, caller: Frame, values: readonly unknown[]): boolean {
   if (route === undefined || route === routeOf(caller)) return false;
-  return someValue(values, (value) => historyOf(value)?.isOnlyFrom(departure.from) === false);
+  return someValue(values, (value) => historyOf(value)?.isShared || historyOf(value)?.isOnlyFrom(departure.from) === false);
 }
 
 /** An entry that was only looked at can be anything, such as a route, so it must hold the message. */

@@ -72,9 +72,9 @@ export function passResult({ owner, site, result }: Frame, parts: InstanceParts)
 export function take(frame: Frame, value: unknown, site: number, queue: Operand, parts: InstanceParts): void {
   if (value === frame.returned) return;
   const [history, { owner }] = [historyOf(value), frame];
-  if (history === undefined) noteFound(frame, value, queue, parts);
   const isToItself = owner !== undefined && !frame.isSetup && history?.isPosted && history.isOnlyFrom(owner) && !history.isShared;
   const departure = typeof value === 'string' ? takeText(value, owner) : history?.take(idOfMailbox(evaluate(queue)), owner);
+  if (departure === undefined) noteFound(frame, value, queue, parts);
   if (departure === undefined) return forget(frame, value);
   open(frame, value, departure, site, parts);
   if (isToItself && departure.from === owner) recordTaken(frame, value, departure, site, parts);
@@ -93,9 +93,8 @@ export function passUp({ transit: { envelope }, result }: Frame, caller: Frame, 
 /** A variable or a parameter has got a value. `list`: what its loop goes through. `isAwaited`: it comes from a promise. */
 export function see(frame: Frame, value: unknown, site: number, parts: InstanceParts, list?: Operand, isAwaited = false): void {
   const [history, { owner }] = [historyOf(value), frame];
-  if (history === undefined) return noteFound(frame, value, list, parts);
-  const news = owner && history.departureTo(owner, !isAwaited || history.isKnownTo(owner));
-  if (owner !== undefined && (news === undefined || news.from === outside)) return;
+  const news = owner && history?.departureTo(owner, !isAwaited || history.isKnownTo(owner));
+  if (history === undefined || (owner && (news === undefined || news.from === outside))) return noteFound(frame, value, list, parts);
   const needsMailbox = list !== undefined && history.needsMailbox;
   const mailbox = needsMailbox ? mailboxOfLoop(frame, site, list) : unreadMailbox;
   const sent = mailbox === unreadMailbox ? undefined : history.sentTo(mailbox);
@@ -114,9 +113,12 @@ export function endPass(frame: Frame, site: number, isLast: boolean): void {
   if (frame.transit.envelope?.loop === site) setEnvelope(frame, undefined);
 }
 
-/** What a node finds in the array of a node, and no push has put there, may be in those of other nodes too. */
+/** A node has found something in an array that is no message. If no push has put it there, it may be in those of other nodes too. */
 function noteFound({ owner }: Frame, value: unknown, array: Operand | undefined, { owners }: InstanceParts): void {
-  if (owner && array && isData(value) && owners.ownerOf(array[0]) && !owners.instanceOf(value)) openHistory(value).drivenAt = 0;
+  if (owner === undefined || array === undefined || !isData(value)) return;
+  const history = historyOf(value);
+  if (history === undefined && owners.ownerOf(array[0]) && !owners.instanceOf(value)) openHistory(value).drivenAt = 0;
+  else if (history !== undefined && history.drivenAt >= 0 && !history.isKnownTo(owner)) history.noteReceipt(owner, 0);
 }
 
 function open(frame: Frame, value: unknown, departure: Departure, site: number, parts: InstanceParts): void {

@@ -79,6 +79,8 @@ export class SendHistory {
       if (this.drivenAt < 0) this.drivenAt = 0;
       if (!this.isQueued) this.#sends = [];
     }
+    // A helper can build a message that is not proven, and return it to the node that then sends it.
+    if (departure !== unknownDeparture && this.#sends.length === 1 && this.#sends[0]!.departure === unknownDeparture) this.#sends = [];
     const sends = this.#sends;
     let at = 0;
     while (at < sends.length && (sends[at]!.departure.from !== departure.from || sends[at]!.mailbox !== undefined)) at++;
