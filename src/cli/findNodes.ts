@@ -20,7 +20,7 @@ export interface FoundNodes extends Ranking {
 export async function findNodes(request: SurveyRequest, say: (text: string) => void = printNotice): Promise<FoundNodes | null | undefined> {
   if (!needsSurvey(request)) return undefined;
   say(
-    `--instances auto runs the program twice. The first run finds the nodes, takes up to ${maxSurveySeconds} seconds, and has no input or output.`,
+    `--instances auto adds a first run of the program, to find the nodes. It takes up to ${maxSurveySeconds} seconds, and has no input or output.`,
   );
   const survey = await surveyNodes(request);
   if (survey === null || survey.isNameTaken) return survey && undefined;
@@ -38,7 +38,8 @@ export function optionsOf({ instances, include }: NodeChoice): readonly string[]
 
 function describeRanking({ chosen, runnersUp }: Ranking): string {
   const others = runnersUp.map((choice) => optionsOf(choice).join(' ')).join(', or ');
-  if (chosen === undefined) return `Found no cluster within a thread.${others && ` To see plain calls between objects, use ${others}`}`;
+  if (chosen === undefined)
+    return `The first run has shown no cluster within a thread.${others && ` To see plain calls between objects, use ${others}`}`;
   const included = chosen.include.length === 0 ? '' : ` The run includes ${chosen.include.join(' and ')} for that.`;
   return `Each ${chosen.instances.join(' and each ')} is a node.${included}${others && ` Runners-up: ${others}`}`;
 }

@@ -53,10 +53,7 @@ it('chooses the classes at both ends of a queue of copies, but not the queue, a 
       tube.empty();`,
   });
   expect([stdout, runs]).toEqual(['printed\n', 2]);
-  expect(notices).toEqual([
-    expect.stringContaining('runs the program twice'),
-    expect.stringContaining('Each Chair and each Member is a node'),
-  ]);
+  expect(notices).toEqual([expect.stringContaining('adds a first run'), expect.stringContaining('Each Chair and each Member is a node')]);
   expect(report.suggestedNodes).toMatchObject({ instances: ['Chair', 'Member'], state: ['phase'], include: [] });
   expect(report.suggestedNodes.command).toContain('--node-state phase --json --out run.ctrace main.cjs');
   expect(arrows.slice(0, 2)).toEqual(['chair -> Member 1: motion', 'chair -> Member 2: motion']);
@@ -73,6 +70,20 @@ it('finds the actors of a package whose class has no name, and says that it incl
   });
   expect(notices[1]).toContain(`Each Performer is a node. The run includes ${join('node_modules', 'troupe')}`);
   expect([report.gaps, arrows]).toEqual([[], ['left -> right: call', 'right -> left: answer']]);
+});
+
+it('chooses the nodes within a simulator, although that has more code', async () => {
+  const { report } = await runAuto({
+    'main.cjs': `class Player { constructor() { this.other = null; } hit(left) { if (left > 0) setImmediate(() => { this.other.hit(left - 1); }); else this.onEnd(); } }
+      class Umpire { call(court) { court.start(); } note() { this.isOver = true; } }
+      class Court {
+        constructor() { this.players = [new Player(), new Player()]; }
+        start() { for (const at of [0, 1]) Object.assign(this.players[at], { other: this.players[1 - at], onEnd: () => { for (const each of umpires) each.note(); } }); this.players[0].hit(6); }
+      }
+      const umpires = [new Umpire(), new Umpire()];
+      umpires[0].call(new Court());`,
+  });
+  expect(report.suggestedNodes.instances).toContain('Player');
 });
 
 it('finds the nodes that talk through sockets', async () => {
@@ -101,7 +112,7 @@ it('tells a program with a tree, a pipeline and callbacks that it has no cluster
       Readable.from(['a', 'b']).pipe(new Stage()).pipe(new Stage()).resume();
       retry(3, () => {});`,
   });
-  expect(notices[1]).toMatch(/Found no cluster within a thread\.$/);
+  expect(notices[1]).toMatch(/shown no cluster within a thread\.$/);
   expect([report.suggestedNodes, report.gaps]).toEqual([undefined, [expect.stringContaining('found no cluster')]]);
 });
 

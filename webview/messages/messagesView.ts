@@ -18,7 +18,7 @@ import { exportButtons } from './exportButtons.ts';
 import { fieldSection } from './fieldSection.ts';
 import { createMoreButtons } from './moreButtons.ts';
 import { createNodeMenus } from './nodeMenus.ts';
-import { nodeOffer } from './nodeOffer.ts';
+import { lacksNodes, nodeOffer } from './nodeOffer.ts';
 import { withPendingArrows } from './pendingArrows.ts';
 import { createRunStrip } from './runStrip.ts';
 import { createSimulationMenu } from './simulationMenu.ts';
@@ -71,7 +71,7 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   const paint = (): void => context.frames.request(paintNow);
   control.store.subscribe((now, before) => {
     paint();
-    if (now.diagram !== before.diagram) offer.replaceChildren(...nodeOffer(now.diagram, parts.trace.overview, editor));
+    if (!offer.hasChildNodes() && lacksNodes(now.diagram, parts.trace.overview)) offer.append(...nodeOffer(editor));
     const { nodes = [], starts = [] } = editor !== null && isRunning() && !now.diagram?.simulation ? (now.diagram ?? {}) : {};
     showMenus(nodes.map((name, row) => ({ name, start: starts[row] })));
     if (now.diagram !== before.diagram || now.focus !== before.focus) showPages();

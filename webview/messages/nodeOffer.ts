@@ -8,9 +8,14 @@ import type { ViewHost } from '../host/host.ts';
 import type { DiagramState } from './diagramControl.ts';
 import { withWholeOptions } from './wholeOptions.ts';
 
-export function nodeOffer(diagram: DiagramState['diagram'], overview: Overview, editor: ViewHost['editor']): readonly HTMLElement[] {
-  const isEmpty = diagram !== null && !diagram.isPartial && !diagram.simulation && diagram.names.every(({ isHidden }) => isHidden);
-  if (!isEmpty || overview.ended === null || overview.isImported || isAuto(overview.fields?.instances)) return [];
+/** Whether a finished run has no messages, and has not looked for its nodes. */
+export function lacksNodes(diagram: DiagramState['diagram'], { ended, isImported, fields }: Overview): boolean {
+  const isEmpty =
+    diagram !== null && !diagram.isPartial && !diagram.simulation && diagram.names.every(({ count, isHidden }) => count === 0 || isHidden);
+  return isEmpty && ended !== null && !isImported && !isAuto(fields?.instances);
+}
+
+export function nodeOffer(editor: ViewHost['editor']): readonly HTMLElement[] {
   const text = t('If the nodes are objects in one thread, --instances auto finds them. It runs the program twice.');
   return [element('p', {}, ...withWholeOptions(text)), ...(editor === null ? [] : [button({}, () => editor.findNodes(), t('Find Nodes'))])];
 }

@@ -28,10 +28,25 @@ export function chooseNodes(visits: readonly Visit[]): Ranking {
   const ranked = findGroups(visits)
     .map((group) => ({ ...group, strength: strengthOf(group), isClass: nodesOf(group.messages).every(({ isClass }) => isClass) }))
     .filter(({ strength }) => strength > strengths.none)
-    .sort((a, b) => b.strength - a.strength || b.functions - a.functions || Number(b.isClass) - Number(a.isClass));
+    .filter((group, _, all) => !all.some((inner) => inner.strength === strengths.mutual && isContainer(group, inner)))
+    .sort(
+      (a, b) =>
+        b.strength - a.strength ||
+        Number(hasPeers(b)) - Number(hasPeers(a)) ||
+        b.functions - a.functions ||
+        Number(b.isClass) - Number(a.isClass),
+    );
   const isCluster = (ranked[0]?.strength ?? 0) > strengths.ordinaryCalls;
   const choices = ranked.filter(({ strength }) => !isCluster || strength > strengths.ordinaryCalls).map(choiceOf);
   return { chosen: isCluster ? choices.shift() : undefined, runnersUp: choices.slice(0, maxRunnersUp) };
+}
+
+/** Whether the only instance of one of its names has a whole cluster as its parts, as a simulator does. */
+function isContainer({ names, messages }: Group, inner: Group): boolean {
+  const nodes = nodesOf(messages);
+  const isWithin = (node: Candidate): boolean =>
+    isMost(inner.messages, ({ from, to }) => nodeOf(from, names) === node && nodeOf(to, names) === node);
+  return names.map((name) => nodes.filter((node) => node.name === name)).some((own) => own.length === 1 && isWithin(own[0]!));
 }
 
 /** Each name alone, and together with those that it talks to as an equal, as a proposer does with acceptors. */
@@ -67,10 +82,14 @@ function isParty(name: string, { names, messages }: Group): boolean {
   const got = messages.filter(({ from, to }) => from.name !== name && to.name === name);
   const nodes = nodesOf(messages);
   const own = nodes.filter((node) => node.name === name);
-  const creators = new Set(own.map(({ creator }) => nodeOf(creator, names)).filter((node) => node && node.name !== name));
+  const isPart = own.some(({ creator }) => {
+    const maker = nodeOf(creator, names);
+    return maker?.name !== name && nodes.some((node) => node !== maker && node.name === maker?.name);
+  });
+  const isAlike = nodes.every(({ isClass }) => isClass === nodes[0]!.isClass);
   const partners = new Set([...sent.map(({ to }) => to), ...got.map(({ from }) => from)]);
   const isPaired = nodes.length > 2 && partners.size === own.length && countPairs(messages, name) === own.length;
-  if (partners.size === 0 || isTransport(sent) || creators.size > 1 || isPaired) return false;
+  if (partners.size === 0 || isTransport(sent) || isPart || !isAlike || isPaired) return false;
   if (messages.every(({ from, to }) => from.name === name || to.name === name)) return true;
   if (sent.length === 0) return isMost(got, ({ isLater, isOwn, visit }) => (isLater && isOwn) || (visit.isAsync && own.length > 1));
   return got.length > 0 && !(own.length === 1 && [...partners].some(({ creator }) => nodeOf(creator, names) === own[0]));
@@ -96,18 +115,25 @@ function countPairs(messages: readonly Message[], name: string): number {
   return [...partners.values()].reduce((sum, { size }) => sum + size, 0);
 }
 
-function strengthOf({ names, messages, ports }: Group): number {
+function strengthOf(group: Group): number {
+  const { names, messages, ports } = group;
   const [nodes, served] = [nodesOf(messages), [...ports.keys()]];
   const servers = new Set(ports.values()).size;
   if (servers > 1 && served.length <= 2 * servers && served.every(({ packageFolder }) => packageFolder === '')) return strengths.mutual;
-  const [hasPeers, areClasses] = [nodes.length > names.length, nodes.every(({ isClass }) => isClass)];
+  const areClasses = nodes.every(({ isClass }) => isClass);
   const unrelated = messages.filter(({ from, to }) => nodeOf(to.creator, names) !== from && nodeOf(from.creator, names) !== to);
   const isAsync = messages.some(({ isLater, visit }) => isLater || visit.isAsync);
-  if (hasCycle(areClasses && isAsync ? messages : unrelated) && (isAsync || (hasPeers && names.length === 1))) return strengths.mutual;
-  if (!hasPeers || !areClasses || nodes.some(({ packageFolder, isStream }) => packageFolder !== '' || isStream)) return strengths.none;
+  if (hasCycle(areClasses && isAsync ? messages : unrelated) && (isAsync || names.length === 1)) return strengths.mutual;
+  if (!hasPeers(group) || !areClasses || nodes.some(({ packageFolder, isStream }) => packageFolder !== '' || isStream))
+    return strengths.none;
   const isRepeated = unrelated.length >= 2 * new Set(unrelated.map(({ to }) => to)).size;
   if (unrelated.length > 0 && (names.length === 1 || (isAsync && isRepeated))) return strengths.oneWay;
   return names.length === 1 ? strengths.none : strengths.ordinaryCalls;
+}
+
+/** Whether one of its names has several nodes. */
+function hasPeers({ names, messages, ports }: Group): boolean {
+  return Math.max(nodesOf(messages).length, ports.size) > names.length;
 }
 
 function nodesOf(messages: readonly Message[]): readonly Candidate[] {
