@@ -14,7 +14,8 @@ const { hasEffects, isAsync, isCallback, isGenerator, keepsArguments } = functio
 
 /** `frame` is code of a node, and its caller is not code of the same node. `outer`: the call that has created the function. */
 export function arrive(frame: Frame, outer: Frame | null, given: unknown[], parts: InstanceParts): void {
-  const [caller, to] = [frame.caller!, frame.owner!];
+  const caller = frame.caller!;
+  const to = frame.owner!;
   if (frame.has(isGenerator)) return;
   const values = restoreArguments(frame, given);
   for (let at = 0; at < given.length; at++) if (parts.replies.deliver(to, values[at], frame.site, outer === null)) return;

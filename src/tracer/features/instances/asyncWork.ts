@@ -32,13 +32,15 @@ interface Outcome {
   members?: readonly Outcome[] | undefined;
 }
 
+type Callback = { readonly frame: Frame; readonly outer: Callback | undefined };
+
 const works = createHiddenField<Work>();
 
 export class AsyncWork {
   readonly handles: HandleOwners;
   readonly #stack: CallStack;
-  /** The frames of the callbacks that are running. */
-  readonly #callbacks: Frame[] = [];
+  /** The innermost one that is running. */
+  #callback: Callback | undefined;
   #members: readonly Outcome[] | undefined;
 
   constructor(stack: CallStack) {
@@ -55,7 +57,7 @@ export class AsyncWork {
   resourceCreated(resource: object, type: string, site: number, asyncId: number, trigger: number): void {
     const { top, parts } = this.#stack;
     noteEffect(top, parts);
-    if (carriesMessages(type)) {
+    if (type !== 'Timeout' && carriesMessages(type)) {
       const handle = handleOf(resource, type);
       this.handles.created(handle, type, asyncId, trigger);
       return void works.set(resource, { node: undefined, transit: noTransit, cause: undefined, outcome: undefined, handle });
@@ -120,16 +122,15 @@ export class AsyncWork {
     frame.transit = work?.transit ?? noTransit;
     stack.parts.replies.carried = work?.cause?.replies;
     stack.parts.deliveries.callback++;
-    this.#callbacks[this.#callbacks.length] = frame;
+    this.#callback = { frame, outer: this.#callback };
     if (work?.handle !== undefined) this.handles.begin(work.handle, timeNs);
   }
 
   end(): void {
-    const callbacks = this.#callbacks;
-    if (callbacks.length === 0) return;
-    this.#stack.top = callbacks[callbacks.length - 1]!.caller!;
+    if (this.#callback === undefined) return;
+    this.#stack.top = this.#callback.frame.caller!;
     this.#stack.parts.replies.carried = undefined;
-    callbacks.length--;
+    this.#callback = this.#callback.outer;
   }
 
   /** A timer that repeats, that a library has set, or that sets itself again may deliver the messages of any node. */
@@ -138,7 +139,8 @@ export class AsyncWork {
     const { transit } = top;
     if (site === 0) return transit.fromHandle ? { fromHandle: transit.fromHandle } : noTransit;
     if (repeats || transit.scheduledAt === site) return { scheduledAt: site };
-    return { ...transit, departure: departureOf(top, parts), scheduledAt: site };
+    const { send, envelope, stream, given, fromHandle } = transit;
+    return { departure: departureOf(top, parts), scheduledAt: site, send, envelope, stream, given, fromHandle };
   }
 }
 

@@ -32,7 +32,8 @@ export class Copies {
     const from = actingNodeOf(frame);
     if (from === undefined) return;
     if (frame.transit.send?.from !== from) {
-      const [isForeign, hasContent] = [this.#isFromPackage(frame.caller!, values), someValue(values, this.#isContent)];
+      const isForeign = this.#isFromPackage(frame.caller!, values);
+      const hasContent = someValue(values, this.#isContent);
       const send = { from, values, entry: frame.site, isKept: false, isForeign, hasContent, hasDecoded: false };
       frame.transit = frame.transit === noTransit ? { send } : { ...frame.transit, send };
     }

@@ -91,7 +91,8 @@ export class Deliveries {
     const shown = way === 'driven' ? values.map((value) => (isData(value) ? undefined : value)) : values;
     const json = this.#callNames.valuesOf(facts, shown, !this.#seenNames[name]);
     this.#seenNames[name] = true;
-    const [from, node] = [this.#idOf(departure.from), this.#idOf(to)];
+    const from = this.#idOf(departure.from);
+    const node = this.#idOf(to);
     // The faults of a simulation refer to a message by the name that it has here.
     const shownName = this.simulation === undefined && way !== 'driven' && departure.from !== outside ? this.#refineName(delivery) : name;
     const fields = { node, from, departure: departure.id, name: this.#recorder.intern(shownName), way, isReply, values: json };
@@ -126,7 +127,7 @@ export class Deliveries {
   #noteContent(node: Instance, value: unknown, depth: number, drivenAt: number | undefined): boolean {
     const owners = this.#owners;
     if (!isData(value) || owners.instanceOf(value)) return false;
-    if (depth < 2 && owners.ownerOf(value) !== node) owners.share(value);
+    if (depth < 2 && (owners.ownerOf(value) ?? node) !== node) owners.share(value);
     const history = openHistory(value);
     history.noteReceipt(node, this.#departures);
     history.drivenAt = drivenAt ?? history.drivenAt;

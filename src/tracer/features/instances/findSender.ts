@@ -50,7 +50,8 @@ function byMailbox(call: Call, parts: InstanceParts): Sender | undefined {
 
 /** The only node that has passed this very object on. */
 function bySameObject({ caller, to, values }: Call, { copies }: InstanceParts): Sender | undefined {
-  const [acting, { fromHandle, envelope, scheduledAt }] = [actingNodeOf(caller), caller.transit];
+  const { fromHandle, envelope, scheduledAt } = caller.transit;
+  const acting = actingNodeOf(caller);
   // A package that calls the node may be the mailbox of an actor, whichever node has scheduled it.
   const isInside = acting === to || (caller.node === to && (caller.site !== 0 || fromHandle !== undefined));
   for (let at = 0; at < values.length; at++) {
@@ -84,7 +85,8 @@ function byDriver(call: Call, parts: InstanceParts): Sender | undefined {
 
 /** A node calls itself through its own timer, socket or helper. That is no message, unless a transport has kept it for that node. */
 function byOwnWork({ caller, to, values, name }: Call, parts: InstanceParts): Sender | undefined {
-  const [acting, { envelope, fromHandle, send }] = [actingNodeOf(caller), caller.transit];
+  const { envelope, fromHandle, send } = caller.transit;
+  const acting = actingNodeOf(caller);
   if (envelope?.isRemoved && hasCopy(values, parts)) return undefined;
   if (acting === undefined) {
     const isKeptCopy = caller.site !== 0 && hasCopy(values, parts) && parts.copies.isKept(values);
@@ -101,7 +103,8 @@ function byOwnWork({ caller, to, values, name }: Call, parts: InstanceParts): Se
 /** The node whose call, timer or promise runs the transport, if the values are proven to be from that node. */
 function byContext(call: Call, parts: InstanceParts): Sender | undefined {
   const { caller, to, values } = call;
-  const [acting, { envelope }] = [actingNodeOf(caller), caller.transit];
+  const { envelope } = caller.transit;
+  const acting = actingNodeOf(caller);
   if (acting === undefined) return undefined;
   const isOfOther = envelope !== undefined && envelope.departure.from !== acting && envelope.departure.from !== to;
   if ((envelope?.isRemoved || (isOfOther && hasCopy(values, parts))) && !passesOwnObject(call)) return undefined;

@@ -31,7 +31,7 @@ export function pass(frame: Frame, traits: number, value: unknown, queue: Operan
   if (!isData(value) || parts.owners.instanceOf(value)) return;
   frame.passedBefore = frame.passed;
   frame.passed = value;
-  if (traits & isLiteral) [frame.literal, frame.scheduled] = [value, undefined];
+  if (traits & isLiteral) noteLiteral(frame, value);
   if (traits & isOwnMethod && !(traits & queues) && frame.owner) return;
   const departure = frame.owner === undefined ? departureInTransport(frame, value, traits, parts) : departureOf(frame, parts);
   const history = departure === undefined ? historyOf(value) : openHistory(value);
@@ -59,7 +59,7 @@ export function passAll(frame: Frame, traits: number, list: Operand, queue: Oper
 
 /** A variable gets a new object. That of a driver must not look like the copy of a message. */
 export function create(frame: Frame, value: unknown, parts: InstanceParts): void {
-  [frame.literal, frame.scheduled] = [value, undefined];
+  noteLiteral(frame, value);
   if (frame.node === undefined) pass(frame, isLiteral, value, undefined, parts);
 }
 
@@ -71,7 +71,8 @@ export function passResult({ owner, site, result }: Frame, parts: InstanceParts)
 /** The value was removed from an array. */
 export function take(frame: Frame, value: unknown, site: number, queue: Operand, parts: InstanceParts): void {
   if (value === frame.returned) return;
-  const [history, { owner }] = [historyOf(value), frame];
+  const { owner } = frame;
+  const history = historyOf(value);
   const isToItself = owner !== undefined && !frame.isSetup && history?.isPosted && history.isOnlyFrom(owner) && !history.isShared;
   const departure = typeof value === 'string' ? takeText(value, owner) : history?.take(idOfMailbox(evaluate(queue)), owner);
   if (departure === undefined) noteFound(frame, value, queue, parts);
@@ -92,7 +93,8 @@ export function passUp({ transit: { envelope }, result }: Frame, caller: Frame, 
 
 /** A variable or a parameter has got a value. `list`: what its loop goes through. `isAwaited`: it comes from a promise. */
 export function see(frame: Frame, value: unknown, site: number, parts: InstanceParts, list?: Operand, isAwaited = false): void {
-  const [history, { owner }] = [historyOf(value), frame];
+  const { owner } = frame;
+  const history = historyOf(value);
   const news = owner && history?.departureTo(owner, !isAwaited || history.isKnownTo(owner));
   if (history === undefined || (owner && (news === undefined || news.from === outside))) return noteFound(frame, value, list, parts);
   const needsMailbox = list !== undefined && history.needsMailbox;
@@ -145,7 +147,9 @@ function recordTaken(frame: Frame, value: unknown, departure: Departure, site: n
 
 /** A transport passes on only what its node has had. Anything else has another sender. */
 function departureInTransport(frame: Frame, value: object, traits: number, parts: InstanceParts): Departure | undefined {
-  const [history, acting, { envelope, fromHandle, send }] = [historyOf(value), actingNodeOf(frame), frame.transit];
+  const { envelope, fromHandle, send } = frame.transit;
+  const history = historyOf(value);
+  const acting = actingNodeOf(frame);
   if (envelope?.isRemoved || (envelope?.loop && envelope.value === value)) {
     if (!(traits & queues) || !contains(value, envelope.value)) return undefined;
     envelope.route ??= routeOf(frame);
@@ -178,6 +182,12 @@ function passContents(whole: object, departure: Departure, isGiven: boolean, dep
     if (depth > 1) passContents(part, departure, isGiven, depth - 1, parts);
     return false;
   });
+}
+
+/** What a callback builds departs now, and not when that was scheduled. */
+function noteLiteral(frame: Frame, value: unknown): void {
+  frame.literal = value;
+  frame.scheduled = undefined;
 }
 
 function setEnvelope(frame: Frame, envelope: Envelope | undefined): void {

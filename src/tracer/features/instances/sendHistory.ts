@@ -149,7 +149,8 @@ export class SendHistory {
     if (isInside && this.isKnownTo(node!)) return undefined;
     const receivedAt = this.#receiptOf(node);
     if (this.#isFull) return receivedAt < 0 ? unknownDeparture : undefined;
-    let [found, mustBePosted]: [Departure | undefined, boolean] = [undefined, isInside];
+    let found: Departure | undefined;
+    let mustBePosted = isInside;
     for (let at = 0; at < this.#sends.length; at++) {
       const { departure, isGiven, mailbox } = this.#sends[at]!;
       const isPosted = isGiven && mailbox !== undefined;
