@@ -12,7 +12,7 @@ import { nameOfNode } from '../names.ts';
 import { closest } from '../paths.ts';
 import { takesName } from '../probePlaces.ts';
 import { is, isFunction, type Node, unwrap } from '../syntax.ts';
-import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
+import type { IndexedPath } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { planConstantProbes } from './constants.ts';
 import { findTemplates } from './templates.ts';
@@ -23,15 +23,6 @@ export function planStateProbes(fields: readonly string[], walk: Walk): void {
   if (fields.length === 0) return;
   const writes = findWrites(walk);
   for (const [position, field] of fields.entries()) planField(field, position, writes, walk);
-}
-
-/** The assignments after the first value that `--node-state` would follow. */
-export function findChanges(tree: TreeIndex): readonly Write[] {
-  const writes = findWrites({ tree, mayProbe: ({ isErased }) => !isErased });
-  const isChange = (write: Write): boolean => !isInConstructor(write) && write.path.owner !== undefined;
-  return writes.filter(
-    (write) => isChange(write) && (write.root === 'this' || (write.scope && outlivesCall(write, writes, tree.root.node))),
-  );
 }
 
 function planField(field: string, position: number, writes: readonly Write[], walk: Walk): void {
