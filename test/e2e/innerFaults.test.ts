@@ -50,6 +50,7 @@ it.each([
 
 it.each([
   ['timer', late, '1 later 2 3'],
+  ['timer', { ...late, kind: 'repeat' }, '1 2 3 later 2'],
   ...byEffort(
     [],
     [

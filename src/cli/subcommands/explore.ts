@@ -86,7 +86,7 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
 }
 
 /** Null if no cluster is simulated. */
-function readCluster(parsed: ParsedOptions): Pick<BreakRequest, 'kinds' | 'losesInner' | 'rules' | 'checks'> | null {
+function readCluster(parsed: ParsedOptions): Pick<BreakRequest, 'kinds' | 'losesInner' | 'repeatsInner' | 'rules' | 'checks'> | null {
   const { values, flags, lists } = parsed;
   if (values.has('faults') || flags.has('step')) return { ...readKinds(parsed), rules: readRules(parsed), checks: readChecks(parsed) };
   const ofCluster = Object.keys(clusterOptions).filter((name) => name !== 'fail-on' || !readFailOn(parsed).includes('doubt'));

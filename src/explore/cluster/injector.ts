@@ -97,13 +97,15 @@ export class Injector {
   }
 
   /** Returns whether its transport can have this fault. */
-  #hitCopy({ kind, ms }: Fault, { transport }: Message, { lane, item, lose, reset, split }: Copy): boolean {
+  #hitCopy({ kind, ms }: Fault, { transport }: Message, { lane, item, lose, repeat, reset, split }: Copy): boolean {
     const isDatagram = transport === 'datagram';
     if (!lane.items.includes(item)) return false;
     if (kind === 'delay') item.dueMs += ms;
     else if (kind === 'split') return split?.(ms) ?? false;
-    else if (kind === 'repeat' && isDatagram) this.#stage.agenda.at(item.dueMs + ms, item.run);
-    else if (kind === 'lose' && lose !== undefined) lose();
+    else if (kind === 'repeat' && (isDatagram || repeat !== undefined)) {
+      repeat?.();
+      this.#stage.agenda.at(item.dueMs + ms, item.run);
+    } else if (kind === 'lose' && lose !== undefined) lose();
     else if (kind === 'reset' && reset !== undefined) reset();
     else return false;
     return true;

@@ -23,7 +23,7 @@ export class InnerMessages {
     applyFaults: () => Promise<void>,
   ): Promise<Questions['innerMessage'][1]> {
     const stage = this.#stage;
-    const { name, nth, place, isOrdered, isAwaited, isBehind, sentMs } = asked;
+    const { name, nth, place, isOrdered, isAwaited, isBehind, canRepeat, sentMs } = asked;
     const [from, to] = [host.inner.get(asked.from) ?? host, host.inner.get(asked.to) ?? host];
     const createLane = (): Lane => ({ items: [], isBlocked: () => stage.isCut(from, to) });
     const lane = isOrdered ? entryOf(this.#lanes, `${from.id} ${to.id} ${host.lives}`, createLane) : createLane();
@@ -31,16 +31,19 @@ export class InnerMessages {
     const message: Message = { name, nth, place, from, atMs: stage.nowMs, ...(sentMs < stage.nowMs && { sentMs }), transport, copies: [] };
     const { thread } = host;
     let isLost = false;
+    let arrivals = 1;
     const item = stage.agenda.add(lane, stage.nowMs, () => {
-      if (host.thread === thread) stage.deliver(to, { kind: 'release', id: 'instances', nth, isLost }, isLost ? undefined : message);
+      const isLast = --arrivals === 0;
+      if (host.thread === thread)
+        stage.deliver(to, { kind: 'release', id: 'instances', nth, isLost, isLast }, isLost ? undefined : message);
     });
     const lose = (): void => {
       isLost = true;
     };
-    message.copies.push({ to, lane, item, ...(!isAwaited && { lose }) });
+    message.copies.push({ to, lane, item, ...(!isAwaited && { lose }), ...(canRepeat && { repeat: () => void arrivals++ }) });
     stage.noteSent(message);
     await applyFaults();
-    if (isBehind || isLost || item.dueMs > stage.nowMs || to.pauses > 0 || lane.isBlocked!()) return { isHeld: true };
+    if (isBehind || isLost || arrivals > 1 || item.dueMs > stage.nowMs || to.pauses > 0 || lane.isBlocked!()) return { isHeld: true };
     lane.items.pop();
     this.#passed = message;
     return { isHeld: false };

@@ -34,8 +34,10 @@ export class Knowledge {
   readonly #canKill: boolean;
   readonly #canCrash: boolean;
   readonly #losesInner: boolean;
+  readonly #repeatsInner: boolean;
 
-  constructor(baseline: ClusterRun, durationMs: number, losesInner: boolean) {
+  constructor(baseline: ClusterRun, durationMs: number, losesInner: boolean, repeatsInner = false) {
+    this.#repeatsInner = repeatsInner;
     this.#losesInner = losesInner;
     const { nodes, endMs, timersMs } = baseline;
     this.untilMs = endMs;
@@ -68,6 +70,7 @@ export class Knowledge {
   eventsFor(kind: FaultKind): readonly string[] {
     const has = ({ transports }: EventCount): boolean => {
       if (kind === 'lose' && transports.has('inner')) return this.#losesInner;
+      if (kind === 'repeat' && transports.has('inner') && this.#repeatsInner) return true;
       if (kind === 'lose' || kind === 'repeat') return transports.has('datagram');
       return kind === 'delay' || transports.has('stream') || (kind === 'split' && transports.has('channel'));
     };

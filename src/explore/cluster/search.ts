@@ -17,6 +17,7 @@ export interface SearchOptions {
   readonly kinds: readonly FaultKind[];
   /** Whether `lose` also hits the messages that the program delivers itself. */
   readonly losesInner?: boolean;
+  readonly repeatsInner?: boolean;
   readonly rules: RunRules;
   readonly maxRuns: number | null;
   readonly jobs: number;
@@ -67,7 +68,7 @@ export class FaultSearch {
   async search(): Promise<void> {
     const { seed, kinds, maxRuns, isTimeUp } = this.#options;
     const baseline = await this.#runBaseline();
-    const knowledge = new Knowledge(baseline, this.rules.durationMs, this.#options.losesInner ?? false);
+    const knowledge = new Knowledge(baseline, this.rules.durationMs, this.#options.losesInner ?? false, this.#options.repeatsInner);
     [this.knowledge, this.kinds] = [knowledge, kinds.filter((kind) => knowledge.allows(kind))];
     this.notApplied = explainUnusedKinds(
       kinds.filter((kind) => !this.kinds.includes(kind)),

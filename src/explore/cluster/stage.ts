@@ -130,6 +130,7 @@ export interface Copy {
   readonly item: Item;
   /** Those that its transport allows. */
   readonly lose?: () => void;
+  readonly repeat?: () => void;
   readonly reset?: () => void;
   readonly split?: (ms: number) => boolean;
 }

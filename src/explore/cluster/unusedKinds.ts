@@ -31,6 +31,8 @@ function reasonFor(kind: FaultKind, { nodes, events }: ClusterRun): string {
   if (kind === 'partition') return 'there is only one node';
   if (kind === 'lose' && transports.has('inner'))
     return "the program's own transport loses nothing; add lose to the kinds of faults to try it";
+  if (kind === 'repeat' && transports.has('inner'))
+    return "the program's own transport repeats nothing; add repeat to the kinds of faults to try it";
   if (kind === 'lose' && transports.has('awaited')) return 'the transport waits for the result of each message';
   return kind === 'lose' || kind === 'repeat' ? 'no node sends a datagram' : 'no node writes to a connection';
 }

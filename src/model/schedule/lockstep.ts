@@ -103,6 +103,8 @@ export interface InnerMessage {
   readonly isOrdered: boolean;
   /** Whether its transport waits for a result, so that it can't be lost. */
   readonly isAwaited: boolean;
+  /** Whether the call of its receiver can run twice. */
+  readonly canRepeat?: boolean;
   /** When its sender passed it on, in the time of the trace. It may have waited in a timer or a queue of the program since. */
   readonly sentMs: number;
 }
@@ -245,7 +247,7 @@ export type Input =
   | { readonly kind: 'datagram'; readonly id: string; readonly text: string; readonly from: Address; readonly sentNs: number }
   | { readonly kind: 'exit'; readonly id: string; readonly code: number; readonly signal: string }
   /** The thread stops holding its `nth` message. */
-  | { readonly kind: 'release'; readonly id: 'instances'; readonly nth: number; readonly isLost: boolean }
+  | { readonly kind: 'release'; readonly id: 'instances'; readonly nth: number; readonly isLost: boolean; readonly isLast: boolean }
   /** The instance with the id `node` is no longer paused. */
   | { readonly kind: 'resume'; readonly id: 'pauses'; readonly node: string }
   | { readonly kind: 'signal'; readonly signal: string }

@@ -9,7 +9,7 @@ import type { World } from './world.ts';
 export function simulateInnerMessages(world: World, logLimit: (kind: UnheldKind, name: string) => void): void {
   const { link, line, parts, sites } = world;
   const operation = parts.operations.create(sites.derive('a held message', undefined, false), undefined);
-  const held = new Map<number, (isLost: boolean) => void>();
+  const held = new Map<number, (isLost: boolean, isLast: boolean) => void>();
   /** By sender and receiver: how many messages are held that no other may overtake. */
   const counts = new Map<string, number>();
   const hasConstantDelay = followDelays(world);
@@ -35,9 +35,9 @@ export function simulateInnerMessages(world: World, logLimit: (kind: UnheldKind,
     if (!offered.isHeld) return offered;
     const resource = new AsyncResource('HeldMessage');
     const inScope = world.scopeOf({ getAsyncId: () => resource.asyncId() }, resource);
-    held.set(offered.nth, (isLost) => {
+    held.set(offered.nth, (isLost, isLast) => {
       const run = (): void => {
-        offered.remove();
+        if (isLast) offered.remove();
         if (!isLost) inScope(release);
       };
       parts.operations.hold(operation, { kind: 'notification', latencyMs: 0, run });
@@ -58,7 +58,7 @@ export function simulateInnerMessages(world: World, logLimit: (kind: UnheldKind,
   world.add('instances', {
     keepsRunning: () => held.size > 0,
     receive(input) {
-      if (input.kind === 'release') held.get(input.nth)?.(input.isLost);
+      if (input.kind === 'release') held.get(input.nth)?.(input.isLost, input.isLast);
     },
   });
 }

@@ -18,12 +18,13 @@ it.each(
   ['nact', 'xstate'].flatMap((library): [string, Fault, string][] => [
     [library, late, '3 later 1 2'],
     [library, { ...late, kind: 'lose' }, '2 3 later'],
+    [library, { ...late, kind: 'repeat' }, '1 1 2 3 later'],
     [library, { ...late, kind: 'partition', who: 'sender' }, '3 later 1 2'],
     [library, { ...late, kind: 'pause', who: 'receiver' }, 'later 1 2 3'],
   ]),
 )('a message to an actor of %s gets the fault %j', async (library, fault, expected) => {
   const { printed, doubts, run } = await simulateActors(library, fault);
-  expect(fault.kind === 'lose' ? printed.split(' ').sort().join(' ') : printed).toBe(expected);
+  expect(fault.kind === 'lose' || fault.kind === 'repeat' ? printed.split(' ').sort().join(' ') : printed).toBe(expected);
   expect({ doubts, failure: run.failure }).toEqual({ doubts: [presumption], failure: null });
 });
 

@@ -30,6 +30,7 @@ import { defaultLimitMs, Session } from './session.ts';
 export interface BreakRequest extends ExploreRequest {
   readonly kinds: readonly FaultKind[];
   readonly losesInner?: boolean;
+  readonly repeatsInner?: boolean;
   readonly rules: RunRules;
   readonly checks: Checks;
 }

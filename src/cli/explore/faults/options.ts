@@ -47,10 +47,14 @@ const usualKinds = faultKinds.filter((kind) => kind !== 'kill');
 const maxDurationMs = 3_600_000;
 
 /** @throws UsageError */
-export function readKinds({ values }: ParsedOptions): { readonly kinds: readonly FaultKind[]; readonly losesInner: boolean } {
+export function readKinds({ values }: ParsedOptions): {
+  readonly kinds: readonly FaultKind[];
+  readonly losesInner: boolean;
+  readonly repeatsInner: boolean;
+} {
   const names = readNames('faults', values.get('faults') ?? 'all', ['all', 'reorder', ...faultKinds]);
   const kinds = [...new Set(names.flatMap((name) => (name === 'all' ? usualKinds : name === 'reorder' ? 'delay' : name)))];
-  return { kinds, losesInner: names.includes('lose') };
+  return { kinds, losesInner: names.includes('lose'), repeatsInner: names.includes('repeat') };
 }
 
 /** @throws UsageError */

@@ -131,7 +131,8 @@ class Holder {
     };
     const held: Held = { use, recordArrival: () => record(false), release };
     const message = { from: departure.from.name, to: to.name, name, isOrdered, isAwaited, sentMs: departure.timeNs / 1e6 };
-    const { nth, isHeld } = this.#link.offerMessage!(message, () => held.release());
+    const canRepeat = !isAwaited && !top.has(functionTraits.isAsync);
+    const { nth, isHeld } = this.#link.offerMessage!({ ...message, canRepeat }, () => held.release());
     record(isHeld);
     if (isHeld && use === 'posted') this.#link.onUnheld?.('actorMessage', name);
     if (isHeld && way === 'taken') this.#awaiting.set(top, held);
@@ -156,6 +157,8 @@ class Holder {
     stack.top = frame.caller!;
     const resume = (): unknown => {
       frame.caller = stack.top;
+      // A duplicate runs the same frame again.
+      frame.base = frame.owner && frame;
       // The promise uses the result, which makes that a reply.
       if (isAwaited) stack.top.callSite = frame.site;
       stack.top = frame;
