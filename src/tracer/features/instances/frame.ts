@@ -18,10 +18,10 @@ export interface Envelope {
 }
 
 /** Whether the streams that a call has reached hold only data of its node. */
-export type StreamUse = 'own' | 'shared';
+type StreamUse = 'own' | 'shared';
 
 /** What a node has handed to code outside of the nodes in one call. */
-export interface SendCall {
+interface SendCall {
   readonly from: Instance;
   readonly values: readonly unknown[];
   /** Their fingerprint, once it is needed. */

@@ -30,7 +30,7 @@ interface Send {
   isMixed: boolean;
 }
 
-export class SendHistory {
+class SendHistory {
   #sends: Send[] = [];
   /** By node: the id of the thread's latest departure when that node has received the object. Most objects have one receiver. */
   #receipts: Map<Instance, number> | undefined;
