@@ -10,7 +10,7 @@ import { observationsOf } from './observations.ts';
 import { spansByThread } from './spansByThread.ts';
 
 /**
- * - `level full`: no call, callback or promise was omitted on purpose, except for {@link hasFoldedCalls}. There may be gaps.
+ * - `level full`: no call, callback or promise was omitted on purpose. There may be gaps.
  * - `no gaps`: at any level, nothing is missing up to the last record. The thread may still run, or have been killed.
  * - `all records`: both, so that the absence of a record means that nothing happened.
  * - `whole life`: no gaps, and the thread has recorded its end.
@@ -70,11 +70,6 @@ export function detailOfLevel({ spans, strings }: Trace, level: SpanIndex): Deta
 export function isWatched(trace: Trace, span: SpanIndex): boolean {
   const { thread, startNs, endNs } = trace.spans;
   return detailOf(trace, thread[span], startNs.at(span), endNs.at(span)) !== 'full';
-}
-
-/** Whether calls that never waited were only counted, which level `auto` does in a busy thread. No rule depends on them. O(lanes). */
-export function hasFoldedCalls({ lanes }: Pick<Trace, 'lanes'>): boolean {
-  return lanes.some(({ foldedCalls }) => foldedCalls !== undefined);
 }
 
 /** Whether most of the work of a server is missing, because of its load. */

@@ -92,9 +92,9 @@ function describeMerged({ machines, runs }: MergedHeader): object {
 
 function* laneLines(trace: Trace): Generator<string, void> {
   for (const [index, lane] of trace.lanes.entries()) {
-    const { kind, name, pid, threadId, foldedCalls } = lane;
+    const { kind, name, pid, threadId } = lane;
     const parent = lane.parent < 0 ? null : `l${lane.parent}`;
-    yield `${JSON.stringify({ type: 'lane', id: `l${index}`, kind, parent, name, pid, threadId, foldedCalls })}\n`;
+    yield `${JSON.stringify({ type: 'lane', id: `l${index}`, kind, parent, name, pid, threadId })}\n`;
   }
 }
 

@@ -80,7 +80,6 @@ const inOtherTests = {
   'e2e/suspended.test.ts': ['processStopped'],
   'e2e/projects/runnerProcess.test.ts': ['ticksJoined'],
   'e2e/workerEntry.test.ts': ['moduleEntry'],
-  'e2e/tracer/folding.test.ts': ['callsFolded'],
   'e2e/tracer/loopWaits.test.ts': ['loopWaits'],
   'e2e/left.test.ts': [
     'thing',

@@ -3,7 +3,7 @@
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { hasImported } from '../../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
-import { hasFoldedCalls, traceHas } from '../coverage.ts';
+import { traceHas } from '../coverage.ts';
 import type { Finding } from '../findings/finding.ts';
 import { compareRank, findingsWithoutInputs } from '../rules/collectFindings.ts';
 import { type ChangedTest, findChangedTests, isDuring, nearestIn, timeOfTest } from './changedTests.ts';
@@ -109,13 +109,6 @@ function describeMissing(a: Run, b: Run): readonly TranslatableText[] {
     const { header } = trace;
     if (damage !== null) return [translatableText('{0} is damaged, and was compared up to the damage: {1}', name, damage)];
     if (steps.length >= maxSteps) return [translatableText('Only the first {0} steps of {1} were compared.', { count: maxSteps }, name)];
-    if (hasFoldedCalls(trace))
-      return [
-        translatableText(
-          'In {0}, calls that never waited were only counted, so steps may be matched wrongly. --level full records them all.',
-          name,
-        ),
-      ];
     const isPartial = !traceHas(trace, 'no gaps') || header.excerpt !== null || header.ended === null;
     return isPartial ? [translatableText('Only a part of {0} was recorded or loaded, so steps may be matched wrongly.', name)] : [];
   });

@@ -8,14 +8,13 @@ export interface FunctionSummary extends TaskTotals {
   readonly name: string;
   readonly kind: TaskKind;
   readonly source: SourceLocation | null;
-  /** How many of its `tasks` were only counted. Their time is that of the calls above them. */
-  readonly folded?: number;
 }
 
 /** Longest running time first, then longest waiting time. Merges the same function in several threads. O(groups log groups). */
 export function functionSummaries(totals: RunTotals): readonly FunctionSummary[] {
   const byFunction = new Map<string, FunctionSummary>();
-  for (const row of [...totals.groups.map((group) => rowOf(totals, group)), ...foldedRows(totals)]) {
+  for (const group of totals.groups) {
+    const row = rowOf(totals, group);
     const { kind, name, source } = row;
     const key = `${kind}\n${name}\n${source?.file}:${source?.line}:${source?.column}`;
     const known = byFunction.get(key);
@@ -30,13 +29,6 @@ function rowOf(totals: RunTotals, group: GroupTotals): FunctionSummary {
   return { ...identity, tasks, runningNs, waitingNs, readyNs, pending, rejected };
 }
 
-function foldedRows(totals: RunTotals): readonly FunctionSummary[] {
-  const nothing = { kind: 'async function', runningNs: 0, waitingNs: 0, readyNs: 0, pending: 0, rejected: 0 } as const;
-  return totals.lanes.flatMap(({ name, source, foldedCalls: folded }) =>
-    folded ? [{ ...nothing, name, source: sourceLocation(totals, source), tasks: folded, folded }] : [],
-  );
-}
-
 function addSummaries(one: FunctionSummary, other: FunctionSummary): FunctionSummary {
   return {
     ...one,
@@ -46,6 +38,5 @@ function addSummaries(one: FunctionSummary, other: FunctionSummary): FunctionSum
     readyNs: one.readyNs + other.readyNs,
     pending: one.pending + other.pending,
     rejected: one.rejected + other.rejected,
-    ...(other.folded !== undefined && { folded: (one.folded ?? 0) + other.folded }),
   };
 }

@@ -27,7 +27,6 @@ export function summaryLines(summary: Summary, style: TextStyle): readonly strin
     ...threadSection(summary, style),
     ...machineSection(summary.machine, style),
     ...functionSection('Tasks by function', functions.filter(isFunction), maxFunctions, style),
-    ...foldedLines(functions, style),
     ...functionSection('Runtime callbacks', callbacks, maxCallbacks, style),
     ...messageSection(summary.transports, style),
     ...stallSection(summary.stalls, style),
@@ -120,12 +119,6 @@ function functionSection(title: string, functions: readonly FunctionSummary[], m
     formatLocation(row.source, style),
   ]);
   return section(columns, rows, maxRows, style);
-}
-
-function foldedLines(functions: readonly FunctionSummary[], style: TextStyle): readonly string[] {
-  const folded = functions.reduce((sum, row) => sum + (row.folded ?? 0), 0);
-  const text = `${formatCount(folded)} of these calls never waited, and were only counted. Their time is that of their callers. --level full records them all.`;
-  return folded === 0 ? [] : indented(text, style).map(style.colors.dim);
 }
 
 function messageSection(transports: readonly TransportSummary[], style: TextStyle): readonly string[] {

@@ -27,7 +27,7 @@ export function addCallRows(builder: RowBuilder, { trace, groups, rejections }: 
   const group = groups.get(lane)!;
   const calls = group.tasks.length;
   const location = sourceLocation(trace, trace.lanes[lane].source);
-  const facts = countCalls(calls + (trace.lanes[lane].foldedCalls ?? 0), rejections.get(lane)?.length ?? 0);
+  const facts = countCalls(calls, rejections.get(lane)?.length ?? 0);
   const row: NewRow = { kind: 'tasks', facts, ...(location && { location: shortLocation(location) }), ...given };
   if (builder.options.oneTaskPerRow.includes(lane)) addOneTaskPerRow(builder, trace, group, row);
   else addTracksOrChart(builder, row, group.rowCount('packed'), calls, inputLabels(trace, group.tasks[0]).length > 0);

@@ -389,8 +389,6 @@ const rows = {
   processStopped: { pid: 'number', ns: 'number', agoNs: 'number' },
   /** While `isJoined`, promises have no records, and a callback includes the ticks and reactions that follow it. */
   ticksJoined: { isJoined: 'flag' },
-  /** So many more calls of the function at the site have no records. With 0, its calls only contain folded work. */
-  callsFolded: { count: 'number' },
   /** See `Candidate` of a survey. `owner` and `creator` count the candidates of the thread from 1. */
   candidate: { name: 'text', isClass: 'flag', isStream: 'flag', owner: 'number', creator: 'number', packageFolder: 'text' },
   /** See `Visit` of a survey. `cause` and `origin` count the visits of the thread from 1. */

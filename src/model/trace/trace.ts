@@ -198,8 +198,6 @@ export interface Lane {
   readonly thread: ThreadIndex;
   /** Index into sources for a task group, otherwise 0. */
   readonly source: SourceIndex;
-  /** For a task group: how many more calls were folded into a call above them. 0 if its own calls only contain folded work. */
-  readonly foldedCalls?: number;
 }
 
 export interface Thread {

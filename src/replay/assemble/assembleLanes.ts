@@ -78,14 +78,12 @@ export function assembleLanes(
 function addGroupLanes({ replay }: KnownThread, parent: number, { texts, laneList }: SharedLists): void {
   for (const versions of Map.groupBy(replay.state.groups.own, (group) => texts.firstVersionOf[group.site] || group).values()) {
     const { name, site } = versions.at(-1)!;
-    const folded = versions.flatMap(({ foldedCalls }) => foldedCalls ?? []);
     const lane = laneList.setAt(versions[0].lane, {
       ...laneList.lanes[parent],
       kind: 'taskGroup',
       parent,
       name: texts.strings[name],
       source: site,
-      ...(folded.length > 0 && { foldedCalls: folded.reduce((sum, calls) => sum + calls) }),
     });
     for (const group of versions) group.lane = lane;
   }

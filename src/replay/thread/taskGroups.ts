@@ -1,6 +1,5 @@
 // Groups the tasks of one thread by function or call site, or by kind and name if the site is unknown.
 
-import { taskCode } from '../../model/codes.ts';
 import type { ResourceKind } from '../../model/kinds/resourceKinds.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
 
@@ -11,8 +10,6 @@ export interface ReplayedGroup {
   readonly site: number;
   /** −1 until the first snapshot that contains the group. */
   lane: number;
-  /** See `Lane.foldedCalls`. */
-  foldedCalls?: number;
 }
 
 export class TaskGroups {
@@ -35,11 +32,6 @@ export class TaskGroups {
     if (site !== 0) return this.#bySite.get(site) ?? this.#add(this.#bySite, site, this.#nameOfSite(site) || name, site, resource);
     this.#byName[kind] ??= new Map();
     return this.#byName[kind].get(name) ?? this.#add(this.#byName[kind], name, name, 0, resource);
-  }
-
-  addFolded(site: number, calls: number): void {
-    const group = this.list[this.groupOf(taskCode['async function'], 'async function', site)];
-    group.foldedCalls = (group.foldedCalls ?? 0) + calls;
   }
 
   /** A timer or a `then` is named after its callback, or after what that calls. */

@@ -49,7 +49,6 @@ export class Clock {
   readonly #elapsedMs: () => number;
   #offset = 0;
   #reuses = 0;
-  #isStopped = false;
 
   /** @param origin - `process.hrtime` at the start of the run, in nanoseconds; null if `elapsedMs` already counts from there */
   constructor(origin: bigint | null, elapsedMs: () => number = fastElapsedMs) {
@@ -84,20 +83,6 @@ export class Clock {
     return result;
   }
 
-  /** As {@link keepingReading}, while {@link now} returns `timeNs`. */
-  whileStopped(timeNs: number, work: () => void): void {
-    this.keepingReading(() => {
-      this.time = timeNs;
-      this.ran = ranSinceReading.program;
-      this.#isStopped = true;
-      try {
-        work();
-      } finally {
-        this.#isStopped = false;
-      }
-    });
-  }
-
   /** Converts a time of `performance.now`. */
   timeOf(elapsedMs: number): number {
     return elapsedMs * 1e6 + this.#offset;
@@ -105,7 +90,7 @@ export class Clock {
 
   /** Returns the current time. Reuses the last reading if only `harmless` code has run since. */
   now(harmless: RanSinceReading): number {
-    if ((this.ran !== harmless || ++this.#reuses > maxReuses) && !this.#isStopped) this.read();
+    if (this.ran !== harmless || ++this.#reuses > maxReuses) this.read();
     return this.time;
   }
 }

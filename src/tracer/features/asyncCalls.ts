@@ -12,7 +12,6 @@ import { withLateSenders } from './messages/names/naming.ts';
 import { followState } from './nodes/followState.ts';
 import { annotationsOf } from './nodes/installAnnotations.ts';
 import type { StateSink } from './nodes/instanceStates.ts';
-import { Folding } from './probes/folding.ts';
 import { createFullProbes } from './probes/fullProbes.ts';
 import { createLevelProbes } from './probes/levelProbes.ts';
 import { installProbes } from './probes/probes.ts';
@@ -31,17 +30,13 @@ export const asyncCalls: Feature = {
     const foreignTimers = new ForeignTimers(recorder, resources);
     const suspended = (site: number): void => loading?.unsettled.suspended(site);
     const full = createFullProbes(tracer, foreignTimers, suspended);
-    const folding = canFold(tracer) ? new Folding(tracer, full) : undefined;
-    const ofLevel = createLevelProbes(recorder, folding?.probes ?? full, levels?.createProbes(suspended) ?? full);
+    const ofLevel = createLevelProbes(recorder, full, levels?.createProbes(suspended) ?? full);
     const probes = withInstances({ ...ofLevel, l: guarded('calls', createFactProbe, tracer, ofLevel.l) ?? ofLevel.l }, tracer);
     const debugging = contract.isDebugged ? createDebugging(tracer, probes) : undefined;
     installProbes(debugging?.probes ?? withValues(withSurvey(probes, tracer), tracer), loading?.instrumentBundled);
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
-      statesRead() {
-        foreignTimers.record();
-        folding?.recordCounts();
-      },
+      statesRead: () => foreignTimers.record(),
       // A closer look that is due starts before the other features see the request.
       requestReceived: levels?.startRequest,
       afterActivity: () => resources.betweenCallbacks?.(),
@@ -56,14 +51,6 @@ export const asyncCalls: Feature = {
     };
   },
 };
-
-/** The options that follow each call or promise need them all. */
-function canFold({ contract, isAttached }: Tracer): boolean {
-  const { level, isDebugged, scheduler, instances, stateFields, variablesIn } = contract;
-  return (
-    level === 'auto' && !isDebugged && !isAttached && [scheduler, instances, stateFields, variablesIn].every((each) => each === undefined)
-  );
-}
 
 /** One probe carries the facts of locks, obstacles, senders, listeners and followed states. */
 function createFactProbe(tracer: Tracer, ofLocks: LockProbe): LockProbe {

@@ -252,7 +252,7 @@ export class Recorder extends TaskRecorder {
 
   /** Called when the event loop starts a callback. Applies the recording policy and flushes old records. */
   startTurn(time: number): void {
-    this.writeHeld();
+    this.sampler?.write();
     this.recover();
     this.#segments.applyPolicy(time);
     if (time - this.#flushedAt > maxBufferedNs && this.hasUnwritten) this.flush();
@@ -260,7 +260,7 @@ export class Recorder extends TaskRecorder {
 
   /** Writes the records that exist only in memory. If that fails, keeps them for the next attempt, up to a limit. */
   flush(): void {
-    this.writeHeld();
+    this.sampler?.write();
     this.recover();
     this.#flushedAt = this.clock.time;
     this.#segments.flush();

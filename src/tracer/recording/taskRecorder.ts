@@ -36,10 +36,6 @@ export abstract class TaskRecorder {
   isRootWaiting = false;
   /** Set at level `watch`: has the steps of the calls in progress, which precede the next record. */
   sampler: SamplerOfRecorder | undefined;
-  /** Set while calls are folded: has their steps, which precede the next record. */
-  fold: { write(): void } | undefined;
-  /** How many steps were dropped. They cost about half as much as their records. */
-  foldedSteps = 0;
   /** True while the tracer itself works on the program's thread. Promises and async resources created meanwhile are not recorded. */
   isSuppressed = false;
   #pending: PendingKind = pendingKinds.nothing;
@@ -74,15 +70,9 @@ export abstract class TaskRecorder {
 
   /** The writer, with room for one record whose texts have `textUnits` UTF-16 units. */
   begin(textUnits = 0): RecordWriter {
-    this.writeHeld();
+    this.sampler?.write();
     this.#ensureRoom(textUnits * 3);
     return this.#writerAfterPending();
-  }
-
-  /** Records the steps that are held back. To be called before the state of a call or a promise is read or changed. */
-  writeHeld(): void {
-    this.sampler?.write();
-    this.fold?.write();
   }
 
   #ensureRoom(textBytes: number): void {
@@ -115,7 +105,6 @@ export abstract class TaskRecorder {
 
   /** Number of promise ids assigned so far. */
   get promises(): number {
-    this.fold?.write();
     return this.#pending === pendingKinds.promise ? this.writer.promises + 1 : this.writer.promises;
   }
 

@@ -18,7 +18,6 @@ export function createHookEnabler(recorder: Recorder, resources: RecordedResourc
   let isFirst = true;
   return (hook, proceed) => {
     guarded('callbacks', () => resources.own.hideTimerFrom(hook));
-    guarded('callbacks', () => recorder.writeHeld());
     const { reaction } = recorder;
     const hidesEnd = isFirst && reaction !== undefined && (recorder.isContinuation || isCalledByNode());
     isFirst = false;

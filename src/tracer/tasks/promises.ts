@@ -23,8 +23,6 @@ export class Promises {
   onDerived: (() => void) | undefined;
   /** Further hooks, which must not throw. They are set before {@link hooks} is read, and cost nothing otherwise. */
   follower: Required<PromiseHooks> | undefined;
-  /** Creates hooks that stand in for these, and call them. */
-  outerHooks: (() => PromiseHooks) | undefined;
   readonly #recorder: Recorder;
   readonly #stallDetector: StallDetector;
   #expected: Expected = expected.anything;
@@ -43,7 +41,6 @@ export class Promises {
   }
 
   get hooks(): PromiseHooks {
-    if (this.outerHooks !== undefined) return this.outerHooks();
     return this.follower === undefined ? this.#createHooks() : joinHooks(this.follower, this.#createHooks());
   }
 
@@ -117,9 +114,7 @@ export class Promises {
 
   /** @returns the id of a promise; 0 if it has none, or `value` is not a promise */
   idOf(value: unknown): number {
-    if (!types.isPromise(value)) return 0;
-    this.#recorder.fold?.write();
-    return PromiseStamp.of(value);
+    return types.isPromise(value) ? PromiseStamp.of(value) : 0;
   }
 
   /** @returns the id of the new promise; 0 if it gets none */

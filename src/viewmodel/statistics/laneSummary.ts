@@ -31,10 +31,8 @@ export function summarizeLane(index: TraceIndex, spent: LaneTimes, lane: LaneInd
 function summarizeFunction(index: TraceIndex, spent: LaneTimes, lane: LaneIndex, calls: readonly TaskIndex[]): LaneSummary {
   const { slowest, peak, ...measured } = measureItems(index, lane, 'task', calls, (task) => taskTitle(index, task));
   const outcomeOf = (task: TaskIndex) => outcomes[index.trace.tasks.outcome[task]];
-  const { foldedCalls } = index.trace.lanes[lane];
   const figures = [
     { name: calls.length === 1 ? t('call') : t('calls'), value: formatCount(calls.length) },
-    ...(foldedCalls ? [{ name: t('more, folded'), value: formatCount(foldedCalls) }] : []),
     ...(calls.length > 1 ? [peak] : []),
     { name: t('self time'), value: formatDuration(spent.runningNs[lane] ?? 0) },
     ...countOutcomes(calls, outcomeOf, ['rejected', 'pending']),

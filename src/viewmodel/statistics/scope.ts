@@ -1,7 +1,7 @@
 // Resolves the rows of an area to the threads and functions that they show.
 
 import { omittedRequests } from '../../analysis/activities/omittedRequests.ts';
-import { hasFoldedCalls, traceHas } from '../../analysis/coverage.ts';
+import { traceHas } from '../../analysis/coverage.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { RowLayout } from '../../layout/rows.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -54,9 +54,7 @@ export function describeScope(trace: Trace, { lanes }: Scope): string | null {
 export function caveatOf(trace: Trace): string | null {
   const onRequests =
     omittedRequests(trace).count > 0 && t('These numbers include slow or failed requests, but only samples of the others.');
-  const onCalls =
-    hasFoldedCalls(trace) && t('These numbers exclude folded calls, which never waited. Their time counts for their callers.');
-  return [onRequests, onCalls, caveatOnRecords(trace)].filter(Boolean).join(' ') || null;
+  return [onRequests, caveatOnRecords(trace)].filter(Boolean).join(' ') || null;
 }
 
 function caveatOnRecords(trace: Trace): string | null {

@@ -82,8 +82,8 @@ export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevel
       returnsObject = false;
     },
     c(task: number): void {
-      recorder.begin().throwing(task);
       returnsObject = false;
+      recorder.begin().throwing(task);
     },
     s<T>(task: number, site: number, value: T): T {
       clock.now(ranSinceReading.instant);
@@ -115,13 +115,11 @@ export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevel
     },
     ...createIgnoredProbes(recorder, promises),
     k<T>(site: number, value: T): T {
-      recorder.writeHeld();
       timers.calling(site);
       recorder.creationSite = site;
       return value;
     },
     p<T>(site: number, mode: number, members: T): T {
-      recorder.writeHeld();
       recorder.creationSite = site;
       aggregates.begin(members, mode);
       return members;

@@ -69,7 +69,7 @@ export class LevelSwitch {
     const { recorder, policy } = this.#parts;
     const time = recorder.now();
     if (!policy.isFull && time >= this.#nextCheckNs) this.#readDemand(time);
-    return policy.detailAt(time, recorder.records + recorder.foldedSteps / 2, recorder.runsTests);
+    return policy.detailAt(time, recorder.records, recorder.runsTests);
   }
 
   #continueWatch(): void {
