@@ -1,4 +1,4 @@
-// Records the async resources of Node.js. The only file that uses node:async_hooks.
+// Records the async resources of Node.js. Long because it is the only file that uses node:async_hooks.
 
 import { type AsyncHook, AsyncLocalStorage, AsyncResource, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
 import { ranSinceReading } from '../base/clock.ts';
