@@ -1,4 +1,5 @@
 // What the coordinator of a simulated cluster and its threads say to each other, as lines of JSON. Bytes are texts in Latin-1.
+// Long because it is one protocol.
 
 import type { FieldsOf } from '../facts/observations.ts';
 import type { NodeState } from '../trace/nodes.ts';
