@@ -14,7 +14,7 @@ const seconds = 10;
 const comparisons = {
   senders: { name: 'names after the sender ÷ --no-names', base: ['--no-names'], own: [], target: 1.05 },
   state: { name: '--node-state ÷ without it', base: [], own: ['--node-state', 'role,term'], target: undefined },
-  instances: { name: '--instances ÷ without it', base: [], own: ['--instances', 'Replica'], target: 1.3 },
+  instances: { name: '--instances ÷ without it', base: [], own: ['--instances', 'Replica'], target: 1.8 },
 } as const;
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {

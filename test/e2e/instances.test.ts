@@ -359,6 +359,24 @@ describe('senders', () => {
   });
 });
 
+it('the number that a driver passes is not from an entry that has it too, once the loop or the delivery of that is over', async () => {
+  const source = `const drains = [
+      (due) => { for (const event of due) tickers[1].on(event.from, event.kind); tickers[2].tick(1); },
+      (due) => { for (const event of due) void event.at; tickers[2].tick(1); },
+      (due) => { const event = due.shift(); tickers[1].on(event.from, event.kind); tickers[2].tick(1); },
+      (due) => { for (let at = 0; at < 1; at++) { const event = due[at]; tickers[1].on(event.from, event.kind); } tickers[2].tick(1); },
+    ];
+    class Ticker {
+      constructor(id) { this.id = id; }
+      ask() { events.push({ at: 1, from: this.id, kind: 'ask' }); }
+      on(from, kind) { this.last = kind; }
+      tick(now) { this.now = now; } }
+    const [tickers, events] = [[1, 2, 3].map((id) => new Ticker(id)), []];
+    for (const drain of drains) { tickers[0].ask(); drain(events.splice(0)); }`;
+  const { graph } = await recordSource(source, ['--instances', 'Ticker']);
+  expect(arrowsOf(graph)).toEqual(Array(3).fill('Ticker 1 -> Ticker 2: ask'));
+});
+
 it('a reply that is under way at the exit is for the instance that has asked', async () => {
   const source = `import http from 'node:http';
     function openDesk(id, peer) {

@@ -20,7 +20,7 @@ export function arrive(frame: Frame, outer: Frame | null, given: unknown[], part
   const values = restoreArguments(frame, given);
   for (let at = 0; at < given.length; at++) if (parts.replies.deliver(to, values[at], frame.site, outer === null)) return;
   const name = parts.callNames.ofContent(frame.facts, values);
-  const sender = findSender({ caller, to, values, name }, parts);
+  const sender = findSender({ caller, to, callee: frame.facts.name, values, name }, parts);
   const arrival = { sender, values, name };
   if (sender === noSender) return;
   if (sender.from === to) return arriveFromItself(frame, arrival, parts);
@@ -46,7 +46,7 @@ export function arriveOutside(frame: Frame, given: unknown[], parts: InstancePar
     return false;
   const values = restoreArguments(frame, given);
   const name = parts.callNames.ofContent(noFacts, values);
-  const sender = name === '' ? noSender : findSender({ caller: frame.caller!, to: outside, values, name }, parts);
+  const sender = name === '' ? noSender : findSender({ caller: frame.caller!, to: outside, callee: frame.facts.name, values, name }, parts);
   if (sender === noSender || sender.from === outside) return false;
   record(frame, { sender, values, name }, parts);
   return true;

@@ -18,6 +18,7 @@ export class Copies {
   readonly #owners: Owners;
   /** By the hash of a field: who has left it in a transport, or `unknownNode` for several. A delivery leaves it, as it can be repeated. */
   readonly #kept = new Map<number, Instance>();
+  #isFull = false;
   /** The same for all fields together. */
   #keeper: Instance | undefined;
   /** By the entry of a transport: the call by which it keeps copies, or `anySite`. */
@@ -75,7 +76,7 @@ export class Copies {
     const keepsNothing = keptAt === undefined || (keptAt === frame.callSite && (frame.callTraits & callTraits.queues) !== 0);
     let [shared, isUnique, isOfOther] = [0, false, false];
     for (let at = 0; at < fields.length; at++) {
-      const keeper = this.#kept.get(fields[at]!) ?? (this.#kept.size >= maxKeptFields && !keepsNothing ? unknownNode : undefined);
+      const keeper = this.#kept.get(fields[at]!) ?? (this.#isFull && !keepsNothing ? unknownNode : undefined);
       if (includes(passed, fields[at])) {
         shared++;
         isUnique ||= keeper === undefined || keeper === send.from;
@@ -102,8 +103,8 @@ export class Copies {
     if (send.fields.length > 0 && !base?.isSetup) this.#keeper = (this.#keeper ?? from) === from ? from : unknownNode;
     for (let at = 0; at < send.fields.length; at++) {
       const keeper = this.#kept.get(send.fields[at]!);
-      if (keeper !== undefined || hasRoom(this.#kept, maxKeptFields, 'details'))
-        this.#kept.set(send.fields[at]!, (keeper ?? from) === from ? from : unknownNode);
+      if (keeper === undefined && !hasRoom(this.#kept, maxKeptFields, 'details')) this.#isFull = true;
+      else this.#kept.set(send.fields[at]!, (keeper ?? from) === from ? from : unknownNode);
     }
   }
 

@@ -10,6 +10,8 @@ import { historyOf } from './sendHistory.ts';
 export interface Call {
   readonly caller: Frame;
   readonly to: Instance;
+  /** The name of the function. */
+  readonly callee: string;
   readonly values: readonly unknown[];
   /** The name in the values; empty if they have none. */
   readonly name: string;
@@ -128,9 +130,12 @@ export function isOutdated({ route, departure }: Envelope, caller: Frame, values
 }
 
 /** An entry that was only looked at can be anything, such as a route, so it must hold the message. */
-function isFromEnvelope({ value, isRemoved, loop, receiver, departure }: Envelope, { to, values }: Call, parts: InstanceParts): boolean {
+function isFromEnvelope({ value, isRemoved, isInPlace, receiver, departure }: Envelope, call: Call, parts: InstanceParts): boolean {
+  const { to, values, callee } = call;
+  // An entry is for one function. A time or an id is equal to one of its fields by chance.
+  if (receiver && receiver.facts.name !== callee && !someValue(values, (each) => typeof each !== 'number')) return false;
   if (isRemoved) return someIn(value, values) || (!receiver && hasCopy(values, parts));
-  if (includes(values, value)) return loop !== undefined;
+  if (includes(values, value)) return isInPlace === true;
   if (someValue(values, (each) => isData(each) && !parts.owners.instanceOf(each) && contains(value, each))) return true;
   return values.length > 0 && departure.from !== to && !someValue(values, (each) => !contains(value, each));
 }

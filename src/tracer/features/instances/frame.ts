@@ -9,8 +9,10 @@ export interface Envelope {
   readonly value: unknown;
   readonly departure: Departure;
   readonly isRemoved: boolean;
-  /** The loop that has found it in the very array into which that node has put it. */
-  readonly loop?: number;
+  /** The loop or the variable that has looked at it. It lasts until the end of that pass, or the next value. */
+  readonly seenAt?: number;
+  /** Whether a loop has found it in the very array into which that node has put it. */
+  readonly isInPlace?: boolean;
   /** The call to which it was last delivered. */
   receiver?: Frame;
   /** The calls that have first delivered or queued it. See {@link routeOf}. */

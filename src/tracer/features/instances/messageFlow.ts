@@ -103,16 +103,16 @@ export function see(frame: Frame, value: unknown, site: number, parts: InstanceP
   if (news !== undefined) return open(frame, value, sent ?? (history.isShared && !isAwaited ? unknownDeparture : news), site, parts);
   if (needsMailbox) forget(frame, value);
   const { envelope } = frame.transit;
-  if (sent !== undefined) return setEnvelope(frame, { value, departure: sent, isRemoved: false, loop: site });
-  const isOpen = envelope?.value === value ? envelope?.isRemoved || envelope?.loop : envelope?.isRemoved && !envelope.receiver;
+  if (sent !== undefined) return setEnvelope(frame, { value, departure: sent, isRemoved: false, seenAt: site, isInPlace: true });
+  const isOpen = envelope?.value === value ? envelope?.isRemoved || envelope?.isInPlace : envelope?.isRemoved && !envelope.receiver;
   const departure = !history.wasQueued || isOpen || frame.base?.passed === value ? undefined : history.departureTo(undefined, false);
-  if (departure !== undefined) setEnvelope(frame, { value, departure, isRemoved: false });
+  if (departure !== undefined) setEnvelope(frame, { value, departure, isRemoved: false, seenAt: site });
 }
 
-/** The array in which a pass of this loop has found an object says nothing about later calls. */
+/** The entry that a pass of this loop has found says nothing about later calls. */
 export function endPass(frame: Frame, site: number, isLast: boolean): void {
   if (isLast) frame.loops?.delete(site);
-  if (frame.transit.envelope?.loop === site) setEnvelope(frame, undefined);
+  if (frame.transit.envelope?.seenAt === site) setEnvelope(frame, undefined);
 }
 
 /** A node has found something in an array that is no message. If no push has put it there, it may be in those of other nodes too. */
@@ -150,7 +150,7 @@ function departureInTransport(frame: Frame, value: object, traits: number, parts
   const { envelope, fromHandle, send } = frame.transit;
   const history = historyOf(value);
   const acting = actingNodeOf(frame);
-  if (envelope?.isRemoved || (envelope?.loop && envelope.value === value)) {
+  if (envelope?.isRemoved || (envelope?.isInPlace && envelope.value === value)) {
     if (!(traits & queues) || !contains(value, envelope.value)) return undefined;
     envelope.route ??= routeOf(frame);
     return isOutdated(envelope, frame, [envelope.value]) ? unknownDeparture : envelope.departure;
