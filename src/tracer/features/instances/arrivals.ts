@@ -32,7 +32,7 @@ export function arrive(frame: Frame, outer: Frame | null, given: unknown[], part
   const handled = caller.base?.handling;
   if (frame.has(isCallback) && outer?.isSetup === false && frame.facts.name === '' && handled?.from === to)
     record(frame, { ...arrival, name: name || replyName(handled) }, parts, true);
-  else if (frame.has(hasEffects | isAsync) || ((name !== '' || sender.way === 'queued') && !isCheck(frame, arrival)))
+  else if (frame.has(hasEffects | isAsync) || ((name !== '' || sender.way === 'queued') && !isCheck(frame, values)))
     record(frame, arrival, parts);
   else {
     frame.look = arrival;
@@ -64,11 +64,8 @@ export function noteEffect(frame: Frame | undefined, parts: InstanceParts): void
 }
 
 /** Whether a driver asks a node about an object that it has already, as in `assert(node.has(entry))`. */
-function isCheck({ caller, owner }: Frame, { sender, values }: Arrival): boolean {
-  const { isRemoved, departure, route } = caller!.transit.envelope ?? {};
-  const isDelivery = isRemoved && departure === sender.departure && (route === undefined || route === routeOf(caller!));
-  if (caller!.node !== undefined || !caller!.usesResult || isDelivery) return false;
-  return historyOf(values[0])?.isKnownTo(owner!) === true;
+function isCheck({ caller, owner }: Frame, values: readonly unknown[]): boolean {
+  return caller!.node === undefined && caller!.usesResult && historyOf(values[0])?.isKnownTo(owner!) === true;
 }
 
 /** Only what a node has given to its transport comes back as a message. See analysis/nodes/shownDeliveries.ts for which are shown. */

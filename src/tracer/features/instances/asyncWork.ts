@@ -109,13 +109,7 @@ export class AsyncWork {
     const work = works.of(resource);
     // The frame of the top-level code lasts, and must not keep a message alive.
     if (stack.top.caller === undefined) stack.top.transit = noTransit;
-    stack.top.passed =
-      stack.top.passedBefore =
-      stack.top.passedText =
-      stack.top.stream =
-      stack.top.literal =
-      stack.top.returned =
-        undefined;
+    stack.top.forgetCall();
     const frame = stack.push(0, noFacts);
     frame.base = undefined;
     frame.node = work?.node;

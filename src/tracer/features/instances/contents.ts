@@ -78,5 +78,6 @@ export function someValue<Value>(values: readonly Value[], test: (value: Value) 
 }
 
 export function includes(values: readonly unknown[], value: unknown): boolean {
-  return someValue(values, (each) => each === value);
+  for (let at = 0; at < values.length; at++) if (values[at] === value) return true;
+  return false;
 }

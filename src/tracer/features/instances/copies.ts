@@ -33,8 +33,10 @@ export class Copies {
     const from = actingNodeOf(frame);
     if (from === undefined) return;
     if (frame.transit.send?.from !== from) {
-      const isForeign = this.#isFromPackage(frame.caller!, values);
-      const hasContent = someValue(values, this.#isContent);
+      const { passed } = frame.caller!;
+      const hasPassed = passed !== undefined && includes(values, passed);
+      const isForeign = !hasPassed && this.#isFromPackage(frame.caller!, values);
+      const hasContent = hasPassed || someValue(values, this.#isContent);
       const send = { from, values, entry: frame.site, isKept: false, isForeign, hasContent, hasDecoded: false };
       frame.transit = frame.transit === noTransit ? { send } : { ...frame.transit, send };
     }

@@ -69,14 +69,12 @@ export class Deliveries {
   depart(from: Instance, site: number): Departure {
     if (from === unknownNode) return unknownDeparture;
     this.onActive?.(from);
-    if (from.departures?.[0]?.callback !== this.callback) from.departures = [];
-    const { departures } = from;
-    for (let at = departures.length - 1; at >= 0; at--) if (departures[at]!.site === site) return departures[at]!;
+    const previous = from.departure?.callback === this.callback ? from.departure : undefined;
+    for (let known = previous; known !== undefined; known = known.previous) if (known.site === site) return known;
     const id = ++this.#departures;
     this.#recorder.observe('departure', site, { departure: id });
-    const departure = { from, id, site, callback: this.callback, timeNs: this.#recorder.clock.time };
-    departures[departures.length] = departure;
-    return departure;
+    from.departure = { from, id, site, callback: this.callback, timeNs: this.#recorder.clock.time, previous };
+    return from.departure;
   }
 
   record(delivery: Delivery): void {
@@ -127,7 +125,7 @@ export class Deliveries {
   #noteContent(node: Instance, value: unknown, depth: number, drivenAt: number | undefined): boolean {
     const owners = this.#owners;
     if (!isData(value) || owners.instanceOf(value)) return false;
-    if (depth < 2 && (owners.ownerOf(value) ?? node) !== node) owners.share(value);
+    if (depth < 2) owners.share(value, node);
     const history = openHistory(value);
     history.noteReceipt(node, this.#departures);
     history.drivenAt = drivenAt ?? history.drivenAt;

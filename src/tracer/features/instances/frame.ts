@@ -154,8 +154,12 @@ export class Frame {
 
   /** The closures of a call keep its frame, which must not keep the program's values. */
   release(): void {
-    this.caller = this.base = this.passed = this.passedText = this.look = this.result = this.constructs = this.scheduled = undefined;
-    this.stream = this.spread = this.lent = this.literal = this.returned = this.passedBefore = undefined;
+    this.caller = this.base = this.look = this.result = this.constructs = this.scheduled = this.spread = this.lent = undefined;
+    this.forgetCall();
+  }
+
+  forgetCall(): void {
+    this.passed = this.passedBefore = this.passedText = this.stream = this.literal = this.returned = undefined;
   }
 }
 

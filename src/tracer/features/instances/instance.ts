@@ -13,8 +13,8 @@ export class Instance {
   name = '';
   /** See `RecordedInstance.label`. */
   label = '';
-  /** Those since its last event in the running callback. A line that runs again uses its departure again. */
-  departures: Departure[] | undefined;
+  /** The latest one since its last event. A line that runs again in the same callback uses its departure again. */
+  departure: Departure | undefined;
 
   constructor(className: string) {
     this.className = className;
@@ -22,7 +22,7 @@ export class Instance {
 
   /** To be called when it receives, sends or changes its state, because what leaves it afterwards comes after that. */
   advance(): void {
-    this.departures = undefined;
+    this.departure = undefined;
   }
 }
 
@@ -41,6 +41,8 @@ export interface Departure {
   readonly callback: number;
   /** The time of its record. */
   readonly timeNs: number;
+  /** The one before it, if its node has had no event in between, and the callback is the same. */
+  readonly previous?: Departure | undefined;
 }
 
 export const unknownDeparture: Departure = { from: unknownNode, id: 0, site: 0, callback: 0, timeNs: 0 };

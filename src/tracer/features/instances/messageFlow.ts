@@ -155,10 +155,11 @@ function departureInTransport(frame: Frame, value: object, traits: number, parts
     envelope.route ??= routeOf(frame);
     return isOutdated(envelope, frame, [envelope.value]) ? unknownDeparture : envelope.departure;
   }
-  const wrapsMessage = (part: unknown): boolean => historyOf(part)?.isOnlyFrom(outside) === false;
   if (acting === undefined) {
     const isNew = history === undefined && traits & isLiteral && frame.node === undefined && !fromHandle;
-    return isNew && !someField(value, wrapsMessage) ? parts.deliveries.depart(outside, frame.callSite) : undefined;
+    return isNew && !someField(value, (part) => historyOf(part)?.isOnlyFrom(outside) === false)
+      ? parts.deliveries.depart(outside, frame.callSite)
+      : undefined;
   }
   if (history !== undefined) return history.isKnownTo(acting) && envelope?.value !== value ? departureOf(frame, parts) : undefined;
   // A helper collects what it builds for its node, and the handler that an actor of a package calls builds that actor's messages.

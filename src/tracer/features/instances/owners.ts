@@ -87,7 +87,7 @@ export class Owners {
   }
 
   /** An object that has reached another node is a message, or belongs to both. */
-  share(object: object): void {
-    this.#parts.delete(object);
+  share(object: object, receiver: Instance): void {
+    if ((this.#parts.get(object) ?? receiver) !== receiver) this.#parts.delete(object);
   }
 }

@@ -30,8 +30,11 @@ interface Send {
   isMixed: boolean;
 }
 
+/** It is replaced, and never changed. */
+const noSends: Send[] = [];
+
 class SendHistory {
-  #sends: Send[] = [];
+  #sends: Send[] = noSends;
   /** By node: the id of the thread's latest departure when that node has received the object. Most objects have one receiver. */
   #receipts: Map<Instance, number> | undefined;
   #receiver: Instance | undefined;
@@ -77,10 +80,10 @@ class SendHistory {
   add(departure: Departure, isGiven: boolean, mailbox?: number, isMixed = false): void {
     if (departure.from !== outside && this.isOnlyFrom(outside)) {
       if (this.drivenAt < 0) this.drivenAt = 0;
-      if (!this.isQueued) this.#sends = [];
+      if (!this.isQueued) this.#sends = noSends;
     }
     // A helper can build a message that is not proven, and return it to the node that then sends it.
-    if (departure !== unknownDeparture && this.#sends.length === 1 && this.#sends[0]!.departure === unknownDeparture) this.#sends = [];
+    if (departure !== unknownDeparture && this.#sends.length === 1 && this.#sends[0]!.departure === unknownDeparture) this.#sends = noSends;
     const sends = this.#sends;
     let at = 0;
     while (at < sends.length && (sends[at]!.departure.from !== departure.from || sends[at]!.mailbox !== undefined)) at++;
