@@ -3,7 +3,7 @@
 import { relative } from 'node:path';
 import type { RunRequest } from '../host/launch/runTraced.ts';
 import type { Ranking } from '../host/survey/chooseNodes.ts';
-import { maxSurveySeconds, needsSurvey, type SurveyRequest, surveyNodes } from '../host/survey/surveyNodes.ts';
+import { maxSurveySeconds, needsSurvey, type Survey, type SurveyRequest, surveyNodes } from '../host/survey/surveyNodes.ts';
 import type { NodeChoice } from '../model/trace/survey.ts';
 import { printNotice } from './terminal/warnings.ts';
 
@@ -13,6 +13,13 @@ export interface FoundNodes extends Ranking {
   readonly options: Pick<RunRequest, 'instances' | 'includedPaths'>;
 }
 
+const extentTexts: Readonly<Record<Survey['extent'], string>> = {
+  whole: '',
+  full: 'was too busy to be followed to its end, and ',
+  stopped: `was stopped after ${maxSurveySeconds} seconds, and `,
+  failed: 'has failed, and ',
+};
+
 /**
  * @returns undefined if the request names its classes, and null if the user has stopped the first run
  * @throws HostError if the program can't be started
@@ -20,13 +27,13 @@ export interface FoundNodes extends Ranking {
 export async function findNodes(request: SurveyRequest, say: (text: string) => void = printNotice): Promise<FoundNodes | null | undefined> {
   if (!needsSurvey(request)) return undefined;
   say(
-    `--instances auto adds a first run of the program, to find the nodes. It takes up to ${maxSurveySeconds} seconds, and has no input or output.`,
+    `--instances auto runs the program twice, so what it does to files and services happens twice. The first run finds the nodes, has no input or output, and is interrupted after at most ${maxSurveySeconds} seconds.`,
   );
   const survey = await surveyNodes(request);
   if (survey === null || survey.isNameTaken) return survey && undefined;
   const shorten = (choice: NodeChoice): NodeChoice => ({ ...choice, include: choice.include.map((path) => relative('.', path)) });
   const ranking = { chosen: survey.chosen && shorten(survey.chosen), runnersUp: survey.runnersUp.map(shorten) };
-  say(describeRanking(ranking));
+  say(describeRanking(ranking, survey.extent));
   const { instances, include = [] } = survey.chosen ?? {};
   const includedPaths = [...(request.includedPaths ?? []), ...include];
   return { ...ranking, options: { ...(instances && { instances }), ...(includedPaths.length > 0 && { includedPaths }) } };
@@ -36,10 +43,13 @@ export function optionsOf({ instances, include }: NodeChoice): readonly string[]
   return ['--instances', instances.join(), ...include.flatMap((path) => ['--include', path])];
 }
 
-function describeRanking({ chosen, runnersUp }: Ranking): string {
+function describeRanking({ chosen, runnersUp }: Ranking, extent: Survey['extent']): string {
   const others = runnersUp.map((choice) => optionsOf(choice).join(' ')).join(', or ');
   if (chosen === undefined)
-    return `The first run has shown no cluster within a thread.${others && ` To see plain calls between objects, use ${others}`}`;
+    return (
+      `The first run ${extentTexts[extent]}has shown no instances of a class or factory that exchange messages within a thread. ` +
+      `It had no input, and can't see object literals. If you know the nodes, use ${others || '--instances NAME'}`
+    );
   const included = chosen.include.length === 0 ? '' : ` The run includes ${chosen.include.join(' and ')} for that.`;
-  return `Each ${chosen.instances.join(' and each ')} is a node.${included}${others && ` Runners-up: ${others}`}`;
+  return `The first run has chosen ${chosen.instances.join(' and ')}.${included}${others && ` Runners-up: ${others}`}`;
 }

@@ -32,7 +32,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     values: header.valueFields ?? [],
     states: header.stateFields ?? [],
     seen: header.messageFields ?? [],
-    ...(header.instances && { instances: header.instances }),
+    ...(header.instances && { instances: header.instances, included: header.includedPaths ?? [] }),
     ...(header.followedFields && { followed: header.followedFields }),
     // The first one that the user selects becomes the band.
     ...(header.changedFields && { changed: header.changedFields.toSorted((a, b) => Number(isRoleName(b)) - Number(isRoleName(a))) }),

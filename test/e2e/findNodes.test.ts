@@ -53,7 +53,10 @@ it('chooses the classes at both ends of a queue of copies, but not the queue, a 
       tube.empty();`,
   });
   expect([stdout, runs]).toEqual(['printed\n', 2]);
-  expect(notices).toEqual([expect.stringContaining('adds a first run'), expect.stringContaining('Each Chair and each Member is a node')]);
+  expect(notices).toEqual([
+    expect.stringContaining('files and services happens twice'),
+    expect.stringContaining('has chosen Chair and Member.'),
+  ]);
   expect(report.suggestedNodes).toMatchObject({ instances: ['Chair', 'Member'], state: ['phase'], include: [] });
   expect(report.suggestedNodes.command).toContain('--node-state phase --json --out run.ctrace main.cjs');
   expect(arrows.slice(0, 2)).toEqual(['chair -> Member 1: motion', 'chair -> Member 2: motion']);
@@ -68,7 +71,7 @@ it('finds the actors of a package whose class has no name, and says that it incl
       const right = new Performer('right', () => { left.cue({ type: 'answer' }); });
       left.cue({ type: 'begin' });`,
   });
-  expect(notices[1]).toContain(`Each Performer is a node. The run includes ${join('node_modules', 'troupe')}`);
+  expect(notices[1]).toContain(`chosen Performer. The run includes ${join('node_modules', 'troupe')}`);
   expect([report.gaps, arrows]).toEqual([[], ['left -> right: call', 'right -> left: answer']]);
 });
 
@@ -112,9 +115,30 @@ it('tells a program with a tree, a pipeline and callbacks that it has no cluster
       Readable.from(['a', 'b']).pipe(new Stage()).pipe(new Stage()).resume();
       retry(3, () => {});`,
   });
-  expect(notices[1]).toMatch(/shown no cluster within a thread\.$/);
-  expect([report.suggestedNodes, report.gaps]).toEqual([undefined, [expect.stringContaining('found no cluster')]]);
+  expect(notices[1]).toMatch(/run has shown no instances .* use --instances NAME$/);
+  expect([report.suggestedNodes, report.gaps]).toEqual([undefined, [expect.stringContaining('use --instances NAME')]]);
 });
+
+it('says that a first run without nodes has failed', async () => {
+  expect((await runAuto({ 'main.cjs': 'process.exitCode = 3;' })).notices[1]).toContain('The first run has failed, and');
+});
+
+it.skipIf(process.platform === 'win32')(
+  'interrupts the first run as Ctrl+C does, and suggests no class that the second lacks',
+  async () => {
+    const { stdout, report } = await runAuto({
+      'main.cjs': `const fs = require('node:fs');
+      class Peer { constructor() { this.heard = false; } greet(other) { other.hear(); } hear() { this.heard = true; } }
+      if (fs.readFileSync('runs', 'utf8') === '.') {
+        process.on('SIGINT', () => { fs.writeFileSync('cleaned', ''); process.exit(); });
+        new Peer().greet(new Peer());
+        setInterval(() => {}, 1000);
+      } else console.log(fs.existsSync('cleaned'));`,
+    });
+    expect(stdout).toBe('printed\ntrue\n');
+    expect([report.suggestedNodes, report.gaps]).toEqual([undefined, [expect.stringContaining('Peer matched nothing')]]);
+  },
+);
 
 it('a class that is named auto keeps its meaning, and its program runs once', async () => {
   const { notices, runs, arrows } = await runAuto({

@@ -77,10 +77,13 @@ describe('values, states and instances', () => {
     expect((await w.nextRun()).args).toEqual(['--node-state', 'handovers', '--instances', 'Runner', 'peer.js']);
   });
 
-  it('are found by the button of an empty Messages view, which changes no setting', async () => {
+  it('are found by the button of an empty Messages view, which changes no setting, and the next run has what was found', async () => {
     const w = await afterOwnRun({ instances: ['OfAnotherProgram'] });
     w.page.send({ kind: 'findNodes' });
-    expect((await w.nextRun()).args).toEqual(['--instances', 'auto', 'peer.js']);
+    const run = await w.nextRun();
+    expect(run.args).toEqual(['--instances', 'auto', 'peer.js']);
+    await run.end('instances');
+    expect((await w.startRun('peer.js')).args.slice(0, -1)).toEqual(['--instances', 'Runner']);
     expect(w.settings[w.folder]).toEqual({});
   });
 

@@ -22,11 +22,12 @@ const maxStates = 3;
 /** `given`: the arguments after `run`. The last `programWords` are the program's. Secrets are masked, because reports get into logs. */
 export function suggestRun(
   { chosen, runnersUp }: Pick<FoundNodes, 'chosen' | 'runnersUp'>,
-  { changedFields = [], stateFields }: Pick<TraceHeader, 'changedFields' | 'stateFields'>,
+  { changedFields = [], stateFields, gaps }: Pick<TraceHeader, 'changedFields' | 'stateFields' | 'gaps'>,
   given: readonly string[],
   programWords: number,
 ): SuggestedRun | undefined {
-  if (chosen === undefined) return undefined;
+  const isUnmatched = (name: string): boolean => gaps.some((gap) => gap.startsWith(`--instances ${name} matched nothing`));
+  if (chosen === undefined || chosen.instances.some(isUnmatched)) return undefined;
   const byRole = changedFields.toSorted((a, b) => Number(isRoleName(b)) - Number(isRoleName(a)));
   const state = stateFields === undefined ? byRole.slice(0, maxStates) : [];
   const own = given.slice(0, given.length - programWords);

@@ -10,6 +10,7 @@ import { hasGeneratedName, makeTracesFolder, traceNameOf } from '../../host/trac
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { recordingOptions } from '../../model/contract/runOptions.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
+import { isAuto } from '../../model/trace/survey.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { recordingOf, valuesOf } from '../choices.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
@@ -26,6 +27,7 @@ import { completeRunSteps } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { findingsText } from './findingsText.ts';
+import { rememberFoundNodes, whenNodesAreRemembered } from './foundNodes.ts';
 import { LaunchedRun } from './launchedRun.ts';
 import { openRunTimeline } from './openRunTimeline.ts';
 import type { OutputWatcher } from './outputWatcher.ts';
@@ -52,11 +54,14 @@ export async function startRun(program: Program, dependencies: RunDependencies):
   if (node === null) return;
   const file = tracePathInWorkspace(program, context);
   const dist = join(context.extensionPath, 'dist');
+  await whenNodesAreRemembered();
   const choices = choicesOf(program, context.workspaceState);
   const recording = recordingOf(choices);
   for (const option of recording.invalid) showInvalidSetting(recordingOptions[option]!.setting!, valuesOf(choices, option).join());
   const sharesPanel = (): boolean => panel.shows(vscode.Uri.file(file));
   const activeRun = new LaunchedRun({ program, node, file, environment: settings.environment, recording, dist, output, sharesPanel });
+  if (isAuto(valuesOf(choices, 'instances')) && !isAuto(valuesOf(settings.choices, 'instances')))
+    rememberFoundNodes(activeRun, dependencies.traces, context.workspaceState);
   log().info(`${program.name}: Node ${node.version} (${node.path}), trace ${file}`);
   Promise.all([trackRun(activeRun, settings, dependencies), activeRun.ended])
     .then(([findings]) => findings.filter(({ rule }) => !settings.ignoredRules.includes(rule)))

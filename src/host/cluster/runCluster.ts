@@ -77,9 +77,9 @@ export class RunningCluster {
   }
 
   /** Ends the client and all commands. */
-  async stop(): Promise<void> {
-    this.#client?.kill('SIGTERM');
-    this.#onSignal('SIGTERM');
+  async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
+    this.#client?.kill(signal);
+    this.#onSignal(signal);
     await this.ended;
   }
 

@@ -10,6 +10,8 @@ export const lifelineVariable = 'TRACE_CONCURRENCY_LIFELINE';
 export interface Lifeline {
   /** Resolves when the starter has exited or its terminal was closed. Never rejects. */
   readonly cut: Promise<void>;
+  /** What the processes then get, before they are killed. The default is SIGTERM. */
+  readonly signal?: NodeJS.Signals;
   /** Waits up to `graceMs`, and at least one event loop iteration, so that pending events are processed. */
   isCut(graceMs: number): Promise<boolean>;
   /** Closes the pipe. An open lifeline does not keep the process alive. */

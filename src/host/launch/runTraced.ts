@@ -101,8 +101,8 @@ function endWithLifeline(
     // The starter may also have sent SIGTERM, which each process now gets from `endRun`.
     program.forwarding?.mute();
     onStop();
-    if (program.cluster !== undefined) await program.cluster.stop();
-    return endRun(run);
+    if (program.cluster !== undefined) await program.cluster.stop(lifeline.signal);
+    return endRun(run, lifeline.signal);
   });
   return async ({ signal }) => {
     const isCut = lifeline !== null && (await lifeline.isCut(signal === null ? 0 : signalGraceMs));

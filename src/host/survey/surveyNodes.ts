@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import type { StoredValue } from '../../model/facts/fields.ts';
 import { type FieldsOf, observationTypes } from '../../model/facts/observations.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
-import { autoInstances, type Candidate, isAuto, type Visit } from '../../model/trace/survey.ts';
+import { autoInstances, type Candidate, isAuto, maxVisits, type Visit } from '../../model/trace/survey.ts';
 import { ignoredRecords, RecordReader } from '../../model/wire/readRecords.ts';
 import type { Records } from '../../model/wire/records.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
@@ -24,6 +24,8 @@ export type SurveyRequest = Pick<
 export interface Survey extends Ranking {
   /** Whether a class or function of the program has the name `auto`, which the option then means. */
   readonly isNameTaken: boolean;
+  /** How much of the program it has seen. `full`: it has had no room for later calls. */
+  readonly extent: 'whole' | 'full' | 'stopped' | 'failed';
 }
 
 /** The editor waits 30 seconds for the start of the second run. */
@@ -48,7 +50,7 @@ export async function surveyNodes(request: SurveyRequest): Promise<Survey | null
   const [folder, stop] = [makeTemporaryFolder(tmpdir()), createStop(lifeline)];
   let timer: NodeJS.Timeout | undefined;
   try {
-    const { trace } = await runTraced({
+    const { trace, ended } = await runTraced({
       ...{ kind, command, cwd, environment, node, preload, includedPaths, replacesOldNode },
       ...{ level: 'full', isSurvey: true, recordsOutput: false, out: join(folder, 'survey.ctrace') },
       lifeline: stop.lifeline,
@@ -58,7 +60,10 @@ export async function surveyNodes(request: SurveyRequest): Promise<Survey | null
         timer = setInterval(createLook(paths.folder, stop.end), lookMs);
       },
     });
-    return stop.isByUser() ? null : surveyOf(trace === null ? [] : readRecordedRun(trace).threads);
+    if (stop.isByUser()) return null;
+    const survey = surveyOf(trace === null ? [] : readRecordedRun(trace).threads);
+    if (await stop.lifeline.isCut(0)) return { ...survey, extent: 'stopped' };
+    return ended.code === 0 && trace !== null ? survey : { ...survey, extent: 'failed' };
   } finally {
     clearInterval(timer);
     stop.release();
@@ -84,7 +89,7 @@ interface Stop {
   release(): void;
 }
 
-/** The lifeline of the caller stays open for the second run. */
+/** Stops the program as Ctrl+C does, so that it cleans up. The lifeline of the caller stays open for the second run. */
 function createStop(caller: Lifeline | null | undefined): Stop {
   const [signals, ending] = [['SIGINT', 'SIGTERM', 'SIGHUP'], new AbortController()];
   let isByUser = false;
@@ -95,7 +100,7 @@ function createStop(caller: Lifeline | null | undefined): Stop {
   for (const signal of signals) process.on(signal, interrupt);
   void caller?.cut.then(interrupt);
   return {
-    lifeline: lifelineOf(ending.signal),
+    lifeline: { ...lifelineOf(ending.signal), signal: 'SIGINT' },
     end: () => ending.abort(),
     isByUser: () => isByUser,
     release: () => signals.forEach((signal) => void process.off(signal, interrupt)),
@@ -107,7 +112,8 @@ function surveyOf(threads: RecordedRun['threads']): Survey {
   const isNameTaken = read.some(({ candidates }) => candidates.some((each) => each.name === autoInstances && each.packageFolder === ''));
   // Each thread has its own nodes and its own numbers of sites, so the busiest one with a cluster decides.
   const rankings = isNameTaken ? [] : read.sort((a, b) => b.visits.length - a.visits.length).map(({ visits }) => chooseNodes(visits));
-  return { isNameTaken, ...(rankings.find(({ chosen }) => chosen) ?? rankings[0] ?? { chosen: undefined, runnersUp: [] }) };
+  const extent = read.some(({ visits }) => visits.length >= maxVisits) ? 'full' : 'whole';
+  return { isNameTaken, extent, ...(rankings.find(({ chosen }) => chosen) ?? rankings[0] ?? { chosen: undefined, runnersUp: [] }) };
 }
 
 function readThread({ frames }: RecordedRun['threads'][number]): { candidates: readonly Candidate[]; visits: readonly Visit[] } {

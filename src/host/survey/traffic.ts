@@ -40,7 +40,9 @@ export function findTraffic(visits: readonly Visit[], names: readonly string[]):
   for (const visit of visits) {
     const [to, before] = [nodeOf(visit.candidate, names), paths.get(visit.cause) ?? start];
     const author = paths.get(visit.origin)?.node;
-    const [isLater, port] = [before.isLater || visit.isLater, visit.port || (visit.isLater ? 0 : before.port)];
+    // A web framework can await before it calls the handler of a request.
+    const isSameRequest = !visit.isLater || visit.packageFolder !== '';
+    const [isLater, port] = [before.isLater || visit.isLater, visit.port || (isSameRequest ? before.port : 0)];
     const path =
       to === undefined
         ? { node: author ?? before.node, isLater: isLater || (author ?? before.node) !== before.node, port }
@@ -95,4 +97,12 @@ export function hasCycle(messages: readonly Message[]): boolean {
     left = left.filter(({ from, to }) => receivers.has(from) && senders.has(to));
   }
   return left.length > 0;
+}
+
+export function nodesOf(messages: readonly Message[]): readonly Candidate[] {
+  return [...new Set(messages.flatMap(({ from, to }) => [from, to]))];
+}
+
+export function isMost(messages: readonly Message[], test: (message: Message) => boolean): boolean {
+  return 2 * messages.filter(test).length > messages.length;
 }

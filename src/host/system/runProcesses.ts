@@ -56,8 +56,8 @@ function listSegmentsIfAny(folder: string): readonly ListedSegment[] {
  * Ends all processes of the run. Resolves when none is left, or when the remaining ones can't be ended. On Windows, `taskkill` ends the
  * process tree of the program; processes whose parent has ended keep running.
  */
-export async function endRun(run: RunProcesses): Promise<void> {
-  if (process.platform !== 'win32') return endProcesses(run.folder, () => findRunProcesses(run));
+export async function endRun(run: RunProcesses, signal?: NodeJS.Signals): Promise<void> {
+  if (process.platform !== 'win32') return endProcesses(run.folder, () => findRunProcesses(run), signal);
   const program = run.program();
   if (program !== null) await terminateTree(program);
 }
@@ -71,10 +71,14 @@ export async function endAdoptedRun(id: string, folder: string, program: Process
 }
 
 /**
- * Ends all processes that `find` returns: sends SIGTERM first, and SIGKILL after the grace period. Calls `find` repeatedly, because a
+ * Ends all processes that `find` returns: sends `signal` first, and SIGKILL after the grace period. Calls `find` repeatedly, because a
  * process may start others while it ends. Resolves when none is left, or when SIGKILL has had no effect for as long again.
  */
-export async function endProcesses(folder: string, find: () => readonly ProcessIdentity[]): Promise<void> {
+export async function endProcesses(
+  folder: string,
+  find: () => readonly ProcessIdentity[],
+  signal: NodeJS.Signals = 'SIGTERM',
+): Promise<void> {
   const signaled = new Set<number>();
   const grace = new GracePeriod(folder);
   let giveUpMs = Number.POSITIVE_INFINITY;
@@ -84,7 +88,7 @@ export async function endProcesses(folder: string, find: () => readonly ProcessI
     // A process that starts during a snapshot can be its reader.
     for (const each of state === 'paused' && signaled.size > 0 ? [] : processes) {
       if (state === 'over') signalProcess(each, 'SIGKILL');
-      else if (!signaled.has(each.pid)) signalProcess(each, 'SIGTERM');
+      else if (!signaled.has(each.pid)) signalProcess(each, signal);
       signaled.add(each.pid);
     }
     await new Promise((resume) => setTimeout(resume, pollMs));

@@ -152,5 +152,5 @@ export interface Invariant {
 /** The names of fields. `values`: of messages, by `--message-fields`. `states`: of nodes, followed or published. `seen`: in messages, without values. `changed`: in an instance, during the run. `presumed`: the others of `SourceHints.changed`. `instances`, `followed`: the names of `--instances` and `--node-state`. */
 export type TraceFields = Readonly<
   Record<'values' | 'states' | 'seen', readonly string[]> &
-    Partial<Record<'changed' | 'presumed' | 'instances' | 'followed', readonly string[]>>
+    Partial<Record<'changed' | 'presumed' | 'instances' | 'included' | 'followed', readonly string[]>>
 >;

@@ -5,6 +5,8 @@
 // the visit that has first passed on its arguments. So one run gives the messages for any choice of classes.
 
 export const autoInstances = 'auto';
+/** Bounds the time that the launcher needs for its choice. */
+export const maxVisits = 20_000;
 
 export interface Candidate {
   readonly name: string;

@@ -71,5 +71,5 @@ export function describeUnmatchedFields(
 function describeNoNodes(isAdopted: boolean): string {
   return isAdopted
     ? '--instances auto has to start the program twice, so it needs "trace-concurrency run". Name a class instead.'
-    : '--instances auto found no cluster: no objects of one thread were seen to exchange messages.';
+    : '--instances auto saw no class or factory whose instances exchange messages in its first run, which has no input. If you know one, use --instances NAME. Object literals need annotations.';
 }

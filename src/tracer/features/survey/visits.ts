@@ -1,5 +1,6 @@
 // Records the candidates and the visits of a survey. `model/trace/survey.ts` defines both.
 
+import { maxVisits } from '../../../model/trace/survey.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { decode, isData, someField } from '../instances/contents.ts';
 
@@ -30,8 +31,6 @@ export interface Visit {
   id?: number;
 }
 
-/** Bounds the time that the launcher needs for its choice. */
-const maxVisits = 20_000;
 /** Further calls of one function of a candidate say nothing new, and a busy helper would use up the visits. */
 const maxRuns = 20;
 const maxScalars = 32;
